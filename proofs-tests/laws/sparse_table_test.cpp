@@ -41,6 +41,15 @@ TEST(SparseTables, AgreeWithAMapWhereAbsentIsTheDefault) {
   }));
 }
 
+TEST(SparseTables, ClearingForgetsFewValuesAndMany) {
+  SparseTable<int> table;
+  for (std::size_t count = 1; count < 200; ++count) {
+    for (std::size_t i = 0; i < count; ++i) table.set(40 * i, 1);
+    table.clear();
+    for (std::size_t i = 0; i < count; ++i) ASSERT_EQ(table.get(40 * i), 0) << count;
+  }
+}
+
 TEST(SparseTables, NothingIsSetAtFirstAndNothingAfterClearing) {
   SparseTable<std::optional<int>> table;
   EXPECT_EQ(table.get(0), std::nullopt);

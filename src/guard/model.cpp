@@ -2,6 +2,8 @@
 // Evaluation under a model: a depth-first walk with its own stack, remembering results by node.
 #include <heapsum/guard/model.hpp>
 
+#include <algorithm>
+#include <limits>
 #include <utility>
 
 #include <heapsum/base/check.hpp>
@@ -12,6 +14,14 @@ namespace heapsum::guard {
 
 std::int64_t Model::value(NumberSymbol s, NumberType type) const {
   return wrapped(type, at(numbers_, s.index()));
+}
+
+std::uint32_t Model::same_before(const Model& other, const Terms& terms) const {
+  if (bools_ != other.bools_ || numbers_ != other.numbers_) return 0;
+  std::uint32_t oldest = std::numeric_limits<std::uint32_t>::max();
+  for (std::size_t c = 0; c < std::max(picks_.size(), other.picks_.size()); ++c)
+    if (at(picks_, c) != at(other.picks_, c)) oldest = std::min(oldest, terms.newest(ChoiceId(c)));
+  return oldest;
 }
 
 void Evaluator::turn_to(const ModelPtr& model) {

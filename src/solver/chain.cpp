@@ -55,6 +55,10 @@ class Chain : public Solver {
 
   void about(std::uint32_t place) override { place_ = place; }
 
+  void hint(const Path& path, Formula lemma) override {
+    for (const Step& step : steps_) step.layer->hint(path, lemma);
+  }
+
   std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {
     begin(path, guard::yes());
     stats_.glances += goals.size();

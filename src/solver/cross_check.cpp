@@ -30,6 +30,11 @@ class CrossChecked : public Solver {
     return verdict;
   }
 
+  void hint(const guard::Path& path, guard::Formula lemma) override {
+    HS_CHECK(judge_->ask(path, !lemma).answer != Answer::sat);
+    inner_->hint(path, lemma);
+  }
+
   std::vector<bool> refutes(const guard::Path& path,
                             std::span<const guard::Formula> goals) override {
     std::vector<bool> refuted = inner_->refutes(path, goals);

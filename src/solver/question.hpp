@@ -114,6 +114,8 @@ class Layer {
   virtual void admit(const Question&, std::span<const guard::Formula>, std::vector<bool>&) {}
   /// Marks the goals of which it sees without search that they contradict what is sent.
   virtual void refute(const Question&, std::span<const guard::Formula>, std::vector<bool>&) {}
+  /// As guard::Oracle::hint.
+  virtual void hint(const guard::Path&, guard::Formula) {}
   /// A lower layer answered sat or unsat.
   virtual void told(const Question&, const guard::Verdict&) {}
 };

@@ -23,6 +23,8 @@ class Model {
   void set(ChoiceId c, std::uint32_t value) { slot(picks_, c.index()) = value; }
   void set(BoolSymbol s, bool value) { slot(bools_, s.index()) = value ? 1 : 0; }
   void set(NumberSymbol s, std::int64_t value) { slot(numbers_, s.index()) = value; }
+  /// Both give the same values to all unknowns that are older than this (Terms::newest). 0 says nothing.
+  [[nodiscard]] std::uint32_t same_before(const Model& other, const Terms& terms) const;
 
  private:
   template <typename T>

@@ -75,6 +75,9 @@ class Oracle {
   virtual Verdict ask(const Path& path, Formula goal) = 0;
   /// What is asked from now on is asked at this place, a number of the asker's; for statistics.
   virtual void about(std::uint32_t /*place*/) {}
+  /// The path implies the lemma, for a reason that is hard to see in its formulas. No answer depends on it, but those about this
+  /// path and longer ones may come sooner.
+  virtual void hint(const Path& /*path*/, Formula /*lemma*/) {}
   /// Which of the goals does the path refute, as far as is seen without search? `false` says
   /// nothing.
   virtual std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) = 0;

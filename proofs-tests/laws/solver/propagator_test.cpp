@@ -42,6 +42,52 @@ struct Propagation : ::testing::Test {
   }
 };
 
+TEST_F(Propagation, ALemmaHoldsOfItsPathAlone) {
+  const auto chain = solver::make_chain(terms, {.limits = {}, .reuse_models = false});
+  const Formula b = terms.symbol(guard::BoolSymbol(1));
+  const auto path_of = [&](Formula f) { return guard::Path().with(f, chain->ask({}, f).model); };
+  const guard::Path with_a = path_of(terms.both(a, b)), without = path_of(b);
+  chain->hint(with_a, a);
+  EXPECT_EQ(chain->ask(with_a, !a).answer, guard::Answer::unsat);
+  EXPECT_EQ(chain->ask(without, !a).answer, guard::Answer::sat);
+}
+
+TEST_F(Propagation, ALemmaRefutesWhatThePathAloneLeavesOpen) {
+  const Formula b = terms.symbol(guard::BoolSymbol(1)), c = terms.symbol(guard::BoolSymbol(2));
+  path.clear();
+  for (const Formula x : {b, !b})
+    for (const Formula y : {c, !c}) path.push_back(terms.either(terms.either(a, x), y));
+  solver::Propagator propagator(terms);
+  propagator.follow(path);
+  EXPECT_TRUE(propagator.refutes_by_cases(!a, a));
+  EXPECT_FALSE(propagator.refutes_by_cases(!a));
+}
+
+TEST_F(Propagation, AGlanceStopsAtItsLimitAndLeavesNothingBehind) {
+  const auto at = [&](std::size_t i) { return terms.symbol(guard::BoolSymbol(i)); };
+  path.clear();
+  for (std::size_t i = 0; i < 100; ++i) path.push_back(terms.implies(at(i), at(i + 1)));
+  const Formula far = terms.both(at(0), !at(100));
+  solver::Propagator propagator(terms);
+  propagator.follow(path);
+  EXPECT_FALSE(propagator.refutes_within(far, 20));
+  EXPECT_TRUE(propagator.refutes(far));
+  EXPECT_TRUE(propagator.refutes_within(far, 200));
+}
+
+/// Joined states have such formulas. As a tree this one has 2^60 parts.
+TEST_F(Propagation, EndsOnAFormulaWhosePartsAreShared) {
+  Formula all = a;
+  for (std::size_t i = 1; i <= 60; ++i)
+    all = terms.both(terms.both(all, terms.symbol(guard::BoolSymbol(2 * i))),
+                     terms.both(all, terms.symbol(guard::BoolSymbol(2 * i + 1))));
+  solver::Propagator propagator(terms);
+  propagator.follow({});
+  EXPECT_FALSE(propagator.refutes_by_cases(all));
+  propagator.follow(std::vector{!all});
+  EXPECT_TRUE(propagator.refutes(all));
+}
+
 TEST_F(Propagation, RefutesWhatHasNoCaseLeft) {
   path.push_back(a);
   const Formula one_of_it = terms.both(goal, terms.picks(p, 1));

@@ -30,12 +30,17 @@ struct Uninitialised {
   Formula when;  // φx = φ0 ∧ ψ
 };
 
-/// 𝕌ℕ(L, R, r, f) at one place. Nothing where φx cannot hold.
+/// 𝕌ℕ(L, R, r, f) at one place. Nothing where φx cannot hold. The path goes on with a model of φx: the new object will exist in
+/// it, so that what is asked about that object has an answer at hand.
 std::optional<Uninitialised> uninitialised(const Step& s, Config& c, const Place& place) {
   const auto old = std::get<Reference>(c.heap[place.location].fields[place.field.index()]);
   const Formula psi = old.guard_of(Location::uninitialised());
   const Formula when = s.terms.both(place.guard, psi);
-  return s.may_hold(c, when) ? std::optional(Uninitialised{psi, when}) : std::nullopt;
+  if (when.is_false()) return std::nullopt;
+  const guard::Verdict v = s.ask(c, when);
+  if (!v.may_hold()) return std::nullopt;
+  if (v.model && c.path.model()) c.path = c.path.with_model(v.model);
+  return Uninitialised{psi, when};
 }
 
 /// r_f while θ is made.

@@ -41,6 +41,15 @@ LocationSet looked_at(const Step& s, Config& c, const Reference& r) {
   return objects;
 }
 
+/// A reference points to an object only where that exists (S8). The guards say so by all the ways to the object together; where
+/// a walk has come back to fields that it read before, this is what shows that it finds nothing new.
+void hint_existence(const Step& s, const Config& c, const Places& places) {
+  Formula lemma = guard::yes();
+  for (const auto& [guard, l, f] : places)
+    if (l.is_input()) lemma = s.terms.both(lemma, s.terms.implies(guard, c.heap.input(l).exists));
+  s.oracle.hint(c.path, lemma);
+}
+
 /// What is at the places, which are fields of r, is what c yields. False where c has ended.
 bool read_places(const Step& s, Config& c, const Reference& r, const Places& places) {
   const auto& [guard, l, f] = places[0];
@@ -50,8 +59,10 @@ bool read_places(const Step& s, Config& c, const Reference& r, const Places& pla
     c.yields(std::move(value));
     return true;
   }
+  const std::size_t unknowns = c.inputs.references.size();
   initialise(s, c, places);
   if (c.ended()) return false;
+  if (places.size() > 2 && c.inputs.references.size() == unknowns) hint_existence(s, c, places);
   LocationSet values = value_set(s, c, places);
   AccessPathPtr origin = origin_of_field(s, c, r, places);
   if (guard.is_true()) remember(c, l, f, values);

@@ -19,6 +19,7 @@ namespace heapsum::solver {
 namespace {
 
 constexpr std::size_t kMostModels = 32;  // of one path; the oldest are forgotten
+constexpr std::size_t kLongPath = 32;    // conjuncts; a shorter one is soon evaluated anew
 constexpr Nearby::Reach kOfQuestion{.ways = 4, .mendings = 4, .conjuncts = 10'000};
 constexpr Nearby::Reach kOfGlance{.ways = 1, .mendings = 0, .conjuncts = 8};
 
@@ -31,7 +32,10 @@ class ModelPool : public Layer {
 
   std::optional<guard::Verdict> answer(Question& q) override {
     follow(*q.path);
-    if (q.path->model()) add(at_hand(q.path->model()));
+    if (q.path->model()) {
+      add(of_path(q));
+      if (of_path_->holds(q.goal)) return sat_verdict(of_path_->model);
+    }
     const Models& models = levels_.back();
     for (auto known = models.rbegin(); known != models.rend(); ++known)
       if ((*known)->holds(q.goal)) return sat_verdict((*known)->model);
@@ -42,7 +46,7 @@ class ModelPool : public Layer {
              std::vector<bool>& marks) override {
     if (!q.path->model()) return;
     follow(*q.path);
-    Known& known = *at_hand(q.path->model());
+    Known& known = *of_path(q);
     for (std::size_t i = 0; i < goals.size(); ++i)
       marks[i] =
           known.holds(goals[i]) || near(known, q, goals[i], kOfGlance, in_glances_) != nullptr;
@@ -76,7 +80,7 @@ class ModelPool : public Layer {
 
   std::optional<guard::Verdict> near_that_of_the_path(const Question& q) {
     if (!q.path->model()) return std::nullopt;
-    guard::ModelPtr model = near(*at_hand(q.path->model()), q, q.goal, kOfQuestion, in_questions_);
+    guard::ModelPtr model = near(*of_path(q), q, q.goal, kOfQuestion, in_questions_);
     if (!model) return std::nullopt;
     add(at_hand(model));
     return sat_verdict(std::move(model));
@@ -96,9 +100,13 @@ class ModelPool : public Layer {
     const auto is_it = [&](const KnownPtr& known) { return known->model == model; };
     const auto known = std::ranges::find_if(levels_.back(), is_it);
     if (known != levels_.back().end()) return *known;
-    if (!at_hand_ || !is_it(at_hand_)) at_hand_ = std::make_shared<Known>(*terms_, model);
+    if (at_hand_ && is_it(at_hand_)) return at_hand_;
+    at_hand_ = std::make_shared<Known>(*terms_, model);
+    if (of_path_ && nodes_.size() >= kLongPath) at_hand_->lean_on(of_path_, *terms_);
     return at_hand_;
   }
+
+  const KnownPtr& of_path(const Question& q) { return of_path_ = at_hand(q.path->model()); }
 
   void add(const KnownPtr& known) {
     Models& models = levels_.back();
@@ -111,7 +119,7 @@ class ModelPool : public Layer {
   guard::Path path_;  // keeps the nodes below alive
   std::vector<const guard::PathNode*> nodes_;
   std::vector<Models> levels_;  // by number of conjuncts: models of that prefix
-  KnownPtr at_hand_;
+  KnownPtr at_hand_, of_path_;  // the second: of the path that was asked about last
   Nearby nearby_;
   Patience in_questions_, in_glances_;
 };

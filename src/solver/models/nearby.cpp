@@ -24,6 +24,15 @@ constexpr std::size_t kMostLooked = 1000;  // at, below one formula: what is sha
 
 }  // namespace
 
+void Known::lean_on(std::shared_ptr<Known> other, const guard::Terms& terms) {
+  constexpr unsigned kMostBases = 32;
+  const std::uint32_t from = model->same_before(*other->model, terms);
+  if (from == 0 || other->bases_ == kMostBases) return;
+  base_ = std::move(other);
+  bases_ = base_->bases_ + 1;
+  evaluator.turn_to(model, {&base_->evaluator, base_->model, from});
+}
+
 bool Nearby::is_disjunction(Formula f) const {
   return f.negated() && terms_->node(f).kind == FormulaKind::conjunction;
 }

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <tuple>
@@ -23,9 +24,15 @@ namespace heapsum::solver {
 struct Known {
   Known(const guard::Terms& terms, guard::ModelPtr m) : model(std::move(m)), evaluator(terms) {}
   bool holds(guard::Formula f) { return evaluator.holds(f, model); }
+  /// What speaks only of older unknowns than those in which the two differ is asked of the other, which has evaluated much of it.
+  void lean_on(std::shared_ptr<Known> other, const guard::Terms& terms);
 
   guard::ModelPtr model;
   guard::Evaluator evaluator;
+
+ private:
+  std::shared_ptr<Known> base_{};
+  unsigned bases_ = 0;  // below it: an evaluation may go through all of them
 };
 
 /// Whether to look at all: where nearly nothing is found, only some are looked for.

@@ -8,6 +8,7 @@
 
 #include <heapsum/guard/walk.hpp>
 
+#include "parts/congruence.hpp"
 #include "parts/guesses.hpp"
 #include "parts/repair.hpp"
 
@@ -73,7 +74,11 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->enumerated;
     return a;
   }
-  if (guess(q, a)) {
+  if (auto core = core_by_congruence(terms_, formulas); !core.empty()) {
+    ++stats_->congruence;
+    return {Answer::unsat, {}, std::move(core)};
+  }
+  if (guess(q, base, a)) {
     ++stats_->guessed;
     return a;
   }
@@ -105,15 +110,20 @@ bool PartTable::enumerate(const Question& q, const ModelPtr& base, PartAnswer& a
   return false;
 }
 
-bool PartTable::guess(const Question& q, PartAnswer& answer) {
+/// The model of the path satisfies all but what is new, so that one or two changes of it mostly do.
+bool PartTable::guess(const Question& q, const ModelPtr& base, PartAnswer& answer) {
   Guesses guesses(terms_, q);
-  while (const ModelPtr model = guesses.next())
-    if (fits(q, model, answer)) return true;
   const Repair::UnknownsOf unknowns_of = [this](Formula f) -> const std::vector<Unknown>& {
     return unknowns(f);
   };
-  const ModelPtr repaired = Repair(evaluator_, q, guesses, unknowns_of).find();
-  return repaired && fits(q, repaired, answer);
+  const auto repairs = [&](const guard::Model& start) {
+    const ModelPtr repaired = Repair(evaluator_, q, guesses, unknowns_of).find(start);
+    return repaired && fits(q, repaired, answer);
+  };
+  if (base && repairs(*base)) return true;
+  while (const ModelPtr model = guesses.next())
+    if (fits(q, model, answer)) return true;
+  return repairs({});
 }
 
 bool PartTable::fits(const Question& q, const ModelPtr& model, PartAnswer& answer) {
@@ -145,7 +155,7 @@ void PartTable::shrink(std::vector<Formula>& core) {
     q.sent = rest;
     q.unknowns = supports_.unknowns(rest, guard::yes());
     PartAnswer a;
-    if (guess(q, a)) {
+    if (guess(q, nullptr, a)) {
       ++i;
       continue;
     }

@@ -46,7 +46,7 @@ class PartTable {
 
  private:
   PartAnswer answer(std::span<const guard::Formula> formulas, const guard::ModelPtr& base);
-  bool guess(const Question& q, PartAnswer& answer);
+  bool guess(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool enumerate(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
   [[nodiscard]] std::size_t nodes_of(std::span<const guard::Formula> formulas) const;

@@ -11,7 +11,7 @@ namespace heapsum::solver {
 
 namespace {
 
-constexpr std::size_t kStepsPerUnknown = 3, kMostUnknowns = 24, kMostTried = 4000;
+constexpr std::size_t kStepsPerUnknown = 3, kMostUnknowns = 32, kMostTried = 4000;
 constexpr std::int64_t kFarthest = 600;  // from a known float, in floats
 
 std::int64_t wrapped_sum(std::int64_t a, std::int64_t b) {
@@ -102,8 +102,10 @@ std::optional<Repair::Move> Repair::best_of(std::size_t formula, std::size_t now
   return best;
 }
 
-guard::ModelPtr Repair::find() {
+guard::ModelPtr Repair::find(const guard::Model& start) {
   if (values_.size() > kMostUnknowns) return nullptr;
+  for (std::size_t i = 0; i < values_.size(); ++i)
+    values_[i] = value_of(start, question_.unknowns[i]);
   for (std::size_t step = 0; step < kStepsPerUnknown * values_.size() + 2; ++step) {
     const guard::ModelPtr model = model_with(values_.size(), 0);
     std::vector<std::size_t> is_false;

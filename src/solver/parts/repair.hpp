@@ -24,8 +24,8 @@ class Repair {
   /// All outlive it. `guesses` knows what numbers the question speaks of.
   Repair(guard::Evaluator& evaluator, const Question& q, const Guesses& guesses,
          const UnknownsOf& unknowns_of);
-  /// From zeros on; null: none is seen.
-  guard::ModelPtr find();
+  /// From the values of `start` on; null: none is seen.
+  guard::ModelPtr find(const guard::Model& start = {});
 
  private:
   using Values = std::vector<std::int64_t>;  // by unknown of the question

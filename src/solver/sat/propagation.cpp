@@ -14,6 +14,9 @@ namespace {
 constexpr std::size_t kFarAhead =
     16;  // conjuncts beyond the last glance: to follow them is no glance any more
 
+/// Truth values for one goal of a glance. One that decides the whole path and refutes nothing would cost all of its formulas.
+constexpr std::uint64_t kWorkOfGlance = 1024;
+
 /// Whether to try: work in vain is paid for by what was refuted. Where nothing is left a question is tried now and then,
 /// less and less often.
 class Credit {
@@ -44,7 +47,7 @@ class Propagation : public Layer {
     if (propagator_.ahead(q.conjuncts) > kFarAhead || !credit_.is_left()) return std::nullopt;
     const std::uint64_t before = propagator_.work();
     propagator_.follow(q.conjuncts);
-    const bool refuted = propagator_.refutes_by_cases(q.goal);
+    const bool refuted = propagator_.refutes_by_cases(q.goal, lemma_of(*q.path));
     const std::uint64_t work = propagator_.work() - before;
     if (!refuted) return credit_.spent(work), std::nullopt;
     credit_.rewarded(work);
@@ -60,10 +63,21 @@ class Propagation : public Layer {
       return witnesses_.show(*q.path, q.conjuncts, part);
     });
     for (std::size_t i = 0; i < goals.size(); ++i)
-      if (!marks[i]) marks[i] = propagator_.refutes(goals[i]);
+      if (!marks[i]) marks[i] = propagator_.refutes_within(goals[i], kWorkOfGlance);
+  }
+
+  void hint(const guard::Path& path, guard::Formula lemma) override {
+    lemma_path_ = path;
+    lemma_ = lemma;
   }
 
  private:
+  /// The last one, where the path goes on from the one that implies it.
+  [[nodiscard]] guard::Formula lemma_of(const guard::Path& path) const {
+    if (lemma_.is_true()) return lemma_;
+    return path.shared_with(lemma_path_) == lemma_path_.size() ? lemma_ : guard::yes();
+  }
+
   /// Rules ask what a reference may be, and then decide by it.
   [[nodiscard]] bool is_last_refuted(const Question& q) const {
     return q.path->newest() == refuted_path_.newest() && q.goal == refuted_goal_;
@@ -74,6 +88,8 @@ class Propagation : public Layer {
   Credit credit_;
   guard::Path refuted_path_;  // holds on to its nodes: no other path has the newest
   guard::Formula refuted_goal_ = guard::no();
+  guard::Path lemma_path_;
+  guard::Formula lemma_ = guard::yes();
 };
 
 }  // namespace

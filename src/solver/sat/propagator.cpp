@@ -16,6 +16,8 @@ namespace {
 constexpr std::size_t kMany = 32;
 constexpr unsigned kDeepestCase = 2;
 constexpr unsigned kMostCases = 256;  // of one goal
+// Parts of one goal or conjunct. They are walked as a tree, which may have 2^n of them where the formula has n nodes.
+constexpr unsigned kMostParts = 20'000;
 
 constexpr Formula formula_of(std::uint32_t node) { return Formula::from_code(node << 1U); }
 
@@ -29,6 +31,13 @@ Propagator::Truth Propagator::truth(Formula f) const {
 
 bool Propagator::splits(Formula f) const {
   return f.negated() && terms_->node(f).kind == FormulaKind::conjunction;
+}
+
+/// Whether one more part is looked at.
+bool Propagator::takes_part() {
+  if (contradiction_ || parts_left_ == 0) return false;
+  --parts_left_;
+  return true;
 }
 
 void Propagator::follow(std::span<const Formula> conjuncts, const Admits& admits) {
@@ -58,9 +67,20 @@ bool Propagator::refutes(Formula goal) {
   return refuted;
 }
 
-bool Propagator::refutes_by_cases(Formula goal) {
+bool Propagator::refutes_within(Formula goal, std::uint64_t most_work) {
+  last_work_ = work_ + most_work;
+  const bool refuted = refutes(goal);
+  last_work_ = kAnyWork;
+  return refuted;
+}
+
+bool Propagator::refutes_by_cases(Formula goal, Formula lemma) {
   cases_left_ = kMostCases;
-  return refutes_by_cases(goal, kDeepestCase);
+  parts_left_ = kMostParts;
+  enter(lemma);
+  const bool refuted = refutes_by_cases(goal, kDeepestCase);
+  leave();
+  return refuted;
 }
 
 bool Propagator::refutes_by_cases(Formula f, unsigned depth) {
@@ -74,7 +94,7 @@ bool Propagator::refutes_by_cases(Formula f, unsigned depth) {
 /// What is true here is a conjunction: one of its disjunctions of which no part is left contradicts the path.
 void Propagator::try_cases(Formula f, unsigned depth) {
   std::vector<Formula> open{f};
-  while (!open.empty() && !contradiction_) {
+  while (!open.empty() && takes_part()) {
     const Formula next = open.back();
     open.pop_back();
     if (splits(next)) {
@@ -89,7 +109,7 @@ void Propagator::try_cases(Formula f, unsigned depth) {
 /// Up to the first part that cannot be refuted. A part that is true says more than the disjunction.
 std::optional<Formula> Propagator::refute_parts(Formula disjunction, unsigned depth) {
   std::vector<Formula> parts{disjunction};
-  while (!parts.empty() && !contradiction_) {
+  while (!parts.empty() && takes_part()) {
     const Formula part = parts.back();
     parts.pop_back();
     if (truth(part) == Truth::no) continue;
@@ -128,7 +148,8 @@ void Propagator::leave() {
 void Propagator::try_parts(Formula conjunct, const Admits& admits) {
   if (!splits(conjunct)) return;
   parts_.assign(1, conjunct);
-  while (!parts_.empty() && !contradiction_) {
+  parts_left_ = kMostParts;
+  while (!parts_.empty() && takes_part()) {
     const Formula part = parts_.back();
     parts_.pop_back();
     if (truth(part) == Truth::no) continue;
@@ -220,7 +241,7 @@ void Propagator::undo(Node n) {
 }
 
 void Propagator::propagate() {
-  while (!contradiction_ && propagated_ < trail_.size()) {
+  while (!contradiction_ && propagated_ < trail_.size() && work_ < last_work_) {
     const Node n = trail_[propagated_++];
     ++work_;
     const FormulaKind kind = terms_->node(n).kind;

@@ -35,8 +35,10 @@ class Propagator {
   [[nodiscard]] std::size_t ahead(std::span<const guard::Formula> conjuncts) const;
   /// Does the goal contradict the path?
   bool refutes(guard::Formula goal);
-  /// The same; disjunctions in the goal, and in their parts, are tried part by part too.
-  bool refutes_by_cases(guard::Formula goal);
+  /// The same, where so many truth values show it.
+  bool refutes_within(guard::Formula goal, std::uint64_t most_work);
+  /// The same; disjunctions in the goal, and in their parts, are tried part by part too. The path implies the lemma.
+  bool refutes_by_cases(guard::Formula goal, guard::Formula lemma = guard::yes());
   /// Nodes that became true or false so far.
   [[nodiscard]] std::uint64_t work() const { return work_; }
 
@@ -68,6 +70,7 @@ class Propagator {
   void enter(guard::Formula conjunct);
   void leave();
   [[nodiscard]] bool splits(guard::Formula f) const;
+  bool takes_part();
   void try_parts(guard::Formula conjunct, const Admits& admits);
   bool refutes_by_cases(guard::Formula f, unsigned depth);
   void try_cases(guard::Formula f, unsigned depth);
@@ -93,8 +96,9 @@ class Propagator {
   std::vector<Node> trail_;
   std::size_t propagated_ = 0;
   bool contradiction_ = false;
-  unsigned cases_left_ = 0;
-  std::uint64_t work_ = 0;
+  unsigned cases_left_ = 0, parts_left_ = 0;
+  static constexpr std::uint64_t kAnyWork = ~std::uint64_t{0};
+  std::uint64_t work_ = 0, last_work_ = kAnyWork;  // propagation stops at the second
   std::vector<Node> stack_;
   std::vector<guard::Formula> parts_;
 };
