@@ -146,6 +146,39 @@ TEST(Invariants, AllStrategiesHaveTheSameOutcomesInTheLibrary) {
   }
 }
 
+/// A key is at one of n places of its bucket, or behind 0 to n others. In the JDK's map it may be the entry's own object, or an equal one.
+TEST(Invariants, AHashTableIsSearchedBucketByBucket) {
+  HS_NEEDS_JDK();
+  const Words search{
+      "--mode", "lazier#",  "--invariant", "search", "--scope", "*=0",     "--max-array-length",
+      "16",     "--unwind", "70",          "--k",    "9",       "--stats", "-q"};
+  const Json own = findings(
+      "examples/invariants/HashTable.java",
+      joined(search, {"--entry", "remove", "--assume-method", "repOK", "--scope", "Node=6"}));
+  EXPECT_EQ(own["stats"]["paths"]["by_outcome"]["returned"], 16 * (2 * 6 + 1));
+  EXPECT_LT(own["stats"]["search"].at("candidates"), 10'000) << "the shapes are 74 613";
+  const Compiled maps("examples/patches/java/util/Maps.java",
+                      "-g -XDsuppressNotes --patch-module java.base=examples/patches");
+  const Json of_jdk =
+      findings("java.util.HashMap",
+               joined(search, {"--entry", "remove(Ljava/lang/Object;)Ljava/lang/Object;", "-cp",
+                               maps.path(), "--assume-method", "java.util.Maps.isVisitedMap",
+                               "--scope", "Node=2", "--scope", "Integer=3"}));
+  EXPECT_EQ(of_jdk["stats"]["paths"]["by_outcome"]["returned"], 16 * (3 * 2 + 1));
+}
+
+TEST(Invariants, AllStrategiesHaveTheSameOutcomesInAHashTable) {
+  HS_NEEDS_JDK();
+  const Compiled compiled("examples/invariants/HashTable.java");
+  const Words table{"--entry", "remove", "--assume-method",    "repOK", "--scope",  "*=0",
+                    "--scope", "Node=1", "--max-array-length", "16",    "--unwind", "20"};
+  std::set<Outcomes> seen;
+  for (const Words& strategy : kStrategies) {
+    seen.insert(outcomes(findings(compiled.path("HashTable.class"), joined(table, strategy))));
+    EXPECT_EQ(seen.size(), 1U) << strategy[1] << " " << strategy[3];
+  }
+}
+
 struct Fault {
   std::string file, entry;
 };

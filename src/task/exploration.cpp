@@ -153,6 +153,7 @@ class Exploration {
                         {"z3, whole questions", asked.z3_seconds}};
     stats.parts = {{"guessed", asked.of_parts.guessed},
                    {"enumerated", asked.of_parts.enumerated},
+                   {"congruence", asked.of_parts.congruence},
                    {"z3", asked.of_parts.z3},
                    {"unknown", asked.of_parts.unknown}};
     for (const solver::SlowQuestion& slow : asked.slowest)
@@ -168,6 +169,7 @@ class Exploration {
     std::map<std::string, std::uint64_t>& search = tail_.stats.search;
     search["questions"] += made.questions;
     search["refused"] += made.refused;
+    search["by_element"] += made.by_element;
     search["remembered"] += made.remembered;
     search["candidates"] += made.candidates;
   }

@@ -7,7 +7,8 @@
 //
 // A question with the answer no costs a walk through all inputs that the path admits. Where questions have cost much, the shapes of all
 // inputs that satisfy the invariant are listed, beside the questions and for not much more; once the list is whole, only those that agree
-// with the path are tried.
+// with the path are tried. Where the input has an array of references, such as the buckets of a hash table, the shapes are too many for
+// that: they are listed element by element, and that list is asked first (src/explore/completions/segment_graph.hpp).
 //
 //   differs: LISSA decides numbers too, one candidate after the other, and forgets the path's own constraints on them.
 #pragma once
@@ -24,12 +25,14 @@
 namespace heapsum::explore {
 
 class KnownInput;
+class SegmentGraph;
 
 /// What was asked, for people.
 struct Searches {
   std::uint64_t questions = 0;
   std::uint64_t remembered = 0;  // of these, answered by an input that was found for another state
   std::uint64_t refused = 0;     // of these, without such an input
+  std::uint64_t by_element = 0;  // of those refused, by what the elements of arrays may be
   std::uint64_t candidates = 0;  // ways through the invariant that were followed to their end
 };
 
@@ -59,13 +62,14 @@ class Completions {
   struct List;
 
   bool is_remembered(const semantics::Config& c);
+  bool is_refuted_by_element(const semantics::Config& c, Result& note);
   void remember(semantics::Config completed);
   std::optional<semantics::Config> of_a_shape(const semantics::Config& c, Result& note);
   bool first_below(const semantics::Config& c, const Keep& keep, std::uint64_t most_candidates,
                    Result& search, std::optional<semantics::Config>& found);
   void go_on_with_list();
   void begin_list();
-  /// Candidates without those of the list.
+  /// Candidates without those of the list and of the segments.
   [[nodiscard]] std::uint64_t of_questions() const;
   bool run(std::vector<semantics::Config> start, const Keep& keep, std::uint64_t most_candidates,
            Result& search, const std::function<bool(const semantics::Config&)>& on_input);
@@ -74,9 +78,10 @@ class Completions {
   std::size_t given_;  // objects that are there from the start
   const guard::Terms& terms_;
   const Budget& budget_;
-  std::vector<KnownInput> found_;  // for the states before, the last first
-  std::unique_ptr<List> list_;     // once questions have cost much
-  std::uint64_t next_list_;        // after so many candidates
+  std::vector<KnownInput> found_;           // for the states before, the last first
+  std::unique_ptr<SegmentGraph> segments_;  // once a path has met an array of references
+  std::unique_ptr<List> list_;              // once questions have cost much
+  std::uint64_t next_list_;                 // after so many candidates
   Searches searches_{};
 };
 

@@ -82,6 +82,11 @@ class Machine {
 
   [[nodiscard]] PolicyName policy_name() const;
   [[nodiscard]] const Bounds& bounds() const { return bounds_; }
+  [[nodiscard]] const syntax::Program& program() const { return *program_; }
+  [[nodiscard]] guard::Terms& terms() const { return *terms_; }
+  [[nodiscard]] guard::Oracle& oracle() const { return *oracle_; }
+  /// Input objects may be at any distance from now on.
+  void lift_k() { bounds_.k = kUnbounded; }
   [[nodiscard]] const RuleCounts& fired() const { return fired_; }
   void limit(Limits limits) { limits_ = std::move(limits); }
   /// Which forced decisions the history keeps; unset: all. It keeps those that split the path in any case.

@@ -9,6 +9,7 @@
 #include <heapsum/semantics/input_heap.hpp>
 
 #include "completions/fit.hpp"
+#include "completions/segment_graph.hpp"
 #include "completions/shape.hpp"
 #include "search.hpp"
 #include "spent.hpp"
@@ -68,8 +69,12 @@ Completions::~Completions() = default;
 bool Completions::has_one(Config& c, Result& note) {
   ++searches_.questions;
   if (is_remembered(c)) return ++searches_.remembered, true;
+  if (is_refuted_by_element(c, note)) return ++searches_.refused, ++searches_.by_element, false;
+  const std::uint64_t before = of_questions();
   auto found = completed(c, note);
   if (!found) return ++searches_.refused, false;
+  // Arrays have many shapes: only questions that the segments should have refused lead to a list.
+  if (segments_ && next_list_ != kNoList) next_list_ += of_questions() - before;
   if (found->is_unsure()) c.unsure = guard::yes();
   if (!found->is_unsure() && found->path.model()) remember(*std::move(found));
   return true;
@@ -82,6 +87,15 @@ bool Completions::is_remembered(const Config& c) {
   if (at == found_.end()) return false;
   std::rotate(found_.begin(), at, at + 1);
   return true;
+}
+
+bool Completions::is_refuted_by_element(const Config& c, Result& note) {
+  if (!decides_shapes(machine_.policy_name()) || !SegmentGraph::is_for(machine_, c)) return false;
+  if (!segments_) {
+    segments_ = std::make_unique<SegmentGraph>(machine_, budget_);
+    searches_.candidates += segments_->candidates();
+  }
+  return segments_->refutes(c, note);
 }
 
 void Completions::remember(Config completed) {
@@ -162,7 +176,8 @@ void Completions::begin_list() {
 }
 
 std::uint64_t Completions::of_questions() const {
-  return searches_.candidates - (list_ ? list_->candidates : 0);
+  return searches_.candidates - (list_ ? list_->candidates : 0) -
+         (segments_ ? segments_->candidates() : 0);
 }
 
 /// True where the search came to its end. `on_input` is told each input that satisfies the invariant, and says whether to go on.

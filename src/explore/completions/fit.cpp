@@ -143,7 +143,8 @@ class Fitting {
       const Location theirs = (*r.targets)[v];
       const bool is_it = known ? theirs == *known : is_new_here(r, theirs) && match(theirs, mine);
       // Of which was decided only that it is not null.
-      const bool is_some = theirs.is_uninitialised() && !mine.is_null();
+      const bool is_some =
+          theirs.is_uninitialised() && !mine.is_null() && picked(r).is_uninitialised();
       if (!is_it && !is_some) continue;
       model_.set(r.choice, v);
       return true;

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "completions/segment_graph.hpp"
+
+#include <deque>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "completions/forget.hpp"
+#include "spent.hpp"
+
+namespace heapsum::explore {
+
+using semantics::Config;
+using semantics::Location;
+using semantics::OutcomeKind;
+
+namespace {
+
+// Candidates that may be spent: some for nothing, and more for each state that was like another.
+constexpr std::uint64_t kFreeCandidates = 20'000, kCandidatesPerMeeting = 500;
+constexpr std::size_t kMostSegments = 50'000;
+constexpr std::size_t kMostWords = 16'000'000;  // of all likenesses: 128 MB
+
+/// Errors and other cuts count as a yes. The plain search then tells the user of those that an input really has.
+bool says_no(const semantics::Outcome& outcome) {
+  return outcome.kind == OutcomeKind::excluded || outcome.kind == OutcomeKind::infeasible ||
+         (outcome.kind == OutcomeKind::cut && outcome.bound == semantics::Bound::inputs);
+}
+
+bool is_array_of_references(const syntax::Program& program, const Config& c, Location l) {
+  return l.is_input() && syntax::is_array(program, c.heap[l].of) &&
+         syntax::element_type(program, c.heap[l].of).is_reference();
+}
+
+/// The next step reads a reference of an array of the input that nobody has read.
+bool is_at_new_element(const syntax::Program& program, const Config& c) {
+  const auto* given = std::get_if<semantics::Return>(&c.control);
+  if (given == nullptr || c.kont.empty()) return false;
+  const auto* k = std::get_if<semantics::RightOf>(&c.kont.top());
+  if (k == nullptr || !std::holds_alternative<syntax::ReadElement>(program[k->at].node))
+    return false;
+  const Location array = c.current(std::get<semantics::Reference>(k->left)).location();
+  const auto index = std::get<guard::NumberTerm>(given->value);
+  if (!is_array_of_references(program, c, array) || !index.is_literal() || index.value() < 0)
+    return false;
+  const semantics::Fields& fields = c.heap[array].fields;
+  const std::size_t slot = syntax::element_slot(static_cast<std::size_t>(index.value())).index();
+  return slot < fields.size() &&
+         std::get<semantics::Reference>(fields[slot]).location().is_uninitialised();
+}
+
+}  // namespace
+
+class SegmentGraph::Builder {
+ public:
+  explicit Builder(SegmentGraph& graph) : graph_(graph), machine_(graph.machine_) {}
+
+  /// False where it is given up.
+  bool build(const Budget& budget) {
+    for (Config& c : machine_.start()) open_.push_back({std::move(c), kStart, nullptr});
+    while (!open_.empty()) {
+      if (graph_.candidates_ > most_candidates_ || segments_ > kMostSegments || words_ > kMostWords)
+        return false;
+      if (spent(budget, 0, 0) != Stop::finished) return false;
+      Open next = std::move(open_.back());
+      open_.pop_back();
+      next.state.ended() ? end(next) : follow(std::move(next));
+    }
+    return true;
+  }
+
+ private:
+  /// The states that come from one first look at an element: they forget what came after it.
+  struct Walk {
+    Mark mark;
+    std::map<Likeness, std::size_t> nodes{};
+  };
+  struct Open {
+    Config state;
+    std::size_t from;            // the node at which its segment began
+    std::shared_ptr<Walk> walk;  // null: no element was looked at
+  };
+
+  /// To the next fork or element, or for a while.
+  void follow(Open o) {
+    constexpr std::uint64_t kWhile = 1'000;  // steps
+    std::vector<Config> forks;
+    for (const std::uint64_t last = o.state.steps + kWhile;
+         o.state.steps < last && forks.empty() && !o.state.ended();) {
+      if (is_at_new_element(machine_.program(), o.state)) {
+        if (!o.walk) o.walk = std::make_shared<Walk>(mark_of(o.state));
+        if (can_forget(machine_.program(), o.state, o.walk->mark)) return end_segment(std::move(o));
+      }
+      machine_.advance(o.state, forks, kWhile);
+    }
+    for (Config& c : forks) open_.push_back({std::move(c), o.from, o.walk});
+    open_.push_back(std::move(o));
+  }
+
+  /// The state goes on unless one like it does. It waits for all others, so that states meet early where they meet at all.
+  void end_segment(Open o) {
+    const Config input = machine_.start_again(o.state);
+    const auto [node, is_new] = o.walk->nodes.try_emplace(
+        forget(machine_, o.state, input.heap, o.walk->mark), graph_.edges_.size());
+    add_segment(o.from, input, node->second);
+    if (!is_new) return most_candidates_ += kCandidatesPerMeeting, leave(o.state);
+    graph_.edges_.emplace_back();
+    words_ += node->first.size();
+    std::vector<Config> sides;
+    machine_.step(o.state, sides);
+    sides.insert(sides.begin(), std::move(o.state));
+    for (Config& c : sides) open_.push_front({std::move(c), node->second, o.walk});
+  }
+
+  void end(const Open& o) {
+    ++graph_.candidates_;
+    if (!says_no(o.state.outcome())) add_segment(o.from, machine_.start_again(o.state), kEnd);
+    leave(o.state);
+  }
+
+  void add_segment(std::size_t from, const Config& input, std::size_t to) {
+    graph_.edges_[from].push_back({Segment(machine_, input), to});
+    ++segments_;
+  }
+
+  void leave(const Config& c) {
+    graph_.heaps_left_out_ |= !c.heaps_left_out.is_false();
+    graph_.arrays_left_out_ |= !c.arrays_left_out.is_false();
+  }
+
+  SegmentGraph& graph_;
+  semantics::Machine& machine_;
+  std::deque<Open> open_{};  // the last is next
+  std::uint64_t most_candidates_ = kFreeCandidates;
+  std::size_t segments_ = 0, words_ = 0;
+};
+
+bool SegmentGraph::is_for(const semantics::Machine& machine, const Config& c) {
+  if (!machine.bounds().symbolic_alias || !machine.bounds().symbolic_null) return false;
+  for (std::size_t i = 0; i < c.heap.input_count(); ++i)
+    if (is_array_of_references(machine.program(), c, Location::input(i))) return true;
+  return false;
+}
+
+/// An object that is forgotten is found again as a new one, and that may be further away than k admits.
+SegmentGraph::SegmentGraph(semantics::Machine machine, const Budget& budget)
+    : machine_(std::move(machine)) {
+  machine_.lift_k();
+  machine_.remember([](const semantics::Event&) { return false; });
+  if (!Builder(*this).build(budget)) edges_.clear();
+}
+
+/// Depth first, so that a way is seen after few segments where there is one.
+template <typename Agrees>
+bool SegmentGraph::has_way(const Agrees& agrees) const {
+  std::vector<bool> is_reached(edges_.size(), false);
+  std::vector<std::pair<std::size_t, std::size_t>> way{{kStart, 0}};  // nodes, with their next edge
+  while (!way.empty() && !is_reached[kEnd]) {
+    auto& [node, next] = way.back();
+    if (next == edges_[node].size()) {
+      way.pop_back();
+      continue;
+    }
+    const Edge& edge = edges_[node][next++];
+    if (is_reached[edge.to] || !agrees(edge.segment)) continue;
+    is_reached[edge.to] = true;
+    way.emplace_back(edge.to, 0);
+  }
+  return is_reached[kEnd];
+}
+
+/// By references alone first: that asks no solver.
+bool SegmentGraph::refutes(const Config& c, Result& note) {
+  if (edges_.empty()) return false;
+  const Config input = machine_.start_again(c);
+  std::map<guard::Formula, bool> admitted;
+  const auto agrees_in_all = [&](const Segment& s) {
+    const auto [at, is_new] = admitted.try_emplace(s.condition_on(input, machine_.terms()));
+    if (is_new) at->second = machine_.oracle().ask(c.path, at->first).may_hold();
+    return at->second;
+  };
+  if (has_way([&](const Segment& s) { return s.has_shape_of(input); }) && has_way(agrees_in_all))
+    return false;
+  note.heaps_left_out |= heaps_left_out_;
+  note.arrays_left_out |= arrays_left_out_;
+  return true;
+}
+
+}  // namespace heapsum::explore

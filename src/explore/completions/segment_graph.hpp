@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// The ways through an invariant, listed element by element: what shows that a path has no valid input, without going through all shapes.
+//
+// An invariant walks the buckets of a hash table one after the other. If a path has a cycle in the last bucket, a plain search finds
+// that out once for each way to fill the buckets before it. Here the invariant runs once, on any input, and forgets what it has decided
+// whenever it comes to a new element of an array of references. States that are alike then are one node of a graph; a way from one
+// to the next is a segment. Sixteen buckets with ten entries have five million shapes, and a thousand segments.
+//
+// What is forgotten may be anything when it is read again, so each run of the invariant is a way through the graph. Where no way to
+// the end agrees with a path, the path has no valid input. That a way agrees says nothing. docs/decisions/0015-a-search-that-forgets.md.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include <heapsum/explore/engine.hpp>
+#include <heapsum/semantics/machine.hpp>
+
+#include "completions/segment.hpp"
+
+namespace heapsum::explore {
+
+class SegmentGraph {
+ public:
+  /// The state has met an array of references, and a field that is read again may hold what it held.
+  static bool is_for(const semantics::Machine& machine, const semantics::Config& c);
+
+  /// The machine is of a lazy policy; its program assumes the invariant and ends. Where forgetting does not pay, or the budget is
+  /// spent, the graph is given up and refutes nothing.
+  SegmentGraph(semantics::Machine machine, const Budget& budget);
+
+  /// No input that c admits satisfies the invariant; then it is noted what the bounds left out. False says nothing.
+  bool refutes(const semantics::Config& c, Result& note);
+  /// Ways through the invariant that were followed to their end.
+  [[nodiscard]] std::uint64_t candidates() const { return candidates_; }
+
+ private:
+  class Builder;
+  struct Edge {
+    Segment segment;
+    std::size_t to;
+  };
+  static constexpr std::size_t kStart = 0, kEnd = 1;
+
+  template <typename Agrees>
+  [[nodiscard]] bool has_way(const Agrees& agrees) const;
+
+  semantics::Machine machine_;
+  std::vector<std::vector<Edge>> edges_{2};  // by node; empty: it was given up
+  std::uint64_t candidates_ = 0;
+  bool heaps_left_out_ = false, arrays_left_out_ = false;
+};
+
+}  // namespace heapsum::explore
