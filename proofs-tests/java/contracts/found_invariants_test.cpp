@@ -99,13 +99,13 @@ struct Source {
 };
 
 std::vector<std::string> found_in(const Source& source) {
-  const ToolRun run = heapsum({"contract", source.file, "--invariants"});
+  const ToolRun run = heapsum({"contract", source.file, "--invariants", "--timeout", "0"});
   EXPECT_EQ(run.exit_code, 0) << run.err;
   return lines_of(run.out);
 }
 
 Json report_of(const std::string& file, const std::vector<std::string>& more) {
-  std::vector<std::string> words{"check", file, "--report", "json"};
+  std::vector<std::string> words{"check", file, "--timeout", "0", "--report", "json"};
   words.insert(words.end(), more.begin(), more.end());
   const ToolRun run = heapsum(words);
   EXPECT_FALSE(run.out.empty()) << run.err;
@@ -185,6 +185,13 @@ TEST(FoundInvariants, AreNoneOfFieldsThatOthersWriteOrThatAFailureLeavesWrong) {
   for (const char* method : {"atSeen", "atMark", "atOpen", "atInside"})
     EXPECT_EQ(with.at(std::string("Broken.") + method), "violation") << method;
   EXPECT_NE(with.at("Broken.atBare"), "safe");
+}
+
+TEST(FoundInvariants, EndWhereAnInvariantOfTheSourceIsFalse) {
+  HS_NEEDS_JDK();
+  const Source source(
+      "Odd.java", "class Odd { private int n; /*@ invariant n != 1; @*/ void set() { n = 1; } }\n");
+  EXPECT_TRUE(has(found_in(source), "invariant n >= 0;"));
 }
 
 TEST(FoundInvariants, AreForSourcesOfClassesWithObjects) {

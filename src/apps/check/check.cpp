@@ -212,7 +212,7 @@ bool are_safe(const std::vector<CheckedMethod>& checked) {
       checked, [](const CheckedMethod& m) { return m.method.verdict == Verdict::safe; });
 }
 
-/// Those that are not safe, again.
+/// Those that are not safe, again, where there are other invariants than before.
 void again(const Again& assuming, const Settings& settings, std::vector<CheckedMethod>& checked,
            std::vector<report::FoundInvariants>& invariants) {
   auto second = assuming(methods_of(checked));
@@ -222,6 +222,10 @@ void again(const Again& assuming, const Settings& settings, std::vector<CheckedM
     return;
   }
   Second with = std::move(second).value();
+  const auto is_same = [](const auto& a, const auto& b) {
+    return a.of == b.of && a.conditions == b.conditions;
+  };
+  if (std::ranges::equal(with.invariants, invariants, is_same)) return;
   std::vector<CheckedMethod> more = Checker(with.targets, settings).all();
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped) continue;

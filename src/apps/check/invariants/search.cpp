@@ -69,6 +69,14 @@ std::set<std::string> refuted(const report::CheckFindings& found) {
   return all;
 }
 
+/// Check shortens long clauses.
+bool is_among(const std::string& condition, const std::set<std::string>& shown) {
+  return std::ranges::any_of(shown, [&](std::string_view one) {
+    return one.ends_with("...") ? condition.starts_with(one.substr(0, one.size() - 3))
+                                : condition == one;
+  });
+}
+
 /// A method that fails does not say what its bounds leave out.
 void rest_on(const report::CheckFindings& found, FoundInvariants& made) {
   using report::Verdict;
@@ -139,8 +147,8 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     const report::CheckFindings found = judged(targets.value(), *how);
     rest_on(found, made);
     const std::set<std::string> wrong = refuted(found);
-    if (wrong.empty()) break;
-    std::erase_if(kept, [&](const Candidate& c) { return wrong.contains(c.text()); });
+    if (std::erase_if(kept, [&](const Candidate& c) { return is_among(c.text(), wrong); }) == 0)
+      break;
   }
   if (!std::ranges::all_of(kept, &Candidate::is_own)) {
     made.verdict = std::max(made.verdict, report::Verdict::inconclusive);
