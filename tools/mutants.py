@@ -33,7 +33,7 @@ TESTS = ["rules_test", "clauses_test", "syntax_contracts_test", "stretch_test", 
          "orders_test", "solver_chain_test", "nearby_test", "evaluator_test", "index_table_test",
          "verify_stack_test", "verify_objects_test"]
 # These start many virtual machines.
-JAVA_TESTS = ["hostile_test", "java_run_test", "java_stub_test", "java_check_test", "java_examples_test"]
+JAVA_TESTS = ["hostile_test", "java_run_test", "java_runtime_test", "java_stub_test", "java_check_test", "java_examples_test"]
 # First where the fault is in a file whose path begins so; the first line that fits counts.
 FIRST_TESTS = {
     "src/apps/prob/profile": ["profile_test"],
@@ -50,8 +50,11 @@ FIRST_TESTS = {
     "src/apps/testgen": ["testgen_test", "java_testgen_test", "stopped_formats_test"],
     "src/jml": ["java_frames_test", "java_by_contract_test", "weave_test"],
     "src/induction": ["induction_test", "java_tasks_test"],
+    "src/guard/model": ["long_paths_test", "evaluator_test"],
     "src/guard/extent": ["extent_test"],
     "src/guard/settled": ["settled_test"],
+    "src/solver/parts/congruence": ["congruence_test"],
+    "src/solver/sat/propagat": ["propagator_test"],
     "src/solver/parts": ["repair_test", "small_sets_test", "doubt_test", "float_solver_test", "solver_chain_test", "solver_layers_test"],
     "src/solver": ["difference_graph_test", "propagator_test", "solver_layers_test"],
     "src/options/check": ["check_bounds_test"],
@@ -74,9 +77,13 @@ FIRST_TESTS = {
     "semantics/policies": ["clauses_test", "calls_by_contract_test", "calls_by_contract_random_test"],
     "semantics/join": ["merging_test", "join_test"],
     "src/explore/frontier": ["merging_test", "join_test"],
+    "src/explore/completions/segment": ["segments_test"],
+    "src/explore/completions/forget": ["segments_test"],
     "src/lower/own_code": ["java_cases_test"],
     "src/lower/unknown": ["java_implementations_test", "java_unknown_test"],
-    "src/lower/models/kept": ["java_implementations_test", "java_cases_test"],
+    "src/lower/models/texts/kept": ["java_implementations_test", "java_cases_test"],
+    "src/lower/models/texts/arrays": ["java_runtime_test"],
+    "src/lower/models/texts/util": ["java_identity_test"],
     "src/lower": ["java_cases_test", *JAVA_TESTS],
 }
 LEFT = "survives the first tests"

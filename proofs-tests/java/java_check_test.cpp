@@ -264,11 +264,11 @@ TEST(JavaCheck, AnInterfaceWithoutAClassIsNotSafe) {
 TEST(JavaCheck, WhatIsUnsupportedIsNeverSafe) {
   HS_NEEDS_JDK();
   const ScratchFile file(
-      "class T { static long now(int i) { return i > 3 ? System.nanoTime() : i; } }", ".java");
+      "class T { static long now(int i) { return i > 3 ? Thread.activeCount() : i; } }", ".java");
   const ToolRun run = heapsum({"check", file.name(), "--entry", "T.now", "--report", "json"});
   EXPECT_EQ(run.exit_code, 5) << run.out << run.err;
   const Json found = Json::parse(run.out);
-  EXPECT_NE(found["methods"][0]["reasons"].dump().find("nanoTime"), std::string::npos)
+  EXPECT_NE(found["methods"][0]["reasons"].dump().find("activeCount"), std::string::npos)
       << found["methods"].dump(1);
 }
 

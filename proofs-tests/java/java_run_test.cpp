@@ -30,29 +30,6 @@ TEST_P(Concrete, ProgramsGiveWhatJavaGives) {
   EXPECT_EQ(expect_what_java_gives(Compiled(kPrograms, GetParam()), kClasses), 200U);
 }
 
-class Main : public ::testing::TestWithParam<const char*> {};
-
-INSTANTIATE_TEST_SUITE_P(Programs, Main,
-                         ::testing::Values("Starts", "JdkClasses", "FloatText", "Failures",
-                                           "Formats", "EnumCollections", "Copies", "Suppressed",
-                                           "ClassObjects", "Atomics", "Utilities", "Numbers",
-                                           "Messages"));
-
-TEST_P(Main, PrintsWhatJavaPrints) {
-  HS_NEEDS_JDK();
-  const std::string name = GetParam();
-  const Compiled classes("proofs-tests/java/printing/" + name + ".java");
-  const ToolRun java =
-      shell(jdk_home() + "/bin/java -Dfile.encoding=UTF-8 -cp " + classes.path() + " " + name);
-  ASSERT_EQ(java.exit_code, 0) << java.err;
-  const Json found = findings(classes.path(name + ".class"), {});
-  ASSERT_EQ(found["paths"].size(), 1U);
-  EXPECT_EQ(found["paths"][0]["outcome"], "returned");
-  EXPECT_EQ(found["paths"][0]["printed"], java.out);
-  const ToolRun text = heapsum({"run", classes.path(name + ".class"), "--quiet"});
-  EXPECT_EQ(text.out.substr(0, java.out.size()), java.out);
-}
-
 /// As a newer compiler would have made it.
 void set_version(const std::string& class_file, char major) {
   std::fstream file(class_file, std::ios::in | std::ios::out | std::ios::binary);
@@ -153,7 +130,7 @@ TEST(JavaRun, WhatCannotBeLoweredEndsThePathThatGetsThere) {
   const std::string source = folder.write("Half.java", std::string_view(R"(class Half {
   static int half(int n) {
     if (n > 0) return n / 2;
-    long now = System.nanoTime();
+    long now = Thread.activeCount();
     return (int) now;
   }
 })"));
@@ -164,7 +141,7 @@ TEST(JavaRun, WhatCannotBeLoweredEndsThePathThatGetsThere) {
   const ToolRun list =
       heapsum({"run", classes.path("Half.class"), "--entry", "half", "--list-unsupported"});
   EXPECT_EQ(list.exit_code, 0);
-  EXPECT_EQ(list.out, "Half.half (Half.java:4): a call of java.lang.System.nanoTime\n");
+  EXPECT_EQ(list.out, "Half.half (Half.java:4): a call of java.lang.Thread.activeCount\n");
 }
 
 /// The longest that a class file may have: blocks are walked without recursion.

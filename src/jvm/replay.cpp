@@ -29,8 +29,11 @@ constexpr std::string_view kReflection =
 constexpr std::string_view kLines =
 #include "lines.txt"
     ;
-constexpr std::string_view kNoLines =
-#include "no_lines.txt"
+constexpr std::string_view kByAsm =
+#include "changes_by_asm.txt"
+    ;
+constexpr std::string_view kByClassfile =
+#include "changes_by_classfile.txt"
     ;
 constexpr std::string_view kStubs =
 #include "stubs.txt"
@@ -38,7 +41,9 @@ constexpr std::string_view kStubs =
 constexpr std::string_view kUnknown =
 #include "unknown.txt"
     ;
-constexpr std::string_view kImports = "import jdk.internal.org.objectweb.asm.*;";  // of kLines
+constexpr std::string_view kAsmImports = "import jdk.internal.org.objectweb.asm.*;",
+                           kClassfileImports =
+                               "import java.lang.classfile.*; import java.lang.constant.*;";
 constexpr std::chrono::seconds kStart{60};     // to compile the program there, on a busy machine
 constexpr std::chrono::seconds kToAnswer{20};  // beyond the time of the call, on a busy machine
 constexpr std::string_view kGoesOn = "last ";  // before an answer: something of the call goes on
@@ -157,11 +162,11 @@ void Machine::start() {
 
 void Machine::begin() {
   const std::string source = scratch_->path() + "/Replay.java";
-  std::ofstream(source) << (has_lines_ ? kImports : "") << kReplay << kReflection << kStubs
-                        << kUnknown << (has_lines_ ? kLines : kNoLines);
+  std::ofstream(source) << (has_asm_ ? kAsmImports : kClassfileImports) << kReplay << kReflection
+                        << kStubs << kUnknown << kLines << (has_asm_ ? kByAsm : kByClassfile);
   cage::Command java = tool(home_, "java", class_path_, scratch_->path());
   java.walls = trust_ == Trust::trusted ? cage::Walls::open : cage::Walls::closed;
-  if (has_lines_)
+  if (has_asm_)
     java.words.insert(java.words.end(),
                       {"--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"});
   java.words.insert(java.words.end(), {"-esa", "-XX:-OmitStackTraceInFastThrow", source,
@@ -181,7 +186,7 @@ Ending Machine::greeted(const cage::Patience& patience) {
   if (is_ready_) return {};
   Ending end = unanswered(patience);
   if (end.kind != Ending::Kind::ended) return end;
-  if (std::exchange(has_lines_, false)) {
+  if (std::exchange(has_asm_, false)) {
     begin();
     return java_ ? greeted(patience) : failure_;
   }

@@ -52,7 +52,7 @@ syntax::Method entry_method(const syntax::Program& program) {
 void Entry::enter(syntax::Program& program, const MethodPlace& place, const std::string& of) {
   if (classfile::is_of_the_runtime(of)) {
     parts_.stubs.is_about_runtime();
-    parts_.kept.is_about_runtime();
+    parts_.kept.leave_library_raw();
     parts_.implementations.is_about_runtime();
     parts_.mentioned.is_about_runtime();
   }

@@ -126,6 +126,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
+  if (start.is_library_raw) world.kept.leave_library_raw();
   if (bodies == Bodies::own) world.deadline = start.deadline;
   world.by_contract = start.by_contract;
   const auto entry = find_entry(world, start.entry);

@@ -9,7 +9,7 @@ namespace heapsum::lower {
 
 namespace {
 
-// A boolean of models/identity.txt, and the classes that have it.
+// A boolean of models/texts/identity.txt, and the classes that have it.
 constexpr std::string_view kIsShared = "is-shared";
 constexpr std::string_view kShared[] = {
     "java/lang/String", "java/lang/Integer",   "java/lang/Long",   "java/lang/Short",

@@ -25,11 +25,26 @@ namespace fs = std::filesystem;
 constexpr std::chrono::minutes kCompile{2};
 constexpr std::size_t kClasses = 10'000;  // that a source may become
 
+/// "src" of "src/p/q/C.java", where that says `package p.q;`. Empty: it has no package, or lies elsewhere.
+std::string source_root(const std::string& program) {
+  const auto text = read_file(program);
+  std::string package = ";";
+  for (fs::path at = fs::absolute(program).lexically_normal().parent_path();
+       text && at.has_relative_path(); at = at.parent_path()) {
+    package.insert(0, at.filename().string());
+    if (text.value().find("package " + package) != std::string::npos)
+      return at.parent_path().string();
+    package.insert(0, 1, '.');
+  }
+  return {};
+}
+
 /// javac runs nothing of the program. Where no walls can be closed, it runs all the same.
 cage::Command compilation(const Wanted& wanted, const std::vector<std::string>& sources,
                           const std::string& home, const std::string& into) {
   // As javac itself: without a class path it looks for other classes in the working directory.
-  const std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
+  std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
+  if (const std::string root = source_root(wanted.program); !root.empty()) class_path += ":" + root;
   cage::Command javac = jvm::tool(home, "javac", class_path, into);
   javac.readable.insert(javac.readable.end(), sources.begin(), sources.end());
   javac.limits.files = kClasses;

@@ -102,7 +102,7 @@ class Machine {
   Trust trust_;
   std::optional<cage::Scratch> scratch_{};
   std::unique_ptr<cage::Companion> java_{};
-  bool has_lines_ = true;  // the runtime can mark lines
+  bool has_asm_ = true;    // until a start fails: Java 25 changes class files by another library
   bool is_ready_ = false;  // the machine that runs has said so
   Ending failure_{};       // why there is none
 };

@@ -101,6 +101,7 @@ struct Start {
   std::vector<CalleeContract> by_contract{};  // methods of which calls do what their contracts say
   // What unknowns of abstract types of the runtime are, instead of the usual, as people write it: "List", "java.util.Map$Entry".
   std::map<std::string, std::vector<std::string>> implementations{};
+  bool is_library_raw = false;  // nothing is assumed of the runtime's objects in the input
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.

@@ -16,6 +16,7 @@ public class Messages {
     say(() -> List.of(1).get(1)); say(() -> Arrays.asList(1, 2).get(9)); say(() -> new ArrayList<>(List.of(1)).remove(-1));
     say(() -> new ArrayList<Integer>(-3)); say(() -> Objects.checkIndex(4, 2)); say(() -> { throw new ArrayIndexOutOfBoundsException(4); });
     say(() -> { try { return at[9]; } finally { at[0]++; } });
+    say(() -> Objects.checkFromToIndex(3, 2, 5)); say(() -> Objects.checkFromIndexSize(3, 4, 5));
     say(() -> new int[][] {{1}, {2, 3}}[0][1]);
   }
 }

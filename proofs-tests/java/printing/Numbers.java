@@ -12,7 +12,7 @@ public class Numbers {
     for (double x : new double[] {0.0, -0.0, 1.5, -1.5, 2.5, 1e300, 5e-324, Double.NaN, Double.NEGATIVE_INFINITY, 1e15 + 0.3, 2}) {
       System.out.println(x + ": " + Math.sqrt(x) + " " + Math.floor(x) + " " + Math.ceil(x) + " " + Math.rint(x) + " " + Math.round(x) + " "
           + Math.nextUp(x) + " " + Math.ulp(x) + " " + Math.getExponent(x) + " " + Math.copySign(2.0, x) + " " + Math.scalb(x, 10) + " "
-          + Math.max(x, -0.0) + " " + Math.min(0.0, x) + " " + Math.signum(x) + " " + Math.abs(x) + " " + Math.hypot(x, 3) + " " + Math.cbrt(x));
+          + Math.max(x, -0.0) + " " + Math.min(0.0, x) + " " + Math.signum(x) + " " + Math.abs(x) + " " + Math.hypot(x, 3) + " " + StrictMath.cbrt(x));
       System.out.println(Double.doubleToRawLongBits(x) + " " + Double.longBitsToDouble(Double.doubleToLongBits(x) + 1) + " " + Double.hashCode(x)
           + " " + Float.floatToIntBits((float) x) + " " + Float.intBitsToFloat(Float.floatToRawIntBits((float) x) ^ 1) + " " + Math.nextDown((float) x)
           + " " + (float) Math.sqrt((float) x) + " " + Math.pow(x, 3));

@@ -63,6 +63,19 @@ Generic TypeArguments::of(const Value& v) const {
   return Generics::type(v.type.of.starts_with('[') ? v.type.of : "L" + v.type.of + ";");
 }
 
+bool TypeArguments::promises_elements(const Value& all, const std::string& of,
+                                      const std::string& target) const {
+  if (!is_followed()) return false;
+  World& world = method_.world;
+  const auto iterator = world.hierarchy.method(of, "iterator", "()Ljava/util/Iterator;");
+  const auto next = world.hierarchy.method("java/util/Iterator", "next", "()Ljava/lang/Object;");
+  if (!iterator || !next) return false;
+  Value element{object(std::string(kObject))};
+  element.generic =
+      world.generics.result(world.generics.result(this->of(all), {}, *iterator), {}, *next);
+  return promises(element, target);
+}
+
 bool TypeArguments::promises(const Value& v, const std::string& target) const {
   World& world = method_.world;
   if (v.type.kind != Type::Kind::object || !world.entry.has_input()) return false;

@@ -80,10 +80,7 @@ syntax::ExprId ArrayLoops::nested(const std::string& type, const std::vector<Val
 bool ArrayLoops::copied(const classfile::MethodRef& ref) {
   const std::string type(ref.owner.name);
   if (!type.starts_with('[') || ref.name != "clone") return false;
-  if (!is_exact(method_.world.hierarchy, type)) {
-    const std::string of = classfile::java_name(element_of(type));
-    return stack_.unsupported(fmt::format("a copy of an array of {}", of)), true;
-  }
+  if (!is_exact(method_.world.hierarchy, type)) return false;
   const Value popped = refs_.received(stack_.pop(), object(type));
   stack_.spill_effects();
   const Value from = stack_.in_variable(popped);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"
+#include "models/models.hpp"
 
 namespace heapsum::lower {
 
@@ -14,17 +15,33 @@ namespace {
 using classfile::MethodRef;
 using classfile::Opcode;
 
+/// T, where the instruction is `new T[n]` or `T[]::new`; else empty.
+std::string new_elements(const MethodCode& method, const classfile::Instruction& i) {
+  if (i.opcode == Opcode::anewarray)
+    return std::string(method.named<classfile::ClassConstant>(i).name);
+  if (i.opcode != Opcode::invokedynamic) return {};
+  const auto& site = method.named<classfile::InvokeDynamic>(i);
+  const auto& given = method.file().bootstrap_methods[site.bootstrap_method].arguments;
+  const auto* m =
+      given.empty() ? nullptr
+                    : std::get_if<classfile::MethodTypeConstant>(&method.file().pool[given.back()]);
+  if (m == nullptr || !m->type->returns || !m->type->returns->is_array()) return {};
+  const classfile::FieldType element = element_of(name_of(*m->type->returns));
+  return element.is_reference() ? name_of(element) : std::string{};
+}
+
 }  // namespace
 
 bool CallInstructions::instruction(const classfile::Instruction& i) {
   if (i.opcode < Opcode::invokevirtual || i.opcode >= Opcode::invokedynamic) return false;
   const auto& ref = method_.named<MethodRef>(i);
   if (frames_.instruction(i, ref)) return true;
-  if (i.opcode == Opcode::invokestatic) refs_.start(ref);
+  const bool of_class = i.opcode == Opcode::invokestatic;
+  if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref)) return true;
+  if (of_class) refs_.start(ref);
   std::vector<Value> values = arguments(ref.type->parameters);
   if (ref.name == "<init>") return construct(ref, values), true;
   if (modelled(ref) || hashed_in_table(ref, values)) return true;
-  const bool of_class = i.opcode == Opcode::invokestatic;
   Member m =
       method_.world.calls.call(ref, of_class                            ? CallKind::of_class
                                     : i.opcode == Opcode::invokespecial ? CallKind::of_this_class
@@ -102,6 +119,12 @@ std::vector<Value> CallInstructions::arguments(
 bool CallInstructions::modelled(const MethodRef& ref) {
   if (loops_.copied(ref)) return true;
   const bool is_language = method_.world.hierarchy.find(std::string(kString)).file == nullptr;
+  if (!is_language && ref.owner.type.is_array() && ref.name == "clone" &&
+      ref.descriptor == "()Ljava/lang/Object;") {
+    return call_model(ref,
+                      {"java/util/Arrays", "cloned", "([Ljava/lang/Object;)Ljava/lang/Object;"}),
+           true;
+  }
   if (!is_language || ref.owner.name != kString || ref.name != "length") return false;
   const Value on = refs_.received(stack_.pop(), object(std::string(kString)));
   const syntax::ExprId of = expr_.use(on);
@@ -110,7 +133,7 @@ bool CallInstructions::modelled(const MethodRef& ref) {
   return true;
 }
 
-/// The static method by which a hash table spreads hashes is told which table asks (hash-in, models/util.txt).
+/// The static method by which a hash table spreads hashes is told which table asks (hash-in, models/texts/util.txt).
 bool CallInstructions::hashed_in_table(const MethodRef& ref, const std::vector<Value>& values) {
   constexpr std::string_view kTables[] = {"java/util/HashMap", "java/util/IdentityHashMap"};
   const std::string table(ref.owner.name), in = method_.owner().name;
@@ -126,14 +149,71 @@ bool CallInstructions::hashed_in_table(const MethodRef& ref, const std::vector<V
   }
   std::vector<Value> all{asks};
   all.insert(all.end(), values.begin(), values.end());
-  const std::string descriptor = fmt::format("(L{};{}", table, ref.descriptor.substr(1));
-  const Member hash{
-      {},
-      method_.world.models.resolved(fmt::format("{{call {} hash-in {}}}", table, descriptor)),
-      {}};
-  const std::string owner = method_.world.models.resolved(fmt::format("{{{}}}", table));
-  give(ref, expr_.constant({}, syntax::Variable{owner}), hash, all);
+  call_model(ref, {table, "hash-in", fmt::format("(L{};{}", table, ref.descriptor.substr(1))}, all);
   return true;
+}
+
+/// The class of this code has a model for such calls (models/models.hpp).
+bool CallInstructions::called_instead(const MethodRef& ref, bool of_class) {
+  const std::string& in = method_.owner().name;
+  const std::string receiver = of_class ? "" : descriptor_of(ref.owner.type);
+  const ModelName instead{in.substr(0, in.find('$')), fmt::format("instead-of-{}", ref.name),
+                          fmt::format("({}{}", receiver, ref.descriptor.substr(1))};
+  if (!model(instead.owner, instead.name, instead.descriptor)) return false;
+  call_model(ref, instead);
+  return true;
+}
+
+/// System.arraycopy of what is known to be an array: the program needs no other classes of arrays for it.
+bool CallInstructions::copied_by_type(const MethodRef& ref) {
+  if (ref.owner.name != "java/lang/System" || ref.name != "arraycopy" ||
+      ref.descriptor != "(Ljava/lang/Object;ILjava/lang/Object;II)V")
+    return false;
+  const Type from = stack_.below_top(ref.type->parameters.size() - 1).type;
+  if (from.kind != Type::Kind::object || !from.of.starts_with('[')) return false;
+  const ModelName copy{std::string(ref.owner.name), "arraycopy",
+                       fmt::format("({}ILjava/lang/Object;II)V",
+                                   from.of.size() == 2 ? from.of : "[Ljava/lang/Object;")};
+  if (method_.world.hierarchy.find(copy.owner).file == nullptr) return false;
+  call_model(ref, copy);
+  return true;
+}
+
+/// list.toArray(new T[0]), where the types of the source promise that the elements fit (docs/differs.md, D28).
+bool CallInstructions::made_an_array(const classfile::Instruction& i, const MethodRef& ref) {
+  const bool is_virtual = i.opcode == Opcode::invokevirtual || i.opcode == Opcode::invokeinterface;
+  if (!is_virtual || i.pc == 0 || ref.name != "toArray" ||
+      !classfile::is_of_the_runtime(ref.owner.name))
+    return false;
+  const std::string owner(ref.owner.name), collection = "java/util/Collection";
+  const std::string of = method_.world.hierarchy.is_below(owner, collection) ? collection : owner;
+  const ModelName fitting{"java/util/Arrays", "toArray",
+                          fmt::format("(L{};{}", of, ref.descriptor.substr(1))};
+  if (!model(fitting.owner, fitting.name, fitting.descriptor)) return false;
+  const std::string elements =
+      new_elements(method_, method_.code().instructions[method_.code().index_of(i.pc) - 1]);
+  const auto leads_here = [&](const auto& other) {
+    return std::ranges::count(targets(other), i.pc) > 0;
+  };
+  if (std::ranges::any_of(method_.code().instructions, leads_here))
+    return false;  // with another array
+  if (elements.empty() || !types_.promises_elements(stack_.below_top(1), of, elements))
+    return false;
+  call_model(ref, fitting);
+  return true;
+}
+
+/// On what the stack has for it.
+void CallInstructions::call_model(const MethodRef& ref, const ModelName& m) {
+  call_model(ref, m, arguments(classfile::parse_method_descriptor(m.descriptor)->parameters));
+}
+
+/// In the place of `ref`, with its result.
+void CallInstructions::call_model(const MethodRef& ref, const ModelName& m,
+                                  const std::vector<Value>& values) {
+  const Member called{{}, method_.world.models.called(m.owner, m.name, m.descriptor), {}};
+  give(ref, expr_.constant({}, syntax::Variable{method_.world.classes.home(m.owner).name}), called,
+       values);
 }
 
 /// What is given to it is evaluated before.

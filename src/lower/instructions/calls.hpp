@@ -46,6 +46,17 @@ class CallInstructions {
   void construct(const classfile::MethodRef& ref, const std::vector<Value>& values);
 
  private:
+  /// A static method that only models have.
+  struct ModelName {
+    std::string owner, name, descriptor;
+  };
+
+  void call_model(const classfile::MethodRef& ref, const ModelName& m,
+                  const std::vector<Value>& values);
+  void call_model(const classfile::MethodRef& ref, const ModelName& m);
+  bool made_an_array(const classfile::Instruction& i, const classfile::MethodRef& ref);
+  bool called_instead(const classfile::MethodRef& ref, bool of_class);
+  bool copied_by_type(const classfile::MethodRef& ref);
   void give(const classfile::MethodRef& ref, const Value& on, const Member& method,
             const std::vector<Value>& values);
   [[nodiscard]] std::vector<Generic> generics_of(const std::vector<Value>& values) const;

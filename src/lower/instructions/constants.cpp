@@ -28,6 +28,12 @@ struct KnownField {
 };
 const KnownField kKnownFields[] = {
     {kString, "COMPACT_STRINGS", 1},
+    // Java 25 hands them to its sorts, whose code in Java does not look at them.
+    {"jdk/internal/misc/Unsafe", "ARRAY_INT_BASE_OFFSET", std::int64_t{0}},
+    {"jdk/internal/misc/Unsafe", "ARRAY_LONG_BASE_OFFSET", std::int64_t{0}},
+    {"jdk/internal/misc/Unsafe", "ARRAY_FLOAT_BASE_OFFSET", std::int64_t{0}},
+    {"jdk/internal/misc/Unsafe", "ARRAY_DOUBLE_BASE_OFFSET", std::int64_t{0}},
+    {kThrowable, "jfrTracing", 0},
     {"java/lang/Math", "negativeZeroFloatBits",
      std::int64_t{std::numeric_limits<std::int32_t>::min()}},
     {"java/lang/Math", "negativeZeroDoubleBits", std::numeric_limits<std::int64_t>::min()},
@@ -111,7 +117,8 @@ void ConstantInstructions::text(std::string_view literal) {
 /// True: its value is pushed.
 bool ConstantInstructions::known_field(const classfile::FieldRef& ref) {
   const auto at = std::ranges::find_if(kKnownFields, [&](const KnownField& f) {
-    return f.owner == ref.owner.name && f.name == ref.name;
+    return f.owner == ref.owner.name && f.name == ref.name &&
+           std::holds_alternative<std::int64_t>(f.value) == (ref.descriptor == "J");
   });
   if (at == std::end(kKnownFields)) return false;
   std::visit(

@@ -15,6 +15,7 @@ namespace {
 constexpr std::string_view kLambdas = "java/lang/invoke/LambdaMetafactory";
 
 constexpr std::string_view kRecords = "java/lang/runtime/ObjectMethods";
+constexpr std::string_view kSwitches = "java/lang/runtime/SwitchBootstraps";
 constexpr std::string_view kConcatenation = "java/lang/invoke/StringConcatFactory";
 constexpr std::string_view kBuilder = "java/lang/StringBuilder";
 
@@ -132,21 +133,25 @@ bool DynamicInstructions::instruction(const classfile::Instruction& i) {
   if (bootstrap.owner.name == kLambdas) return lambda(i, site), true;
   if (bootstrap.owner.name == kConcatenation && bootstrap.name == "makeConcatWithConstants")
     return concatenation(site), true;
-  if (bootstrap.owner.name == kRecords) return of_record(i, site), true;
+  const std::uint16_t line = method_.code().line_of(i.pc).value_or(0);
+  const std::string name = fmt::format("{}$${}", in.name, site.name);
+  if (bootstrap.owner.name == kRecords)
+    return call_made({in, site, name, line}, record_method, "a method of a record"), true;
+  if (bootstrap.owner.name == kSwitches) {
+    const std::string own = fmt::format("{}${}${}", name, method_.job.id.index(), i.pc);
+    return call_made({in, site, own, line}, switch_method, "a switch on patterns"), true;
+  }
   stack_.unsupported(fmt::format("invokedynamic by {}.{}",
                                  classfile::java_name(bootstrap.owner.type), bootstrap.name));
   return true;
 }
 
-/// A call of what is made up for the record.
-void DynamicInstructions::of_record(const classfile::Instruction& i,
-                                    const classfile::InvokeDynamic& site) {
-  const classfile::ClassFile& in = method_.file();
-  const std::string name = fmt::format("{}$${}", in.name, site.name);
-  const Klass* k = method_.world.hierarchy.made(name);
+/// A call of the static method that is made up for the call site.
+void DynamicInstructions::call_made(const LambdaSite& at, Maker make, std::string_view what) {
+  const Klass* k = method_.world.hierarchy.made(at.name);
   if (k == nullptr) {
-    auto made = record_method({in, site, name, method_.code().line_of(i.pc).value_or(0)});
-    if (made == nullptr) return stack_.unsupported("a method of a record that is made otherwise");
+    auto made = make(at);
+    if (made == nullptr) return stack_.unsupported(fmt::format("{} that is made otherwise", what));
     k = &method_.world.hierarchy.add(std::move(made));
   }
   const classfile::MethodRef ref = first_method(*k);

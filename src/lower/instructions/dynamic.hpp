@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// invokedynamic: lambdas and references to methods, concatenation of strings, and what the runtime makes up for records.
+// invokedynamic: lambdas and references to methods, concatenation of strings, and what the runtime makes up for records and
+// for switches on patterns.
 #pragma once
 
 #include "calls.hpp"
@@ -28,7 +29,8 @@ class DynamicInstructions {
 
  private:
   void concatenation(const classfile::InvokeDynamic& site);
-  void of_record(const classfile::Instruction& i, const classfile::InvokeDynamic& site);
+  using Maker = std::unique_ptr<MadeClass> (*)(const LambdaSite&);
+  void call_made(const LambdaSite& at, Maker make, std::string_view what);
   void lambda(const classfile::Instruction& i, const classfile::InvokeDynamic& site);
 
   const MethodCode& method_;

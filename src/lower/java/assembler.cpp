@@ -126,6 +126,18 @@ void Assembler::call(Opcode opcode, const std::string& owner, const std::string&
   op(opcode, classfile::PoolOperand{pool_.method(owner, name, descriptor)});
 }
 
+void finish_with_method(MadeClass& made, Pool& pool, const LambdaSite& at, classfile::Code code) {
+  constexpr std::uint16_t kAbstract = 0x0400, kStatic = 0x0008;
+  classfile::ClassFile& c = made.file;
+  c.major_version = at.in.major_version;
+  c.flags.bits = kAbstract;
+  c.name = pool.text(at.name);
+  c.super_name = kObject;
+  c.source_file = at.in.source_file;
+  c.methods.push_back({{kStatic}, at.site.name, at.site.descriptor, at.site.type, std::move(code)});
+  pool.finish();
+}
+
 std::size_t Assembler::jump(Opcode opcode) {
   op(opcode, classfile::Branch{0});
   return code_.instructions.size() - 1;

@@ -30,6 +30,9 @@ class Pool {
   std::vector<classfile::Constant> constants_;
 };
 
+/// Makes it a class without objects, whose one static method has the name and the type of the call site.
+void finish_with_method(MadeClass& made, Pool& pool, const LambdaSite& at, classfile::Code code);
+
 /// "int" of java/lang/Integer; empty: no class of boxes, nor Void.
 std::string name_in_box(std::string_view box);
 

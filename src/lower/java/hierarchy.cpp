@@ -127,6 +127,7 @@ bool Hierarchy::is_well_placed(const classfile::ClassFile& file) {
 const Klass& Hierarchy::add(std::unique_ptr<MadeClass> made) {
   const classfile::ClassFile& file = made_.emplace_back(std::move(made))->file;
   const std::string name(file.name);
+  if (classes_.contains(name)) above_.clear();  // it was missing
   return *(classes_[name] = std::make_unique<Klass>(of_file(name, file)));
 }
 
@@ -152,8 +153,10 @@ bool Hierarchy::is_below(const std::string& name, const std::string& of) {
                                  is_below(name_of(element), name_of(wanted)));
   }
   if (is_array(of)) return false;
-  const auto above = above_of(name);
-  return std::ranges::any_of(above, [&](const Klass* k) { return k->name == of; });
+  const auto [above, is_new] = above_.try_emplace(name);
+  if (is_new)
+    for (const Klass* k : above_of(name)) above->second.insert(k->name);
+  return above->second.contains(of);
 }
 
 std::vector<const Klass*> Hierarchy::above_of(const std::string& name) {

@@ -5,8 +5,10 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include <heapsum/classfile/class_path.hpp>
@@ -93,6 +95,7 @@ class Hierarchy {
   classfile::ClassPath& path_;
   std::map<std::string, std::unique_ptr<Klass>, std::less<>> classes_{};
   std::vector<std::unique_ptr<MadeClass>> made_{};
+  std::unordered_map<std::string, std::set<std::string>> above_{};  // names, by class
   Klass object_{};
   std::string trouble_{};
 };

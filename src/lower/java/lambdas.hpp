@@ -28,6 +28,10 @@ struct LambdaSite {
 /// A class with one static method: equals, hashCode or toString of a record, whichever the call site is.
 std::unique_ptr<MadeClass> record_method(const LambdaSite& at);  // records.cpp
 
+/// A class with one static method, which says which case of a switch on patterns is the first that fits. Null: the call site is
+/// none that javac makes of Java 21 to 25.
+std::unique_ptr<MadeClass> switch_method(const LambdaSite& at);  // switches.cpp
+
 /// As a descriptor has it.
 std::string descriptor_of(const classfile::FieldType& type);
 

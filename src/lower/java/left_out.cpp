@@ -25,8 +25,7 @@ constexpr auto kLeftOut = std::to_array<std::string_view>({"java/io/",
                                                            "java/lang/ref/",
                                                            "java/util/concurrent/",
                                                            "java/util/logging/",
-                                                           "java/util/regex/",
-                                                           "java/util/stream/",
+
                                                            "java/util/Locale",
                                                            "java/lang/System",
                                                            "java/lang/Thread",
@@ -41,7 +40,14 @@ constexpr auto kLeftOut = std::to_array<std::string_view>({"java/io/",
 constexpr auto kLowered = std::to_array<std::string_view>(
     {"java/util/concurrent/atomic/AtomicInteger", "java/util/concurrent/atomic/AtomicLong",
      "java/util/concurrent/atomic/AtomicBoolean", "java/util/concurrent/atomic/AtomicReference",
-     "jdk/internal/util/ArraysSupport", "jdk/internal/util/Preconditions", "jdk/internal/math/"});
+     "jdk/internal/util/ArraysSupport", "jdk/internal/util/Preconditions", "jdk/internal/math/",
+     "jdk/internal/util/DecimalDigits", "jdk/internal/util/random/RandomSupport",
+     "java/util/concurrent/ConcurrentHashMap", "java/util/concurrent/ConcurrentMap",
+     "java/util/concurrent/locks/Lock"});
+
+// Nothing says what their fields keep true.
+constexpr auto kOnlyMade = std::to_array<std::string_view>(
+    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap"});
 
 // Classes whose initialisers are not run: they deal with the machine, or only with what nobody asks for.
 constexpr auto kNotInitialised = std::to_array<std::string_view>(
@@ -75,6 +81,11 @@ bool has_body(const MethodPlace& place) {
 
 bool is_not_initialised(const Klass& k) {
   return std::ranges::find(kNotInitialised, k.name) != kNotInitialised.end();
+}
+
+bool is_only_made(const Klass& k) {
+  return std::ranges::any_of(kOnlyMade,
+                             [&](std::string_view prefix) { return k.name.starts_with(prefix); });
 }
 
 bool is_left_out(Hierarchy& hierarchy, const Klass& k) {

@@ -13,6 +13,8 @@ inline constexpr std::string_view kAssertionsOff = "$assertionsDisabled";
 
 /// A class of the runtime whose members are not lowered.
 bool is_left_out(Hierarchy& hierarchy, const Klass& k);
+/// A class of the runtime whose code runs on objects that the program made, and is unsupported on those of the input.
+bool is_only_made(const Klass& k);
 /// There is a model of it, even if the class is left out.
 bool is_modelled(const FieldPlace& place);
 bool is_modelled(const MethodPlace& place);

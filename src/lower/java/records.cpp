@@ -61,17 +61,7 @@ class RecordMaker {
       hash();
     else
       text();
-    classfile::ClassFile& c = made_->file;
-    c.major_version = at_.in.major_version;
-    c.flags.bits = 0x0400;  // abstract: there are no objects
-    c.name = pool_.text(at_.name);
-    c.super_name = kObject;
-    c.source_file = at_.in.source_file;
-    classfile::AccessFlags is_static;
-    is_static.bits = 0x0008;
-    c.methods.push_back(
-        {is_static, at_.site.name, at_.site.descriptor, at_.site.type, code_.take(3, at_.line)});
-    pool_.finish();
+    finish_with_method(*made_, pool_, at_, code_.take(3, at_.line));
     return std::move(made_);
   }
 

@@ -12,6 +12,8 @@ namespace heapsum::lower {
 
 namespace {
 
+constexpr std::string_view kNewArray = "new-array";  // of so many elements of the class
+
 struct FactForm {
   std::string_view fact, type;  // its parameters, and what it gives
 };
@@ -23,6 +25,7 @@ constexpr FactForm kFacts[] = {{"constants", "(Ljava/lang/Class;)[Ljava/lang/Enu
                                {"is-instance", "(Ljava/lang/Class;Ljava/lang/Object;)Z"},
                                {"superclass", "(Ljava/lang/Class;)Ljava/lang/Class;"},
                                {"component", "(Ljava/lang/Class;)Ljava/lang/Class;"},
+                               {kNewArray, "(Ljava/lang/Class;I)Ljava/lang/Object;"},
                                {"simple-name", "(Ljava/lang/Class;)Ljava/lang/String;"},
                                {"canonical-name", "(Ljava/lang/Class;)Ljava/lang/String;"}};
 
@@ -31,6 +34,12 @@ constexpr std::string_view kOfNumbers[] = {"boolean", "char", "float", "double",
 
 bool is_of_numbers(std::string_view name) {
   return std::ranges::find(kOfNumbers, name) != std::end(kOfNumbers);
+}
+
+/// As class objects are named.
+std::string component_name(const std::string& array) {
+  const classfile::FieldType type = element_of(array);
+  return type.is_reference() ? name_of(type) : classfile::java_name(type);
 }
 
 const char* truth(bool b) { return b ? "true" : "false"; }
@@ -68,13 +77,6 @@ std::string ClassFacts::source_name(const classfile::FieldType& type, bool with_
   return source_name(outer, true) + "." + own + brackets;
 }
 
-std::string ClassFacts::component(const std::string& array) {
-  const classfile::FieldType type = element_of(array);
-  if (type.kind == classfile::TypeKind::reference || type.dimensions > 0)
-    return constants_.class_object(name_of(type));
-  return constants_.class_object(classfile::java_name(type));
-}
-
 /// The class as a fact has it, in Javalite.
 std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) {
   const bool is_array = of.starts_with('[');
@@ -87,7 +89,7 @@ std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) 
     return classes_.wrong_class(of).empty()
                ? fields_.resolved(fmt::format("(p1 instanceof {{{}}})", of))
                : "false";
-  if (fact == "component") return is_array ? component(of) : "null";
+  if (fact == "component") return is_array ? constants_.class_object(component_name(of)) : "null";
   if (is_array)
     return fact == "superclass"  ? constants_.class_object(std::string(kObject))
            : fact == "constants" ? "null"
@@ -121,7 +123,8 @@ bool ClassFacts::settle() {
     constants_.class_object(std::string(kObject));
   }
   for (auto& [fact, cases] : facts_)
-    for (std::size_t i = cases.size(); i < constants_.class_objects().size(); ++i) {
+    for (std::size_t i = cases.size(); fact != kNewArray && i < constants_.class_objects().size();
+         ++i) {
       const Constants::ClassObject object = constants_.class_objects()[i];
       const std::string tells =
           is_of_numbers(object.of) ? fact_of_numbers(fact, object.of) : fact_of(fact, object.of);
@@ -131,10 +134,22 @@ bool ClassFacts::settle() {
   return more;
 }
 
+/// Of the arrays that the program has in the end: an array for each class would be a class without an end.
+std::vector<std::string> ClassFacts::new_arrays() {
+  std::vector<std::string> cases;
+  for (const std::string& array : classes_.all_arrays())
+    for (const Constants::ClassObject& object : constants_.class_objects())
+      if (object.of == component_name(array))
+        cases.push_back(fields_.resolved(
+            fmt::format("(if (p0 = {}) (cast Object (new {{{}}} p1)) else ", object.field, array)));
+  return cases;
+}
+
 void ClassFacts::add_methods() {
   for (const FactForm& form : kFacts) {
     const auto at = facts_.find(std::string(form.fact));
     if (at == facts_.end()) continue;
+    if (form.fact == kNewArray) at->second = new_arrays();
     std::string body = "(if (p0 = null) (throw null) else ";
     const auto type = std::make_shared<classfile::MethodDescriptor>(
         *classfile::parse_method_descriptor(form.type));

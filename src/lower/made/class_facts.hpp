@@ -45,7 +45,7 @@ class ClassFacts {
   std::string fact_of(const std::string& fact, const std::string& of);
   std::string fact_of_numbers(const std::string& fact, const std::string& of);
   std::string source_name(const classfile::FieldType& type, bool with_outer);
-  std::string component(const std::string& array);
+  std::vector<std::string> new_arrays();
 
   Hierarchy& hierarchy_;
   Classes& classes_;

@@ -17,6 +17,13 @@ std::vector<std::string> words_of(std::string_view text) {
 
 }  // namespace
 
+std::string replaced(std::string text, std::string_view what, std::string_view by) {
+  for (std::size_t at = text.find(what); at != std::string::npos;
+       at = text.find(what, at + by.size()))
+    text.replace(at, what.size(), by);
+  return text;
+}
+
 std::string with_names(std::string_view text, const Naming& named) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {

@@ -14,5 +14,7 @@ using Naming = std::function<std::string(const std::vector<std::string>& words)>
 
 /// The text with a name for each pair of braces; from left to right.
 std::string with_names(std::string_view text, const Naming& named);
+/// Wherever it stands.
+std::string replaced(std::string text, std::string_view what, std::string_view by);
 
 }  // namespace heapsum::lower

@@ -6,44 +6,57 @@
 #include <map>
 #include <string>
 
+#include "braces.hpp"
+
 namespace heapsum::lower {
 
 namespace {
 
 constexpr std::string_view kFiles[] = {
-#include "atomic.txt"
+#include "texts/arrays.txt"
     ,
-#include "classes.txt"
+#include "texts/atomic.txt"
     ,
-#include "contracts.txt"
+#include "texts/classes.txt"
     ,
-#include "digits.txt"
+#include "texts/concurrent.txt"
     ,
-#include "exceptions.txt"
+#include "texts/contracts.txt"
     ,
-#include "formats.txt"
+#include "texts/digits.txt"
     ,
-#include "identity.txt"
+#include "texts/exceptions.txt"
     ,
-#include "kept.txt"
+#include "texts/formats.txt"
     ,
-#include "numbers.txt"
+#include "texts/identity.txt"
     ,
-#include "printing.txt"
+#include "texts/kept.txt"
     ,
-#include "strings.txt"
+#include "texts/numbers.txt"
     ,
-#include "system.txt"
+#include "texts/printing.txt"
     ,
-#include "unknown.txt"
+#include "texts/strings.txt"
     ,
-#include "util.txt"
+#include "texts/system.txt"
+    ,
+#include "texts/unknown.txt"
+    ,
+#include "texts/util.txt"
 };
 
-using ModelTexts = std::map<std::string, std::string_view, std::less<>>;
+using ModelTexts = std::map<std::string, std::string, std::less<>>;
 
 std::string key(std::string_view owner, std::string_view name, std::string_view descriptor) {
   return std::string(owner) + " " + std::string(name) + " " + std::string(descriptor);
+}
+
+/// What is said of one type of elements stands before what is said of all.
+void add(const std::string& key, const std::string& body, ModelTexts& all) {
+  if (key.find('?') == std::string::npos) return void(all[key] = body);
+  for (const char* type : {"Z", "B", "C", "S", "I", "J", "F", "D", "Ljava/lang/Object;"})
+    all.try_emplace(replaced(key, "?", type), replaced(body, "?", type));
 }
 
 /// A line that begins with a letter is the key of what is indented below it.
@@ -56,7 +69,7 @@ void read(std::string_view file, ModelTexts& all) {
     std::size_t last = at;
     while (last < file.size() && (file[last] == ' ' || file[last] == '\n'))
       last = file.find('\n', last) + 1;
-    all[std::string(line)] = file.substr(at, last - at);
+    add(std::string(line), std::string(file.substr(at, last - at)), all);
     at = last;
   }
 }
@@ -73,7 +86,7 @@ std::optional<std::string_view> model(std::string_view owner, std::string_view n
                                       std::string_view descriptor) {
   static const auto all = read();
   const auto found = all.find(key(owner, name, descriptor));
-  return found == all.end() ? std::nullopt : std::optional(found->second);
+  return found == all.end() ? std::nullopt : std::optional<std::string_view>(found->second);
 }
 
 std::optional<std::string_view> silent_model(std::string_view owner, std::string_view name,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Bodies of methods of the runtime that have no code, or code that is not for lowering: what is native, and what of
-// the runtime is too much to execute. The files of models/ have them. A line "class method descriptor" has the body
+// the runtime is too much to execute. The files of texts/ have them. A line "class method descriptor" has the body
 // below it, indented, in Javalite. Parameters are p0, p1 and so on; a constructor gives `this`, a method of result void
 // true. A method that Java has not is static. In braces stand things of Java:
 //   {start C}           runs the initialiser of the class, if that did not happen
@@ -13,6 +13,9 @@
 //   {copy}              the method that makes an object with the same fields
 //   {like}              the static method that makes an array of the class of another
 //   {fact F}            the static method that tells F of a class object (class_facts.cpp)
+// A descriptor with ? stands for nine, one for each type of elements: ? is Z, B, C, S, I, J, F, D or Ljava/lang/Object; there and in
+// the body. A model "C instead-of-m D" is what the code of C and of its nested classes calls in the place of a method m of any class;
+// D has the receiver first, which may be null.
 #pragma once
 
 #include <optional>

@@ -147,12 +147,12 @@ syntax::Class& Classes::home(const std::string& name) {
 
 std::vector<std::string> Classes::arrays_in_order() {
   std::vector<std::string> all(arrays_.begin(), arrays_.end());
-  const auto depth = [&](const std::string& a) {
-    return std::ranges::count_if(all,
-                                 [&](const std::string& b) { return hierarchy_.is_below(a, b); });
-  };
-  std::ranges::stable_sort(
-      all, [&](const std::string& a, const std::string& b) { return depth(a) > depth(b); });
+  std::map<std::string, std::ptrdiff_t> depth;
+  for (const std::string& a : all)
+    depth[a] =
+        std::ranges::count_if(all, [&](const std::string& b) { return hierarchy_.is_below(a, b); });
+  std::ranges::stable_sort(all, std::ranges::greater{},
+                           [&](const std::string& a) { return depth.at(a); });
   return all;
 }
 

@@ -21,6 +21,14 @@ FieldType type_named(std::string_view descriptor) {
   return *type;
 }
 
+/// It holds what the runtime's code put there in this run: a static field, one of a class that no program can name, a part of a stream.
+bool is_runtimes_own(const FieldPlace& place) {
+  const Klass& of = *place.owner;
+  return classfile::is_of_the_runtime(of.name) &&
+         (place.field->flags.is_static() || !of.file->flags.is_public() || of.is_made() ||
+          is_only_made(of));
+}
+
 }  // namespace
 
 std::string empty_value(const FieldType& type) {
@@ -75,7 +83,7 @@ std::string Fields::name(const FieldPlace& place) {
   names_.emplace(key, wish);
   syntax::TypeName type{classes_.type_name(place.field->type), {}};
   if (place.field->type.kind == TypeKind::reference) {
-    types_.emplace(place.field->type.class_name);
+    if (!is_runtimes_own(place)) types_.emplace(place.field->type.class_name);
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }
   all.push_back({std::move(type), wish, {}});

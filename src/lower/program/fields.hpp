@@ -60,7 +60,7 @@ class Fields {
   std::string resolved(std::string_view text);
   std::string named(const std::vector<std::string>& words);
 
-  /// The classes that fields have as types.
+  /// The classes that fields have as types, where an input may say what they hold.
   [[nodiscard]] const std::set<std::string>& types() const { return types_; }
   /// Of these, those of fields of the program's own classes, and of fields of which is known what the runtime keeps true.
   [[nodiscard]] const std::set<std::string>& own_types() const { return own_types_; }

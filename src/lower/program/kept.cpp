@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "java/left_out.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
 #include "names.hpp"
@@ -14,13 +15,13 @@ namespace heapsum::lower {
 
 namespace {
 
-// Its objects are made by the runtime's code, which makes no two kinds of text; of the input see models/strings.txt.
+// Its objects are made by the runtime's code, which makes no two kinds of text; of the input see models/texts/strings.txt.
 constexpr std::string_view kMade = "made-here!";
 
 constexpr std::int32_t kLongest = 8;
 constexpr std::string_view kIsNull = "(p0 = null)";
 
-/// What models/kept.txt says of the field, p0, of the object p1.
+/// What models/texts/kept.txt says of the field, p0, of the object p1.
 std::optional<std::string_view> kept_model(const FieldPlace& field) {
   return model(field.owner->name, fmt::format("kept-{}", field.field->name),
                field.field->descriptor);
@@ -122,7 +123,7 @@ std::string Kept::length(const FieldPlace& field) {
   return all.empty() ? all : fmt::format("((p0 = null) or {})", all);
 }
 
-/// A text of models/kept.txt, or of own_code/constructed.hpp.
+/// A text of models/texts/kept.txt, or of own_code/constructed.hpp.
 std::string Kept::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) {
     if (words[0] == "rows") return are_rows(words[1]);
@@ -169,7 +170,11 @@ std::string Kept::helper(const std::string& of, const std::string& name,
 }
 
 std::string Kept::library_condition(const FieldPlace& field) {
-  const auto text = is_about_runtime_ ? std::nullopt : kept_model(field);
+  if (is_library_raw_) return {};
+  if (is_only_made(*field.owner))
+    return fmt::format("(unsupported \"a {} of the input\")",
+                       classfile::java_name(field.owner->name));
+  const auto text = kept_model(field);
   if (!text) return {};
   const bool is_always_null = text->substr(text->find_first_not_of(" \n")).starts_with(kIsNull);
   if (field.field->type.is_reference() && !is_always_null) parts_.fields.is_kept(field);
@@ -217,7 +222,7 @@ std::string Kept::begun(const Klass& of) {
   const bool keeps = is_string || std::ranges::any_of(of.file->fields, [&](const auto& f) {
                        const FieldPlace field{&of, &f};
                        return is_of_runtime
-                                  ? !is_about_runtime_ && kept_model(field).has_value()
+                                  ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
                                   : parts_.code.is_never_null(field) ||
                                         !parts_.code.held_by(field).empty() ||
                                         constructed(of).fields.contains(std::string(f.name));

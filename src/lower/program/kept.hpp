@@ -2,7 +2,7 @@
 // What the code of a class keeps true of its fields, so that no input has anything else: some never hold null once a
 // constructor has returned, some only objects of classes that are seen to be made for them, and two of these never the same; what a
 // constructor refuses, no object has. What the runtime's collections keep true is
-// in models/kept.txt. Of objects that are still being made nothing is said, nor of those that the program has made.
+// in models/texts/kept.txt. Of objects that are still being made nothing is said, nor of those that the program has made.
 #pragma once
 
 #include <map>
@@ -33,8 +33,8 @@ class Kept {
 
   Kept(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
 
-  /// The program is about the runtime's own class, of which nothing is taken for granted then.
-  void is_about_runtime() { is_about_runtime_ = true; }
+  /// Nothing is taken for granted of the runtime's classes: the program is about one of them, or the user says so.
+  void leave_library_raw() { is_library_raw_ = true; }
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
   /// nothing true of the field.
   std::optional<Member> read(const FieldPlace& field);
@@ -60,7 +60,7 @@ class Kept {
   const Constructed& constructed(const Klass& of);
 
   Below parts_;
-  bool has_input_, is_about_runtime_ = false;
+  bool has_input_, is_library_raw_ = false;
   std::set<std::string> asked_{};
   std::set<std::uint32_t> lengths_{};
   std::map<const Klass*, Constructed> constructed_{};

@@ -65,10 +65,11 @@ void Methods::miss(const MethodPlace& place) {
 }
 
 void Methods::settle_calls() {
-  const auto calls = calls_;
   const auto order = classes_.order();
-  for (const auto& [of, called, descriptor] : calls)
-    for (const std::string& c : order) {
+  for (auto& [call, settled] : calls_)
+    for (; settled < order.size(); ++settled) {
+      const auto& [of, called, descriptor] = call;
+      const std::string& c = order[settled];
       const Klass& k = classes_.klass(c);
       if (k.is_interface() || !hierarchy_.is_below(c, of)) continue;
       const auto place = hierarchy_.method(c, called, descriptor);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <set>
 #include <string>
 #include <tuple>
@@ -53,7 +54,7 @@ class Methods {
   }
   /// Each class below `of` has its own implementation.
   void call_on_objects(const std::string& of, std::string_view name, std::string_view descriptor) {
-    calls_.emplace(of, name, descriptor);
+    calls_.try_emplace({of, std::string(name), std::string(descriptor)}, 0);
   }
   /// Requests them. Classes that are reached later want this again.
   void settle_calls();
@@ -85,8 +86,9 @@ class Methods {
   syntax::Program& program_;
   Names names_{};
   std::set<std::pair<const Klass*, std::string>> requested_{};
-  std::set<std::tuple<std::string, std::string, std::string>> calls_{};  // class, name, descriptor
-  std::vector<std::pair<syntax::MethodId, std::string>> texts_{};        // bodies
+  // By class, name and descriptor: for how many of the classes, in their order, it is settled.
+  std::map<std::tuple<std::string, std::string, std::string>, std::size_t> calls_{};
+  std::vector<std::pair<syntax::MethodId, std::string>> texts_{};  // bodies
   std::deque<Job> jobs_{};
 };
 

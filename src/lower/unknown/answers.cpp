@@ -11,6 +11,7 @@
 #include <heapsum/syntax/standard.hpp>
 
 #include "answer_list.hpp"
+#include "models/braces.hpp"
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -19,7 +20,7 @@ namespace {
 
 using classfile::FieldType;
 
-// Of these methods models/unknown.txt has those that promise more.
+// Of these methods models/texts/unknown.txt has those that promise more.
 constexpr auto kKnown = std::to_array<std::string_view>({
     "heapsum.Any.any*", "org.sosy_lab.sv_benchmarks.Verifier.nondet*",
     "gov.nasa.jpf.symbc.Debug.makeSymbolic*", "gov.nasa.jpf.vm.Verify.getBoolean",
@@ -40,13 +41,6 @@ bool calls_one(const classfile::ClassFile& file, const std::vector<std::string>&
     if (m != nullptr && is_named(patterns, m->owner.name, m->name)) return true;
   }
   return false;
-}
-
-std::string with(std::string text, std::string_view what, const std::string& by) {
-  for (std::size_t at = text.find(what); at != std::string::npos;
-       at = text.find(what, at + by.size()))
-    text.replace(at, what.size(), by);
-  return text;
 }
 
 }  // namespace
@@ -74,7 +68,7 @@ std::optional<std::string> Answers::text(const MethodPlace& place) {
   const classfile::Method& m = *place.method;
   const auto more = model(owner, m.name, m.descriptor);
   if (more && more->find(kAnswer) != std::string_view::npos)
-    return with(std::string(*more), kAnswer, next(place));
+    return replaced(std::string(*more), kAnswer, next(place));
   if (more || !is_unknown(place)) return {};
   if (m.type->returns) return next(place);
   asked_.push_back({owner, std::string(m.name), std::string(m.descriptor), {}});

@@ -33,6 +33,7 @@ constexpr Usual kUsual[] = {
     {"java/util/Set", "java/util/HashSet"},
     {"java/util/SortedMap", "java/util/TreeMap"},
     {"java/util/SortedSet", "java/util/TreeSet"},
+    {"java/util/concurrent/locks/Lock", "java/util/concurrent/locks/ReentrantLock"},
 };
 
 }  // namespace

@@ -78,6 +78,10 @@ void add_source(CLI::App& command, programs::Wanted& into) {
       "Unknown objects of an interface or abstract class of the Java runtime are of these of its "
       "classes (default: the usual ones, List=ArrayList,LinkedList); may be repeated");
   only_for_java(implementation->type_name("TYPE=CLASS,...")->allow_extra_args(false), into);
+  only_for_java(command.add_flag("--raw-library", into.is_library_raw,
+                                 "Assume nothing of the Java runtime's collections in the input: "
+                                 "their fields hold anything, such as a size beyond the array"),
+                into);
 }
 
 void add_regions(CLI::App& command, programs::Wanted& into) {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What calls of unknown methods answer in a test: the classes that come with heapsum are told before.
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -10,19 +12,22 @@
 
 namespace heapsum::testgen {
 
-/// The objects among the answers.
+/// The objects among the answers. A clock of the runtime that the path does not ask needs none.
 void JavaInput::meet_given() {
   for (const lower::JavaNames::Unknown& of : scene_.names.unknown) {
     const auto all = jvm::answers_of(scene_.program, scene_.names, input_, of);
     const std::string method = fmt::format("{}.{}", classfile::java_name(of.owner), of.method);
-    if (!programs::is_of_library(of.owner))
+    if (!programs::is_of_library(of.owner) &&
+        !(all.empty() && classfile::is_of_the_runtime(of.owner)))
       wrong_ = fmt::format("no test can say what {} answers", method);
     for (const InputValue& v : all) meet(v, "");
   }
 }
 
 void JavaInput::give() {
-  if (!scene_.names.unknown.empty()) lines_.emplace_back("heapsum.Any.clear();");
+  const auto is_told = [](const auto& of) { return programs::is_of_library(of.owner); };
+  if (std::ranges::any_of(scene_.names.unknown, is_told))
+    lines_.emplace_back("heapsum.Any.clear();");
   for (const lower::JavaNames::Unknown& of : scene_.names.unknown) {
     const auto type = classfile::parse_method_descriptor(of.descriptor)->returns;
     std::vector<std::string> given;
