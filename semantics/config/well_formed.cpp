@@ -254,6 +254,19 @@ class Checking {
       const bool both = may_hold(terms_.both(h->given, n.two));
       return fmt::format("{}: {}", both ? "two cells hold together" : "no cell holds", text(*h));
     }
+    return absent_object();
+  }
+
+  /// Reads tell the solver that there is none (policies/summary/read.cpp). What they read of was the value of a step before.
+  std::optional<std::string> absent_object() {
+    const auto* given = std::get_if<Return>(&c_.control);
+    const auto* r = given == nullptr ? nullptr : std::get_if<Reference>(&given->value);
+    if (r == nullptr) return std::nullopt;
+    Formula absent = guard::no();
+    for (const auto& [guard, l] : r->set())
+      if (l.is_input())
+        absent = terms_.either(absent, terms_.both(guard, !c_.heap.input(l).exists));
+    if (may_hold(absent)) return "the value is an object where that does not exist";
     return std::nullopt;
   }
 

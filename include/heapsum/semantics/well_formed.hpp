@@ -7,6 +7,7 @@
 //   exclusion    under the path no two cells of a reference hold together [ehs, def. 11]
 //   coverage     under the path one of the cells holds; of a field of an input object: where the
 //                object exists
+//   existence    under the path the value of a step is an input object only where that exists
 //   unknowns     holders and targets exist; a choice has a value for each target
 //   model        the path's model satisfies the path
 //   calls        as many activations are counted as there are returns to come

@@ -1,0 +1,18 @@
+// A stack in an array, whose invariant nobody wrote down.
+//   heapsum check examples/invariants/Tray.java --find-invariants
+class Tray {
+  private final int[] items;
+  private int size;
+
+  Tray(int capacity) {
+    items = new int[capacity];
+  }
+
+  void put(int item) {
+    if (size != items.length) items[size++] = item;
+  }
+
+  int take() {
+    return size == 0 ? 0 : items[--size];
+  }
+}
