@@ -57,8 +57,12 @@ std::vector<std::string> Mentioned::never_as(const Klass& k, const NameSet& name
   if (named.contains(k.name) || implementations_.is_usual(k.name)) return {};
   std::vector<std::string> all;
   bool is_named = false;
+  // What the runtime has below a collection for itself is a view of another, as that of LinkedList.reversed().
+  const bool is_view =
+      !k.file->flags.is_public() && hierarchy_.is_below(k.name, "java/util/Collection");
   for (const Klass* above : hierarchy_.above_of(k.name))
-    if (implementations_.is_open(*above))
+    if (implementations_.is_open(*above) ||
+        (is_view && above->file && above->file->flags.is_public()))
       all.push_back(classes_.reach(above->name).as.name);
     else
       is_named |= named.contains(above->name);
