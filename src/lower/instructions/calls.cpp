@@ -26,7 +26,8 @@ std::string new_elements(const MethodCode& method, const classfile::Instruction&
       given.empty() ? nullptr
                     : std::get_if<classfile::MethodTypeConstant>(&method.file().pool[given.back()]);
   if (m == nullptr || !m->type->returns || !m->type->returns->is_array()) return {};
-  const classfile::FieldType element = element_of(name_of(*m->type->returns));
+  const std::string array = name_of(*m->type->returns);
+  const classfile::FieldType element = element_of(array);
   return element.is_reference() ? name_of(element) : std::string{};
 }
 
