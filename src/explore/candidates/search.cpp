@@ -25,6 +25,14 @@ using semantics::Value;
 struct Candidate {
   Config state;
   Heap input;
+  /// The last decision, until `input` is needed: most candidates are refused before.
+  std::optional<std::pair<Place, Value>> unwritten{};
+
+  const Heap& whole_input() {
+    if (unwritten) input.put(unwritten->first.holder, unwritten->first.field, unwritten->second);
+    unwritten.reset();
+    return input;
+  }
 };
 
 /// A candidate that waits for the further choices of a field.
@@ -34,6 +42,13 @@ struct Fork {
   Choices choices;
   std::size_t next = 0;
 };
+
+/// Most steps do not, which is seen without a call.
+bool may_read(const Config& c) {
+  return std::holds_alternative<semantics::Return>(c.control) && !c.kont.empty() &&
+         (std::holds_alternative<semantics::ReadOf>(c.kont.top()) ||
+          std::holds_alternative<semantics::RightOf>(c.kont.top()));
+}
 
 class Candidates {
  public:
@@ -100,14 +115,15 @@ class Candidates {
       value = Reference(c.input.add_input(fresh));
       c.state.heap.add_input(fresh);
     }
-    c.input.put(where.holder, where.field, value);
+    c.unwritten = {where, value};
     c.state.heap.put(where.holder, where.field, std::move(value));
   }
 
   /// To where the candidate waits, or is done with. False where the search was stopped on the way.
-  bool follow(Candidate c) {
+  bool follow(Candidate&& c) {
     while (true) {
-      if (const auto where = undecided_read(program_, c.state)) return fork(std::move(c), *where);
+      if (may_read(c.state))
+        if (const auto where = undecided_read(program_, c.state)) return fork(std::move(c), *where);
       if (c.state.ended()) return finish(std::move(c));
       if (c.state.steps >= domain_.most_steps) return ++census_.endless, true;
       if (!goes_on()) return false;
@@ -117,22 +133,23 @@ class Candidates {
     }
   }
 
-  bool fork(Candidate c, Place where) {
-    Choices all = choices(program_, domain_, c.input, where);
+  bool fork(Candidate&& c, Place where) {
+    Choices all = choices(program_, domain_, c.whole_input(), where);
     if (all.size() > 0) forks_.push_back({std::move(c), where, std::move(all)});
     return true;
   }
 
-  bool finish(Candidate c) {
+  bool finish(Candidate&& c) {
     const semantics::Outcome& outcome = c.state.outcome();
     if (semantics::is_error(outcome.kind)) return ++census_.in_error, ++census_.refused, true;
     if (outcome.kind == OutcomeKind::excluded) return ++census_.refused, true;
     if (outcome.kind != OutcomeKind::returned) return ++census_.unsupported, true;
     if (!std::get<guard::Formula>(outcome.value).is_true()) return ++census_.refused, true;
     if (domain_.unread == Unread::values)
-      if (const auto where = undecided_field(program_, c.input)) return fork(std::move(c), *where);
+      if (const auto where = undecided_field(program_, c.whole_input()))
+        return fork(std::move(c), *where);
     ++census_.structures;
-    if (hooks_.on_structure) hooks_.on_structure(c.input);
+    if (hooks_.on_structure) hooks_.on_structure(c.whole_input());
     return goes_on();
   }
 
