@@ -71,7 +71,7 @@ FIRST_TESTS = {
     "semantics/functions/elements": ["exactness_test"],
     "semantics/functions/regions": ["regions_test", "region_heaps_test", "java_regions_test"],
     "semantics/functions/targets": ["regions_test", "clauses_test", "calls_by_contract_test"],
-    "src/programs/regions": ["regions_test", "java_regions_test"],
+    "src/programs/contracts/regions": ["regions_test", "java_regions_test"],
     "semantics/functions/unknowns": ["java_cases_test"],
     "semantics/functions": ["clauses_test", "calls_by_contract_test", "calls_by_contract_random_test"],
     "semantics/policies": ["clauses_test", "calls_by_contract_test", "calls_by_contract_random_test"],

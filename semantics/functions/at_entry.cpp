@@ -46,6 +46,7 @@ std::optional<Value> AtEntry::reference(const Key& key) const {
 
 bool looks_first(const Step& s, const Config& c, Location l, FieldSlot f) {
   if (!s.program.watches_writes || !l.is_input() || c.heap.input(l).call != 0) return false;
+  if (s.program.unwatched_statics.contains(f) && l == statics(s.program)) return false;
   const Value& known = c.heap[l].fields[f.index()];
   if (const auto* r = std::get_if<Reference>(&known))
     return !r->guard_of(Location::uninitialised()).is_false();

@@ -40,6 +40,7 @@ int main(int argc, char** argv) {
                        [](const options::Check& o) { return run_check(o); },
                        [](const options::Testgen& o) { return run_testgen(o); },
                        [](const options::Show& o) { return run_show(o); },
+                       [](const options::Weave& o) { return run_weave(o); },
                        [](const options::JavaLibrary& o) { return run_java_library(o); },
                        [](const options::Lower& o) { return run_lower(o); },
                        [](const options::Enumerate& o) { return run_enumerate(o); },

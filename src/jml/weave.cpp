@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "made/companion.hpp"
 #include "made/members.hpp"
 #include "read/outline.hpp"
 
@@ -16,6 +17,9 @@ constexpr std::string_view kRuntime =
     ;
 constexpr std::string_view kEntry =
 #include "entry.txt"
+    ;
+constexpr std::string_view kMocks =
+#include "mocks.txt"
     ;
 constexpr std::size_t kMostLines = 60'000;  // that a class file can number, with clauses
 
@@ -68,30 +72,49 @@ std::vector<Declared> declared(const Outline& outline) {
   return all;
 }
 
+/// `of`: null for a source.
+Result<Woven, std::string> woven_of(const Source& source, const Outline& outline, Null null,
+                                    Exits exits, const Specified* of) {
+  const auto lines = static_cast<std::uint32_t>(std::ranges::count(source.text(), '\n')) + 1;
+  Woven woven;
+  woven.first = of != nullptr ? of->first : lines + 1;
+  Ledger ledger(source, woven.first,
+                of != nullptr ? Ledger::Of::specification : Ledger::Of::source);
+  Members made = members(outline, null, exits, ledger);
+  woven.regions = regions(outline, ledger);
+  if (of != nullptr) made.inserted = {{0, companions(outline, made.inserted, *of, ledger)}};
+  if (std::string wrong = ledger.messages(); !wrong.empty()) return Failure{std::move(wrong)};
+  Weaver(of != nullptr ? "" : source.text(), woven).weave(std::move(made.inserted));
+  woven.callees = std::move(made.callees);
+  woven.clauses = ledger.take_clauses();
+  if (woven.first + woven.clauses.size() > kMostLines)
+    return Failure{source.name() + ": error: is too long for contracts to be read\n"};
+  woven.not_checked = ledger.take_not_checked();
+  woven.methods = declared(outline);
+  woven.package = outline.package;
+  std::ranges::replace(woven.package, '.', '/');
+  return woven;
+}
+
 }  // namespace
 
 Result<std::optional<Woven>, std::string> weave(const Source& source, Null null, Exits exits) {
   const Outline outline = outline_of(source.text());
   if (!outline.has_jml && !outline.says_null) return std::optional<Woven>{};
-  const auto lines = static_cast<std::size_t>(std::ranges::count(source.text(), '\n')) + 1;
-  if (lines > kMostLines)
-    return Failure{source.name() + ": error: is too long for contracts to be read\n"};
-  Woven woven;
-  woven.first = static_cast<std::uint32_t>(lines) + 1;
-  Ledger ledger(source, woven.first);
-  Members made = members(outline, null, exits, ledger);
-  woven.regions = regions(outline, ledger);
-  if (std::string wrong = ledger.messages(); !wrong.empty()) return Failure{std::move(wrong)};
-  Weaver(source.text(), woven).weave(std::move(made.inserted));
-  woven.callees = std::move(made.callees);
-  woven.clauses = ledger.take_clauses();
-  woven.not_checked = ledger.take_not_checked();
-  woven.methods = declared(outline);
-  woven.package = outline.package;
-  std::ranges::replace(woven.package, '.', '/');
-  return std::optional(std::move(woven));
+  auto woven = woven_of(source, outline, null, exits, nullptr);
+  if (!woven) return Failure{woven.error()};
+  return std::optional(std::move(woven).value());
 }
 
-std::string runtime_source() { return std::string(kRuntime.substr(1)).append(kEntry); }
+Result<Woven, std::string> weave_specification(const Source& source, Null null,
+                                               const Specified& of) {
+  Outline outline = outline_of(source.text());
+  outline.has_jml = true;
+  return woven_of(source, outline, null, Exits::in_turn, &of);
+}
+
+std::string runtime_source() {
+  return std::string(kRuntime.substr(1)).append(kMocks).append(kEntry);
+}
 
 }  // namespace heapsum::jml

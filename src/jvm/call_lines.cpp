@@ -24,7 +24,7 @@ class Writer {
     const std::size_t statics = program_.has_this() ? 1 : 0;
     for (const JavaNames::Stub& s : names_.stubs) stub(s);
     for (std::size_t i = 0; i < input_.objects.size(); ++i) {
-      if (semantics::is_list_of_answers(program_, input_.objects[i].of)) continue;
+      if (is_of_unknown_method(input_.objects[i].of)) continue;
       if (program_.statics && i == statics)
         static_fields(input_.objects[i]);
       else
@@ -45,12 +45,23 @@ class Writer {
     lines_ += fmt::format(format, std::forward<Words>(words)...) + '\n';
   }
 
+  /// A list of answers that is no mock's.
+  [[nodiscard]] bool is_of_unknown_method(syntax::ClassId of) const {
+    if (!semantics::is_list_of_answers(program_, of)) return false;
+    const auto name = names_.classes.find(program_[of].name);
+    return name == names_.classes.end() ||
+           std::ranges::none_of(names_.stubs, [&](const JavaNames::Stub& s) {
+             return name->second.starts_with(s.name + "-");
+           });
+  }
+
   void stub(const JavaNames::Stub& s) {
     const auto or_none = [](const std::string& word) { return word.empty() ? "-" : word; };
     line("stub {} {} {}", s.name, s.of_interface ? "java/lang/Object" : s.of,
          or_none(s.of_interface ? s.of : ""));
     for (const JavaNames::Answer& a : s.answers)
-      line("answer {} {} {} {}", a.method, a.descriptor, or_none(a.field), or_none(a.list));
+      line("answer {} {} {} {} {}", a.method, a.descriptor, or_none(a.field), or_none(a.list),
+           or_none(a.mock));
   }
 
   static std::string text(const InputValue& v) {

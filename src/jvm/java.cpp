@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <sstream>
 
+#include <heapsum/classfile/class_path.hpp>
+
 namespace heapsum::jvm {
 
 namespace {
@@ -54,7 +56,12 @@ cage::Command tool(const std::string& home, const std::string& name, const std::
                    const std::string& folder) {
   cage::Command command{
       .words = {home + "/bin/" + name}, .readable = files_of(home), .folder = folder};
-  for (const std::string& part : parts_of(class_path)) command.readable.push_back(part);
+  for (const std::string& part : parts_of(class_path)) {
+    command.readable.push_back(part);
+    if (part.ends_with(classfile::kRuntimePatch))
+      command.words.insert(command.words.end(), {"--patch-module", "java.base=" + part,
+                                                 "--add-exports", "java.base/heapsum=ALL-UNNAMED"});
+  }
   for (const std::string& option : small_and_quiet())
     command.words.push_back(name == "java" ? option : "-J" + option);
   const std::string of_files = "-Djava.io.tmpdir=" + folder;

@@ -93,11 +93,11 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
       lower_left_out(world, *job);
     else if (const auto answer = world.answers.text(job->place))
       lower_model(world, *job, *answer);
-    else if (const auto text = text_of(job->place.owner->name, m.name, m.descriptor))
-      lower_model(world, *job, *text);
     else if (const CalleeContract* contract = contract_of(world, job->place);
              contract != nullptr && !job->is_own)
       lower_contract(world, *job, *contract);
+    else if (const auto text = text_of(job->place.owner->name, m.name, m.descriptor))
+      lower_model(world, *job, *text);
     else if (const auto answers = world.stubs.text(job->place))
       lower_model(world, *job, *answers);
     else if (!m.code)

@@ -164,11 +164,7 @@ void add_check(CLI::App& check, Check& into, CheckFlags& flags) {
       ->type_name(kind_words("|") + "[=FILE]")
       ->allow_extra_args(false);
   add_replay(check, into.how.trust, into.what, "replays of defects");
-  only_for_java(check.add_flag_callback(
-                    "--nullable-by-default", [&into] { into.what.jml = jml::Null::by_default; },
-                    "Where a Java source has contracts: a reference may be null unless its "
-                    "declaration says non_null"),
-                into.what);
+  add_nullable(check, into.what);
   only_for_java(
       check.add_flag("--find-invariants", into.find_invariants,
                      "Of a Java source: look for invariants of its classes first, such as "

@@ -13,6 +13,7 @@
 #include "check.hpp"
 #include "compare.hpp"
 #include "diff.hpp"
+#include "inputs/contracts.hpp"
 #include "inputs/enumerate.hpp"
 #include "inputs/prob.hpp"
 #include "inputs/sample.hpp"
@@ -53,6 +54,7 @@ struct All {
   Lower lower{};
   Show show{};
   JavaLibrary java_library{};
+  Weave weave{};
   Check check{};
   CheckFlags check_flags{};
   Testgen testgen{};
@@ -100,6 +102,8 @@ Commands add_commands(CLI::App& app, All& all) {
       add_sample, all.sample);
   add("lower", "Print the Javalite program that a Java method is lowered to", add_lower, all.lower);
   add("show", "Print the fields, methods and bytecode of a Java class", add_show, all.show);
+  add("weave", "Compile a Java class with its contracts, for tests that assert them", add_weave,
+      all.weave);
   add("java-library", "Write heapsum.Any, which answers anything, as source and as a jar",
       add_java_library, all.java_library);
   const auto check = [&](CLI::App& command, Check& options) {

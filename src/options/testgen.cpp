@@ -3,6 +3,8 @@
 
 #include <map>
 
+#include "inputs/contracts.hpp"
+
 namespace heapsum::options {
 
 namespace {
@@ -12,6 +14,7 @@ constexpr const char* kTestgenExamples = R"(Examples:
   heapsum testgen Foo.class --entry add --junit 5 -o src/test/java
   heapsum testgen p.Foo -cp classes --cover paths --k 2
   heapsum testgen Foo.java --defects fail               tests of defects fail until the defects are mended
+  heapsum testgen Foo.java --oracle contract            inputs obey its JML, and tests assert it
   heapsum testgen list.javalite                         a program with its tests: heapsum-tests/list-tests.javalite
 
 Tests of Java are compiled and run by JUnit if it is installed. A test that does not show what it claims is left out and named.
@@ -26,6 +29,8 @@ const std::map<std::string, testgen::JUnit> kJUnits{{"4", testgen::JUnit::four},
                                                     {"5", testgen::JUnit::five}};
 const std::map<std::string, testgen::Expected> kExpected{{"expect", testgen::Expected::exception},
                                                          {"fail", testgen::Expected::success}};
+const std::map<std::string, testgen::Oracle> kOracles{{"outcome", testgen::Oracle::outcome},
+                                                      {"contract", testgen::Oracle::contract}};
 
 }  // namespace
 
@@ -49,6 +54,11 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
                            "Tests of defects of a Java program expect the exception, or fail "
                            "because of it (default expect)"),
                 into.what);
+  only_for_java(add_choice(testgen, "--oracle", into.how.oracle, kOracles,
+                           "What tests of a Java program assert: the outcome that a method has "
+                           "now, or its contract in JML (default outcome)"),
+                into.what);
+  add_nullable(testgen, into.what);
   add_text(testgen, "-o,--output", into.how.folder,
            "Write the tests into DIR (default heapsum-tests)", "DIR");
   testgen.add_flag_callback(
@@ -62,6 +72,10 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
     if (into.how.how.invariant == task::Invariant::guard)
       throw CLI::ValidationError(
           "--invariant guard: which branches a test takes cannot be told where states are joined");
+    const bool by_contract = into.how.oracle == testgen::Oracle::contract;
+    if (into.what.jml && !by_contract)
+      throw CLI::ValidationError("--nullable-by-default: needs --oracle contract");
+    if (by_contract && !into.what.jml) into.what.jml = jml::Null::by_annotation;
     check_invariant(into.what, into.how.how);
     if (into.how.trust == jvm::Trust::off) into.how.running = testgen::Running::no;
   });

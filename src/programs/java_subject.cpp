@@ -11,9 +11,9 @@
 #include <heapsum/programs/java_home.hpp>
 #include <heapsum/programs/target.hpp>
 
-#include "callees.hpp"
-#include "contracts.hpp"
-#include "regions.hpp"
+#include "contracts/callees.hpp"
+#include "contracts/contracts.hpp"
+#include "contracts/specifications.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -88,38 +88,30 @@ JavaSubject::Opened JavaSubject::open(const Wanted& wanted) {
   const std::string home = java_home(wanted.jdk);
   auto classes = classfile::ClassPath::open(path, home);
   if (!classes) return Failure{render(classes.error())};
-  std::unique_ptr<JavaSubject> opened(new JavaSubject(
-      wanted, {std::move(path), home}, std::move(scratch), subject.value().name,
-      subject.value().beside, std::move(classes).value(),
-      subject.value().contracted ? std::make_unique<Contracted>(*subject.value().contracted)
-                                 : nullptr));
+  std::unique_ptr<JavaSubject> opened(
+      new JavaSubject(wanted, {std::move(path), home}, std::move(scratch), subject.value().name,
+                      subject.value().beside, std::move(classes).value()));
+  if (subject.value().contracted) opened->contracted_.push_back(*subject.value().contracted);
   const auto found = opened->classes_.find(opened->name_);
   if (!found) return Failure{render(found.error())};
   if (found.value() == nullptr) return Failure{no_such_class(wanted, opened->place_)};
   fmt::print(stderr, "{}", classfile::warning_of(*found.value()));
   if (const auto object = opened->classes_.find("java/lang/Object"); object && object.value())
     fmt::print(stderr, "{}", classfile::warning_of(*object.value()));
-  if (opened->contracted_)
-    if (std::string wrong = impure_calls(*opened->contracted_, opened->classes_, opened->beside_);
-        !wrong.empty())
-      return Failure{std::move(wrong)};
-  if (opened->contracted_)
-    for (std::string& one :
-         unproved_purity(*opened->contracted_, opened->classes_, opened->beside_))
-      opened->contracted_->woven.not_checked.push_back({{}, {}, std::move(one)});
+  if (std::string wrong = opened->read_contracts(); !wrong.empty())
+    return Failure{std::move(wrong)};
   return opened;
 }
 
 JavaSubject::JavaSubject(Wanted wanted, JavaPlace place, std::unique_ptr<cage::Scratch> scratch,
                          std::string name, std::vector<std::string> beside,
-                         classfile::ClassPath classes, std::unique_ptr<Contracted> contracted)
+                         classfile::ClassPath classes)
     : wanted_(std::move(wanted)),
       place_(std::move(place)),
       scratch_(std::move(scratch)),
       name_(std::move(name)),
       beside_(std::move(beside)),
-      classes_(std::move(classes)),
-      contracted_(std::move(contracted)) {}
+      classes_(std::move(classes)) {}
 
 JavaSubject::~JavaSubject() = default;
 
@@ -134,7 +126,8 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
                     "  hint: --entry m, --entry C.m, or with its descriptor: --entry 'C.m(I)I'\n",
                     wanted_.program)};
   std::string whole = whole_entry(is_main ? std::string(kMain) : entry, in);
-  if (contracted_) whole = with_contract(whole, classes_);
+  if (has_contracts()) whole = with_contract(whole, classes_);
+  const auto [owner, method] = method_of(classes_, whole);
   lower::Start start{std::move(whole),
                      beside_,
                      {},
@@ -147,44 +140,21 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
   start.implementations = wanted_.implementations;
   start.is_library_raw = wanted_.is_library_raw;
   for (const std::string& m : wanted_.assumed) start.assumed.push_back(whole_entry(m, in));
+  for (const Contracted& file : contracted_)
+    if (method != nullptr && file.is_specification() && &file != contracts_of(owner))
+      std::ranges::move(invariants_of_arguments(file, *method, classes_),
+                        std::back_inserter(start.assumed));
   if (callees == Callees::as_wanted) {
-    auto contracts = by_contract();
+    auto contracts =
+        callee_contracts(contracted_, contracts_of(owner), classes_, wanted_.by_contract);
     if (!contracts) return Failure{contracts.error()};
     start.by_contract = std::move(contracts).value();
   }
   auto lowered = lower::lower(classes_, start);
-  if (!lowered || !contracted_) return lowered;
+  if (!lowered || !has_contracts()) return lowered;
   lower::Lowered made = std::move(lowered).value();
   made.program.entry_called = shown_method(made.names.entry_method, made.names.entry_owner);
   return made;
-}
-
-Result<std::vector<lower::CalleeContract>, std::string> JavaSubject::by_contract() {
-  if (contracted_) return callee_contracts(*contracted_, classes_, wanted_.by_contract);
-  if (wanted_.by_contract.methods.empty()) return std::vector<lower::CalleeContract>{};
-  return Failure{fmt::format("{}: error: {} has no contract in a source\n", wanted_.program,
-                             wanted_.by_contract.methods[0])};
-}
-
-std::vector<std::string> JavaSubject::not_checked(const lower::Lowered& lowered) const {
-  if (!contracted_) return {};
-  return programs::not_checked(*contracted_, lowered.names.entry_owner,
-                               shown_method(lowered.names.entry_method, lowered.names.entry_owner));
-}
-
-std::vector<ClausePlace> JavaSubject::clauses() const {
-  std::vector<ClausePlace> all;
-  if (!contracted_) return all;
-  std::uint32_t line = contracted_->woven.first;
-  for (const jml::Clause& c : contracted_->woven.clauses)
-    all.push_back({contracted_->file_name(), line++, c.place, c.text});
-  return all;
-}
-
-std::vector<RegionOf> JavaSubject::regions() const {
-  std::vector<RegionOf> all = contracted_ ? regions_of(*contracted_) : std::vector<RegionOf>{};
-  all.insert(all.end(), wanted_.regions.begin(), wanted_.regions.end());
-  return all;
 }
 
 bool JavaSubject::has_objects() {
@@ -252,10 +222,18 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
   if (is_symbolic_main()) return {{std::string(kMain), false}};
   const auto found = classes_.find(name_);
   if (!found || found.value() == nullptr) return all;
-  for (const classfile::Method& m : found.value()->methods)
-    if (m.code && (!contracted_ || is_entry(*contracted_, m.name)) && !m.flags.is_synthetic() &&
-        !m.flags.is_private() && !m.name.starts_with('<') && !is_of_every_enum(*found.value(), m))
-      all.push_back({fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()});
+  const Contracted* file = contracts_of(name_);
+  for (const classfile::Method& m : found.value()->methods) {
+    if (!m.code || m.flags.is_synthetic() || m.flags.is_private() || m.name.starts_with('<') ||
+        is_of_every_enum(*found.value(), m))
+      continue;
+    Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};
+    if (file != nullptr && !is_entry(*file, m)) {
+      if (!file->is_specification() || m.name.find('$') != std::string_view::npos) continue;
+      one.missing_in = file->source.name();
+    }
+    all.push_back(std::move(one));
+  }
   return all;
 }
 

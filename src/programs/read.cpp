@@ -12,7 +12,7 @@
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 
-#include "regions.hpp"
+#include "contracts/regions.hpp"
 
 namespace heapsum::programs {
 

@@ -2,60 +2,23 @@
 #include "subject.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <iterator>
 #include <optional>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/classfile/read.hpp>
-#include <heapsum/jvm/java.hpp>
-#include <heapsum/programs/java_home.hpp>
 #include <heapsum/programs/library.hpp>
+
+#include "javac.hpp"
 
 namespace heapsum::programs {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr std::chrono::minutes kCompile{2};
-constexpr std::size_t kClasses = 10'000;  // that a source may become
-
-/// "src" of "src/p/q/C.java", where that says `package p.q;`. Empty: it has no package, or lies elsewhere.
-std::string source_root(const std::string& program) {
-  const auto text = read_file(program);
-  std::string package = ";";
-  for (fs::path at = fs::absolute(program).lexically_normal().parent_path();
-       text && at.has_relative_path(); at = at.parent_path()) {
-    package.insert(0, at.filename().string());
-    if (text.value().find("package " + package) != std::string::npos)
-      return at.parent_path().string();
-    package.insert(0, 1, '.');
-  }
-  return {};
-}
-
-/// javac runs nothing of the program. Where no walls can be closed, it runs all the same.
-cage::Command compilation(const Wanted& wanted, const std::vector<std::string>& sources,
-                          const std::string& home, const std::string& into) {
-  // As javac itself: without a class path it looks for other classes in the working directory.
-  std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
-  if (const std::string root = source_root(wanted.program); !root.empty()) class_path += ":" + root;
-  cage::Command javac = jvm::tool(home, "javac", class_path, into);
-  javac.readable.insert(javac.readable.end(), sources.begin(), sources.end());
-  javac.limits.files = kClasses;
-  if (!cage::why_no_cage().empty()) javac.walls = cage::Walls::open;
-  javac.words.insert(javac.words.end(), {"-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"});
-  javac.words.insert(
-      javac.words.end(),
-      {"-cp", fmt::format("{}", fmt::join(jvm::parts_of(class_path), ":")), "-d", into});
-  javac.words.insert(javac.words.end(), sources.begin(), sources.end());
-  return javac;
-}
 
 /// The internal name of a class file, if it can be read.
 std::optional<std::string> class_name(const fs::path& file) {
@@ -101,12 +64,6 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
 }
 
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {
-  const std::string home = compiler_home(java_home(wanted.jdk));
-  if (home.empty())
-    return Failure{
-        fmt::format("{}: error: there is no javac to compile it\n"
-                    "  hint: --jdk says where one is; or compile it and give the class\n",
-                    wanted.program)};
   auto contracts = contracted(wanted, into);
   if (!contracts) return Failure{contracts.error()};
   std::optional<Contracted> woven = std::move(contracts).value();
@@ -115,15 +72,17 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   if (const auto text = read_file(wanted.program))
     std::ranges::move(write_library_for(text.value(), wanted.class_path, into),
                       std::back_inserter(sources));
-  const cage::RunEnd end = cage::run_program(compilation(wanted, sources, home, into),
-                                             {.latest = cage::Clock::now() + kCompile});
+  // As javac itself: without a class path it looks for other classes in the working directory.
+  std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
+  if (const std::string root = source_root(wanted.program); !root.empty()) class_path += ":" + root;
+  const auto ran = run_javac(wanted, {wanted.program, sources, class_path, into});
+  if (!ran) return Failure{ran.error()};
+  const cage::RunEnd& end = ran.value();
   if (woven)
     if (std::string wrong = jml::complaints(end.output, sources[0], woven->woven, woven->source);
         !wrong.empty())
       return Failure{std::move(wrong)};
   if (!wanted.is_ours) fmt::print(stderr, "{}", as_given(end.output, sources[0], wanted.program));
-  if (end.ending != cage::Ending::ended)
-    return Failure{fmt::format("{}: error: javac: {}\n", wanted.program, cage::worded(end))};
   if (end.code != 0) return Failure{fmt::format("{}: error: javac refuses it\n", wanted.program)};
   if (woven) number_lines(*woven, into);
   std::error_code failed;

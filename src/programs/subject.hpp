@@ -10,7 +10,7 @@
 
 #include <heapsum/programs/wanted.hpp>
 
-#include "contracts.hpp"
+#include "contracts/contracts.hpp"
 
 namespace heapsum::programs {
 

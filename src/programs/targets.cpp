@@ -9,9 +9,9 @@
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 
-#include "contracts.hpp"
+#include "contracts/contracts.hpp"
+#include "contracts/regions.hpp"
 #include "read.hpp"
-#include "regions.hpp"
 
 namespace heapsum::programs {
 
@@ -33,7 +33,11 @@ void add_entries(std::vector<EntryOf>& all, Targets& targets) {
   JavaSubject& java = *targets.java;
   const bool has_objects = java.has_objects();
   for (const JavaSubject::Method& m : java.methods())
-    if (has_objects || !m.needs_object)
+    if (!m.missing_in.empty())
+      targets.left_out.push_back({fmt::format("{}.{}", classfile::java_name(java.name()),
+                                              m.entry.substr(0, m.entry.find('('))),
+                                  m.missing_in + " does not declare it"});
+    else if (has_objects || !m.needs_object)
       all.push_back({java.name(), m.entry});
     else
       targets.left_out.push_back(without_object(classfile::java_name(java.name()), m.entry));

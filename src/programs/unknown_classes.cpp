@@ -23,7 +23,7 @@ bool has_others(const syntax::Program& program, const lower::JavaNames& names,
 
 /// Types with a stub that the program calls.
 struct CalledStubs {
-  std::set<std::string> alone{}, beside_others{};
+  std::set<std::string> alone{}, beside_others{}, by_contract{};
 };
 
 CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames& names) {
@@ -33,7 +33,10 @@ CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames&
     if (c.methods.empty() || name == names.classes.end()) continue;
     for (const auto& stub : names.stubs)
       if (stub.name == name->second)
-        (has_others(program, names, stub.of) ? types.beside_others : types.alone)
+        (std::ranges::any_of(stub.answers, [](const auto& a) { return !a.mock.empty(); })
+             ? types.by_contract
+         : has_others(program, names, stub.of) ? types.beside_others
+                                               : types.alone)
             .insert(classfile::java_name(stub.of));
   }
   return types;
@@ -70,6 +73,11 @@ std::vector<std::string> unknown_classes(const Target& target) {
         fmt::format("no subtype of {} is known: its methods returned any value, changed nothing "
                     "and threw nothing",
                     fmt::join(stubs.alone, ", ")));
+  if (!stubs.by_contract.empty())
+    list.push_back(
+        fmt::format("no subtype of {} is known: its methods returned what their contracts admit, "
+                    "changed no other object and threw nothing",
+                    fmt::join(stubs.by_contract, ", ")));
   if (!stubs.beside_others.empty())
     list.push_back(
         fmt::format("{} is abstract: the object was of a class below it whose methods returned any "

@@ -18,7 +18,7 @@ report::PlaceInSource as_written(const programs::Target& target, report::PlaceIn
   if (clause == target.clauses.end()) return place;
   std::string text = clause->text;
   if (text.size() > kLongestText) text = text.substr(0, kLongestText) + "...";
-  return {clause->place.line, clause->place.column, std::move(text), std::move(place.file)};
+  return {clause->place.line, clause->place.column, std::move(text), clause->written_in};
 }
 
 }  // namespace heapsum::task

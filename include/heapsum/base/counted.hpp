@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <utility>
 
+#include <heapsum/base/spare_blocks.hpp>
+
 namespace heapsum {
 
 template <typename T>
@@ -42,6 +44,8 @@ class Counted {
   struct Box {
     template <typename... Arguments>
     explicit Box(Arguments&&... arguments) : value(std::forward<Arguments>(arguments)...) {}
+    static void* operator new(std::size_t) { return SpareBlocks<sizeof(Box)>::take(); }
+    static void operator delete(void* box) { SpareBlocks<sizeof(Box)>::give(box); }
     std::uint32_t owners = 1;
     T value;
   };

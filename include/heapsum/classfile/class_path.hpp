@@ -14,9 +14,13 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/classfile/class_file.hpp>
+#include <heapsum/classfile/class_source.hpp>
 #include <heapsum/classfile/complaint.hpp>
 
 namespace heapsum::classfile {
+
+/// The end of the name of a directory whose classes take the place of the runtime's: they have contracts in them.
+inline constexpr std::string_view kRuntimePatch = "/woven-java.base";
 
 /// Of use to one thread at a time.
 class ClassPath {
@@ -31,6 +35,8 @@ class ClassPath {
 
   /// By internal name. Null where there is no such class; otherwise it lives as long as the path.
   Result<const ClassFile*, Complaint> find(std::string_view class_name);
+  /// The same as bytes, which are not kept.
+  Search bytes_of(std::string_view class_name);
 
  private:
   struct Content;

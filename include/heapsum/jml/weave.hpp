@@ -21,6 +21,12 @@ namespace heapsum::jml {
 
 /// What is behind the name of a method whose contract it is.
 inline constexpr std::string_view kContract = "$contract";
+/// Behind the name of a method without a body: what a stub calls with the arguments and its answer, so that it obeys the contract.
+inline constexpr std::string_view kMock = "$mock";
+/// Behind the name of a method of a class without source: its code, where the method itself asserts what it requires first.
+inline constexpr std::string_view kCode = "$code";
+/// Behind the name of a class without source: its companion.
+inline constexpr std::string_view kCompanion = "$Spec$";
 /// The contract of a constructor.
 inline constexpr std::string_view kNewContract = "new$contract";
 
@@ -50,6 +56,7 @@ struct CalleeClause {
   std::uint32_t line;
   bool at_entry = false;    // called at entry, it gives an object whose `test` is the clause
   std::string exception{};  // of signals, as written
+  bool is_private = false;  // an invariant that callers in other files neither owe nor get
 };
 /// "field$4$next": a part that it may change. Methods give its object and its index; empty: there is none.
 struct CalleePart {
@@ -126,6 +133,17 @@ enum class Exits : std::uint8_t { in_turn, apart, none };
 Result<std::optional<Woven>, std::string> weave(const Source& source, Null null,
                                                 Exits exits = Exits::in_turn);
 
+/// What a specification file needs to know of the classes that it is about.
+struct Specified {
+  std::uint32_t first;    // a line number behind all of theirs
+  std::size_t constants;  // the most that one of them has
+  bool guards_calls;      // methods assert what they require, whoever calls them
+};
+/// The same of a .jml file, which declares members of a compiled class. The text is no copy: it has a companion for each type, which
+/// extends it (class_files.hpp). All its lines are `clauses`.
+Result<Woven, std::string> weave_specification(const Source& source, Null null,
+                                               const Specified& of);
+
 /// It has comments of JML.
 bool has_contracts(std::string_view text);
 
@@ -140,9 +158,6 @@ std::string with_supposed(std::string_view text, const std::vector<Supposed>& su
 /// The source of heapsum.Jml, which woven sources call, and of what that uses; a package of its own.
 std::string runtime_source();
 inline constexpr std::string_view kRuntimeFile = "heapsum/Jml.java";
-
-/// The bytes of a class file that was compiled from the woven source, with the line numbers of `woven`.
-std::optional<std::string> with_lines(std::string_view class_file, const Woven& woven);
 
 /// What javac said about the woven source in `file`, for its clauses and in the user's words. Empty: it said nothing about
 /// a clause.

@@ -31,6 +31,7 @@ struct CalleeContract {
   std::uint32_t line;                     // of the method
   std::vector<Clause> clauses;
   std::vector<Modified> modifies;
+  std::vector<std::string> modifies_all{};  // classes of whose objects it may change any field
 };
 
 }  // namespace heapsum::lower

@@ -48,6 +48,8 @@ struct JavaNames {
     std::string method, descriptor;
     std::string field{},
         list{};  // where its answers are; of class `list`: `value`, `next`. Empty if none are asked for
+    std::string
+        mock{};  // the descriptor of method$mock, through which answers pass; empty: there is none
   };
   /// A made class whose objects stand for those that no class of the program has.
   struct Stub {

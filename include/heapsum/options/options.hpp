@@ -177,6 +177,12 @@ struct JavaLibrary {
   std::string jdk{};  // as of Show
 };
 
+/// Class files with their contracts in them.
+struct Weave {
+  programs::Wanted what{};
+  std::string folder = "heapsum-tests/woven";
+};
+
 /// Texts that are made of the options themselves: manual pages, completion.
 struct Texts {
   struct Text {
@@ -193,7 +199,7 @@ struct Ended {
 };
 
 using Command = std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Testgen, Show,
-                             JavaLibrary, Lower, Enumerate, Prob, Sample, Texts, Ended>;
+                             JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Texts, Ended>;
 
 /// Prints help, the version or the mistake itself.
 Command read(int argc, char** argv);

@@ -52,6 +52,8 @@ class JavaSubject {
   struct Method {
     std::string entry;
     bool needs_object;
+    std::string
+        missing_in{};  // the specification file of its class, where that does not declare it
   };
   /// Those with a body that the source has and that others may call, in the file's order; no constructors. Where the code asks
   /// for unknown values, main alone.
@@ -64,6 +66,10 @@ class JavaSubject {
   [[nodiscard]] std::vector<ClausePlace> clauses() const;
   /// Those that are wanted, and those of its source.
   [[nodiscard]] std::vector<RegionOf> regions() const;
+  [[nodiscard]] bool has_contracts() const;
+  /// Writes the class files that have contracts in them, and what these call. The line of a clause is the one where it was written.
+  /// Gives how many there are.
+  [[nodiscard]] Result<std::size_t, std::string> write_woven(const std::string& folder) const;
   /// Methods that need an object have one.
   bool has_objects();
   [[nodiscard]] const JavaPlace& place() const { return place_; }
@@ -72,12 +78,12 @@ class JavaSubject {
   classfile::ClassPath& classes() { return classes_; }
 
  private:
-  /// What calls of methods do that are to be run by their contract.
-  Result<std::vector<lower::CalleeContract>, std::string> by_contract();
-
   JavaSubject(Wanted wanted, JavaPlace place, std::unique_ptr<cage::Scratch> scratch,
-              std::string name, std::vector<std::string> beside, classfile::ClassPath classes,
-              std::unique_ptr<Contracted> contracted);
+              std::string name, std::vector<std::string> beside, classfile::ClassPath classes);
+  /// Those of specification files, beside those of the source. Empty, or what is wrong with any.
+  std::string read_contracts();
+  /// Null: the class has none.
+  [[nodiscard]] const Contracted* contracts_of(const std::string& internal_name) const;
   bool asks_unknowns();
 
   Wanted wanted_;
@@ -86,7 +92,7 @@ class JavaSubject {
   std::string name_;
   std::vector<std::string> beside_;  // the classes of the same source or folder, by internal name
   classfile::ClassPath classes_;
-  std::unique_ptr<Contracted> contracted_;  // where it has contracts that are checked
+  std::vector<Contracted> contracted_;  // the files whose contracts are checked
 };
 
 }  // namespace heapsum::programs

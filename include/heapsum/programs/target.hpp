@@ -26,6 +26,7 @@ struct ClausePlace {
   std::uint32_t line;  // in the program
   Place place;
   std::string text;
+  std::string written_in;  // `file`, or a specification file
 };
 
 struct Target {

@@ -86,11 +86,11 @@ class Continuation {
     for (const Link* at = top_ ? &*top_ : nullptr; at != nullptr; at = at->next())
       if (at->depth <= n) look(at->frame);
   }
-  /// The newest frame of a kind; null: there is none.
-  template <typename F>
-  [[nodiscard]] const F* newest() const {
+  /// The newest frame that passes the test; null: there is none.
+  template <typename Test>
+  [[nodiscard]] const Frame* newest_where(Test&& test) const {
     for (const Link* at = top_ ? &*top_ : nullptr; at != nullptr; at = at->next())
-      if (const F* frame = std::get_if<F>(&at->frame)) return frame;
+      if (test(at->frame)) return &at->frame;
     return nullptr;
   }
   /// All frames but the top are the same. Requires: neither is empty.

@@ -213,9 +213,10 @@ struct Program {
       written{};                  // of clauses and their parts: the text that they came from
   std::vector<ExprId> allowed{};  // each (throw x) that passes on what the entry's contract allows
   bool watches_writes = false;    // it asks what is unchanged
-  std::vector<std::string> by_contract{};  // "C.m": methods that are run by their contract
-  std::vector<std::string> regions{};      // named parts of the input: no object is in two
-  std::set<std::uint32_t> lengths{};       // of arrays that fields of the input are known to hold
+  std::set<FieldSlot> unwatched_statics{};  // but never of these
+  std::vector<std::string> by_contract{};   // "C.m": methods that are run by their contract
+  std::vector<std::string> regions{};       // named parts of the input: no object is in two
+  std::set<std::uint32_t> lengths{};        // of arrays that fields of the input are known to hold
 
   [[nodiscard]] const Expr& operator[](ExprId id) const { return exprs[id.index()]; }
   [[nodiscard]] const Class& operator[](ClassId id) const { return classes[id.index()]; }

@@ -35,7 +35,8 @@ struct Exempt {
   Span where;
   LocalSlot object_slot{}, index_slot{};  // resolved
   FieldSlot slot{};
-  bool of_class = false;  // (C $ f)
+  bool of_class = false;  // (C $ f): a static field; (C $ *): the fields of all objects of C
+  ClassId of{};           // resolved: that C
 };
 
 /// A variable that a call by contract gets.

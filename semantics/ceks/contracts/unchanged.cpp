@@ -103,6 +103,9 @@ class ContractFrame {
   }
 
   [[nodiscard]] Formula exempts(const Exempt& each, const Cell& cell) const {
+    if (each.of_class && each.part == HeapPart::fields)
+      return c_.heap[cell.of].of == s_.program.statics ? guard::no()
+                                                       : instance_guard(s_, c_, cell.of, each.of);
     if (each.of_class) return guard::constant(cell.of == statics(s_.program));
     const Formula is = object_of(each).guard_of(cell.of);
     if (each.part != HeapPart::element) return is;

@@ -15,11 +15,14 @@ void check_eval(const Step& s, Config& c, ExprId at, ExprId condition) {
 
 namespace {
 
-/// The check itself, or the call of the method that requires it.
-ExprId place_of(const Config& c, ExprId at, const syntax::Assert* asserted) {
+/// The check itself, or the call of the method that requires it. A call that stands in no line, as in a stub, is passed over.
+ExprId place_of(const Step& s, const Config& c, ExprId at, const syntax::Assert* asserted) {
   if (asserted == nullptr || asserted->duty != syntax::Duty::precondition) return at;
-  const auto* call = c.kont.newest<PopTo>();
-  return call != nullptr ? call->call : at;
+  const Frame* call = c.kont.newest_where([&](const Frame& k) {
+    const auto* pop = std::get_if<PopTo>(&k);
+    return pop != nullptr && s.program.source.place(s.program[pop->call].where.begin).line != 0;
+  });
+  return call != nullptr ? std::get<PopTo>(*call).call : at;
 }
 
 }  // namespace
@@ -35,7 +38,7 @@ ExprId place_of(const Config& c, ExprId at, const syntax::Assert* asserted) {
 //   also   of what a method requires, the place is that of the call
 void check(const Step& s, Config& c, const CheckOf& k, Formula condition) {
   const auto* asserted = std::get_if<syntax::Assert>(&s.program[k.at].node);
-  const ExprId where = place_of(c, k.at, asserted);
+  const ExprId where = place_of(s, c, k.at, asserted);
   const Event event{.kind = Event::Kind::branch, .where = where};
   s.decide(c, condition, event, [&](Config& side, bool holds) {
     if (holds) {

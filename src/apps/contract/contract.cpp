@@ -132,6 +132,7 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
 Contract found(programs::Target target, const task::Settings& how,
                const std::function<void(const explore::Result&)>& on_progress) {
   target.program.watches_writes = true;
+  target.program.unwatched_statics.clear();
   Contract made = found_by(kLeastDecided, target, how, on_progress);
   return made.lines.empty() ? found_by(kSameHeaps, target, how, on_progress) : made;
 }

@@ -26,6 +26,7 @@ report::HeapPicture at_start(const Config& ended, task::Desk& desk) {
 report::EffectsFindings found(programs::Target target, const Settings& settings,
                               const std::function<void(const explore::Result&)>& on_progress) {
   target.program.watches_writes = true;
+  target.program.unwatched_statics.clear();
   const task::Task task = task::task_of(target, settings.how).value();
   report::EffectsFindings made{
       .head = {task::tool_version(), task::solver_version(), target.file,

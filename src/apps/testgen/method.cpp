@@ -69,9 +69,17 @@ class MethodTestRun {
     const auto& java = task_.target.java;
     const auto& known = java ? java->decisions : all_conditions(program_);
     for (const syntax::ExprId at : known)
-      if (file_of(at) == home) all.insert(at);
+      if (file_of(at) == home && !is_of_clause(at)) all.insert(at);
     return all;
   }
+  bool is_of_clause(syntax::ExprId at) const {
+    return std::ranges::any_of(task_.target.clauses, [&](const programs::ClausePlace& c) {
+      return c.line == program_.source.place(program_[at].where.begin).line &&
+             c.file == file_of(at);
+    });
+  }
+  /// A test of Javalite runs the method without its contract.
+  bool is_unseen(OutcomeKind kind) const { return is_of_contract(kind) && !task_.target.java; }
   std::string file_of(syntax::ExprId at) const {
     return program_.source.file_at(program_[at].where.begin);
   }
@@ -109,7 +117,7 @@ class MethodTestRun {
     const OutcomeKind kind = path.outcome().kind;
     std::string text =
         kind == OutcomeKind::cut ? fmt::format("a run that was cut{} does not end", at)
-        : is_of_contract(kind)
+        : is_unseen(kind)
             ? fmt::format("a test sees what the method does, and no {}{}: check shows it",
                           word(found.outcome), at)
             : fmt::format("no input was found that takes the path to {}{}", word(found.outcome),
@@ -129,7 +137,7 @@ class MethodTestRun {
 
   /// A test of a path, if its input takes it; of a path that was cut, whatever it comes to.
   bool make(const Config& path) {
-    if (is_of_contract(path.outcome().kind)) return false;
+    if (is_unseen(path.outcome().kind)) return false;
     if (is_over()) return false;
     reporter_.doing(fmt::format("{}, test {}", made_.entry, made_.tests.size() + 1));
     const auto input = desk_.input_of(path);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/classfile/class_path.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <unordered_map>
@@ -91,7 +92,10 @@ Search find_in(const Place& place, std::string_view class_name) {
 
 using ClassPtr = std::unique_ptr<const ClassFile>;
 
-Result<ClassPtr, Complaint> read_found(const FoundClass& found, std::string_view class_name) {
+Result<ClassPtr, Complaint> read_found(const Search& search, std::string_view class_name) {
+  if (!search) return Failure{search.error()};
+  if (!search.value()) return ClassPtr();
+  const FoundClass& found = *search.value();
   auto read = read_class(found.bytes, found.place);
   if (!read) return Failure{read.error()};
   if (read.value().name != class_name)
@@ -108,30 +112,30 @@ struct ClassPath::Content {
   bool runtime_opened = false;
   std::unordered_map<std::string, Result<ClassPtr, Complaint>> known;
 
-  Result<ClassPtr, Complaint> search(std::string_view class_name);
   std::optional<Complaint> open_runtime_once();
 };
 
-/// The runtime comes before the class path: nobody can replace its classes.
+/// The runtime comes before the class path: only a patch replaces its classes.
 std::optional<Complaint> ClassPath::Content::open_runtime_once() {
   if (runtime_opened || java_home.empty()) return std::nullopt;
   auto runtime = open_runtime(java_home);
   if (!runtime) return runtime.error();
   places.insert(places.begin(), std::move(runtime).value());
+  std::ranges::stable_partition(places, [](const Place& p) {
+    const auto* directory = std::get_if<Directory>(&p);
+    return directory != nullptr && directory->name.ends_with(kRuntimePatch);
+  });
   runtime_opened = true;
   return std::nullopt;
 }
 
-Result<ClassPtr, Complaint> ClassPath::Content::search(std::string_view class_name) {
+Search ClassPath::bytes_of(std::string_view class_name) {
   const bool is_name = is_class_name(class_name) && class_name.find('\0') == std::string_view::npos;
-  if (!is_name) return ClassPtr();
-  if (const auto wrong = open_runtime_once()) return Failure{*wrong};
-  for (const Place& place : places) {
-    const Search found = find_in(place, class_name);
-    if (!found) return Failure{found.error()};
-    if (found.value()) return read_found(*found.value(), class_name);
-  }
-  return ClassPtr();
+  if (!is_name) return std::optional<FoundClass>();
+  if (const auto wrong = content_->open_runtime_once()) return Failure{*wrong};
+  for (const Place& place : content_->places)
+    if (Search found = find_in(place, class_name); !found || found.value()) return found;
+  return std::optional<FoundClass>();
 }
 
 Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
@@ -150,7 +154,8 @@ Result<const ClassFile*, Complaint> ClassPath::find(std::string_view class_name)
   std::string key(class_name);
   auto at = content_->known.find(key);
   if (at == content_->known.end())
-    at = content_->known.emplace(std::move(key), content_->search(class_name)).first;
+    at =
+        content_->known.emplace(std::move(key), read_found(bytes_of(class_name), class_name)).first;
   if (!at->second) return Failure{at->second.error()};
   return at->second.value().get();
 }

@@ -24,7 +24,25 @@ int exit_code(const testgen::WrittenTests& written) {
   return written.is_our_bug ? kOurBug : kInconclusive;
 }
 
+int without_contracts(const std::string& program) {
+  return complain(fmt::format("{}: error: has no contracts\n  hint: JML stands in //@ comments of "
+                              "a Java source, or in a .jml file\n",
+                              program),
+                  kBadInput);
+}
+
 }  // namespace
+
+int run_weave(const options::Weave& options) {
+  if (!programs::is_java(options.what.program)) return without_contracts(options.what.program);
+  const auto subject = programs::JavaSubject::open(options.what);
+  if (!subject) return complain(subject.error(), kBadInput);
+  if (!subject.value()->has_contracts()) return without_contracts(options.what.program);
+  const auto written = subject.value()->write_woven(options.folder);
+  if (!written) return complain(written.error(), kUsage);
+  fmt::print("{}: {} class files\n", options.folder, written.value());
+  return kDone;
+}
 
 int run_testgen(const options::Testgen& options) {
   catch_interrupts();
@@ -32,6 +50,8 @@ int run_testgen(const options::Testgen& options) {
       programs::targets_of(options.what, options.of_class, options.how.how.budget.timeout_seconds);
   if (!targets) return complain(targets.error(), kBadInput);
   const programs::Targets& all = targets.value();
+  if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
+    return without_contracts(all.file);
   if (all.methods.empty())
     return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
   for (const programs::Target& target : all.methods)

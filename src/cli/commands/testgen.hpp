@@ -7,4 +7,7 @@ namespace heapsum::cli {
 
 int run_testgen(const options::Testgen& options);
 
+/// heapsum weave: the classes that tests of contracts run. The exit code.
+int run_weave(const options::Weave& options);
+
 }  // namespace heapsum::cli

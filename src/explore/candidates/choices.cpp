@@ -133,7 +133,9 @@ std::optional<Place> undecided_field(const syntax::Program& program, const Heap&
 
 std::vector<Choice> references(const syntax::Program& program, const Domain& domain,
                                const Heap& input, ClassId of) {
-  std::vector<Choice> all{Value(Reference{})};
+  std::vector<Choice> all;
+  all.reserve(input.input_count() + 2);
+  all.emplace_back(Value(Reference{}));
   for (std::size_t i = 0; i < input.input_count(); ++i)
     if (const Location l = Location::input(i); syntax::is_subclass(program, input[l].of, of))
       all.emplace_back(Value(Reference(l)));

@@ -50,6 +50,22 @@ bool may_read(const Config& c) {
           std::holds_alternative<semantics::RightOf>(c.kont.top()));
 }
 
+/// A method has given false, and so will each conjunction and method around it: most steps of most candidates would only hand it up.
+bool is_refused(const syntax::Program& program, const Config& c) {
+  const auto* value = std::get_if<semantics::Return>(&c.control);
+  if (value == nullptr || c.kont.empty() || !std::holds_alternative<semantics::PopTo>(c.kont.top()))
+    return false;
+  const auto* truth = std::get_if<guard::Formula>(&value->value);
+  const auto may_change_it = [&](const semantics::Frame& k) {
+    const auto* condition = std::get_if<semantics::ConditionOf>(&k);
+    return condition != nullptr ? !std::holds_alternative<syntax::And>(program[condition->at].node)
+                                : !std::holds_alternative<semantics::PopTo>(k);
+  };
+  constexpr std::size_t kDeepest = 256;  // the look must not cost more than the steps
+  return truth != nullptr && truth->is_false() && c.kont.depth() < kDeepest &&
+         c.kont.newest_where(may_change_it) == nullptr;
+}
+
 class Candidates {
  public:
   Candidates(const syntax::Program& program, const Domain& domain, const Budget& budget,
@@ -124,6 +140,7 @@ class Candidates {
     while (true) {
       if (may_read(c.state))
         if (const auto where = undecided_read(program_, c.state)) return fork(std::move(c), *where);
+      if (is_refused(program_, c.state)) return ++census_.refused, true;
       if (c.state.ended()) return finish(std::move(c));
       if (c.state.steps >= domain_.most_steps) return ++census_.endless, true;
       if (!goes_on()) return false;

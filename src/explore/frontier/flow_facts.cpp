@@ -63,7 +63,8 @@ std::vector<bool> FlowFacts::live(const Config& c) {
   const auto* e = std::get_if<Eval>(&c.control);
   if (e == nullptr && !std::holds_alternative<semantics::Return>(c.control)) return all;
   if (e == nullptr && c.kont.empty()) return std::vector<bool>(c.env.size(), false);
-  const auto* caller = c.kont.newest<semantics::PopTo>();
+  const auto* caller = std::get_if<semantics::PopTo>(c.kont.newest_where(
+      [](const semantics::Frame& k) { return std::holds_alternative<semantics::PopTo>(k); }));
   const syntax::Liveness& of_method = liveness(caller == nullptr ? program_.entry : caller->callee);
   const syntax::LiveSlots live = e != nullptr
                                      ? of_method.live_before(e->expr)

@@ -8,7 +8,9 @@ namespace heapsum::jml {
 
 namespace {
 
-CalleeClause clause_of(const ClauseMethod& c) { return {c.name, c.line, c.at_entry, c.exception}; }
+CalleeClause clause_of(const ClauseMethod& c) {
+  return {c.name, c.line, c.at_entry, c.exception, c.is_private};
+}
 
 std::vector<CalleeClause> clauses_of(const std::vector<ClauseMethod>& all) {
   std::vector<CalleeClause> made;

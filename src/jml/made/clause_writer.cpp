@@ -104,7 +104,10 @@ std::optional<ClauseMethod> ClauseWriter::method(const Said& s, Stretch part, co
   const bool is_first = part.begin == 0;
   ClauseMethod made{name(shape.prefix),
                     ledger_.add(is_first ? Span{s.where.begin, where.end} : where, text(s, part)),
-                    !t.old.empty(), s.exception, t.asks_fresh};
+                    !t.old.empty(),
+                    s.exception,
+                    t.asks_fresh,
+                    s.is_private};
   write(s, shape, t, made, into);
   return made;
 }

@@ -18,6 +18,7 @@ struct ClauseMethod {
   bool at_entry = false;    // its call at entry gives an object whose `test` is the clause
   std::string exception{};  // of signals
   bool asks_fresh = false;  // it looks at what there was at entry
+  bool is_private = false;  // of an invariant
 };
 
 /// A location that may differ: methods of the class give its object and its index at entry, and make the part of them.
@@ -68,6 +69,7 @@ struct Driver {
       others;  // of exceptions that a case does not name, where there are cases
   std::optional<std::uint32_t> pure{};  // it changes nothing
   Exits exits = Exits::in_turn;
+  bool in_companion = false;
 };
 
 /// The exceptions that the contract knows, each once.
@@ -75,5 +77,10 @@ std::vector<std::string> exceptions_of(const Contract& contract);
 
 /// The method that assumes, calls and asserts.
 Made driver(const Driver& what);
+/// The method that a stub calls: it begins with `asserted`, and assumes what is promised.
+Made mock(const Driver& what, const Made& asserted);
+
+/// "requires$0(a) && requires$1(a)"
+std::string applies(const ContractCase& c, const std::string& given);
 
 }  // namespace heapsum::jml

@@ -32,34 +32,13 @@ std::string nothing(std::string_view type) {
   return is_number ? "0" : "null";
 }
 
-/// "<T extends Node>" → "<T>": what a type takes.
-std::string arguments_of(const std::string& parameters) {
-  if (parameters.empty()) return {};
-  std::string list, word;
-  std::size_t depth = 0;
-  bool is_name = true;
-  for (const char c : parameters) {
-    if (c == '<' && depth++ == 0) continue;
-    if (c == '>') --depth;
-    if ((c == ',' && depth == 1) || depth == 0) {
-      list += (list.empty() ? "" : ", ") + std::exchange(word, {});
-      is_name = true;
-    } else if (c == ' ') {
-      is_name = is_name && word.empty();
-    } else if (is_name && depth == 1) {
-      word += c;
-    }
-  }
-  return "<" + list + ">";
-}
-
 class Writer {
  public:
   explicit Writer(const Driver& what)
       : what_(what),
         is_constructor_(what.method.is_constructor()),
         returns_(is_constructor_ || what.method.result != "void"),
-        on_(is_constructor_ ? "result$." : ""),
+        on_(is_constructor_ ? with_clauses("result$", what.of.name) + "." : ""),
         result_(is_constructor_ ? what.of.simple + arguments_of(what.of.type_parameters)
                                 : what.method.result) {}
 
@@ -78,6 +57,19 @@ class Writer {
   void add(std::string text) { made_.push_back({Text(std::move(text)), what_.line}); }
   void add(std::string text, std::uint32_t line) { made_.push_back({Text(std::move(text)), line}); }
 
+  /// The variable, as of the type in which javac finds the clauses of its class, "Outer$Inner".
+  [[nodiscard]] std::string with_clauses(const std::string& variable, const std::string& of) const {
+    if (!what_.in_companion) return variable;
+    std::string type;
+    for (const char c : of) type += c == '$' ? fmt::format("{}.", kCompanion) : std::string(1, c);
+    return fmt::format("(({}{}) {})", type, kCompanion, variable);
+  }
+  [[nodiscard]] std::string holds(const Driver::OfParameter& of,
+                                  const ClauseMethod& invariant) const {
+    return fmt::format("{} == null || {}.{}()", of.parameter, with_clauses(of.parameter, of.type),
+                       invariant.name);
+  }
+
   [[nodiscard]] bool is_divided() const { return what_.contract.cases.size() > 1; }
   [[nodiscard]] std::string given() const { return what_.method.argument_list(); }
 
@@ -86,8 +78,8 @@ class Writer {
     std::string of_type = m.type_parameters;
     if (is_constructor_ && of_type.empty()) of_type = what_.of.type_parameters;
     const bool is_static = m.is_static || is_constructor_;
-    add(fmt::format("{}{} {} {}({}) throws Throwable {{", is_static ? "static " : "", of_type,
-                    result_,
+    add(fmt::format("public {}{} {} {}({}) throws Throwable {{", is_static ? "static " : "",
+                    of_type, result_,
                     is_constructor_ ? std::string(kNewContract) : m.name + std::string(kContract),
                     m.parameter_list()));
   }
@@ -99,8 +91,7 @@ class Writer {
       add(fmt::format("heapsum.Jml.assume({} != null);", p));
     for (const Driver::OfParameter& of : what_.of_parameters)
       for (const ClauseMethod& i : of.invariants)
-        add(fmt::format("heapsum.Jml.assume({0} == null || {0}.{1}());", of.parameter, i.name),
-            i.line);
+        add(fmt::format("heapsum.Jml.assume({});", holds(of, i)), i.line);
     std::string any;
     for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) {
       if (is_divided()) add(fmt::format("boolean case{}$ = true;", c));
@@ -128,7 +119,7 @@ class Writer {
       if (!what_.method.is_static && !is_constructor_) add("heapsum.Jml.atEntry(this);");
       for (const Variable& p : what_.method.parameters)
         if (p.is_reference()) add(fmt::format("heapsum.Jml.atEntry({});", p.name));
-      add("heapsum.Jml.atEntry(null);");
+      add("heapsum.Jml.entered();");
     }
     for (const ContractCase& c : what_.contract.cases)
       if (c.frame) targets(*c.frame);
@@ -271,10 +262,7 @@ class Writer {
     for (const ClauseMethod& i : what_.invariants)
       asserted(fmt::format("{}{}()", on_, i.name), i.line);
     for (const Driver::OfParameter& of : what_.of_parameters)
-      for (const ClauseMethod& i : of.invariants)
-        asserted(is_apart ? fmt::format("({0} == null || {0}.{1}())", of.parameter, i.name)
-                          : fmt::format("{0} == null || {0}.{1}()", of.parameter, i.name),
-                 i.line);
+      for (const ClauseMethod& i : of.invariants) asserted(holds(of, i), i.line);
   }
 
   const Driver& what_;

@@ -23,6 +23,8 @@ std::string made_part(const StoreLocation& l, const std::string& name) {
       return fmt::format("{}) {{ return heapsum.Jml.field(more, of, {}.class, \"{}\"); }}", head,
                          without_arguments(l.type), l.field);
     case Part::fields: return head + ") { return heapsum.Jml.fields(more, of); }";
+    case Part::objects:
+      return fmt::format("{}) {{ return heapsum.Jml.objects(more, {}.class); }}", head, l.type);
     case Part::element:
       return head + ", int index) { return heapsum.Jml.element(more, of, index); }";
     case Part::elements: return head + ") { return heapsum.Jml.elements(more, of); }";
@@ -34,6 +36,7 @@ std::string name_of_part(const StoreLocation& l, const std::string& number) {
   switch (l.part) {
     case Part::field: return fmt::format("field${}${}", number, l.field);
     case Part::fields: return "fields$" + number;
+    case Part::objects: return "objects$" + number;
     case Part::element: return "element$" + number;
     case Part::elements: return "elements$" + number;
   }

@@ -33,6 +33,11 @@ std::uint32_t Ledger::add(Span where, std::string text) {
   return first_ + static_cast<std::uint32_t>(clauses_.size()) - 1;
 }
 
+std::uint32_t Ledger::line(Span where) {
+  return is_specification() ? add(where, std::string(source_.line_at(where.begin)))
+                            : source_.place(where.begin).line;
+}
+
 void Ledger::not_checked(const std::vector<Diagnostic>& all, const std::string& type,
                          const std::string& method) {
   for (const Diagnostic& d : all) {

@@ -140,7 +140,8 @@ class Maker {
     return made;
   }
 
-  static void append(std::vector<ClauseMethod>& all, std::vector<ClauseMethod> more) {
+  template <typename T>
+  static void append(std::vector<T>& all, std::vector<T> more) {
     std::ranges::move(more, std::back_inserter(all));
   }
 
@@ -231,8 +232,8 @@ class Maker {
     if (type.kind == TypeOutline::Kind::annotation) return;
     for (std::size_t i = 0; i < type.methods.size(); ++i) {
       const MethodOutline& m = type.methods[i];
-      if (type.kind == TypeOutline::Kind::interface) {
-        if (m.has_body && !made_[t].methods[i].cases.empty())
+      if (type.kind == TypeOutline::Kind::interface && !m.is_abstract) {
+        if (!made_[t].methods[i].cases.empty())
           lacks(type, m, "the contract of a method of an interface with a body");
         continue;
       }
@@ -242,7 +243,8 @@ class Maker {
           lacks(type, m, "the contract of a constructor of an inner or abstract class or an enum");
         continue;
       }
-      if (m.has_body) one_driver(t, m);
+      if (m.is_abstract ? exits_ == Exits::in_turn : m.has_body != ledger_.is_specification())
+        one_driver(t, m);
     }
   }
 
@@ -255,18 +257,23 @@ class Maker {
     Contract contract = whole(t, m);
     if (exits_ == Exits::apart) contract.throws = {"Throwable"};
     if (exits_ == Exits::none && contract.cases.empty()) contract.throws.clear();
-    Driver what{type, m, contract, {}, {}, {}, {}, ledger_.line(m.where), {}, {}, exits_};
+    Driver what{type, m,  contract, {},
+                {},   {}, {},       ledger_.line(m.where),
+                {},   {}, exits_,   ledger_.is_specification()};
     if (!m.is_helper && !m.is_static) what.invariants = all_invariants(t);
     parameters(m, what);
     promises(m, what);
+    Made& lines = made_[t].lines;
+    if (m.is_abstract)
+      return append(lines, mock(what, preconditions(what, ledger_, writer_, lines)));
     if (contract.cases.empty() && what.invariants.empty() && what.of_parameters.empty() &&
         what.non_null.empty() && !what.non_null_result && !what.pure)
       return;
     if (!m.is_constructor()) callees_.push_back(callee(what));
-    if (!m.is_constructor() && called_.contains(m.name))
-      if (Made asserted = preconditions(what, ledger_, writer_, made_[t].lines); !asserted.empty())
+    if (!m.is_constructor() && (ledger_.is_specification() || called_.contains(m.name)))
+      if (Made asserted = preconditions(what, ledger_, writer_, lines); !asserted.empty())
         inserted_.push_back({m.body, std::move(asserted)});
-    for (MadeLine& line : driver(what)) made_[t].lines.push_back(std::move(line));
+    append(lines, driver(what));
   }
 
   void parameters(const MethodOutline& m, Driver& what) const {

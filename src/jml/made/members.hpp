@@ -30,11 +30,16 @@ struct Insertion {
 /// What the parts of a weaving share: clauses get their numbers, complaints are kept.
 class Ledger {
  public:
-  Ledger(const Source& source, std::uint32_t first) : source_(source), first_(first) {}
+  /// source: Java with bodies. specification: a .jml file, whose lines are not those of the class files.
+  enum class Of : std::uint8_t { source, specification };
+  Ledger(const Source& source, std::uint32_t first, Of of)
+      : source_(source), first_(first), of_(of) {}
 
+  [[nodiscard]] bool is_specification() const { return of_ == Of::specification; }
   /// The line number of a clause that the user wrote there.
   std::uint32_t add(Span where, std::string text);
-  [[nodiscard]] std::uint32_t line(Span where) const { return source_.place(where.begin).line; }
+  /// The line number of what is no clause.
+  std::uint32_t line(Span where);
   [[nodiscard]] const Source& source() const { return source_; }
   void wrong(const std::vector<Diagnostic>& all) {
     wrong_.insert(wrong_.end(), all.begin(), all.end());
@@ -49,6 +54,7 @@ class Ledger {
  private:
   const Source& source_;
   std::uint32_t first_;
+  Of of_;
   std::vector<Clause> clauses_{};
   std::vector<NotChecked> not_checked_{};
   std::vector<Diagnostic> wrong_{};

@@ -7,15 +7,14 @@
 
 namespace heapsum::jml {
 
-namespace {
-
-/// "requires$0(a) && requires$1(a)"
 std::string applies(const ContractCase& c, const std::string& given) {
   std::string all;
   for (const ClauseMethod& r : c.requires_that)
     all += fmt::format("{}{}({})", all.empty() ? "" : " && ", r.name, given);
   return all.empty() ? "true" : all;
 }
+
+namespace {
 
 class Preconditions {
  public:

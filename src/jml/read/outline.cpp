@@ -52,6 +52,7 @@ class OutlineReader {
       const std::size_t begin = at_ + 1;
       while (!is_end() && !sees(";")) ++at_;
       if (all_[begin - 1].is("package")) outline_.package = written(all_, begin, at_);
+      if (!is_end()) outline_.behind_imports = all_[at_].where.end;
       ++at_;
       return;
     }
@@ -129,6 +130,7 @@ class OutlineReader {
     at_ += type.kind == TypeOutline::Kind::annotation ? 2 : 1;
     if (is_end()) return;
     type.simple = std::string(all_[at_].text);
+    type.where = all_[at_].where;
     type.name = outer.empty() ? type.simple : outer + "$" + type.simple;
     type.is_abstract = prefix.has("abstract");
     type.is_static = outer.empty() || in_interface || prefix.has("static") ||
@@ -258,8 +260,12 @@ class OutlineReader {
     at_ = close + 1;
     rest_of_header(m);
     m.has_body = sees("{");
-    if (m.has_body) m.body = all_[at_].where.end;
+    m.is_abstract =
+        prefix.has("abstract") || (type.kind == TypeOutline::Kind::interface && !m.has_body &&
+                                   !m.is_static && !prefix.has("default"));
+    if (!is_end()) m.body = m.has_body ? all_[at_].where.end : all_[at_].where.begin;
     const std::size_t end = m.has_body ? closing(all_, at_) : at_;
+    m.end = m.has_body && end < all_.size() ? all_[end].where.end : m.body;
     for (; at_ < end; ++at_)
       if (is_annotation(at_)) m.in_body.push_back(all_[at_].where), outline_.has_jml = true;
     ++at_;

@@ -40,8 +40,8 @@ struct MethodOutline {
   std::vector<Variable> parameters;
   std::vector<std::string> throws;
   Nullness nullness = Nullness::usual;
-  bool is_static = false, is_private = false, has_body = false;
-  std::uint32_t body = 0;  // behind the bracket that opens it
+  bool is_static = false, is_private = false, is_abstract = false, has_body = false;
+  std::uint32_t body = 0, end = 0;  // behind its brackets; where there is none, at the semicolon
   bool is_pure = false, is_helper = false;
   std::vector<Span> annotations;  // before its body, and after the member before
   std::vector<Span> in_body;
@@ -56,6 +56,7 @@ struct TypeOutline {
   Kind kind = Kind::plain;
   std::string name;                // "Outer$Inner"
   std::string simple;              // "Inner"
+  Span where;                      // of the name
   std::string type_parameters;     // "<T>" or empty
   std::vector<std::string> above;  // simple names of what it extends and implements
   std::vector<Variable> fields;
@@ -68,11 +69,15 @@ struct TypeOutline {
 
 struct Outline {
   std::string package;  // "p.q" or empty
+  std::uint32_t behind_imports = 0;
   std::vector<TypeOutline> types;
   bool has_jml = false;        // an annotation in a comment, somewhere
   bool says_null = false;      // @NonNull or @Nullable
   std::vector<Span> astray{};  // words `region` that stand before no field or parameter
 };
+
+/// "<T extends Node>" → "<T>": what a type takes.
+std::string arguments_of(const std::string& parameters);
 
 /// Total: of what is no Java it says what it understood; javac complains about the rest.
 Outline outline_of(std::string_view text);

@@ -134,6 +134,7 @@ class SpecificationReader {
       current().throws_only = t.where, ++at_;
     } else if (is_one_of(t.text, kJmlModifiers)) {
       is_static_ = is_static_ || t.is("static");
+      is_private_ = is_private_ || t.is("private");
       ++at_;
     } else if (t.is("region") && where_ == Where::before_member) {
       at_ += at_ + 2 < all_.size() && all_[at_ + 2].is(",") ? 4 : 2;  // the outline has it
@@ -212,6 +213,7 @@ class SpecificationReader {
       found_.in_body.push_back(std::move(said));
     } else if (said.kind == Kind::invariant) {
       said.is_static = std::exchange(is_static_, false);
+      said.is_private = std::exchange(is_private_, false);
       found_.invariants.push_back(std::move(said));
     } else {
       current().clauses.push_back(std::move(said));
@@ -255,8 +257,8 @@ class SpecificationReader {
   Where where_;
   Tokens all_{};
   std::size_t at_ = 0;
-  bool begins_ = false;     // behind `also`
-  bool is_static_ = false;  // a modifier of the next invariant
+  bool begins_ = false;                          // behind `also`
+  bool is_static_ = false, is_private_ = false;  // modifiers of the next invariant
   Specification found_{};
 };
 

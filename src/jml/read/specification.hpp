@@ -27,7 +27,7 @@ struct Said {
   Tokens words;             // the expression; of signals_only and assignable a list
   std::string exception{};  // of signals: its type
   std::string variable{};   // of signals: its name, or empty
-  bool is_static = false;   // of an invariant
+  bool is_static = false, is_private = false;  // of an invariant
 };
 
 /// What `also` divides.

@@ -25,6 +25,7 @@ class LocationReader {
 
   ReadLocation read() {
     if (in_.is_empty()) return wrong("a part of the clause says nothing");
+    if (words_[in_.begin].is("\\all_objects")) return all_objects();
     take_end();
     if (!take_path()) return outside();
     if (location_.part == Part::field) {
@@ -38,6 +39,16 @@ class LocationReader {
  private:
   static ReadLocation wrong(std::string what) { return {{}, std::move(what), {}}; }
   static ReadLocation outside() { return {{}, {}, "assignable of such a location"}; }
+
+  /// "\all_objects(p.C)"
+  ReadLocation all_objects() {
+    if (in_.end < in_.begin + 4 || !words_[in_.begin + 1].is("(") || !words_[in_.end - 1].is(")"))
+      return wrong("\\all_objects takes a class: \\all_objects(Node)");
+    location_.part = Part::objects;
+    for (std::size_t i = in_.begin + 2; i + 1 < in_.end; ++i) location_.type += words_[i].text;
+    if (location_.type.find_first_of("[<") != std::string::npos) return outside();
+    return found();
+  }
 
   /// ".*", "[*]" or "[i]" at the end.
   void take_end() {

@@ -14,7 +14,13 @@ namespace heapsum::jml {
 
 /// A part of the heap. Its object is an expression of Java, which is null where one of `steps` is.
 struct StoreLocation {
-  enum class Part : std::uint8_t { field, fields, element, elements };
+  enum class Part : std::uint8_t {
+    field,
+    fields,
+    element,
+    elements,
+    objects
+  };  // objects: all of `type`
   Part part = Part::field;
   std::string type;                // of the object, as the source declares it
   std::string object;              // empty: it is a static field of `type`

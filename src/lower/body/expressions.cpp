@@ -114,7 +114,9 @@ Expressions::ExprId Expressions::no_way(const std::string& what) {
 
 Expressions::ExprId Expressions::decision(const syntax::If& made_here) {
   const ExprId at = add(made_here);
-  if (is_last_) method_.world.remarks.decides(at);
+  const std::string_view in = method_.declared().name;
+  if (is_last_ && !in.ends_with("$contract") && !in.ends_with("$mock"))
+    method_.world.remarks.decides(at);
   return at;
 }
 

@@ -12,6 +12,12 @@ namespace heapsum::lower {
 
 namespace {
 
+std::string mark_of(std::string of) {
+  std::ranges::replace_if(
+      of, [](char c) { return c == '/' || c == '$'; }, '-');
+  return fmt::format("{{static heapsum/Jml modified-{} Z}}", of);
+}
+
 class Attachment {
  public:
   Attachment(World& world, const MethodPlace& place, const CalleeContract& contract)
@@ -19,7 +25,15 @@ class Attachment {
 
   syntax::Contract made() {
     syntax::Contract all;
-    for (const CalleeContract::Clause& c : from_.clauses) {
+    std::string marks = "true";
+    for (const std::string& of : from_.modifies_all)
+      marks = fmt::format("({} and {})", is_marked(world_, of), marks);
+    if (!from_.modifies_all.empty())
+      all.clauses.push_back(
+          {syntax::Clause::Kind::postcondition, grafted(marks, from_.line), at(from_.line)});
+    for (CalleeContract::Clause c : from_.clauses) {
+      if (c.kind == syntax::Clause::Kind::exceptional && !from_.modifies_all.empty())
+        c.condition = fmt::format("({} and {})", marks, c.condition);
       syntax::Clause clause{c.kind, grafted(c.condition, c.line), at(c.line)};
       if (c.kind == syntax::Clause::Kind::exceptional) {
         clause.thrown = {world_.classes.home(c.thrown).name, at(c.line)};
@@ -30,6 +44,9 @@ class Attachment {
     all.modifies.emplace();
     all.modifies_at = at(from_.line);
     for (const CalleeContract::Modified& m : from_.modifies) all.modifies->push_back(modified(m));
+    for (const std::string& of : from_.modifies_all)
+      all.modifies->push_back(
+          modified({syntax::HeapPart::field, "{heapsum/Jml}", mark_of(of), {}, from_.line, true}));
     return all;
   }
 
@@ -65,6 +82,28 @@ const CalleeContract* contract_of(const World& world, const MethodPlace& place) 
 
 syntax::Contract attached(World& world, const MethodPlace& place, const CalleeContract& contract) {
   return Attachment(world, place, contract).made();
+}
+
+std::set<std::string> marked_classes(const World& world) {
+  std::set<std::string> all;
+  for (const CalleeContract& c : world.by_contract)
+    all.insert(c.modifies_all.begin(), c.modifies_all.end());
+  return all;
+}
+
+std::string is_marked(World& world, const std::string& of) {
+  return world.models.resolved(fmt::format("({{heapsum/Jml}} $ {})", mark_of(of)));
+}
+
+std::string before_read(World& world, const std::string& of) {
+  std::string text;
+  for (const std::string& marked : marked_classes(world))
+    if (world.hierarchy.is_below(of, marked) || world.hierarchy.is_below(marked, of))
+      text = fmt::format(
+          "(if {} (unsupported \"a read of a {} after a call by contract that may assign all of "
+          "them\") else {})",
+          is_marked(world, marked), classfile::java_name(marked), text.empty() ? "true" : text);
+  return text;
 }
 
 }  // namespace heapsum::lower

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "contracts/frames.hpp"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
+
+#include <fmt/format.h>
+
+#include "contracts/by_contract.hpp"
 
 namespace heapsum::lower {
 
@@ -18,7 +23,8 @@ bool makes_part(const classfile::MethodRef& ref) {
 
 syntax::HeapPart part_named(std::string_view method) {
   if (method.starts_with("field$")) return syntax::HeapPart::field;
-  if (method.starts_with("fields$")) return syntax::HeapPart::fields;
+  if (method.starts_with("fields$") || method.starts_with("objects$"))
+    return syntax::HeapPart::fields;
   return method.starts_with("element$") ? syntax::HeapPart::element : syntax::HeapPart::elements;
 }
 
@@ -31,8 +37,17 @@ bool Frames::instruction(const classfile::Instruction& i, const classfile::Metho
   if (!asks && !makes_part(ref)) return false;
   if (!asks) return part(ref, i.opcode != classfile::Opcode::invokestatic), true;
   stack_.drop(stack_.pop());
-  stack_.push(expr_.made({Type::Kind::boolean}, Value::How::effect,
-                         syntax::Unchanged{std::exchange(parts_, {})}, {}));
+  syntax::Node claim = syntax::Unchanged{std::exchange(parts_, {})};
+  for (const std::string& marked : marked_classes(method_.world)) {
+    const auto covers = [&](const std::string& of) {
+      return method_.world.hierarchy.is_below(marked, of);
+    };
+    if (std::ranges::any_of(classes_, covers)) continue;
+    const std::string unmarked = fmt::format("(not {})", is_marked(method_.world, marked));
+    claim = syntax::And{expr_.grafted(unmarked), expr_.add(claim)};
+  }
+  classes_.clear();
+  stack_.push(expr_.made({Type::Kind::boolean}, Value::How::effect, std::move(claim), {}));
   return true;
 }
 
@@ -45,6 +60,11 @@ void Frames::part(const classfile::MethodRef& ref, bool on_object) {
   if (made.part == syntax::HeapPart::field) {
     const std::string_view behind = std::string_view(ref.name).substr(6);
     name_field(made, of.of, behind.substr(behind.find('$') + 1));
+  }
+  if (ref.name.starts_with("objects$")) {
+    made.object = method_.world.classes.type_name(of);
+    made.of_class = true;
+    classes_.push_back(of.of);
   }
   Value object = expr_.coerced(stack_.pop(), of);
   object.type = of;

@@ -25,6 +25,7 @@ class Frames {
   Expressions& expr_;
   Operands& stack_;
   std::vector<syntax::Exempt> parts_{};  // that no call took yet
+  std::vector<std::string> classes_{};   // of these: those of which all objects may differ
 };
 
 }  // namespace heapsum::lower

@@ -48,6 +48,10 @@ void except_initialised(World& world, const JavaNames& names, syntax::Program& p
   for (syntax::Expr& e : program.exprs) {
     auto* frame = std::get_if<syntax::Unchanged>(&e.node);
     if (frame == nullptr) continue;
+    for (const auto& [written, name] : names.classes)  // a stub goes from answer to answer
+      if (const auto stub = std::ranges::find(names.stubs, name, &JavaNames::Stub::name);
+          stub != names.stubs.end() && stub->of_interface)
+        frame->except.push_back({syntax::HeapPart::fields, written, {}, {}, {}});
     std::string open;
     for (const Fields::Empty& f : world.fields.empty()) {
       const bool is_named = std::ranges::any_of(frame->except, [&](const syntax::Exempt& x) {

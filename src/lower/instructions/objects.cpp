@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "contracts/by_contract.hpp"
 #include "java/assembler.hpp"
 #include "java/left_out.hpp"
 
@@ -86,6 +87,8 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
                         place->field->flags.is_final();
     return stack_.push(typed(is_own ? v : refs_.constant_for(v), {}));
   }
+  if (const std::string asked = before_read(method_.world, place->owner->name); !asked.empty())
+    stack_.emit(expr_.grafted(asked));
   const Value popped = stack_.pop();
   const Value base = refs_.received(popped, object(std::string(ref.owner.name)));
   // Of a string of the input it is assumed that it is well formed: its methods of these names do.

@@ -61,6 +61,13 @@ std::vector<const Method*> without_body(Hierarchy& hierarchy, const Klass& k) {
   return all;
 }
 
+/// The descriptor of what its contract became (src/jml/made/mock.cpp): it takes the answer too. Empty: there is none.
+std::string mock_of(Hierarchy& hierarchy, const Klass& k, const Method& m) {
+  std::string descriptor(m.descriptor);
+  if (m.type->returns) descriptor.insert(descriptor.find(')'), descriptor_of(*m.type->returns));
+  return hierarchy.method(k.name, fmt::format("{}$mock", m.name), descriptor) ? descriptor : "";
+}
+
 /// Its methods have no code: Stubs::text is what they do.
 std::unique_ptr<MadeClass> stub_class(const Klass& k, const JavaNames::Stub& stub,
                                       const std::vector<const Method*>& methods) {
@@ -91,10 +98,12 @@ const std::string& Stubs::make_stub(const Klass& k) {
   for (const Method* m : methods) {
     stub.answers.push_back({std::string(m->name), std::string(m->descriptor)});
     JavaNames::Answer& a = stub.answers.back();
+    a.mock = mock_of(hierarchy_, k, *m);
     if (!m->type->returns) continue;
     const auto overloads = std::ranges::count(stub.answers, a.method, &JavaNames::Answer::method);
     a.field = overloads == 1 ? a.method : fmt::format("{}{}", a.method, overloads);
-    a.list = fmt::format("{}-{}", stub.name, a.field);
+    // Clauses ask a mock many times: its list is one that no bound cuts (semantics/unknown.hpp).
+    a.list = fmt::format("{}-{}{}", stub.name, a.field, a.mock.empty() ? "" : "?");
     hierarchy_.add(answer_list(*k.file, a.list, *m->type->returns));
     classes_.reach(a.list).as.never_as.emplace_back(syntax::kObject);
   }
@@ -171,7 +180,15 @@ std::optional<std::string> Stubs::text(const MethodPlace& place) {
   const auto answer = std::ranges::find_if(stub->answers, [&](const JavaNames::Answer& a) {
     return a.method == place.method->name && a.descriptor == place.method->descriptor;
   });
-  if (answer->field.empty()) return "true";
+  const auto mocked = [&](const std::string& value) {
+    if (answer->mock.empty()) return value.empty() ? "true" : value;
+    std::string call =
+        fmt::format("(this @ {{call {} {}$mock {}}}", stub->of, answer->method, answer->mock);
+    for (std::size_t i = 0; i < place.method->type->parameters.size(); ++i)
+      call += fmt::format(" p{}", i);
+    return fmt::format("{} {})", call, value);
+  };
+  if (answer->field.empty()) return mocked("");
   const FieldType& type = *place.method->type->returns;
   const auto constant = type.is_reference() && !type.is_array()
                             ? enums_.constant_for(name_of(type), stub->name)
@@ -183,7 +200,8 @@ std::optional<std::string> Stubs::text(const MethodPlace& place) {
       "(this $ {{field {5} {6} L{2};}} := ({0} $ {{field {2} {7} L{2};}})) {8})))",
       list, classes_.type_name(type), answer->list, kAnswerValue, descriptor_of(type), stub->name,
       answer->field, kAnswerNext,
-      constant ? fmt::format("({} @ {} answer)", constant->owner, constant->name) : "answer");
+      mocked(constant ? fmt::format("({} @ {} answer)", constant->owner, constant->name)
+                      : "answer"));
 }
 
 }  // namespace heapsum::lower

@@ -68,6 +68,8 @@ class OneLine {
                      if (always) put("null");
                    },
                    [&](std::size_t object) {
+                     if (heap_.objects[object].of.ends_with('?'))
+                       return say_answers(name, value);  // of a mock
                      const auto known = names_.find(object);
                      if (known != names_.end()) return put(known->second);
                      put(fmt::format("new {}", heap_.objects[object].of));

@@ -104,6 +104,9 @@ std::optional<Naming::PathText> Naming::call(const semantics::AccessPath& p) con
     return PathText{method_of_answers(syntax::field_name(program_, p.owner, p.field)),
                     std::string(kCall), 1};
   const PathText& before = paths_.at(p.base.get());
+  if (!is_answer)  // of a mock
+    return PathText{text(before) + "." + syntax::field_name(program_, p.owner, p.field),
+                    std::string(kCall), 1};
   if (is_call) return PathText{before.start, std::string(kCall), before.times + 1};
   return PathText{text(before), {}, 0};
 }

@@ -166,16 +166,25 @@ Typing ExpressionChecker::of(Fresh& e, Span where) {
 }
 
 Typing ExpressionChecker::of(Unchanged& e, Span) {
+  std::set<FieldSlot> always_exempt;
+  for (Exempt& exempt : e.except) {
+    check_exempt(exempt);
+    if (exempt.of_class && exempt.part == HeapPart::field &&
+        (!program_.watches_writes || program_.unwatched_statics.contains(exempt.slot)))
+      always_exempt.insert(exempt.slot);
+  }
   program_.watches_writes = true;
-  for (Exempt& exempt : e.except) check_exempt(exempt);
+  program_.unwatched_statics = std::move(always_exempt);
   return kBoolean;
 }
 
 void ExpressionChecker::check_exempt(Exempt& exempt) {
   const auto in = class_named(exempt.object);
-  exempt.of_class = exempt.part == HeapPart::field && in.has_value();
+  exempt.of_class = in && (exempt.part == HeapPart::field || exempt.part == HeapPart::fields);
   if (exempt.of_class) {
-    exempt.slot = static_of(*in, exempt.field, exempt.where).value_or(FieldSlot{});
+    exempt.of = *in;
+    if (exempt.part == HeapPart::field)
+      exempt.slot = static_of(*in, exempt.field, exempt.where).value_or(FieldSlot{});
     return;
   }
   const Scope::Local* object = variable(exempt.object, exempt.where);

@@ -29,6 +29,8 @@ enum class Cover : std::uint8_t { paths, branches, defects };
 enum class JUnit : std::uint8_t { four, five };
 /// What tests of defects say: that the exception comes, and they pass; or nothing, and they fail until it is mended.
 enum class Expected : std::uint8_t { exception, success };
+/// What a test of Java holds the method to: what it did when the test was made, or its contract in JML.
+enum class Oracle : std::uint8_t { outcome, contract };
 enum class Running : std::uint8_t { yes, no };
 /// What inputs of tests are: of paths that were explored, or drawn or enumerated by somebody else.
 enum class Inputs : std::uint8_t { of_paths, drawn, enumerated };
@@ -38,6 +40,7 @@ struct Settings {
   Cover cover = Cover::branches;
   JUnit junit = JUnit::four;
   Expected defects = Expected::exception;
+  Oracle oracle = Oracle::outcome;
   Running running = Running::yes;
   Inputs inputs = Inputs::of_paths;
   jvm::Trust trust = jvm::Trust::caged;  // in a Java program whose tests are run

@@ -69,14 +69,24 @@ std::string fields(const Answer& answer, JavaView& view) {
                      view.type(type_of(answer)), answer.field, answer.field);
 }
 
-std::string given(const Answer& answer) {
-  const auto returns = types_of(answer).returns;
-  if (!returns) return "";
+std::string next_answer(const Answer& answer, const FieldType& type, JavaView& view) {
   if (!answer.field.empty())
-    return fmt::format("      return {0}[Math.min({0}Calls++, {0}.length - 1)];\n", answer.field);
-  if (returns->is_reference()) return "      return null;\n";
-  return returns->kind == classfile::TypeKind::boolean ? "      return false;\n"
-                                                       : "      return 0;\n";
+    return fmt::format("{0}[Math.min({0}Calls++, {0}.length - 1)]", answer.field);
+  if (!answer.mock.empty()) return nothing_of(type, view);
+  if (type.is_reference()) return "null";
+  return type.kind == classfile::TypeKind::boolean ? "false" : "0";
+}
+
+std::string given(const Answer& answer, JavaView& view) {
+  const classfile::MethodDescriptor types = types_of(answer);
+  std::string value = types.returns ? next_answer(answer, *types.returns, view) : "";
+  if (!answer.mock.empty()) {
+    std::vector<std::string> all;
+    while (all.size() < types.parameters.size()) all.push_back(fmt::format("p{}", all.size()));
+    if (types.returns) all.push_back(value);
+    value = fmt::format("{}$mock({})", answer.method, fmt::join(all, ", "));
+  }
+  return value.empty() ? "" : fmt::format("      {}{};\n", types.returns ? "return " : "", value);
 }
 
 std::string method(const Answer& answer, JavaView& view) {
@@ -86,7 +96,7 @@ std::string method(const Answer& answer, JavaView& view) {
     parameters.push_back(fmt::format("{} p{}", view.type(type), parameters.size()));
   return fmt::format("    @Override\n    public {} {}({}) {{\n{}    }}\n",
                      types.returns ? view.type(*types.returns) : "void", answer.method,
-                     fmt::join(parameters, ", "), given(answer));
+                     fmt::join(parameters, ", "), given(answer, view));
 }
 
 }  // namespace

@@ -16,6 +16,7 @@ struct JavaMethod {
   const syntax::Program* program = nullptr;
   const lower::JavaNames* names = nullptr;
   std::vector<Test> tests;
+  const programs::Target* target = nullptr;
 };
 
 struct SourceFile {

@@ -29,13 +29,18 @@ class JavaWriting {
     if (settings_.running == Running::yes && !tests.files.empty()) {
       if (const std::string wrong = run_them(tests.files); !wrong.empty()) return Failure{wrong};
     }
+    if (settings_.oracle == Oracle::contract) {
+      const std::string woven = (fs::path(settings_.folder) / "woven").string();
+      if (const auto done = targets_.java->write_woven(woven); !done) return Failure{done.error()};
+      written_.files.emplace_back(woven, 0);
+    }
     return std::move(written_);
   }
 
  private:
   std::string name(std::size_t method, const Test& t) const { return method_name(view(method), t); }
   JavaMethod view(std::size_t m) const {
-    return {&targets_.methods[m].program, &*targets_.methods[m].java, {}};
+    return {&targets_.methods[m].program, &*targets_.methods[m].java, {}, &targets_.methods[m]};
   }
 
   /// Overloaded methods have one name: their tests are told apart as well.

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "experiments.hpp"
+#include "../experiments.hpp"
 
 namespace heapsum::testing {
 namespace {
@@ -29,8 +29,29 @@ Counts counts(const char* file, const std::string& entry, PolicyName policy, std
   return all;
 }
 
-// Published for find are 13, 126, 2873 and 12, 98, 1788, more than for insert, which does the same up to
-// there: not met.
+// Published for find are more paths than for insert, which does the same up to there. The excess is one path for each node above an
+// element, in each case where the key is that very element: one case in lazier, n + 1 in lazy. Such an input takes one path.
+TEST(KiasanBst, PublishedFindHasAPathMoreForEachNodeAboveTheKeyItself) {
+  struct Shape {
+    std::uint64_t nodes, depths;
+  };
+  std::vector<Shape> trees{{0, 0}};
+  Counts lazier = counts("kiasan-bst", "Tree.find-seeing-null", PolicyName::lazier, 3);
+  Counts lazy = counts("kiasan-bst", "Tree.find-seeing-objects", PolicyName::lazy, 3);
+  for (std::size_t k = 0; k < 3; ++k) {
+    const std::vector<Shape> lower = std::exchange(trees, {{0, 0}});
+    for (const Shape& l : lower)
+      for (const Shape& r : lower)
+        trees.push_back({l.nodes + r.nodes + 1, l.depths + r.depths + l.nodes + r.nodes});
+    for (const Shape& t : trees) {
+      lazier[k] += t.depths;
+      lazy[k] += t.depths * (t.nodes + 1);
+    }
+  }
+  EXPECT_EQ(lazier, (Counts{12, 98, 1788}));
+  EXPECT_EQ(lazy, (Counts{13, 126, 2873}));
+}
+
 TEST(KiasanBst, HasThePublishedCountsWhereTheComparatorSeesWhatTheModeKnows) {
   for (const std::string method : {"insert", "find", "remove"}) {
     EXPECT_EQ(counts("kiasan-bst", "Tree." + method, PolicyName::lazier_sharp, 2), (Counts{4, 21}));
@@ -87,8 +108,8 @@ Bounds shorter_than(std::uint32_t k, const syntax::Program& program) {
   Bounds bounds{.k = k + 1, .unwind = 2 * k, .scope = {}};
   bounds.scope.assign(program.classes.size(), semantics::kUnbounded);
   for (std::size_t c = 0; c < program.classes.size(); ++c)
-    if (program.classes[c].name == "This" || program.classes[c].name == "Other")
-      bounds.scope[c] = k - 1;
+    for (const char* node : {"This", "Other", "Mine", "Yours"})
+      if (program.classes[c].name == node) bounds.scope[c] = k - 1;
   return bounds;
 }
 
@@ -100,6 +121,13 @@ TEST(KiasanMerge, HasAPathForEveryWayToInterleaveTwoLists) {
     EXPECT_EQ(complete_paths(program, shorter_than(k, program)), (PathCounts{n, n})) << k;
   }
   EXPECT_EQ(judged_paths(program, shorter_than(3, program), {0, 1, 2, 3}), (PathCounts{19, 19}));
+}
+
+TEST(KiasanMerge, OfObjectsHasLazysPaths) {
+  const syntax::Program program = experiment("kiasan-merge", "Objects.merge");
+  const Counts published{1, 6, 63};
+  for (std::uint32_t k = 1; k <= 3; ++k)
+    EXPECT_EQ(paths(program, PolicyName::lazy, shorter_than(k, program)), published[k - 1]);
 }
 
 TEST(KiasanMerge, HasLaziersPathsWhereTheResultIsCheckedToAscend) {

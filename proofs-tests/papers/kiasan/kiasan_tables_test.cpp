@@ -10,7 +10,7 @@
 
 #include <heapsum/syntax/parse.hpp>
 
-#include "experiments.hpp"
+#include "../experiments.hpp"
 
 namespace heapsum::testing {
 namespace {
@@ -74,6 +74,9 @@ const std::vector<PolicyName> kDecided{kLazy, kLazier, kSharp};
 INSTANTIATE_TEST_SUITE_P(
     Stack, KiasanTables,
     ::testing::Values(
+        Row{"kiasan-array-stack", "Asked.push", "", {kLazy, kLazier}, {4, 4, 4}, arrays},
+        Row{"kiasan-array-stack", "Asked.push", "", {kSharp, kFlows}, {2, 2, 2}, arrays},
+        Row{"kiasan-array-stack", "Asked.pop", "", kAll, {2, 2, 2}, arrays},
         Row{"kiasan-array-stack", "Stack.push", "Stack.rep-ok", {kFlows}, {2, 2, 2}, arrays},
         Row{"kiasan-array-stack", "Stack.push", "Stack.rep-ok", {kSharp}, {2, 3, 4}, arrays},
         Row{"kiasan-array-stack",
@@ -184,6 +187,9 @@ INSTANTIATE_TEST_SUITE_P(
             trees_with_keys},
         Row{"kiasan-avl-insert", "Tree.find-max-seeing-objects", "", {kLazy}, {2, 5}, avl_trees},
         Row{"kiasan-bst", "Tree.find-max", "", {kSharp, kFlows}, {2, 5, 26}, trees_with_keys},
+        Row{"kiasan-bst", "Tree.find-max", "", {kSharp}, {2, 5, 26, 677}, trees_with_keys},
+        Row{"kiasan-treemap", "TreeMap.last-key", "", {kSharp}, {2, 6, 31, 1082}, trees_with_keys},
+        Row{"kiasan-avl-insert", "Tree.find-max", "", {kSharp}, {2, 5, 20, 335}, trees},
         Row{"kiasan-bst", "Tree.find-min", "", {kSharp, kFlows}, {2, 5, 26}, trees_with_keys},
         Row{"kiasan-bst", "Tree.find-max-seeing-null", "", {kLazier}, {3, 13}, trees_with_keys},
         Row{"kiasan-bst", "Tree.find-max-seeing-objects", "", {kLazy}, {3, 13}, trees_with_keys},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A Java source with contracts: what is compiled in its place, and where its methods are then.
+// A Java source with contracts, or a specification file: what is compiled in its place, and where its methods are then.
 #pragma once
 
 #include <optional>
@@ -19,36 +19,49 @@ namespace heapsum::programs {
 struct Contracted {
   Source source;  // the user's
   jml::Woven woven;
-  std::vector<std::string> files;  // what javac gets: the woven source first
+  std::vector<std::string> files;      // what javac gets: the woven source first
+  std::string file_name;               // "List.java", as class files say it
+  std::vector<std::string> classes{};  // by internal name, once they are compiled
 
-  /// Of "List.java", as class files say it.
-  [[nodiscard]] std::string file_name() const;
+  [[nodiscard]] bool is_specification() const { return source.name().ends_with(".jml"); }
   /// The class of the source as `woven` names it, "Outer$Inner"; empty: it is another's.
   [[nodiscard]] std::string_view name_in(std::string_view internal) const;
 };
+
+/// Null: there is none, or it cannot be read.
+const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_view name);
+/// Of "p.C.m" or "p.C.m(I)V": the internal name of the class, and its first such method or null.
+std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
+                                                           const std::string& entry);
+
+/// Folders are made. Empty, or what is wrong.
+std::string write_bytes(const std::string& file, std::string_view bytes);
+/// Those below the folder, in order.
+std::vector<std::string> class_files_in(const std::string& folder);
+
+/// Writes its files into the folder. Empty, or what is wrong.
+std::string write_sources(Contracted& source, const std::string& folder);
 
 /// Its files are written into the folder. Nothing: there are no contracts in the source, or nobody asks for them.
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                                                           const std::string& folder);
 
-/// The classes below the folder get the numbers of lines that `woven` says.
-void number_lines(const Contracted& source, const std::string& folder);
+/// The classes below the folder that were made of it are its `classes`, and get the numbers of lines that `woven` says.
+void number_lines(Contracted& source, const std::string& folder);
 
 /// What runs instead of "p.C.m" or "p.C.m(I)V", so that its contract is looked at; the same, where it has none.
 std::string with_contract(const std::string& entry, classfile::ClassPath& classes);
 
 /// A method of the source, or the contract of a constructor.
-bool is_entry(const Contracted& source, std::string_view method);
+bool is_entry(const Contracted& source, const classfile::Method& method);
 /// What people call the method: "m" for "m$contract", "C" for the contract of a constructor.
 std::string shown_method(const std::string& method, const std::string& internal_class);
 
 /// Clauses that call what is not pure. Complaints to print; empty: there are none.
-std::string impure_calls(const Contracted& source, classfile::ClassPath& classes,
-                         const std::vector<std::string>& names);
+std::string impure_calls(const Contracted& source, classfile::ClassPath& classes);
 
 /// Methods that are called pure and whose code may change something. A sentence for each.
-std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes,
-                                         const std::vector<std::string>& names);
+std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes);
 
 /// What the assertions at the lines of clauses are about.
 void set_duties(syntax::Program& program, const std::vector<ClausePlace>& clauses);

@@ -52,8 +52,7 @@ class Writer {
 
  private:
   [[nodiscard]] const classfile::ClassFile* file(const std::string& name) {
-    const auto found = classes_.find(name);
-    return found ? found.value() : nullptr;
+    return file_of(classes_, name);
   }
 
   /// The only one of that name with so many parameters.
@@ -196,6 +195,13 @@ class Writer {
 
   void modified(const CalleeCase& c) {
     for (const jml::CalleePart& p : c.modifies) {
+      if (p.name.starts_with("objects$")) {
+        for (const classfile::Method& m : file(owner_)->methods)
+          if (m.name == p.name) made_.modifies_all.emplace_back(m.type->parameters[1].class_name);
+        is_lost_ = is_lost_ ||
+                   std::ranges::count(file(owner_)->methods, p.name, &classfile::Method::name) == 0;
+        continue;
+      }
       lower::CalleeContract::Modified part{syntax::HeapPart::field, {}, {}, {}, p.line};
       part.part = p.name.starts_with("field$")     ? syntax::HeapPart::field
                   : p.name.starts_with("fields$")  ? syntax::HeapPart::fields
@@ -243,16 +249,24 @@ bool is_named(const std::string& name, const Callee& c) {
   return name == whole || name.ends_with("." + whole) || whole.ends_with("." + name);
 }
 
-}  // namespace
+Callee seen_from_outside(Callee c) {
+  std::erase_if(c.invariants, [](const CalleeClause& i) { return i.is_private; });
+  std::erase_if(c.of_parameters,
+                [](const Callee::OfParameter& p) { return p.invariant.is_private; });
+  return c;
+}
 
-Result<std::vector<lower::CalleeContract>, std::string> callee_contracts(
-    const Contracted& source, classfile::ClassPath& classes, const syntax::ByContract& by) {
+/// `is_found`: by method that was named.
+Result<std::vector<lower::CalleeContract>, std::string> contracts_in(const Contracted& source,
+                                                                     bool is_own,
+                                                                     classfile::ClassPath& classes,
+                                                                     const syntax::ByContract& by,
+                                                                     std::vector<bool>& is_found) {
   std::vector<lower::CalleeContract> all;
   const std::string& package = source.woven.package;
   const auto refused = [&](const std::string& name, const char* why) {
     return Failure{fmt::format("{}: error: {} {}\n", source.source.name(), name, why)};
   };
-  std::vector<bool> is_found(by.methods.size());
   for (const Callee& c : source.woven.callees) {
     bool wanted = by.every;
     for (std::size_t i = 0; i < by.methods.size(); ++i)
@@ -265,8 +279,9 @@ Result<std::vector<lower::CalleeContract>, std::string> callee_contracts(
         is_found[i] = wanted = true;
       }
     if (!wanted || !c.has_frame) continue;
-    auto made =
-        Writer(c, package.empty() ? c.type : package + "/" + c.type, classes, package).write();
+    auto made = Writer(is_own ? c : seen_from_outside(c),
+                       package.empty() ? c.type : package + "/" + c.type, classes, package)
+                    .write();
     if (made)
       all.push_back(*std::move(made));
     else if (!by.every)
@@ -274,8 +289,26 @@ Result<std::vector<lower::CalleeContract>, std::string> callee_contracts(
           fmt::format("{}.{}", c.type, c.method),
           "cannot be run by its contract: it is overloaded, or throws what is not known");
   }
+  return all;
+}
+
+}  // namespace
+
+Result<std::vector<lower::CalleeContract>, std::string> callee_contracts(
+    const std::vector<Contracted>& sources, const Contracted* own, classfile::ClassPath& classes,
+    const syntax::ByContract& by) {
+  std::vector<lower::CalleeContract> all;
+  std::vector<bool> is_found(by.methods.size());
+  for (const Contracted& source : sources) {
+    const auto more = contracts_in(source, &source == own, classes, by, is_found);
+    if (!more) return more;
+    all.insert(all.end(), more.value().begin(), more.value().end());
+  }
   for (std::size_t i = 0; i < by.methods.size(); ++i)
-    if (!is_found[i]) return refused(by.methods[i], "has no contract in this source");
+    if (!is_found[i])
+      return Failure{
+          fmt::format("heapsum: error: {} has no contract in this source, nor in a .jml file\n",
+                      by.methods[i])};
   return all;
 }
 

@@ -9,25 +9,14 @@
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/classfile/read.hpp>
+#include <heapsum/jml/class_files.hpp>
 
 namespace heapsum::programs {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-std::string error_of_file(const std::string& file) {
-  return fmt::format("{}: error: cannot be written\n", file);
-}
-
-/// Empty, or what is wrong.
-std::string write(const fs::path& file, std::string_view text) {
-  std::error_code failed;
-  fs::create_directories(file.parent_path(), failed);
-  std::ofstream out(file, std::ios::binary);
-  out << text;
-  return out ? std::string{} : error_of_file(file.string());
-}
 
 /// "m" and "(I)V" of "p.C.m(I)V"; the second may be empty.
 struct Entry {
@@ -54,11 +43,48 @@ std::string_view Contracted::name_in(std::string_view internal) const {
   return internal.substr(package.size() + 1);
 }
 
-std::string Contracted::file_name() const { return fs::path(source.name()).filename().string(); }
+const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_view name) {
+  const auto found = classes.find(name);
+  return found ? found.value() : nullptr;
+}
+
+std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
+                                                           const std::string& entry) {
+  const Entry e = parts_of_entry(entry);
+  if (const classfile::ClassFile* file = file_of(classes, e.of))
+    for (const classfile::Method& m : file->methods)
+      if (m.name == e.method && (e.descriptor.empty() || m.descriptor == e.descriptor))
+        return {e.of, &m};
+  return {e.of, nullptr};
+}
+
+std::string write_bytes(const std::string& file, std::string_view bytes) {
+  std::error_code failed;
+  fs::create_directories(fs::path(file).parent_path(), failed);
+  std::ofstream out(file, std::ios::binary);
+  return out << bytes << std::flush ? "" : fmt::format("{}: error: cannot be written\n", file);
+}
+
+std::vector<std::string> class_files_in(const std::string& folder) {
+  std::vector<std::string> all;
+  std::error_code failed;
+  for (const auto& entry : fs::recursive_directory_iterator(folder, failed))
+    if (entry.path().extension() == ".class") all.push_back(entry.path().string());
+  std::ranges::sort(all);
+  return all;
+}
+
+std::string write_sources(Contracted& source, const std::string& folder) {
+  const fs::path name = fs::path(source.source.name()).filename().replace_extension(".java");
+  source.files = {(folder / name).string(), (fs::path(folder) / jml::kRuntimeFile).string()};
+  return write_bytes(source.files[0], source.woven.text) +
+         write_bytes(source.files[1], jml::runtime_source());
+}
 
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                                                           const std::string& folder) {
-  if (!wanted.jml) return std::optional<Contracted>{};
+  if (!wanted.jml || (wanted.contracts == Contracts::ignored && wanted.supposed.empty()))
+    return std::optional<Contracted>{};
   auto text = read_file(wanted.program);
   if (!text) return Failure{text.error()};
   Source source(wanted.program, jml::with_supposed(text.value(), wanted.supposed));
@@ -66,25 +92,28 @@ Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
   auto woven = jml::weave(source, is_ours ? jml::Null::by_default : *wanted.jml, wanted.exits);
   if (!woven) return Failure{woven.error()};
   if (!woven.value()) return std::optional<Contracted>{};
-  Contracted made{std::move(source), *std::move(woven).value(), {}};
-  const fs::path sources = fs::path(folder) / "sources";
-  made.files = {(sources / made.file_name()).string(), (sources / jml::kRuntimeFile).string()};
-  if (std::string wrong = write(made.files[0], made.woven.text); !wrong.empty())
-    return Failure{std::move(wrong)};
-  if (std::string wrong = write(made.files[1], jml::runtime_source()); !wrong.empty())
+  Contracted made{std::move(source),
+                  *std::move(woven).value(),
+                  {},
+                  fs::path(wanted.program).filename().string()};
+  if (std::string wrong = write_sources(made, folder + "/sources"); !wrong.empty())
     return Failure{std::move(wrong)};
   return std::optional(std::move(made));
 }
 
-void number_lines(const Contracted& source, const std::string& folder) {
-  std::error_code failed;
-  for (const auto& entry : fs::recursive_directory_iterator(folder, failed)) {
-    const fs::path& file = entry.path();
-    if (file.extension() != ".class" || file.parent_path().filename() == "heapsum") continue;
-    const auto text = read_file(file.string());
+void number_lines(Contracted& source, const std::string& folder) {
+  const std::vector<std::uint32_t>& lines = source.woven.lines;
+  for (const std::string& file : class_files_in(folder)) {
+    const auto text = read_file(file);
     if (!text) continue;
-    if (const auto bytes = jml::with_lines(text.value(), source.woven))
-      std::ofstream(file, std::ios::binary) << *bytes;
+    const std::vector<std::uint8_t> bytes(text.value().begin(), text.value().end());
+    const auto read = classfile::read_class(bytes, file);
+    if (!read || read.value().source_file != fs::path(source.files[0]).filename().string())
+      continue;
+    source.classes.emplace_back(read.value().name);
+    write_bytes(file, jml::renumbered(text.value(), [&](std::uint32_t line) {
+                  return line == 0 || line > lines.size() ? line : lines[line - 1];
+                }));
   }
 }
 
@@ -103,10 +132,11 @@ std::string with_contract(const std::string& entry, classfile::ClassPath& classe
   return entry;
 }
 
-bool is_entry(const Contracted& source, std::string_view method) {
-  return method == jml::kNewContract ||
-         std::ranges::find(source.woven.methods, method, &jml::Declared::name) !=
-             source.woven.methods.end();
+bool is_entry(const Contracted& source, const classfile::Method& method) {
+  return method.name == jml::kNewContract ||
+         std::ranges::any_of(source.woven.methods, [&](const jml::Declared& d) {
+           return d.name == method.name && d.parameters == method.type->parameters.size();
+         });
 }
 
 std::string shown_method(const std::string& method, const std::string& internal_class) {

@@ -11,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "published.hpp"
+#include "../published.hpp"
 
 namespace heapsum::testing {
 namespace {

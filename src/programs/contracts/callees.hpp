@@ -13,7 +13,9 @@
 namespace heapsum::programs {
 
 /// Of the methods that are to be run by their contract. Fails with what is wrong about a method that was named.
+/// `own`: the file of the entry, or null.
 Result<std::vector<lower::CalleeContract>, std::string> callee_contracts(
-    const Contracted& source, classfile::ClassPath& classes, const syntax::ByContract& by);
+    const std::vector<Contracted>& sources, const Contracted* own, classfile::ClassPath& classes,
+    const syntax::ByContract& by);
 
 }  // namespace heapsum::programs

@@ -17,8 +17,8 @@
 #include <set>
 #include <string>
 
+#include "../published.hpp"
 #include "judge/final_heap.hpp"
-#include "published.hpp"
 
 namespace heapsum::testing {
 namespace {

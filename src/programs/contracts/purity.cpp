@@ -47,9 +47,8 @@ class Calls {
   Calls(const Contracted& source) : source_(source) {}
 
   void look_at(const classfile::ClassFile& file) {
-    if (!file.source_file || *file.source_file != source_.file_name()) return;
     for (const classfile::Method& m : file.methods)
-      if (m.code)
+      if (m.code && !m.name.ends_with(jml::kContract))
         for (const classfile::Instruction& i : m.code->instructions) look_at(file, *m.code, i);
   }
 
@@ -108,19 +107,19 @@ class Calls {
 
 }  // namespace
 
-std::string impure_calls(const Contracted& source, classfile::ClassPath& classes,
-                         const std::vector<std::string>& names) {
+std::string impure_calls(const Contracted& source, classfile::ClassPath& classes) {
   Calls calls(source);
-  for (const std::string& name : names)
+  for (const std::string& name : source.classes)
     if (const auto found = classes.find(name); found && found.value() != nullptr)
       calls.look_at(*found.value());
   return calls.complaints();
 }
 
-std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes,
-                                         const std::vector<std::string>& names) {
+std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes) {
   std::vector<std::string> all;
-  for (const std::string& name : names) {
+  if (source.is_specification())
+    return all;  // each declared method is checked, or taken at its word
+  for (const std::string& name : source.classes) {
     const auto found = classes.find(name);
     if (!found || found.value() == nullptr) continue;
     const classfile::ClassFile& file = *found.value();

@@ -17,7 +17,7 @@
 
 #include <fmt/format.h>
 
-#include "published.hpp"
+#include "../published.hpp"
 
 namespace heapsum::testing {
 namespace {

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// The members of JavaSubject that are about its contracts.
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+
+#include <fmt/format.h>
+
+#include <heapsum/base/files.hpp>
+#include <heapsum/jml/class_files.hpp>
+#include <heapsum/programs/java_subject.hpp>
+
+#include "regions.hpp"
+#include "specifications.hpp"
+
+namespace heapsum::programs {
+
+namespace fs = std::filesystem;
+
+std::string JavaSubject::read_contracts() {
+  if (!wanted_.jml || wanted_.contracts == Contracts::ignored) return {};
+  std::vector<std::string> own = beside_;
+  own.push_back(name_);
+  const std::string& folder = scratch_->path();
+  const auto files = specifications(wanted_, own, classes_, place_.class_path, folder);
+  if (!files) return files.error();
+  if (!files.value().empty()) {
+    contracted_.insert(contracted_.end(), files.value().begin(), files.value().end());
+    place_.class_path.insert(0, folder + ":");
+    if (const std::string patch = folder + std::string(classfile::kRuntimePatch); fs::exists(patch))
+      place_.class_path += ":" + patch;
+    auto woven = classfile::ClassPath::open(place_.class_path, place_.home);
+    if (!woven) return render(woven.error());
+    classes_ = std::move(woven).value();
+  }
+  for (Contracted& file : contracted_) {
+    if (std::string wrong = impure_calls(file, classes_); !wrong.empty()) return wrong;
+    for (std::string& one : unproved_purity(file, classes_))
+      file.woven.not_checked.push_back({{}, {}, std::move(one)});
+  }
+  return {};
+}
+
+bool JavaSubject::has_contracts() const { return !contracted_.empty(); }
+
+const Contracted* JavaSubject::contracts_of(const std::string& internal_name) const {
+  for (const Contracted& file : contracted_)
+    if (std::ranges::find(file.classes, internal_name) != file.classes.end()) return &file;
+  return nullptr;
+}
+
+std::vector<std::string> JavaSubject::not_checked(const lower::Lowered& lowered) const {
+  const lower::JavaNames& names = lowered.names;
+  std::vector<std::string> all;
+  for (const Contracted& file : contracted_)
+    if (!file.is_specification() || &file == contracts_of(names.entry_owner))
+      std::ranges::move(programs::not_checked(file, names.entry_owner,
+                                              shown_method(names.entry_method, names.entry_owner)),
+                        std::back_inserter(all));
+    else  // it may be what a callee requires
+      for (const jml::NotChecked& n : file.woven.not_checked) all.push_back(n.what);
+  return all;
+}
+
+std::vector<ClausePlace> JavaSubject::clauses() const {
+  std::vector<ClausePlace> all;
+  for (const Contracted& file : contracted_) {
+    std::uint32_t line = file.woven.first;
+    for (const jml::Clause& c : file.woven.clauses)
+      all.push_back({file.file_name, line++, c.place, c.text,
+                     fs::path(file.source.name()).filename().string()});
+  }
+  return all;
+}
+
+std::vector<RegionOf> JavaSubject::regions() const {
+  std::vector<RegionOf> all;
+  for (const Contracted& file : contracted_)
+    std::ranges::move(regions_of(file), std::back_inserter(all));
+  all.insert(all.end(), wanted_.regions.begin(), wanted_.regions.end());
+  return all;
+}
+
+Result<std::size_t, std::string> JavaSubject::write_woven(const std::string& folder) const {
+  const std::vector<std::string> all = class_files_in(scratch_->path());
+  for (const std::string& file : all) {
+    const auto bytes = read_file(file);
+    if (!bytes) return Failure{bytes.error()};
+    const fs::path name = fs::path(file).lexically_relative(scratch_->path());
+    const Contracted* of = contracts_of(fs::path(name).replace_extension().string());
+    const auto as_written = [&](std::uint32_t line) {
+      const jml::Clause* clause = of != nullptr ? of->woven.clause(line) : nullptr;
+      return clause != nullptr ? clause->place.line : line;
+    };
+    if (std::string wrong =
+            write_bytes((folder / name).string(), jml::renumbered(bytes.value(), as_written));
+        !wrong.empty())
+      return Failure{std::move(wrong)};
+  }
+  return all.size();
+}
+
+}  // namespace heapsum::programs
