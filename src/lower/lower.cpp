@@ -126,6 +126,8 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
+  // A call that --unknown names is no longer refused.
+  if (start.makes_stubs && start.unknown.empty()) world.fields.pass_over();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (bodies == Bodies::own) world.deadline = start.deadline;
   world.by_contract = start.by_contract;
@@ -149,6 +151,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   }
   if (const auto wrong = lower_all(world, {start.keeps_output, bodies})) return Failure{*wrong};
   if (world.is_late()) return {};
+  world.keys.add_answers();
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);
   const auto printing = world.printing();

@@ -36,6 +36,7 @@ World::World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool 
       object_methods(hierarchy, classes, methods, constants),
       facts({hierarchy, classes, fields, methods, constants, initialisers, object_methods}),
       models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts}),
+      keys({hierarchy, classes, methods, kept, models}),
       stubs(hierarchy, classes, fields, enums, makes_stubs),
       answers({hierarchy, classes, fields, enums, stubs}),
       implementations(hierarchy, classes, fields, stubs),
@@ -66,6 +67,7 @@ std::optional<Job> World::next() {
   while (!methods.has_job()) {
     const std::size_t before = classes.order().size();
     reach_candidates();
+    keys.settle();
     methods.settle_calls();
     const bool names_more = object_methods.settle_classes(), tells_more = facts.settle();
     const bool more = names_more || tells_more || classes.order().size() > before;
@@ -102,6 +104,7 @@ JavaNames World::java_names() {
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
   if (entry.has_input()) names.assumed = static_objects.assumed();
+  std::ranges::move(fields.not_initialised(), std::back_inserter(names.assumed));
   return names;
 }
 

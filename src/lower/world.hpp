@@ -11,6 +11,7 @@
 #include "calls.hpp"
 #include "entry.hpp"
 #include "generics/generics.hpp"
+#include "generics/key_types.hpp"
 #include "made/stubs.hpp"
 #include "models/model_text.hpp"
 #include "program/array_classes.hpp"
@@ -56,6 +57,7 @@ struct World {
   ObjectMethods object_methods;
   ClassFacts facts;
   ModelText models;
+  KeyTypes keys;
   Stubs stubs;
   Answers answers;
   Implementations implementations;

@@ -76,6 +76,18 @@ bool TypeArguments::promises_elements(const Value& all, const std::string& of,
   return promises(element, target);
 }
 
+std::string TypeArguments::keys_of(const Value& v) const {
+  World& world = method_.world;
+  const Generic& type = v.generic;
+  if (!is_followed() || v.type.kind != Type::Kind::object || !type || type->dimensions > 0 ||
+      type->arguments.empty() || !world.keys.may_have_keys(type->name))
+    return {};
+  const std::string bound = world.generics.bound(
+      std::make_shared<const GenericType>(type->arguments[0]), method_.job.place);
+  return bound.empty() || bound == kObject || !world.classes.wrong_class(bound).empty() ? ""
+                                                                                        : bound;
+}
+
 bool TypeArguments::promises(const Value& v, const std::string& target) const {
   World& world = method_.world;
   if (v.type.kind != Type::Kind::object || !world.entry.has_input()) return false;

@@ -30,6 +30,8 @@ class TypeArguments {
   /// The same of the elements of `all`, which is a Collection or a Stream, as `of` says.
   [[nodiscard]] bool promises_elements(const Value& all, const std::string& of,
                                        const std::string& target) const;
+  /// The class of its keys, where the value may be a map, a set or a priority queue; empty: nothing is promised.
+  [[nodiscard]] std::string keys_of(const Value& v) const;
 
  private:
   [[nodiscard]] bool is_followed() const;

@@ -41,6 +41,8 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
   if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref)) return true;
   if (of_class) refs_.start(ref);
   std::vector<Value> values = arguments(ref.type->parameters);
+  if (classfile::is_of_the_runtime(ref.owner.name))
+    for (Value& v : values) v = with_keys_noted(v);
   if (ref.name == "<init>") return construct(ref, values), true;
   if (modelled(ref) || hashed_in_table(ref, values)) return true;
   Member m =
@@ -55,6 +57,7 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
     const Value popped = stack_.pop();
     on = refs_.received(popped, object(std::string(ref.owner.name)));
     on.generic = types_.of(popped);
+    on = with_keys_noted(on);
   }
   give(ref, on, m, values);
   return true;
@@ -99,6 +102,16 @@ void CallInstructions::call(const MethodRef& ref, const Value& on,
 void CallInstructions::call_static(const MethodRef& ref, const std::vector<Value>& values) {
   const Member m = method_.world.calls.call(ref, CallKind::of_class);
   give(ref, expr_.constant({}, syntax::Variable{m.owner}), m, values);
+}
+
+Value CallInstructions::with_keys_noted(const Value& v) {
+  const std::string keys = types_.keys_of(v);
+  if (keys.empty()) return v;
+  const Member by = method_.world.keys.noting(v.type.of, keys);
+  const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
+  Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
+  noted.generic = v.generic;
+  return noted;
 }
 
 /// It keeps its type in the source.

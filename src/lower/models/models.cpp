@@ -33,6 +33,8 @@ constexpr std::string_view kFiles[] = {
     ,
 #include "texts/kept.txt"
     ,
+#include "texts/whole.txt"
+    ,
 #include "texts/numbers.txt"
     ,
 #include "texts/printing.txt"
@@ -59,13 +61,13 @@ void add(const std::string& key, const std::string& body, ModelTexts& all) {
     all.try_emplace(replaced(key, "?", type), replaced(body, "?", type));
 }
 
-/// A line that begins with a letter is the key of what is indented below it.
+/// A line that is no comment is the key of what is indented below it.
 void read(std::string_view file, ModelTexts& all) {
   for (std::size_t at = 0; at < file.size();) {
     const std::size_t end = file.find('\n', at);
     const std::string_view line = file.substr(at, end - at);
     at = end + 1;
-    if (line.empty() || line[0] < 'a' || line[0] > 'z') continue;
+    if (line.empty() || line[0] == ' ' || line[0] == ';') continue;
     std::size_t last = at;
     while (last < file.size() && (file[last] == ' ' || file[last] == '\n'))
       last = file.find('\n', last) + 1;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include <heapsum/classfile/class_source.hpp>
@@ -57,11 +58,11 @@ struct Origin {
   bool is_shared = false;             // something else may have been given the same value
 };
 
-/// What the value comes from that instruction `at` assigns.
-Origin origin(const ClassFile& file, const Method& m, std::size_t at) {
+/// What the value comes from that instruction `at` assigns. `from_before`: where nothing has jumped to it.
+Origin origin(const ClassFile& file, const Method& m, std::size_t at, bool from_before = false) {
   const auto& all = m.code->instructions;
   bool is_shared = false;
-  while (at > 0 && !is_target(*m.code, at)) {
+  while (at > 0 && (std::exchange(from_before, false) || !is_target(*m.code, at))) {
     const Instruction& before = all[--at];
     const bool assigned_before =  // a = b = v
         before.opcode == Opcode::putfield && at > 0 && all[at - 1].opcode == Opcode::dup_x1;
@@ -174,6 +175,29 @@ constexpr auto kNeverNull = std::to_array<Factory>({{"java/util/Objects", "requi
                                                     {"java/util/Collections", ""},
                                                     {"java/util/EnumSet", ""}});
 
+/// What `from` gives is not null where instruction `at` takes it.
+bool is_object(const ClassFile& file, const Method& m, const Instruction* from, std::size_t at) {
+  if (from == nullptr) return false;
+  switch (family(from->opcode)) {
+    case Opcode::newarray:
+    case Opcode::anewarray:
+    case Opcode::multianewarray:
+    case Opcode::ldc:
+    case Opcode::ldc_w:
+    case Opcode::invokedynamic: return true;
+    case Opcode::invokespecial: return called(file, *from).name == "<init>";
+    case Opcode::invokevirtual: return called(file, *from).owner.name.starts_with('[');  // clone
+    case Opcode::aload: return is_this(m, *from) || is_refused_null(file, m, *from, at);
+    case Opcode::invokestatic: {
+      const auto& ref = called(file, *from);
+      if (ref.owner.name == "java/util/Collections" && (ref.name == "min" || ref.name == "max"))
+        return false;
+      return is_one_of(ref, kUnchangeable) || is_one_of(ref, kNeverNull);
+    }
+    default: return false;
+  }
+}
+
 }  // namespace
 
 const classfile::FieldRef& field_of(const ClassFile& file, const Instruction& i) {
@@ -196,26 +220,14 @@ bool calls_another(const Klass& k, const Method& m) {
 }
 
 bool gives_object(const ClassFile& file, const Method& m, std::size_t at) {
-  const Instruction* from = origin(file, m, at).from;
-  if (from == nullptr) return false;
-  switch (family(from->opcode)) {
-    case Opcode::newarray:
-    case Opcode::anewarray:
-    case Opcode::multianewarray:
-    case Opcode::ldc:
-    case Opcode::ldc_w:
-    case Opcode::invokedynamic: return true;
-    case Opcode::invokespecial: return called(file, *from).name == "<init>";
-    case Opcode::invokevirtual: return called(file, *from).owner.name.starts_with('[');  // clone
-    case Opcode::aload: return is_this(m, *from) || is_refused_null(file, m, *from, at);
-    case Opcode::invokestatic: {
-      const auto& ref = called(file, *from);
-      if (ref.owner.name == "java/util/Collections" && (ref.name == "min" || ref.name == "max"))
-        return false;
-      return is_one_of(ref, kUnchangeable) || is_one_of(ref, kNeverNull);
-    }
-    default: return false;
-  }
+  if (!is_target(*m.code, at)) return is_object(file, m, origin(file, m, at).from, at);
+  // c ? a : b
+  const auto& all = m.code->instructions;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (std::ranges::count(targets(all[i]), all[at].pc) > 0 &&
+        (all[i].opcode != Opcode::goto_ || !is_object(file, m, origin(file, m, i).from, i)))
+      return false;
+  return m.code->handlers.empty() && is_object(file, m, origin(file, m, at, true).from, at);
 }
 
 bool is_given_alone(const ClassFile& file, const Method& m, std::size_t at) {

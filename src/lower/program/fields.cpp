@@ -104,7 +104,29 @@ std::string Fields::left_by_earlier_calls(const FieldPlace& place) {
   return left = wish;
 }
 
+const std::vector<PassedOver>& Fields::passed_over_in(const Klass& of) {
+  const auto [at, is_new] = passed_over_.try_emplace(of.name);
+  if (is_new && passes_over_) at->second = passed_over(hierarchy_, of);
+  return at->second;
+}
+
+std::vector<std::string> Fields::not_initialised() const {
+  std::vector<std::string> all;
+  for (const auto& [of, statements] : passed_over_)
+    for (const PassedOver& one : statements)
+      all.push_back(fmt::format(
+          "the first value of {}.{} is not supported: it was taken to be made without an exception",
+          classfile::java_name(of), one.field->name));
+  return all;
+}
+
 Member Fields::field(const FieldPlace& place) {
+  if (place.field->flags.is_static() &&
+      std::ranges::count(passed_over_in(*place.owner), place.field, &PassedOver::field) > 0)
+    return {{},
+            {},
+            fmt::format("the value of {}.{}", classfile::java_name(place.owner->name),
+                        place.field->name)};
   const bool is_unknown = place.field->flags.is_static() && !place.field->constant_value &&
                           is_not_initialised(*place.owner);
   if ((is_left_out(hierarchy_, *place.owner) || is_unknown) && !is_modelled(place))

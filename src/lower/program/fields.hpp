@@ -16,6 +16,7 @@
 #include "classes.hpp"
 #include "member.hpp"
 #include "own_code/own_code.hpp"
+#include "own_code/passed_over.hpp"
 
 namespace heapsum::lower {
 
@@ -35,6 +36,11 @@ class Fields {
       : hierarchy_(hierarchy), code_(code), classes_(classes), is_first_(is_first) {}
 
   Member field(const FieldPlace& place);
+  /// From now on initialisers pass over what they cannot execute.
+  void pass_over() { passes_over_ = true; }
+  const std::vector<PassedOver>& passed_over_in(const Klass& of);
+  /// A sentence for each such field.
+  [[nodiscard]] std::vector<std::string> not_initialised() const;
   /// Code that is no initialiser reads the static field.
   void is_read(const FieldPlace& place) { read_.emplace(place.owner, place.field); }
   [[nodiscard]] const std::set<std::pair<const Klass*, const classfile::Field*>>& read() const {
@@ -86,7 +92,8 @@ class Fields {
   std::set<Empty> empty_{};
   std::set<std::pair<const Klass*, const classfile::Field*>> read_{};  // static fields
   std::set<std::string> types_{}, own_types_{};
-  bool is_first_;
+  std::map<std::string, std::vector<PassedOver>> passed_over_{};  // by class
+  bool is_first_, passes_over_ = false;
 };
 
 }  // namespace heapsum::lower

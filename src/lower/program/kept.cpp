@@ -127,6 +127,10 @@ std::string Kept::length(const FieldPlace& field) {
 std::string Kept::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) {
     if (words[0] == "rows") return are_rows(words[1]);
+    if (words[0] == "late") {
+      late_.emplace(words[1], words[2]);
+      return parts_.methods.name("late " + words[1], {words[1]});
+    }
     return words[0] == "call" ? helper(words[1], words[2], words[3]) : parts_.fields.named(words);
   });
 }
@@ -165,7 +169,7 @@ std::string Kept::helper(const std::string& of, const std::string& name,
   const auto body = model(of, name, descriptor);
   HS_CHECK(type.has_value() && body.has_value());
   parts_.methods.add_static(of, written, std::make_shared<classfile::MethodDescriptor>(*type),
-                            "bool", resolved(*body));
+                            parts_.classes.type_name(*type->returns), resolved(*body));
   return written;
 }
 

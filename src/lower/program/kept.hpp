@@ -40,6 +40,8 @@ class Kept {
   std::optional<Member> read(const FieldPlace& field);
   /// Of arrays that fields of the program's own classes are known to hold.
   [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
+  /// The methods that texts call as {late name D}, with their descriptors: generics/key_types.hpp makes them.
+  [[nodiscard]] const std::map<std::string, std::string>& late() const { return late_; }
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
   std::string begun(const Klass& of);
 
@@ -62,6 +64,7 @@ class Kept {
   Below parts_;
   bool has_input_, is_library_raw_ = false;
   std::set<std::string> asked_{};
+  std::map<std::string, std::string> late_{};
   std::set<std::uint32_t> lengths_{};
   std::map<const Klass*, Constructed> constructed_{};
 };

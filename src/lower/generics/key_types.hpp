@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the keys of a map, a set or a priority queue of the input are. The runtime's code does not know their type, but its caller does:
+// it notes a number for the type in the collection, and the collection's invariant (models/texts/whole.txt) asks by this number.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "models/model_text.hpp"
+#include "program/kept.hpp"
+
+namespace heapsum::lower {
+
+class KeyTypes {
+ public:
+  struct Below {
+    Hierarchy& hierarchy;
+    Classes& classes;
+    Methods& methods;
+    Kept& kept;
+    ModelText& models;
+  };
+  explicit KeyTypes(const Below& parts) : parts_(parts) {}
+
+  /// An object of the type may be such a collection; its first type argument is that of the keys.
+  bool may_have_keys(const std::string& type);
+  /// The method that takes an object of the type, notes the class of its keys, and gives it back.
+  Member noting(const std::string& type, const std::string& of_keys);
+  /// Reaches what the answers to the invariants' questions need. Types that are noted later want this again.
+  void settle();
+  /// Once nothing more is reached: the methods that answer.
+  void add_answers();
+
+ private:
+  std::string answer(const std::string& question);
+
+  Below parts_;
+  std::vector<std::string> keys_{};  // by their number less one
+  std::map<std::string, Member> noting_{};
+};
+
+}  // namespace heapsum::lower
