@@ -324,5 +324,26 @@ TEST(JavaCheck, NamesTheErrorOfARecursionWithoutAnEnd) {
   EXPECT_EQ(defect["replayed_on"], "the concrete machine and a Java virtual machine");
 }
 
+TEST(JavaCheck, StartsInConstructorsThatDoSomethingWithArguments) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(class Made {
+      int[] cells; int n; Made next;
+      Made(int n) { cells = new int[n]; }
+      Made(long n) { assert this.n == 0 && next == null; }
+      Made(Made before) { before.next = this; }
+      Made(int n, Made next) { this.n = n; this.next = next; }
+    })",
+                         ".java");
+  const auto found = nlohmann::json::parse(heapsum({"check", file.name(), "--report", "json"}).out);
+  std::vector<std::string> verdicts;
+  for (const auto& m : found["methods"]) verdicts.push_back(m["verdict"]);
+  EXPECT_EQ(verdicts, (std::vector<std::string>{"violation", "safe", "violation"}));
+  for (const auto& d : found["defects"]) {
+    EXPECT_EQ(d["entry"], "Made.Made");
+    EXPECT_TRUE(d["replayed_on"].get<std::string>().ends_with("and a Java virtual machine"));
+  }
+  EXPECT_EQ(heapsum({"check", file.name(), "--entry", "Made(J)V"}).exit_code, 0);
+}
+
 }  // namespace
 }  // namespace heapsum::testing

@@ -78,12 +78,10 @@ TEST_P(Loops, AreShownToBeSafeWhereTheyAre) {
 
 // Twenty methods of a kind each: what fails is never safe, and no more than these fail on inputs that no caller makes (docs/java.md).
 const std::set<std::string> kToldWrongly{
-    "Generics.popped",      "Generics.sameEnum",    "Generics.transformed",
-    "Initialised.scaled",   "Initialised.take",     "Inner.stepped",
-    "Interfaces.made",      "Interfaces.markSlot",  "KeptFields.paint",
-    "KeptFields.pop",       "KeptFields.push",      "KeptFields.use",
-    "LibraryObjects.anyOf", "LibraryObjects.known", "LibraryObjects.queuedIfAny",
-    "Loops.push",           "Records.halved",       "Starting.place"};
+    "Generics.popped",  "Generics.sameEnum", "Generics.transformed", "Initialised.scaled",
+    "Initialised.take", "Inner.stepped",     "Interfaces.made",      "KeptFields.paint",
+    "KeptFields.pop",   "KeptFields.push",   "KeptFields.use",       "LibraryObjects.known",
+    "Loops.push",       "Records.halved",    "Starting.place"};
 
 class Kinds : public ::testing::TestWithParam<std::string> {};
 

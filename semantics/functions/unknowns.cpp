@@ -73,7 +73,8 @@ std::uint32_t call_of(const Config& c, const Unknown& u) {
 
 Discovery discovery(const Step& s, const Config& c, Location holder, FieldSlot f) {
   const ClassId of = field_type(s, c.heap[holder].of, f).of;
-  const std::uint32_t step = is_list_of_answers(s.program, of) ? 0 : 1;
+  const bool is_part = syntax::field(s.program, c.heap[holder].of, f).is_part;
+  const std::uint32_t step = is_part || is_list_of_answers(s.program, of) ? 0 : 1;
   return {field_of(c, holder, f), of, c.heap.input(holder).chain + step};
 }
 

@@ -76,7 +76,9 @@ class Deciding {
     const bool parameter = s.holder.is_null();
     if (!parameter) HS_CHECK(decided_.place_of[s.holder.index()].has_value());
     const std::uint32_t chain =
-        parameter ? 1 : decided_.objects[*decided_.place_of[s.holder.index()]].chain + 1;
+        parameter ? 1
+                  : decided_.objects[*decided_.place_of[s.holder.index()]].chain +
+                        (syntax::field(program_, c_.heap[s.holder].of, s.field).is_part ? 0 : 1);
     std::uint32_t of_class = 0;
     for (const KnownObject& o : decided_.objects) of_class += o.of == of ? 1 : 0;
     if (chain > bounds_.k || of_class >= bounds_.scope_of(of)) return;

@@ -47,6 +47,16 @@ syntax::Method entry_method(const syntax::Program& program) {
   return {};
 }
 
+/// A method of the entry's class that calls the entry, and takes its place.
+void become_entry(syntax::Program& program, syntax::Method made, const std::string& body) {
+  made.body = graft(program, body, program[made.body].where);
+  const auto in = std::ranges::find(program.classes, program.entry_class, &syntax::Class::name);
+  in->methods.emplace_back(program.methods.size());
+  ++program.entry_calls;
+  program.entry_method = made.name;
+  program.methods.push_back(std::move(made));
+}
+
 }  // namespace
 
 void Entry::enter(syntax::Program& program, const MethodPlace& place, const std::string& of) {
@@ -68,7 +78,19 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
       parts_.enums.constant_for(name_of(type), "");
       parts_.stubs.may_be_given(std::string(type.class_name));
     }
-  program.entry_method = parts_.methods.request(place).name;
+  is_constructor_ = place.method->name == "<init>";
+  program.entry_method = is_constructor_ ? parts_.methods.request_constructor(place, of).name
+                                         : parts_.methods.request(place).name;
+}
+
+void Entry::start_with_new(syntax::Program& program) {
+  if (!is_constructor_) return;
+  syntax::Method made = entry_method(program);
+  std::string body = fmt::format("((new {}) @ {}", program.entry_class, made.name);
+  for (const syntax::Parameter& p : made.parameters) body += " " + p.name;
+  made.kind = syntax::Method::Kind::of_class;
+  made.name = parts_.methods.name("#new", {"start-" + made.name});
+  become_entry(program, std::move(made), body + ")");
 }
 
 std::string Entry::asked(const MethodPlace& place, const std::string& of) {
@@ -105,12 +127,7 @@ void Entry::start_fresh(syntax::Program& program) {
   syntax::Method made = entry_method(program);
   const std::string body = start(program, made);
   made.name = parts_.methods.name("#start", {"start-" + program.entry_method});
-  made.body = graft(program, body, program[made.body].where);
-  const auto in = std::ranges::find(program.classes, program.entry_class, &syntax::Class::name);
-  in->methods.emplace_back(program.methods.size());
-  ++program.entry_calls;
-  program.entry_method = made.name;
-  program.methods.push_back(std::move(made));
+  become_entry(program, std::move(made), body);
 }
 
 }  // namespace heapsum::lower

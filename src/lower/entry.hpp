@@ -32,7 +32,9 @@ class Entry {
   /// A method that is asked of objects of class `of` before: "C.m", as Javalite has them.
   std::string asked(const MethodPlace& place, const std::string& of);
   [[nodiscard]] bool has_input() const { return has_input_; }
-  /// Once the program has its classes and entry: what starts empty is emptied before it.
+  /// Once the program has its classes and entry: a constructor is called on a new object, by a static method.
+  void start_with_new(syntax::Program& program);
+  /// After that: what starts empty is emptied before it.
   void start_fresh(syntax::Program& program);
 
  private:
@@ -41,7 +43,8 @@ class Entry {
 
   Below parts_;
   bool has_input_;
-  std::string initialises_{};   // the entry's class
+  std::string initialises_{};  // the entry's class
+  bool is_constructor_ = false;
   bool is_main_ = false;        // it is given words, and never null
   bool asks_for_words_ = true;  // its code does
 };

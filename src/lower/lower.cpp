@@ -83,7 +83,7 @@ JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of
   names.entry_owner = of;
   names.entry_method = entry.method->name;
   names.entry_descriptor = entry.method->descriptor;
-  names.entry_is_static = entry.method->flags.is_static();
+  names.entry_is_static = entry.method->flags.is_static() || entry.method->name == "<init>";
   return names;
 }
 
@@ -136,7 +136,8 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   const std::string named = parts(start.entry).of;
   const bool needs_object = !entry.value().method->flags.is_static();
   const std::string of = needs_object ? world.stubs.with_objects(named) : named;
-  if (of.empty()) return Failure{without_object(named)};
+  if (of.empty() || (of != named && entry.value().method->name == "<init>"))
+    return Failure{without_object(named)};
   for (const std::string& name : start.beside) {
     world.classes.may_be_input(name);
     world.code.add(name);
@@ -162,6 +163,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   except_initialised(world, names, program);
   if (!start.by_contract.empty())
     if (auto wrong = apply(program)) return Failure{*std::move(wrong)};
+  world.entry.start_with_new(program);
   if (const auto wrong = syntax::assume_all(program, assumed, start.unfit))
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);

@@ -26,6 +26,8 @@ namespace fs = std::filesystem;
 std::string whole_entry(const std::string& entry, const std::string& in) {
   const std::string method = entry.substr(0, entry.find('('));
   const std::string java = classfile::java_name(in);
+  if (method == in.substr(in.find_last_of("/$") + 1))
+    return java + ".<init>" + entry.substr(method.size());
   if (method.find('.') == std::string::npos) return java + "." + entry;
   const std::string simple = java.substr(java.rfind('.') + 1);
   const bool is_short = method.substr(0, method.rfind('.')) == simple;
@@ -50,6 +52,32 @@ bool is_of_every_enum(const classfile::ClassFile& c, const classfile::Method& m)
   };
   return is("values", fmt::format("()[L{};", c.name)) ||
          is("valueOf", fmt::format("(Ljava/lang/String;)L{};", c.name));
+}
+
+/// It does more than to store its arguments, and constants.
+bool may_fail(const classfile::ClassFile& c, const classfile::Method& m) {
+  using classfile::Opcode;
+  return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
+    const auto* at = std::get_if<classfile::PoolOperand>(&i.operand);
+    if (i.opcode == Opcode::putfield) {
+      const std::size_t index = m.code->index_of(i.pc);
+      return index < 2 || m.code->instructions[index - 2].opcode != Opcode::aload_0;
+    }
+    if (i.opcode != Opcode::invokespecial)
+      return i.opcode >= Opcode::iaload && i.opcode != Opcode::return_;
+    const std::string_view of = c.pool.get<classfile::MethodRef>(at->constant).owner.name;
+    return of != "java/lang/Object" && of != "java/lang/Record";
+  });
+}
+
+/// A constructor that `new` calls with arguments. That of an inner class is given the outer object, which is never null.
+bool takes_input(const classfile::ClassFile& c, const classfile::Method& m) {
+  const bool is_inner =
+      std::ranges::any_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
+        return nested.inner == c.name && !nested.flags.is_static();
+      });
+  return m.name == "<init>" && !m.type->parameters.empty() && !c.flags.is_abstract() && !is_inner &&
+         may_fail(c, m);
 }
 
 std::string no_such_class(const Wanted& wanted, const JavaPlace& place) {
@@ -151,7 +179,7 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
     start.by_contract = std::move(contracts).value();
   }
   auto lowered = lower::lower(classes_, start);
-  if (!lowered || !has_contracts()) return lowered;
+  if (!lowered) return lowered;
   lower::Lowered made = std::move(lowered).value();
   made.program.entry_called = shown_method(made.names.entry_method, made.names.entry_owner);
   return made;
@@ -224,7 +252,9 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
   if (!found || found.value() == nullptr) return all;
   const Contracted* file = contracts_of(name_);
   for (const classfile::Method& m : found.value()->methods) {
-    if (!m.code || m.flags.is_synthetic() || m.flags.is_private() || m.name.starts_with('<') ||
+    if (!m.code || m.flags.is_synthetic() || m.flags.is_private() ||
+        (m.name.starts_with('<') &&
+         (file != nullptr || !wanted_.all_classes || !takes_input(*found.value(), m))) ||
         is_of_every_enum(*found.value(), m))
       continue;
     Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};

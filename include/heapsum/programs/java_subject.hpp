@@ -55,7 +55,8 @@ class JavaSubject {
     std::string
         missing_in{};  // the specification file of its class, where that does not declare it
   };
-  /// Those with a body that the source has and that others may call, in the file's order; no constructors. Where the code asks
+  /// Those with a body that the source has and that others may call, in the file's order; with `all_classes` also
+  /// constructors that do something with arguments. Where the code asks
   /// for unknown values, main alone.
   std::vector<Method> methods();
   /// It has a main and asks for unknown values.

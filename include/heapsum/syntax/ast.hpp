@@ -112,6 +112,7 @@ struct Field {
   std::string name;
   Span where;  // of the name
   Regions regions{};
+  bool is_part = false;  // its object is a part of the holder: --k does not count the hop
 
   [[nodiscard]] bool is_gap() const { return name.empty(); }
 };

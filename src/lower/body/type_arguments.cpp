@@ -84,8 +84,7 @@ std::string TypeArguments::keys_of(const Value& v) const {
     return {};
   const std::string bound = world.generics.bound(
       std::make_shared<const GenericType>(type->arguments[0]), method_.job.place);
-  return bound.empty() || bound == kObject || !world.classes.wrong_class(bound).empty() ? ""
-                                                                                        : bound;
+  return bound.empty() || !world.classes.wrong_class(bound).empty() ? "" : bound;
 }
 
 bool TypeArguments::promises(const Value& v, const std::string& target) const {

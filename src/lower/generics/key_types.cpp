@@ -28,6 +28,12 @@ bool KeyTypes::may_have_keys(const std::string& type) {
                              [&](const char* c) { return parts_.hierarchy.is_below(c, type); });
 }
 
+bool KeyTypes::is_ordered(const std::string& type) {
+  return type == "java/util/PriorityQueue" ||
+         parts_.hierarchy.is_below(type, "java/util/SortedSet") ||
+         parts_.hierarchy.is_below(type, "java/util/SortedMap");
+}
+
 Member KeyTypes::noting(const std::string& type, const std::string& of_keys) {
   const std::string key = fmt::format("keys {} {}", type, of_keys);
   if (const auto known = noting_.find(key); known != noting_.end()) return known->second;

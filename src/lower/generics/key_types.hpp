@@ -26,6 +26,8 @@ class KeyTypes {
 
   /// An object of the type may be such a collection; its first type argument is that of the keys.
   bool may_have_keys(const std::string& type);
+  /// Of such a type: it has no key unless some class is comparable.
+  bool is_ordered(const std::string& type);
   /// The method that takes an object of the type, notes the class of its keys, and gives it back.
   Member noting(const std::string& type, const std::string& of_keys);
   /// Reaches what the answers to the invariants' questions need. Types that are noted later want this again.

@@ -107,6 +107,13 @@ void CallInstructions::call_static(const MethodRef& ref, const std::vector<Value
 Value CallInstructions::with_keys_noted(const Value& v) {
   const std::string keys = types_.keys_of(v);
   if (keys.empty()) return v;
+  if (keys == kObject) {
+    if (method_.world.keys.is_ordered(v.generic->name))
+      method_.world.stubs.may_be_given("java/lang/Comparable");
+    return v;
+  }
+  method_.world.stubs.may_be_given(keys);
+  method_.world.mentioned.also(keys);
   const Member by = method_.world.keys.noting(v.type.of, keys);
   const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
   Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});

@@ -9,6 +9,7 @@
 
 #include <heapsum/classfile/class_source.hpp>
 
+#include "body/blocks.hpp"
 #include "java/types.hpp"
 #include "straight_lines.hpp"
 

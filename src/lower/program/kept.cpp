@@ -27,6 +27,13 @@ std::optional<std::string_view> kept_model(const FieldPlace& field) {
                field.field->descriptor);
 }
 
+/// Nobody thinks of the map in a set, or of the array in a map, as a step away. Else no set would have an element within the usual --k.
+bool is_part(const FieldPlace& field) {
+  const std::string name = fmt::format("{}.{}", field.owner->name, field.field->name);
+  return name == "java/util/HashSet.map" || name == "java/util/TreeSet.m" ||
+         name == "java/util/HashMap.table";
+}
+
 }  // namespace
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
@@ -123,9 +130,18 @@ std::string Kept::length(const FieldPlace& field) {
   return all.empty() ? all : fmt::format("((p0 = null) or {})", all);
 }
 
+void Kept::note_part(const std::optional<FieldPlace>& field) {
+  if (!field || !is_part(*field)) return;
+  const std::string name = parts_.fields.field(*field).name;
+  for (syntax::Field& f : parts_.classes.home(field->owner->name).fields)
+    f.is_part |= f.name == name;
+}
+
 /// A text of models/texts/kept.txt, or of own_code/constructed.hpp.
 std::string Kept::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) {
+    if (words[0] == "field" && !words[1].starts_with('#'))
+      note_part(parts_.hierarchy.field(words[1], words[2], words[3]));
     if (words[0] == "rows") return are_rows(words[1]);
     if (words[0] == "late") {
       late_.emplace(words[1], words[2]);
@@ -182,6 +198,7 @@ std::string Kept::library_condition(const FieldPlace& field) {
   if (!text) return {};
   const bool is_always_null = text->substr(text->find_first_not_of(" \n")).starts_with(kIsNull);
   if (field.field->type.is_reference() && !is_always_null) parts_.fields.is_kept(field);
+  note_part(field);
   const std::string said = resolved(*text);
   constexpr std::string_view kObjects = "[Ljava/lang/Object;";
   return field.field->descriptor != kObjects

@@ -2,7 +2,7 @@
 // What the code of a class keeps true of its fields, so that no input has anything else: some never hold null once a
 // constructor has returned, some only objects of classes that are seen to be made for them, and two of these never the same; what a
 // constructor refuses, no object has. What the runtime's collections keep true is
-// in models/texts/kept.txt. Of objects that are still being made nothing is said, nor of those that the program has made.
+// in models/texts/kept.txt and whole.txt. Of objects that are still being made nothing is said, nor of those that the program has made.
 #pragma once
 
 #include <map>
@@ -55,6 +55,7 @@ class Kept {
   std::string accepted(const FieldPlace& field);
   std::string seen(const FieldPlace& field);
   std::string library_condition(const FieldPlace& field);
+  void note_part(const std::optional<FieldPlace>& field);
   std::string resolved(std::string_view text);
   std::string are_rows(const std::string& descriptor);
   std::string helper(const std::string& of, const std::string& name, const std::string& descriptor);

@@ -45,7 +45,7 @@ void add_names(const classfile::ClassFile& file, NameSet& all) {
 }  // namespace
 
 std::set<std::string> Mentioned::names() {
-  NameSet all;
+  NameSet all = type_arguments_;
   for (const std::string& name : classes_.order())
     if (!classfile::is_of_the_runtime(name)) add_names(*classes_.klass(name).file, all);
   for (const Klass* k : more_) add_names(*k->file, all);

@@ -21,6 +21,8 @@ class Mentioned {
   void is_about_runtime() { is_about_runtime_ = true; }
   /// The code of this class counts as the program's own.
   void by(const Klass& k) { more_.push_back(&k); }
+  /// The program names the class as a type argument.
+  void also(const std::string& name) { type_arguments_.insert(name); }
   /// Once nothing more is reached.
   void settle();
 
@@ -32,6 +34,7 @@ class Mentioned {
   Classes& classes_;
   const Implementations& implementations_;
   std::vector<const Klass*> more_{};
+  std::set<std::string> type_arguments_{};
   bool is_about_runtime_ = false;
 };
 

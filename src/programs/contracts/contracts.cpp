@@ -140,7 +140,7 @@ bool is_entry(const Contracted& source, const classfile::Method& method) {
 }
 
 std::string shown_method(const std::string& method, const std::string& internal_class) {
-  if (method == jml::kNewContract) {
+  if (method == jml::kNewContract || method == "<init>") {
     const std::size_t at = internal_class.find_last_of("/$");
     return at == std::string::npos ? internal_class : internal_class.substr(at + 1);
   }

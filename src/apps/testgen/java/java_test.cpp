@@ -85,6 +85,8 @@ class Written {
         !std::ranges::all_of(method_.method->type->parameters,
                              [&](const FieldType& t) { return scene_.view.can_say(t); });
     if (by_reflection_) return reflective(receiver);
+    if (names.entry_method == "<init>")
+      return fmt::format("new {}({})", *owner, fmt::join(arguments(), ", "));
     return fmt::format("{}.{}({})", receiver.empty() ? *owner : receiver, names.entry_method,
                        fmt::join(arguments(), ", "));
   }
