@@ -15,14 +15,15 @@ namespace {
 namespace fs = std::filesystem;
 constexpr std::chrono::milliseconds kLook{200};
 
-/// The classes below it, or itself.
+/// The classes and specification files below it, or itself.
 std::vector<fs::path> files_of(const std::string& part) {
   std::error_code failed;
   if (!fs::is_directory(part, failed)) return {part};
   std::vector<fs::path> files;
   for (auto at = fs::recursive_directory_iterator(part, failed);
        !failed && at != fs::recursive_directory_iterator(); at.increment(failed))
-    if (at->path().extension() == ".class") files.push_back(at->path());
+    if (at->path().extension() == ".class" || at->path().extension() == ".jml")
+      files.push_back(at->path());
   return files;
 }
 
