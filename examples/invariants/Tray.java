@@ -5,7 +5,7 @@ class Tray {
   private int size;
 
   Tray(int capacity) {
-    items = new int[capacity];
+    items = new int[Math.max(capacity, 0)];
   }
 
   void put(int item) {

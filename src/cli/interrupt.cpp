@@ -1,20 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "interrupt.hpp"
 
+#include <chrono>
 #include <csignal>
 
 namespace heapsum::cli {
 
 namespace {
 
+using Clock = std::chrono::steady_clock;
+
+// `timeout` sends its signal twice: to the process, and to its group. That is one interrupt.
+constexpr std::chrono::milliseconds kEcho{250};
+
 std::atomic<bool> stop{false};
 std::atomic<int> received{0};
-static_assert(std::atomic<bool>::is_always_lock_free && std::atomic<int>::is_always_lock_free);
+std::atomic<Clock::rep> first_at{0};
+static_assert(std::atomic<bool>::is_always_lock_free && std::atomic<int>::is_always_lock_free &&
+              std::atomic<Clock::rep>::is_always_lock_free);
 
 extern "C" void on_signal(int number) {
-  received = number;
-  stop = true;
-  std::signal(number, SIG_DFL);
+  const Clock::rep now = Clock::now().time_since_epoch().count();
+  Clock::rep first = 0;
+  if (first_at.compare_exchange_strong(first, now)) {
+    received = number;
+    stop = true;
+  } else if (Clock::duration(now - first) > kEcho) {
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+  }
 }
 
 }  // namespace

@@ -22,6 +22,8 @@ struct DrivenCall {
   };
   std::string name;  // "new Stack", "push"
   std::vector<Argument> arguments{};
+
+  [[nodiscard]] bool is_constructor() const { return name.starts_with("new "); }
 };
 
 /// One of these is done, as the parameter says; a number beyond them: none.

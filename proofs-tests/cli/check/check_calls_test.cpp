@@ -62,7 +62,8 @@ TEST(CheckCalls, TheFewestAreSaidAndWhatNoneLeadToIsSaid) {
   HS_NEEDS_JDK();
   const auto calls =
       reached(checked("proofs-tests/java/collection/stacks/ArrayStack.java", {"--calls", "2"}, 10));
-  EXPECT_EQ(calls, (std::map<int, std::string>{{10, "new ArrayStack(0); push(0)"},
+  EXPECT_EQ(calls, (std::map<int, std::string>{{6, "new ArrayStack(-1)"},
+                                               {10, "new ArrayStack(0); push(0)"},
                                                {11, ""},
                                                {15, "new ArrayStack(0); pop()"},
                                                {19, "new ArrayStack(0); peek()"},

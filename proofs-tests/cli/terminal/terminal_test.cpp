@@ -73,5 +73,19 @@ TEST(Interrupt, LeavesTheTestsThatWereMadeTillThen) {
   EXPECT_EQ(made.exit_code, 0) << made.out << made.err;
 }
 
+/// Before the later one the process is stopped, so that it cannot end by itself.
+TEST(Interrupt, SeveralAtOnceAreOneAndALaterOneKills) {
+  const ScratchFolder folder;
+  const auto after = [&](const std::string& signals) {
+    return shell(fmt::format("heapsum testgen examples/papers/linked-list.javalite --mode lazy "
+                             "--k 8 --cover paths -o {} --timeout 300 & sleep 3; {}; wait",
+                             folder.path(), signals))
+        .out;
+  };
+  EXPECT_TRUE(says(after("for n in {1..300}; do kill -INT $!; done"), "tests.javalite: "));
+  EXPECT_EQ(after("kill -INT $!; sleep 0.3; kill -STOP $!; sleep 0.5; kill -INT $!; kill -CONT $!"),
+            "");
+}
+
 }  // namespace
 }  // namespace heapsum::testing

@@ -1,4 +1,4 @@
-// tenth inconclusive; seen inconclusive; firstOf safe
+// tenth inconclusive; seen inconclusive; firstOf safe; Meter inconclusive
 /** Objects that are made or changed before and in loops. The first two fail in a round that no usual bound comes to. */
 class Makers {
   static final class Meter {

@@ -83,8 +83,9 @@ class Makers {
   std::vector<Defect*> defects_of(const programs::Target& t) {
     std::vector<Defect*> all;
     const std::string entry = syntax::entry_name(t.program);
+    const bool has_object = !t.java->entry_is_static || t.java->entry_method == "<init>";
     for (Defect& d : findings_.defects)
-      if (d.entry == entry && !t.java->entry_is_static) all.push_back(&d);
+      if (d.entry == entry && has_object) all.push_back(&d);
     return all;
   }
 

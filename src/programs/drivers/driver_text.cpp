@@ -136,7 +136,7 @@ class Writer {
   }
 
   /// None: there is nothing of the type to give.
-  std::optional<DrivenCall::Argument> argument(const FieldType& type) {
+  std::optional<DrivenCall::Argument> argument(const FieldType& type, bool has_object) {
     if (type.kind != TypeKind::reference) {
       std::string java = primitive(type.kind);
       for (unsigned n = 0; n < type.dimensions; ++n) java += "[]";
@@ -156,7 +156,7 @@ class Writer {
     // Of the runtime's other classes, there are many objects; what is called last is what it is about.
     const bool is_given = is_one_of(kBoxes, of) || is_enum(*file) ||
                           (classfile::is_of_the_runtime(of) && steps_.back().by == kLast);
-    if (of == of_ && steps_.size() > 1) return DrivenCall::Argument{{}, "object"};
+    if (of == of_ && has_object) return DrivenCall::Argument{{}, "object"};
     if (is_given) return DrivenCall::Argument{parameter(written(of)), {}};
     return null(written(of));
   }
@@ -164,7 +164,7 @@ class Writer {
   std::optional<DrivenCall> call(const std::string& name, const Method& m) {
     DrivenCall made{name, {}};
     for (const FieldType& type : m.type->parameters) {
-      auto given = argument(type);
+      auto given = argument(type, !made.is_constructor());
       if (!given) return {};
       made.arguments.push_back(std::move(*given));
     }
@@ -214,7 +214,8 @@ class Writer {
     const auto had = has_;
     steps_.push_back({kLast, {}});
     begin_step();
-    const auto last = call(std::string(at->name), *at);
+    const auto last =
+        call(at->name == "<init>" ? "new " + written(of_) : std::string(at->name), *at);
     steps_.pop_back();
     std::vector<std::string> all = std::exchange(parameters_, before);
     has_ = had;
@@ -232,11 +233,12 @@ class Writer {
     std::string text =
         fmt::format("  static void {}({}) throws Throwable {{\n    {} object = null;\n    try {{\n",
                     name, parameters, written(of_));
-    for (std::size_t n = 0; n <= calls; ++n) text += step(steps_[n], n == 0);
+    for (std::size_t n = 0; n <= calls && !last.is_constructor(); ++n)
+      text += step(steps_[n], n == 0);
     return text + fmt::format(
                       "    }} catch (Throwable refused) {{\n      return;\n    }}\n"
-                      "    object.{};\n  }}\n",
-                      java(last));
+                      "    {}{};\n  }}\n",
+                      last.is_constructor() ? "" : "object.", java(last));
   }
 
   classfile::ClassPath& classes_;

@@ -52,7 +52,7 @@ std::vector<std::string> Drivers::calls(std::size_t method, std::size_t calls,
     return fmt::format("{}({})", c.name, fmt::join(given, ", "));
   };
   std::vector<std::string> all;
-  for (std::size_t n = 0; n <= calls; ++n) {
+  for (std::size_t n = 0; n <= calls && !last_[method].is_constructor(); ++n) {
     const DrivenChoice& step = steps_[n];
     const std::string said = value(step.by);
     std::size_t number = step.calls.size();
