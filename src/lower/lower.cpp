@@ -119,6 +119,12 @@ std::optional<std::string> apply(syntax::Program& program) {
   return fmt::format("heapsum: error: {}\n", wrong->message);
 }
 
+/// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
+bool begins_between_calls(const Start& start, const classfile::Method& entry) {
+  return start.makes_stubs && !start.is_main && start.unknown.empty() &&
+         start.by_contract.empty() && !entry.flags.is_private();
+}
+
 /// With the bodies that methods have, until the deadline, or with none.
 std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classes,
                                                     const Start& start, Bodies bodies) {
@@ -133,6 +139,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   world.by_contract = start.by_contract;
   const auto entry = find_entry(world, start.entry);
   if (!entry) return Failure{entry.error()};
+  if (begins_between_calls(start, *entry.value().method)) world.first_values.use();
   const std::string named = parts(start.entry).of;
   const bool needs_object = !entry.value().method->flags.is_static();
   const std::string of = needs_object ? world.stubs.with_objects(named) : named;

@@ -26,7 +26,8 @@ World::World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool 
       fields(hierarchy, code, classes, is_first),
       methods(hierarchy, classes, places, program),
       arrays(hierarchy, classes, methods),
-      kept({hierarchy, code, classes, fields, methods, arrays}, has_input),
+      first_values(hierarchy, code, classes, fields),
+      kept({hierarchy, code, classes, fields, methods, arrays, first_values}, has_input),
       constants(classes, fields, methods),
       fitting(classes, fields, methods),
       earlier_calls(code, hierarchy, classes, fields, methods, is_first),
@@ -86,6 +87,7 @@ void World::finish() {
   fitting.mark_made(program);
   mentioned.settle();
   program.lengths = kept.lengths();
+  program.lengths.insert(first_values.lengths().begin(), first_values.lengths().end());
   classes.move_into(program);
 }
 
@@ -98,6 +100,7 @@ JavaNames World::java_names() {
   names.classes = classes.java_names();
   names.fields = fields.java_names();
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
+  names.kept = first_values.assumed();
   names.stands_for = static_objects.hidden();
   for (const std::string_view of : kShared)
     if (fields.has_added(std::string(of), std::string(kIsShared)))
@@ -105,6 +108,7 @@ JavaNames World::java_names() {
                                    JavaNames::Member{std::string(of), {}});
   if (entry.has_input()) names.assumed = static_objects.assumed();
   std::ranges::move(fields.not_initialised(), std::back_inserter(names.assumed));
+  std::ranges::move(first_values.doubts(), std::back_inserter(names.assumed));
   return names;
 }
 

@@ -47,6 +47,7 @@ struct World {
   Fields fields;
   Methods methods;
   ArrayClasses arrays;
+  held::FirstValues first_values;
   Kept kept;
   Constants constants;
   Fitting fitting;

@@ -78,6 +78,8 @@ struct JavaNames {
   std::map<std::pair<std::string, std::string>, Member> stands_for{};
   std::vector<std::string>
       assumed{};  // of what initialisers made: a sentence each. Other inputs are left out
+  // What the code of a class, "p.C", keeps true of the fields that the program reads, in Java. No input is otherwise.
+  std::map<std::string, std::vector<std::string>> kept{};
 };
 
 struct Lowered {

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,6 +86,8 @@ struct CheckFindings {
   std::string file;
   Verdict verdict = Verdict::safe;
   std::vector<FoundInvariants> invariants{};  // that methods assume; empty: nobody asked for them
+  // By class: conditions in Java on its private and final fields, which its code is seen to keep. No input is otherwise.
+  std::map<std::string, std::set<std::string>> kept{};
   std::vector<MethodCheck> methods;
   std::vector<Property> properties;  // by place and kind
   std::vector<Defect> defects;       // confirmed; one for each kind and place

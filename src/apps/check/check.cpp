@@ -262,6 +262,9 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
       again(next, in_part_of_time(settings, kPartOfRound), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
+  for (const programs::Target& t : targets.methods)
+    if (t.java)
+      for (const auto& [of, all] : t.java->kept) f.kept[of].insert(all.begin(), all.end());
   tell_what_makes(targets, settings, begin - targets.took, f);
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();

@@ -113,7 +113,11 @@ ExprId Body::initialiser(ExprId body) {
   const Initialisers::Failing fails = world.initialisers.failing_initialiser(method_.owner());
   const ExprId before = expr_.grafted(fails.before);
   const ExprId above = expr_.grafted(world.initialisers.before_initialiser(method_.owner()));
-  syntax::Try attempt{expr_.add(syntax::Begin{{above, body}}), {}, {}};
+  syntax::Begin all{{above, body}};
+  if (const std::string off = world.first_values.mark_statics(method_.owner(), true); !off.empty())
+    all = {{expr_.grafted(off), above, body,
+            expr_.grafted(world.first_values.mark_statics(method_.owner(), false))}};
+  syntax::Try attempt{expr_.add(std::move(all)), {}, {}};
   attempt.handlers.push_back({world.classes.type_name(object(std::string(kThrowable))), "thrown",
                               expr_.grafted(fails.handler)});
   const ExprId guarded = expr_.add(std::move(attempt));

@@ -81,8 +81,9 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
     if (!method_.job.is_initialiser) method_.world.fields.is_read(*place);
     refs_.start(place->owner->name);
     const syntax::ExprId owner = expr_.add(syntax::Variable{member.owner});
-    const Value v = expr_.made(type_of(place->field->type), Value::How::effect,
-                               syntax::ReadField{owner, member.name}, {});
+    Value v = expr_.made(type_of(place->field->type), Value::How::effect,
+                         syntax::ReadField{owner, member.name}, {});
+    if (const auto kept = method_.world.kept.read(*place)) v = passed_through(*kept, v, {});
     const bool is_own = v.type.kind == Type::Kind::object && v.type.of == place->owner->name &&
                         place->field->flags.is_final();
     return stack_.push(typed(is_own ? v : refs_.constant_for(v), {}));
@@ -106,13 +107,21 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
   const syntax::ExprId from = expr_.use(holder);
   Value held = expr_.made(type_of(place->field->type), Value::How::effect,
                           syntax::ReadField{from, member.name}, {&holder});
-  if (kept) {
-    const syntax::ExprId in = expr_.add(syntax::Variable{kept->owner}), given = expr_.use(held),
-                         of = expr_.use(holder);
-    held = expr_.made(held.type, Value::How::effect, syntax::Invoke{in, kept->name, {given, of}},
-                      {&held});
-  }
+  if (kept) held = passed_through(*kept, held, holder);
   stack_.push(typed(refs_.constant_for(held), types_.of(popped)));
+}
+
+Value ObjectInstructions::passed_through(const Member& kept, const Value& held,
+                                         const std::optional<Value>& holder) {
+  const syntax::ExprId in = expr_.add(syntax::Variable{kept.owner});
+  std::vector<syntax::ExprId> given{expr_.use(held)};
+  if (holder) given.push_back(expr_.use(*holder));
+  return expr_.made(held.type, Value::How::effect, syntax::Invoke{in, kept.name, given}, {&held});
+}
+
+void ObjectInstructions::mark_assigned(const FieldPlace& place, const std::string& base) {
+  if (const std::string mark = method_.world.first_values.mark(place); !mark.empty())
+    stack_.emit(expr_.add(syntax::WriteField{base, {}, mark, expr_.add(syntax::Boolean{true})}));
 }
 
 /// The value, of which the types of the source promise that it is of the type.
@@ -137,13 +146,15 @@ void ObjectInstructions::put_field(const classfile::Instruction& i, bool of_clas
     refs_.start(place->owner->name);
     if (method_.job.is_initialiser) method_.world.fields.starts_empty(member, place->field->type);
     const Value v = stack_.pop();
-    return stack_.emit(
+    stack_.emit(
         expr_.add(syntax::WriteField{member.owner, {}, member.name, expr_.fitted(v, type)}));
+    return mark_assigned(*place, member.owner);
   }
   const std::string base = refs_.base_below(1, object(std::string(ref.owner.name)));
   const Value v = stack_.pop();
   stack_.pop();
   stack_.emit(expr_.add(syntax::WriteField{base, {}, member.name, expr_.fitted(v, type)}));
+  mark_assigned(*place, base);
 }
 
 void ObjectInstructions::class_test(const classfile::Instruction& i) {

@@ -34,6 +34,8 @@ class ObjectInstructions {
   std::optional<FieldPlace> field_place(const classfile::Instruction& i, bool of_class);
   void get_field(const classfile::Instruction& i, bool of_class);
   void put_field(const classfile::Instruction& i, bool of_class);
+  Value passed_through(const Member& kept, const Value& held, const std::optional<Value>& holder);
+  void mark_assigned(const FieldPlace& place, const std::string& base);
   Value promised(const Value& v, const Type& type);
   void class_test(const classfile::Instruction& i);
 

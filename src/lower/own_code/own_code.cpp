@@ -22,13 +22,17 @@ bool takes_its_kind(const Klass& k, const Method& m) {
 
 }  // namespace
 
+std::string top_level(const std::string& name) {
+  return name.substr(0, name.find('$', name.rfind('/') + 1));
+}
+
 void OwnCode::add(const std::string& name) {
   if (name.empty() || name[0] == '[' || classfile::is_of_the_runtime(name)) return;
   if (!known_.insert(name).second) return;
   const Klass& k = hierarchy_.find(name);
   if (k.file == nullptr || k.is_made()) return;
   look_at(k);
-  const std::string top = name.substr(0, name.find('$', name.rfind('/') + 1));
+  const std::string top = top_level(name);
   add(top);
   for (const classfile::InnerClass& inner : k.file->inner_classes)
     if (inner.inner.starts_with(top + "$")) add(std::string(inner.inner));

@@ -14,6 +14,9 @@
 
 namespace heapsum::lower {
 
+/// "p/Outer" of "p/Outer$Inner".
+std::string top_level(const std::string& name);
+
 class OwnCode {
  public:
   explicit OwnCode(Hierarchy& hierarchy) : hierarchy_(hierarchy) {}

@@ -18,7 +18,6 @@ namespace {
 // Its objects are made by the runtime's code, which makes no two kinds of text; of the input see models/texts/strings.txt.
 constexpr std::string_view kMade = "made-here!";
 
-constexpr std::int32_t kLongest = 8;
 constexpr std::string_view kIsNull = "(p0 = null)";
 
 /// What models/texts/kept.txt says of the field, p0, of the object p1.
@@ -38,6 +37,7 @@ bool is_part(const FieldPlace& field) {
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
 std::string Kept::condition(const FieldPlace& field) {
+  if (field.field->flags.is_static()) return parts_.first.condition(field);
   return classfile::is_of_the_runtime(field.owner->name) ? library_condition(field)
                                                          : own_condition(field);
 }
@@ -53,6 +53,7 @@ std::string Kept::own_condition(const FieldPlace& field) {
   add(length(field));
   add(apart(field));
   add(accepted(field));
+  add(parts_.first.condition(field));
   return all;
 }
 
@@ -118,10 +119,9 @@ std::string Kept::held(const FieldPlace& field) {
   return all;
 }
 
-/// Nothing of long arrays: each array of the input would have as many elements.
 std::string Kept::length(const FieldPlace& field) {
   const std::set<std::int32_t> lengths = parts_.code.lengths_of(field);
-  if (lengths.empty() || *lengths.begin() < 0 || *lengths.rbegin() > kLongest) return {};
+  if (lengths.empty() || *lengths.begin() < 0 || *lengths.rbegin() > held::kLongest) return {};
   lengths_.insert(lengths.begin(), lengths.end());
   std::string all;
   for (const std::int32_t n : lengths)
@@ -208,7 +208,8 @@ std::string Kept::library_condition(const FieldPlace& field) {
 }
 
 std::optional<Member> Kept::read(const FieldPlace& field) {
-  if (!has_input_ || field.field->flags.is_static()) return {};
+  const bool is_static = field.field->flags.is_static();
+  if (!has_input_ || (is_static && !parts_.first.knows(field))) return {};
   const std::string& of = field.owner->name;
   const std::string key = fmt::format("kept {}.{}", of, field.field->name);
   const std::string in = parts_.classes.home(of).name;
@@ -220,11 +221,13 @@ std::optional<Member> Kept::read(const FieldPlace& field) {
   const std::string written = parts_.methods.name(key, {wish});
   const auto type = std::make_shared<classfile::MethodDescriptor>();
   type->parameters = {field.field->type, {classfile::TypeKind::reference, 0, field.owner->name}};
+  if (is_static) type->parameters.pop_back();
+  const std::string assumed =
+      is_static ? kept : fmt::format("((p1 $ {}) or {})", made_here(*field.owner), kept);
   const std::string remembered =
       parts_.code.held_apart(field).empty() ? "" : fmt::format("(p1 $ {} := p0) ", seen(field));
   parts_.methods.add_static(of, written, type, parts_.classes.type_name(field.field->type),
-                            fmt::format("(begin (assume ((p1 $ {}) or {})) {}p0)",
-                                        made_here(*field.owner), kept, remembered));
+                            fmt::format("(begin (assume {}) {}p0)", assumed, remembered));
   return Member{in, written, {}};
 }
 
@@ -244,7 +247,7 @@ std::string Kept::begun(const Klass& of) {
                        const FieldPlace field{&of, &f};
                        return is_of_runtime
                                   ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
-                                  : parts_.code.is_never_null(field) ||
+                                  : parts_.code.is_never_null(field) || parts_.first.knows(field) ||
                                         !parts_.code.held_by(field).empty() ||
                                         constructed(of).fields.contains(std::string(f.name));
                      });

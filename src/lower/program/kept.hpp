@@ -13,6 +13,7 @@
 #include "array_classes.hpp"
 #include "classes.hpp"
 #include "fields.hpp"
+#include "held/first_values.hpp"
 #include "member.hpp"
 #include "methods.hpp"
 #include "own_code/constructed.hpp"
@@ -29,6 +30,7 @@ class Kept {
     Fields& fields;
     Methods& methods;
     ArrayClasses& arrays;
+    held::FirstValues& first;
   };
 
   Kept(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
@@ -36,7 +38,7 @@ class Kept {
   /// Nothing is taken for granted of the runtime's classes: the program is about one of them, or the user says so.
   void leave_library_raw() { is_library_raw_ = true; }
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
-  /// nothing true of the field.
+  /// nothing true of the field. That of a static field takes no object.
   std::optional<Member> read(const FieldPlace& field);
   /// Of arrays that fields of the program's own classes are known to hold.
   [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }

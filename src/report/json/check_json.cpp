@@ -75,6 +75,7 @@ void write_json(const CheckFindings& f, std::ostream& out) {
               {"defects", json_of(f.defects)},
               {"unconfirmed", json_of(f.unconfirmed)},
               {"seconds", f.seconds}};
+  for (const auto& [of, conditions] : f.kept) all["kept"][of] = conditions;
   for (const FoundInvariants& i : f.invariants) all["invariants"].push_back(json_of(i));
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
   for (const Property& p : f.properties)

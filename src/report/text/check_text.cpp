@@ -34,6 +34,7 @@ class CheckText {
   void write() {
     for (const Defect& d : f_.defects) defect(d, ink_.bad("error"));
     for (const Defect& d : f_.unconfirmed) defect(d, ink_.warning("warning") + ": unconfirmed");
+    if (style_.verbose) kept();
     for (const FoundInvariants& i : f_.invariants) found(i);
     methods();
     if (style_.verbose) each_property();
@@ -148,6 +149,12 @@ class CheckText {
   static std::string counted_paths(const MethodCheck& m) {
     if (m.verdict == Verdict::safe && m.complete == 0) return "nothing in it can fail";
     return counted(m.complete, "complete path");
+  }
+
+  void kept() {
+    for (const auto& [of, conditions] : f_.kept)
+      fmt::print(out_, "The code of {} keeps this true, so that no input is otherwise:\n  {}\n\n",
+                 of, fmt::join(conditions, "\n  "));
   }
 
   void found(const FoundInvariants& of) {

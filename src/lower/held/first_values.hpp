@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a nest keeps true is assumed of the values that fields have in the input. That happens where the program reads them, so that
+// nothing is made part of the input for it, and only until the program assigns them: within a method it may be false for moments.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "facts.hpp"
+#include "program/classes.hpp"
+#include "program/fields.hpp"
+
+namespace heapsum::lower::held {
+
+class FirstValues {
+ public:
+  FirstValues(Hierarchy& hierarchy, OwnCode& code, Classes& classes, Fields& fields)
+      : hierarchy_(hierarchy), code_(code), classes_(classes), fields_(fields) {}
+
+  /// Without this nothing is assumed.
+  void use() { is_used_ = true; }
+
+  [[nodiscard]] bool knows(const FieldPlace& field);
+  /// In Javalite, of p0, which was read from the field of p1; it also notes p0 for what relates other fields to it. Empty: nothing is known.
+  std::string condition(const FieldPlace& field);
+  /// A boolean beside the field, which each assignment must set; empty: there is none.
+  std::string mark(const FieldPlace& field);
+  /// Gives the marks of all static fields a value: nothing is assumed while the initialiser runs. Empty: there are none.
+  std::string mark_statics(const Klass& of, bool value);
+  /// Once all classes of the program are known: why what was assumed may be false. A sentence each.
+  std::vector<std::string> doubts();
+  /// Of the fields that condition() was asked for: in Java, by Java's name of the class.
+  [[nodiscard]] std::map<std::string, std::vector<std::string>> assumed();
+  /// Of their arrays.
+  [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
+
+ private:
+  Nest* nest_of(const FieldPlace& field);
+  std::vector<Fact> facts(const FieldPlace& field);
+  bool is_always_so(const Klass& of, const Fact& fact) const;
+  unsigned without_null(const FieldPlace& field);
+  std::string beside(const FieldPlace& field, std::string_view what, std::string_view descriptor);
+  std::string related(const FieldPlace& field, const Fact& fact);
+
+  Hierarchy& hierarchy_;
+  OwnCode& code_;
+  Classes& classes_;
+  Fields& fields_;
+  bool is_used_ = false;
+  std::map<std::string, Nest> nests_{};
+  std::map<const Group*, std::vector<Fact>> facts_{};
+  std::vector<FieldPlace> read_{};
+  std::set<std::uint32_t> lengths_{};
+};
+
+}  // namespace heapsum::lower::held
