@@ -32,5 +32,9 @@ TEST_P(Cases, HaveTheirRightAnswers) {
 INSTANTIATE_TEST_SUITE_P(Java, Cases, ::testing::ValuesIn(java_sources("proofs-tests/java/cases")),
                          name_of_file);
 
+INSTANTIATE_TEST_SUITE_P(Inputs, Cases,
+                         ::testing::ValuesIn(java_sources("proofs-tests/java/inputs")),
+                         name_of_file);
+
 }  // namespace
 }  // namespace heapsum::testing

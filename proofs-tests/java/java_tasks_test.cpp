@@ -3,8 +3,6 @@
 // unknowns come from calls; methods about texts; loops that only induction decides; and twenty methods of each kind of program.
 // docs/check.md and docs/java.md say how many are decided.
 #include <algorithm>
-#include <filesystem>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -76,18 +74,11 @@ TEST_P(Loops, AreShownToBeSafeWhereTheyAre) {
   EXPECT_EQ(safe, 0);
 }
 
-// Twenty methods of a kind each: what fails is never safe, and no more than these fail on inputs that no caller makes (docs/java.md).
-const std::set<std::string> kToldWrongly{
-    "Generics.popped",  "Generics.sameEnum", "Generics.transformed", "Initialised.scaled",
-    "Initialised.take", "Inner.stepped",     "Interfaces.made",      "KeptFields.paint",
-    "KeptFields.pop",   "KeptFields.push",   "KeptFields.use",       "LibraryObjects.known",
-    "Loops.push",       "Records.halved",    "Starting.place"};
-
+// Twenty methods of a kind each: what fails is never safe, and nothing fails on an input that no caller makes (docs/java.md).
 class Kinds : public ::testing::TestWithParam<std::string> {};
 
-TEST_P(Kinds, HaveNoOtherWrongVerdict) {
+TEST_P(Kinds, HaveNoWrongVerdict) {
   HS_NEEDS_JDK();
-  const std::string kind = std::filesystem::path(GetParam()).stem().string();
   const Answers given = given_answers(
       Json::parse(heapsum({"check", GetParam(), "--timeout", "10", "--report", "json"}).out));
   const Answers right = right_answers(GetParam());
@@ -95,9 +86,7 @@ TEST_P(Kinds, HaveNoOtherWrongVerdict) {
   for (const auto& [method, answer] : right) {
     ASSERT_TRUE(given.contains(method)) << method;
     const std::string& verdict = given.at(method).verdict;
-    EXPECT_TRUE(verdict == answer.verdict || verdict == "inconclusive" ||
-                (verdict == "violation" && kToldWrongly.contains(kind + "." + method)))
-        << method;
+    EXPECT_TRUE(verdict == answer.verdict || verdict == "inconclusive") << method;
   }
 }
 

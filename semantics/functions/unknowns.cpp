@@ -102,7 +102,8 @@ void bound_length(const syntax::Program& program, guard::Terms& terms, const Bou
   c.heap.put(l, syntax::kLength, length);
   Formula within = terms.less_equal(NumberTerm{}, length);
   if (syntax::is_array(program, c.heap[l].of)) {
-    const NumberTerm most = NumberTerm::literal(static_cast<std::int32_t>(bounds.array_length));
+    const NumberTerm most =
+        NumberTerm::literal(static_cast<std::int32_t>(bounds.longest(program, c.heap[l].of)));
     Formula admitted = terms.less_equal(length, most);
     for (const std::uint32_t n : bounds.lengths)
       admitted = terms.either(
@@ -119,10 +120,20 @@ void bound_length(const syntax::Program& program, guard::Terms& terms, const Bou
   c.path = c.path.with_fact(terms.implies(c.heap.input(l).exists, within), std::move(model));
 }
 
+std::uint32_t Bounds::longest(const syntax::Program& program, ClassId array) const {
+  if (!text_length || !syntax::is_array(program, array)) return array_length;
+  const syntax::Type::Kind of = syntax::element_type(program, array).kind;
+  return of == syntax::Type::Kind::byte || of == syntax::Type::Kind::character ? *text_length
+                                                                               : array_length;
+}
+
+std::uint32_t Bounds::room_in(const syntax::Program& program, ClassId array) const {
+  return std::max(longest(program, array), lengths.empty() ? 0 : lengths.back());
+}
+
 Location add_unknown_object(const Step& s, Config& c, ClassId of, std::uint32_t chain,
                             AccessPathPtr name, Formula exists) {
-  const std::uint32_t most = s.bounds.lengths.empty() ? 0 : s.bounds.lengths.back();
-  Object object = unknown_object(s.program, of, std::max(s.bounds.array_length, most));
+  Object object = unknown_object(s.program, of, s.bounds.room_in(s.program, of));
   const Location l = c.heap.add_input({.object = Counted<Object>::make(std::move(object)),
                                        .exists = exists,
                                        .chain = chain,

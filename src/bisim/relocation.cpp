@@ -54,13 +54,13 @@ void Relocation::add_objects(Config& to) const {
     return object;
   };
   for (const KnownObject& o : decided_.objects)
-    to.heap.add_input(
-        {.object = Counted<Object>::make(
-             o.source.is_null() ? semantics::unknown_object(program_, o.of, bounds_.array_length)
-                                : moved(c_.heap[o.source])),
-         .exists = guard::yes(),
-         .chain = o.chain,
-         .name = o.name});
+    to.heap.add_input({.object = Counted<Object>::make(
+                           o.source.is_null() ? semantics::unknown_object(
+                                                    program_, o.of, bounds_.room_in(program_, o.of))
+                                              : moved(c_.heap[o.source])),
+                       .exists = guard::yes(),
+                       .chain = o.chain,
+                       .name = o.name});
   for (std::size_t i = 0; i < c_.heap.made_count(); ++i)
     to.heap.add_made(moved(c_.heap[Location::made(i)]));
 }

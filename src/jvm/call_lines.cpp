@@ -30,6 +30,9 @@ class Writer {
       else
         object(i, input_.objects[i]);
     }
+    for (const JavaNames::Lambda& l : names_.lambdas)
+      line("lambda {} {} {} {} {} {}", l.field.owner, l.field.name, l.method.owner, l.method.name,
+           l.descriptor, l.has_object);
     for (const JavaNames::Unknown& u : names_.unknown) answers(u);
     for (const InputValue& v : input_.arguments) line("argument {}", text(v));
     line("run {} {} {} {}", names_.entry_owner, names_.entry_method, names_.entry_descriptor,
@@ -99,6 +102,7 @@ class Writer {
 
   /// A line for the method, with what its calls answer.
   void answers(const JavaNames::Unknown& of) {
+    if (of.owner.starts_with("java/lang/ref/")) return;  // no replay clears one
     std::string all;
     for (const InputValue& v : answers_of(program_, names_, input_, of)) all += " " + text(v);
     if (classfile::is_of_the_runtime(of.owner) && !all.empty())

@@ -19,6 +19,14 @@ Member Calls::call_of_this_class(const MethodPlace& place) {
                            true});
 }
 
+/// What a method of Object does on an array, by models/texts/system.txt; empty: that has nothing.
+std::string Calls::on_plain(const classfile::Method& m) {
+  if (m.name != "hashCode" && m.name != "toString") return {};
+  return models_.resolved(fmt::format(
+      "({{java/lang/System}} @ {{call java/lang/System plain-{} (Ljava/lang/Object;{}}} p0)",
+      m.name, m.descriptor.substr(1)));
+}
+
 Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
   const std::string of(ref.owner.name);
   const Member wrong{
@@ -37,7 +45,8 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
   methods_.call_on_objects(of, ref.name, ref.descriptor);
   // All that are below a class with an abstract method have one with a body.
   if (!place->method->code) methods_.call_on_objects(place->owner->name, ref.name, ref.descriptor);
-  if (place->owner->name == kObject && !is_class) return object_methods_.on_anything(*place, m);
+  if (place->owner->name == kObject && !is_class)
+    return object_methods_.on_anything(*place, m, on_plain(*place->method));
   m.owner = classes_.reach(of).as.name;
   return m;
 }

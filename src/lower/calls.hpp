@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "made/object_methods.hpp"
+#include "models/model_text.hpp"
 #include "unknown/answers.hpp"
 
 namespace heapsum::lower {
@@ -15,11 +16,12 @@ enum class CallKind : std::uint8_t { on_object, of_this_class, of_class };
 class Calls {
  public:
   Calls(Hierarchy& hierarchy, Classes& classes, Methods& methods, ObjectMethods& object_methods,
-        const Answers& answers)
+        ModelText& models, const Answers& answers)
       : hierarchy_(hierarchy),
         classes_(classes),
         methods_(methods),
         object_methods_(object_methods),
+        models_(models),
         answers_(answers) {}
 
   Member call(const classfile::MethodRef& ref, CallKind kind);
@@ -28,12 +30,14 @@ class Calls {
   std::optional<Member> own(const classfile::MethodRef& ref);
 
  private:
+  std::string on_plain(const classfile::Method& m);
   Member call_of_this_class(const MethodPlace& place);
 
   Hierarchy& hierarchy_;
   Classes& classes_;
   Methods& methods_;
   ObjectMethods& object_methods_;
+  ModelText& models_;
   const Answers& answers_;
 };
 

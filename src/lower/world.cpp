@@ -36,13 +36,14 @@ World::World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool 
       enums(hierarchy, classes, fields, methods, initialisers, static_objects, has_input),
       object_methods(hierarchy, classes, methods, constants),
       facts({hierarchy, classes, fields, methods, constants, initialisers, object_methods}),
-      models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts}),
+      models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts,
+              has_input}),
       keys({hierarchy, classes, methods, kept, models}),
       stubs(hierarchy, classes, fields, enums, makes_stubs),
       answers({hierarchy, classes, fields, enums, stubs}),
       implementations(hierarchy, classes, fields, stubs),
       mentioned(hierarchy, classes, implementations),
-      calls(hierarchy, classes, methods, object_methods, answers),
+      calls(hierarchy, classes, methods, object_methods, models, answers),
       entry(
           {classes, fields, methods, initialisers, enums, stubs, kept, implementations, mentioned},
           has_input) {}
@@ -84,8 +85,10 @@ void World::finish() {
   object_methods.add_class_of_array();
   facts.add_methods();
   object_methods.add_copies();
+  constants.add_pool();
   fitting.mark_made(program);
   mentioned.settle();
+  stubs.stand_for_lambdas();
   program.lengths = kept.lengths();
   program.lengths.insert(first_values.lengths().begin(), first_values.lengths().end());
   classes.move_into(program);
@@ -100,6 +103,7 @@ JavaNames World::java_names() {
   names.classes = classes.java_names();
   names.fields = fields.java_names();
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
+  names.lambdas = kept.lambdas();
   names.kept = first_values.assumed();
   names.stands_for = static_objects.hidden();
   for (const std::string_view of : kShared)

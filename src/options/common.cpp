@@ -91,6 +91,10 @@ void add_sizes(CLI::App& command, task::Limits& limits) {
 void add_bounds(CLI::App& command, task::Settings& into) {
   task::Limits& limits = into.limits;
   add_sizes(command, limits);
+  add_whole(command, "--max-string-length", limits.max_string_length,
+            "Unknown strings of Java have at most N characters, half as many beyond Latin-1; it "
+            "bounds all arrays of bytes and chars (default: --max-array-length)",
+            {0, kMostArrayLength});
   add_whole(command, "--unwind", limits.unwind,
             "At most N nested calls of a method and N iterations of a loop (default k+1)");
   add_budget(command, into.budget);

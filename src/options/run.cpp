@@ -63,8 +63,8 @@ void check_main(const CLI::App& run, const Run& o) {
 /// A concrete run has its input: what bounds or restricts unknown ones is refused beside it.
 void check_concrete(const CLI::App& run, const Run& o) {
   if (!is_java_main(o) && o.how.mode.policy != semantics::PolicyName::concrete) return;
-  for (const char* option :
-       {"--k", "--scope", "--max-array-length", "--no-symbolic-null", "--no-symbolic-alias"})
+  for (const char* option : {"--k", "--scope", "--max-array-length", "--max-string-length",
+                             "--no-symbolic-null", "--no-symbolic-alias"})
     if (run.count(option) > 0)
       throw CLI::ValidationError(
           fmt::format("{}: a concrete run has one input, and nothing in it is unknown", option));

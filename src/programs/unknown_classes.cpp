@@ -21,6 +21,34 @@ bool has_others(const syntax::Program& program, const lower::JavaNames& names,
   });
 }
 
+/// The classes that types lead to from the arguments, the program's own static fields, and answers of unknown methods.
+std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
+                                                const lower::JavaNames& names) {
+  std::set<const syntax::Class*> all;
+  std::vector<const syntax::Class*> waiting;
+  const auto add_below = [&](const syntax::Class& of) {
+    if (all.insert(&of).second) waiting.push_back(&of);
+    for (const syntax::ClassId c : of.concrete)
+      if (all.insert(&program[c]).second) waiting.push_back(&program[c]);
+  };
+  const auto add = [&](const syntax::TypeName& type) {
+    if (type.resolved.kind == syntax::Type::Kind::object) add_below(program[type.resolved.of]);
+  };
+  for (const syntax::Parameter& p : program[program.entry].parameters) add(p.type);
+  for (const syntax::Class& c : program.classes) {
+    const bool is_receiver = program.has_this() && c.name == program.entry_class;
+    if (is_receiver || !program.by_contract.empty() || c.name.ends_with('?')) add_below(c);
+    for (const syntax::Field& f : c.of_class)
+      if (const auto member = names.fields.find({c.name, f.name});
+          member != names.fields.end() && !classfile::is_of_the_runtime(member->second.owner))
+        add(f.type);
+  }
+  for (std::size_t i = 0; i < waiting.size(); ++i)
+    for (const syntax::Field& f : waiting[i]->fields)
+      if (!f.name.ends_with('!')) add(f.type);
+  return all;
+}
+
 /// Types with a stub that the program calls.
 struct CalledStubs {
   std::set<std::string> alone{}, beside_others{}, by_contract{};
@@ -28,7 +56,8 @@ struct CalledStubs {
 
 CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames& names) {
   CalledStubs types;
-  for (const syntax::Class& c : program.classes) {
+  for (const syntax::Class* of : classes_of_input(program, names)) {
+    const syntax::Class& c = *of;
     const auto name = names.classes.find(c.name);
     if (c.methods.empty() || name == names.classes.end()) continue;
     for (const auto& stub : names.stubs)

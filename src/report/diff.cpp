@@ -35,6 +35,7 @@ std::string bounds(const Options& options) {
   if (options.k) text += fmt::format(", k {}", *options.k);
   if (options.unwind) text += fmt::format(", unwind {}", *options.unwind);
   if (options.max_array_length) text += fmt::format(", arrays to {}", *options.max_array_length);
+  if (options.max_string_length) text += fmt::format(", strings to {}", *options.max_string_length);
   for (const auto& [name, count] : options.scope)
     text += fmt::format(", at most {} {}", count, name);
   for (const std::string& assumption : assumptions(options)) text += ", " + assumption;

@@ -55,7 +55,9 @@ std::string input_bounds(const Task& task) {
 }
 
 std::string longest(const semantics::Bounds& bounds) {
-  return fmt::format("--max-array-length {}", bounds.array_length);
+  return fmt::format(
+      "--max-array-length {}{}", bounds.array_length,
+      bounds.text_length ? fmt::format(" or --max-string-length {}", *bounds.text_length) : "");
 }
 
 /// The flag, where it is one of Artemis' limits.

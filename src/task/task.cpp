@@ -57,6 +57,7 @@ report::Options shown_options(const Task& task) {
   if (task.settings.mode.policy != semantics::PolicyName::concrete && has_arrays(task.program()))
     shown.max_array_length = limits.max_array_length;
   shown.assumed = task.target.assumed;
+  shown.max_string_length = limits.max_string_length;
   shown.by_contract = task.program().by_contract;
   shown.regions = task.program().regions;
   if (task.target.java && task.settings.mode.policy != semantics::PolicyName::concrete)

@@ -78,6 +78,13 @@ struct JavaNames {
   std::map<std::pair<std::string, std::string>, Member> stands_for{};
   std::vector<std::string>
       assumed{};  // of what initialisers made: a sentence each. Other inputs are left out
+  /// A final field that holds a lambda in every object. An input has null there, which stands for it.
+  struct Lambda {
+    Member field, method;  // that it calls
+    std::string descriptor;
+    bool has_object;  // of the field, as the first argument
+  };
+  std::vector<Lambda> lambdas{};
   // What the code of a class, "p.C", keeps true of the fields that the program reads, in Java. No input is otherwise.
   std::map<std::string, std::vector<std::string>> kept{};
 };

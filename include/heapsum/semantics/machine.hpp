@@ -35,7 +35,11 @@ struct Bounds {
       3;  // of an array of the input, or one that is made as long as an unknown
   std::vector<std::uint32_t>
       lengths{};  // that an array of the input may have beyond that, in order
+  std::optional<std::uint32_t> text_length{};  // instead of array_length, for bytes and chars
 
+  [[nodiscard]] std::uint32_t longest(const syntax::Program& program, ClassId array) const;
+  /// How many elements an array of the input has room for.
+  [[nodiscard]] std::uint32_t room_in(const syntax::Program& program, ClassId array) const;
   [[nodiscard]] std::uint32_t scope_of(ClassId c) const {
     return c.index() < scope.size() ? scope[c.index()] : kUnbounded;
   }

@@ -32,6 +32,7 @@ struct Limits {
   bool symbolic_null = true, symbolic_alias = true;
   std::optional<std::uint32_t> call_depth{}, branch_bound{}, max_pc{};  // unset: none
   bool branches_in_a_row = true;                                        // what branch_bound counts
+  std::optional<std::uint32_t> max_string_length{};                     // unset: max_array_length
 };
 
 /// Some of the bounds that keep inputs or runs out.

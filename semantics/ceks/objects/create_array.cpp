@@ -36,9 +36,9 @@ std::optional<std::int64_t> greatest_case(const guard::Terms& terms, NumberTerm 
   return greatest;
 }
 
-Room room(const Step& s, NumberTerm length) {
+Room room(const Step& s, ClassId of, NumberTerm length) {
   const auto known = greatest_case(s.terms, length);
-  const std::int64_t most = known ? kMostElements : s.bounds.array_length;
+  const std::int64_t most = known ? kMostElements : s.bounds.longest(s.program, of);
   return {static_cast<std::size_t>(known ? std::min(*known, most) : most),
           s.terms.less_equal(length, NumberTerm::literal(static_cast<std::int32_t>(most)))};
 }
@@ -80,7 +80,7 @@ void create_array(const Step& s, Config& c, ExprId at, NumberTerm length) {
       raise(s, side, OutcomeKind::negative_size, at, {{"bad-size", length}});
       return s.fired(RuleId::ceks_new_array_negative, side);
     }
-    const Room all = room(s, length);
+    const Room all = room(s, of, length);
     s.decide(side, all.fits, event, [&](Config& one, bool fits) { make(one, fits, all.elements); });
   });
 }

@@ -30,6 +30,7 @@ constexpr std::chrono::milliseconds kForReplays{1500};  // beyond --timeout
 // Of a call in Java. To fill its stack takes one.
 constexpr Clock::duration kShortest = std::chrono::seconds(2), kLongest = std::chrono::seconds(10);
 constexpr double kPartOfRound = 0.2;  // of --timeout, where invariants are looked for
+constexpr int kPartForLowBounds = 5;  // of the time of a method
 constexpr int kPartOfTime = 10;       // that a call may take of --timeout
 
 class Checker {
@@ -60,6 +61,9 @@ class Checker {
  private:
   /// Again with higher bounds, where it is asked for.
   CheckedMethod one(std::size_t at, Deadline deadline) {
+    const task::BoundKinds& raised = settings_.raised;
+    if (targets_[at].java && deadline && !raised.heaps && !raised.rounds && !raised.arrays)
+      return with_reserve(at, *deadline);
     task::Settings how = settings_.how;
     begin_low(settings_.raised, how.limits);
     Beyond beyond{settings_.accepted, settings_.rounds};
@@ -72,16 +76,32 @@ class Checker {
     return best;
   }
 
+  /// An exploration that is stopped may not have come to what small inputs show. The last part of the time is for these.
+  CheckedMethod with_reserve(std::size_t at, Clock::time_point deadline) {
+    const Clock::time_point sooner = deadline - (deadline - Clock::now()) / kPartForLowBounds;
+    task::Settings low = settings_.how;
+    const bool has_lower = make_low(low.limits);
+    CheckedMethod all = within(at, settings_.how, has_lower ? sooner : deadline,
+                               {settings_.accepted, settings_.rounds});
+    if (all.is_stopped && is_over(sooner) && !is_over(deadline))
+      add_defects(all, within(at, low, deadline, {}));
+    return all;
+  }
+
+  static void add_defects(CheckedMethod& to, CheckedMethod found) {
+    if (found.defects.empty() && found.unconfirmed.empty()) return;
+    if (to.method.verdict != Verdict::violation) to.method.verdict = found.method.verdict;
+    std::ranges::move(found.properties, std::back_inserter(to.properties));
+    std::ranges::move(found.defects, std::back_inserter(to.defects));
+    std::ranges::move(found.unconfirmed, std::back_inserter(to.unconfirmed));
+  }
+
   /// A round that was stopped looked at less than the one before it; what it found is still found.
   static CheckedMethod after(CheckedMethod before, CheckedMethod round) {
     if (!round.is_stopped) return round;
     before.is_stopped = true;
     before.method.reasons.push_back(stop_of(round.method));
-    if (round.defects.empty() && round.unconfirmed.empty()) return before;
-    if (before.method.verdict != Verdict::violation) before.method.verdict = round.method.verdict;
-    std::ranges::move(round.properties, std::back_inserter(before.properties));
-    std::ranges::move(round.defects, std::back_inserter(before.defects));
-    std::ranges::move(round.unconfirmed, std::back_inserter(before.unconfirmed));
+    add_defects(before, std::move(round));
     return before;
   }
 

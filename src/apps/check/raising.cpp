@@ -2,6 +2,7 @@
 #include "raising.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace heapsum::check {
 
@@ -22,6 +23,19 @@ void begin_low(const task::BoundKinds& raised, task::Limits& limits) {
   if (raised.heaps) limits.k = kFirst.k;
   if (raised.rounds) limits.unwind = kFirst.unwind;
   if (raised.arrays) limits.max_array_length = kFirst.array_length;
+}
+
+bool make_low(task::Limits& limits) {
+  const auto bounds = [&] {
+    return std::tuple(limits.k, limits.unwind, limits.max_array_length, limits.max_string_length);
+  };
+  const auto before = bounds();
+  limits.k = std::min(limits.k.value_or(kUsual.k), kFirst.k);
+  limits.max_array_length = std::min(limits.max_array_length, kFirst.array_length);
+  if (limits.unwind) limits.unwind = std::min(*limits.unwind, kFirst.unwind);
+  if (limits.max_string_length)
+    limits.max_string_length = std::min(*limits.max_string_length, kFirst.array_length);
+  return bounds() != before;
 }
 
 bool raise(const task::BoundKinds& raised, const task::BoundKinds& left_out_by, const Heights& most,

@@ -19,6 +19,9 @@ inline constexpr Heights kHighest{.k = 64, .unwind = 4096, .array_length = 100};
 /// Those to be raised, as low as they begin.
 void begin_low(const task::BoundKinds& raised, task::Limits& limits);
 
+/// All as low as they begin, or as they are where that is lower. False: none was higher.
+bool make_low(task::Limits& limits);
+
 /// Raises those that left something out, no higher than `most`. False: none of them can be.
 bool raise(const task::BoundKinds& raised, const task::BoundKinds& left_out_by, const Heights& most,
            task::Limits& limits);

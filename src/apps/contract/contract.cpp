@@ -80,6 +80,8 @@ std::string bounds_of(const report::Options& options) {
     all.push_back(fmt::format("--scope {}={}", name, count));
   if (options.max_array_length)
     all.push_back(fmt::format("--max-array-length {}", *options.max_array_length));
+  if (options.max_string_length)
+    all.push_back(fmt::format("--max-string-length {}", *options.max_string_length));
   if (options.unwind) all.push_back(fmt::format("--unwind {}", *options.unwind));
   for (const std::string& method : options.assumed) all.push_back("--assume-method " + method);
   if (!options.symbolic_null) all.emplace_back("--no-symbolic-null");

@@ -13,10 +13,6 @@ bool is_bridge(const classfile::Method& m) {
   return m.flags.is_bridge() && m.flags.is_synthetic() && m.name != "compareTo";
 }
 
-bool is_lambda(const Klass& k) {
-  return k.is_made() && k.name.find("$$Lambda$") != std::string::npos;
-}
-
 }  // namespace
 
 /// The runtime's code moves values of all types alike.
@@ -87,10 +83,24 @@ std::string TypeArguments::keys_of(const Value& v) const {
   return bound.empty() || !world.classes.wrong_class(bound).empty() ? "" : bound;
 }
 
+std::vector<std::string> TypeArguments::excluded(const Value& v) const {
+  std::vector<std::string> all;
+  if (!is_followed() || !v.generic || v.generic->arguments.empty() || v.generic->dimensions > 0)
+    return all;
+  for (const Klass* k : method_.world.code.classes())
+    if (method_.world.generics.excludes(*v.generic, *k)) all.push_back(k->name);
+  return all;
+}
+
+bool TypeArguments::are_of_one_enum(const Value& a, const Value& b) const {
+  return is_followed() && is_same(a.generic, b.generic) &&
+         method_.world.generics.is_one_enum(a.generic, method_.job.place);
+}
+
 bool TypeArguments::promises(const Value& v, const std::string& target) const {
   World& world = method_.world;
   if (v.type.kind != Type::Kind::object || !world.entry.has_input()) return false;
-  if (is_lambda(method_.owner())) return true;
+  if (method_.owner().is_lambda()) return true;
   if (!is_followed()) return false;
   if (is_bridge(method_.declared())) return true;
   const std::string bound = world.generics.bound(v.generic, method_.job.place);

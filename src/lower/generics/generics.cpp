@@ -128,6 +128,28 @@ Generics::Variables Generics::seen_from(const GenericType& type, const std::stri
   return {};
 }
 
+bool Generics::excludes(const GenericType& type, const Klass& k) {
+  const auto is_class = [](const GenericType& t) {
+    return !t.is_open && !t.is_variable && t.dimensions == 0;
+  };
+  const Variables wanted = seen_from(type, type.name);
+  return std::ranges::any_of(seen_from({.name = k.name}, type.name), [&](const auto& has) {
+    const auto at = wanted.find(has.first);
+    return at != wanted.end() && is_class(at->second) && is_class(has.second) &&
+           !hierarchy_.is_below(has.second.name, at->second.name);
+  });
+}
+
+bool Generics::is_one_enum(const Generic& type, const MethodPlace& in) {
+  if (!type || !type->is_variable) return false;
+  const auto m = method(in);
+  const Variables& bounds =
+      m && m->bounds.contains(type->name) ? m->bounds : declared(*in.owner).bounds;
+  const auto at = bounds.find(type->name);
+  return at != bounds.end() &&
+         is_same(at->second, {.name = "java/lang/Enum", .arguments = {*type}});
+}
+
 Generic Generics::field(const Generic& holder, const FieldPlace& place) {
   if (!place.field->signature) return type(place.field->descriptor);
   const auto declared_type = Signatures(*place.field->signature).whole();

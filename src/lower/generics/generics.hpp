@@ -48,6 +48,10 @@ class Generics {
   static Generic element(const Generic& array);
   /// The class or array that every value of the type is below, as far as it can be relied on, seen from code of the method.
   std::string bound(const Generic& type, const MethodPlace& in);
+  /// The class says other type arguments for the class of the type, so that none of its objects is of the type.
+  bool excludes(const GenericType& type, const Klass& k);
+  /// A variable E extends Enum<E>, of the method or of its class.
+  bool is_one_enum(const Generic& type, const MethodPlace& in);
 
  private:
   using Variables = std::map<std::string, GenericType, std::less<>>;

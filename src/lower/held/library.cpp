@@ -72,7 +72,7 @@ void Step::other_call(const MethodRef& ref, Opcode op, const Words& given) {
   if (!is_known) {
     for (const Id id : given) s_.escape(id);
     other_code();
-  } else if (ref.owner.name != kObject) {
+  } else if (!makes || !ref.type->parameters.empty()) {
     may_throw();
   }
   if (is_known && makes && !is_own && is_of(ref, "java/util/", kCollections))

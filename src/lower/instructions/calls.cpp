@@ -38,7 +38,9 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
   const auto& ref = method_.named<MethodRef>(i);
   if (frames_.instruction(i, ref)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
-  if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref)) return true;
+  if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref) ||
+      compared_in_enum(ref))
+    return true;
   if (of_class) refs_.start(ref);
   std::vector<Value> values = arguments(ref.type->parameters);
   if (classfile::is_of_the_runtime(ref.owner.name))
@@ -54,7 +56,7 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
   if (m.takes_receiver) values.insert(values.begin(), stack_.pop());
   Value on = expr_.constant({}, syntax::Variable{m.owner});
   if (!of_class && !m.takes_receiver) {
-    const Value popped = stack_.pop();
+    const Value popped = without_excluded(stack_.pop());
     on = refs_.received(popped, object(std::string(ref.owner.name)));
     on.generic = types_.of(popped);
     on = with_keys_noted(on);
@@ -119,6 +121,27 @@ Value CallInstructions::with_keys_noted(const Value& v) {
   Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
   noted.generic = v.generic;
   return noted;
+}
+
+Value CallInstructions::without_excluded(Value v) {
+  for (const std::string& of : types_.excluded(v)) {
+    const Member by = method_.world.fitting.promised_not(of);
+    const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
+    Value other = expr_.made(object(std::string(kObject)), Value::How::effect,
+                             syntax::Invoke{in, by.name, {given}}, {&v});
+    other.generic = v.generic;
+    v = coerced(other, v.type);
+  }
+  return v;
+}
+
+bool CallInstructions::compared_in_enum(const MethodRef& ref) {
+  if (ref.owner.name != kEnum || ref.name != "compareTo" ||
+      ref.descriptor != "(Ljava/lang/Enum;)I" || stack_.size() < 2 ||
+      !types_.are_of_one_enum(stack_.below_top(0), stack_.below_top(1)))
+    return false;
+  call_model(ref, {std::string(kEnum), "compareTo", "(Ljava/lang/Enum;Ljava/lang/Enum;)I"});
+  return true;
 }
 
 /// It keeps its type in the source.

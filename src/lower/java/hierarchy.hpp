@@ -36,6 +36,9 @@ struct Klass {
 
   /// It was put together here; no file has it.
   [[nodiscard]] bool is_made() const { return file != nullptr && file->place.empty(); }
+  [[nodiscard]] bool is_lambda() const {
+    return is_made() && name.find("$$Lambda$") != std::string::npos;
+  }
   [[nodiscard]] bool is_interface() const { return file != nullptr && file->flags.is_interface(); }
   /// An interface too.
   [[nodiscard]] bool is_abstract() const { return file != nullptr && file->flags.is_abstract(); }

@@ -45,6 +45,24 @@ std::string Constants::text(std::string_view literal) {
   return texts_[std::string(literal)] = make(std::string(kString), body).call;
 }
 
+std::string Constants::pool(const std::string& equals) {
+  equals_ = equals;
+  return methods_.name("#pool", {"in-pool"});
+}
+
+void Constants::add_pool() {
+  if (equals_.empty()) return;
+  std::string all;
+  for (const auto& [literal, call] : texts_)
+    all += fmt::format("(if (p0 @ {0} {1}) (found := {1}) else null) ", equals_, call);
+  const auto type = std::make_shared<classfile::MethodDescriptor>();
+  type->parameters = {{classfile::TypeKind::reference, 0, kString}};
+  const std::string string = classes_.home(std::string(kString)).name;
+  methods_.add_static(std::string(kConstants), pool(equals_), type, string,
+                      fmt::format("(var {} found := null in (begin {}found))", string, all));
+  methods_.add_texts();
+}
+
 std::string Constants::class_object(const std::string& name) {
   if (const auto at = of_classes_.find(name); at != of_classes_.end()) return at->second;
   const std::string body = fields_.resolved(

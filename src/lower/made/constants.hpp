@@ -28,6 +28,10 @@ class Constants {
   std::string class_object(const std::string& name);
   /// Those that were asked for.
   [[nodiscard]] const std::vector<ClassObject>& class_objects() const { return class_objects_; }
+  /// The static method that gives the constant that equals a string, or null. `equals`: the name of that method of strings.
+  std::string pool(const std::string& equals);
+  /// Once all constants are known.
+  void add_pool();
 
  private:
   struct Made {
@@ -42,6 +46,7 @@ class Constants {
   std::map<std::string, std::string, std::less<>> texts_{};  // calls, by literal
   std::map<std::string, std::string> of_classes_{};          // calls, by class
   std::vector<ClassObject> class_objects_{};
+  std::string equals_{};  // empty: nobody asked for the pool
   std::size_t count_ = 0;
 };
 

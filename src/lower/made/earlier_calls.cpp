@@ -6,14 +6,29 @@
 
 #include <fmt/format.h>
 
+#include "own_code/computed.hpp"
+#include "own_code/values_seen.hpp"
+
 namespace heapsum::lower {
 
 namespace {
 
+/// Its initialiser calls code of the program, which may assign any of its fields.
+bool calls_at_start(const Klass& k) {
+  const auto m = std::ranges::find(k.file->methods, "<clinit>", &classfile::Method::name);
+  if (m == k.file->methods.end() || !m->code) return false;
+  return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
+    using classfile::Opcode;
+    return i.opcode == Opcode::invokedynamic ||
+           (is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface) &&
+            !classfile::is_of_the_runtime(called(*k.file, i).owner.name));
+  });
+}
+
 bool is_assigned_later(OwnCode& code, const Klass& k, const classfile::Field& f) {
   if (!f.flags.is_static() || f.flags.is_final() || f.flags.is_synthetic()) return false;
   const OwnCode::Assigned how = code.assigned({&k, &f});
-  return how.by_initialiser && how.later;
+  return how.later && (how.by_initialiser || calls_at_start(k));
 }
 
 std::string name_of_method(const std::string& of) { return "left-by-earlier-calls " + of; }

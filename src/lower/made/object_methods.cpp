@@ -16,7 +16,8 @@ constexpr std::string_view kObjects = "[Ljava/lang/Object;";
 
 }  // namespace
 
-Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method) {
+Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method,
+                                  const std::string& plain) {
   const classfile::Method& m = *place.method;
   const std::string key = fmt::format("any {}{}", m.name, m.descriptor);
   const std::string name = methods_.name(key, {method.name + "-of-any"});
@@ -27,12 +28,11 @@ Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method
     type->parameters.insert(type->parameters.begin(), {classfile::TypeKind::reference, 0, kObject});
     std::string arguments;
     for (std::size_t i = 1; i < type->parameters.size(); ++i) arguments += fmt::format(" p{}", i);
-    const bool asks_class = m.name == "getClass";
-    asks_class_of_arrays_ = asks_class_of_arrays_ || asks_class;
     const std::string other =
-        m.name == "equals" ? "(p0 = p1)"
-        : asks_class
-            ? fmt::format("({} @ {} p0)", in.name, kClassOfArray)
+        !plain.empty()       ? plain
+        : m.name == "equals" ? "(p0 = p1)"
+        : m.name == "getClass"
+            ? fmt::format("({} @ {} p0)", in.name, class_of_array())
             : fmt::format("(unsupported \"{} of an array, or of an Object that is nothing else\")",
                           m.name);
     const std::string body =
@@ -42,6 +42,11 @@ Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method
                         m.type->returns ? classes_.type_name(*m.type->returns) : "bool", body);
   }
   return {in.name, name, {}, true};
+}
+
+std::string ObjectMethods::class_of_array() {
+  asks_class_of_arrays_ = true;
+  return std::string(kClassOfArray);
 }
 
 void ObjectMethods::add_class_of_array() {

@@ -16,8 +16,10 @@ class ObjectMethods {
   ObjectMethods(Hierarchy& hierarchy, Classes& classes, Methods& methods, Constants& constants)
       : hierarchy_(hierarchy), classes_(classes), methods_(methods), constants_(constants) {}
 
-  /// The static method that does on anything what `method`, which is Object's, does on objects.
-  Member on_anything(const MethodPlace& place, const Member& method);
+  /// The static method that does on anything what `method`, which is Object's, does on objects. `plain`: what it does on the
+  /// others, p0, where a model says that.
+  Member on_anything(const MethodPlace& place, const Member& method, const std::string& plain);
+  std::string class_of_array();
   /// Makes another object with the same fields; there is one in each class that may be cloned.
   std::string copy() { return has_copies_ = true, std::string(kCopy); }
   /// Makes an array of the class that another has, of some length.

@@ -137,12 +137,12 @@ bool Stubs::wants_stub(const Klass& k) {
   if (!can_have_stub(k)) return false;
   const bool is_of_runtime = classfile::is_of_the_runtime(k.name);
   if (is_of_runtime && !is_answering(k)) return false;
-  if (k.name == kIterator && !asked_types_.contains(k.name) &&
-      !fields_.own_types().contains(k.name))
-    return false;  // the runtime's classes make their own
+  const bool may_be_given = asked_types_.contains(k.name) || fields_.own_types().contains(k.name);
+  if (k.name == kIterator && !may_be_given) return false;  // the runtime's classes make their own
   return std::ranges::none_of(classes_.order(), [&](const std::string& c) {
     return !(is_of_runtime && classfile::is_of_the_runtime(c)) &&
-           !hierarchy_.find(c).is_abstract() && hierarchy_.is_below(c, k.name);
+           !hierarchy_.find(c).is_abstract() && !(may_be_given && hierarchy_.find(c).is_lambda()) &&
+           hierarchy_.is_below(c, k.name);
   });
 }
 
@@ -163,6 +163,13 @@ bool Stubs::add() {
     more = true;
   }
   return more;
+}
+
+void Stubs::stand_for_lambdas() {
+  for (const JavaNames::Stub& stub : stubs_)
+    for (const std::string& name : std::vector<std::string>(classes_.order()))
+      if (hierarchy_.find(name).is_lambda() && hierarchy_.is_below(name, stub.of))
+        classes_.home(name).never_as.push_back(classes_.home(stub.of).name);
 }
 
 /// What nobody calls answers nothing.

@@ -34,6 +34,8 @@ class Stubs {
   std::optional<std::string> text(const MethodPlace& place);
   /// The stubs that were made. What nobody calls answers nothing.
   [[nodiscard]] std::vector<JavaNames::Stub> asked() const;
+  /// Once all classes are known: where a type has a stub, no unknown of it is a lambda, which no replay can make.
+  void stand_for_lambdas();
 
  private:
   std::string free_class(std::string wish);

@@ -21,6 +21,10 @@ std::string ModelText::named(const std::vector<std::string>& words) {
     for (std::size_t i = 2; i < words.size(); ++i) literal += " " + words[i];
     return parts_.constants.text(literal == "\\n" ? "\n" : literal);
   }
+  if (words[0] == "pool")
+    return parts_.constants.pool(called(std::string(kString), "equals", "(Ljava/lang/Object;)Z"));
+  if (words[0] == "is-concrete") return parts_.has_input ? "false" : "true";
+  if (words[0] == "class-of") return parts_.object_methods.class_of_array();
   if (words[0] == "copy") return parts_.object_methods.copy();
   if (words[0] == "like") return parts_.object_methods.array_like();
   if (words[0] == "fact") return parts_.facts.fact(words[1]);

@@ -22,6 +22,7 @@ class ModelText {
     Initialisers& initialisers;
     ObjectMethods& object_methods;
     ClassFacts& facts;
+    bool has_input;
   };
 
   explicit ModelText(const Below& parts) : parts_(parts) {}

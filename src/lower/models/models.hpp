@@ -10,6 +10,9 @@
 //   {input C name D}    a static field that no class has: any value, which the input says
 //   {call C name D}     a method or constructor
 //   {text T}            the constant "T"
+//   {pool}              the static method that gives the constant that equals a string, or null
+//   {is-concrete}       whether the program has no input
+//   {class-of}          the static method that gives the class of an array, or of an Object that is nothing else
 //   {copy}              the method that makes an object with the same fields
 //   {like}              the static method that makes an array of the class of another
 //   {fact F}            the static method that tells F of a class object (class_facts.cpp)

@@ -43,6 +43,7 @@ syntax::Class as_class(const Klass& k, const std::string& name) {
 
 std::string_view made_wish(std::string_view name) {
   if (name == kObjectMethods) return "Object-methods";
+  if (name == kPair) return "Model-pair";
   return name == kConstants ? "Constants" : "Initialised";
 }
 
@@ -135,7 +136,10 @@ syntax::Class& Classes::made(std::string_view name) {
   const auto [at, added] = made_.try_emplace(std::string(name));
   if (added) {
     at->second.name = names_.of(at->first, {std::string(made_wish(name))});
-    at->second.kind = syntax::Class::Kind::abstract;
+    if (name == kPair)
+      at->second.never_as.emplace_back(syntax::kObject);
+    else
+      at->second.kind = syntax::Class::Kind::abstract;
   }
   return at->second;
 }

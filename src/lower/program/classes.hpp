@@ -21,6 +21,8 @@ namespace heapsum::lower {
 /// class of the program, of constants, and of what is known of initialisers.
 inline constexpr std::string_view kObjectMethods = "#methods", kConstants = "#constants",
                                   kInitialised = "#started";
+/// The only made class with objects: models make lists of them. No input is one.
+inline constexpr std::string_view kPair = "#pair";
 
 class Classes {
  public:

@@ -7,6 +7,7 @@
 
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
+#include "own_code/field_lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -82,7 +83,8 @@ std::string Fields::name(const FieldPlace& place) {
   auto& all = is_static ? in.of_class : in.fields;
   names_.emplace(key, wish);
   syntax::TypeName type{classes_.type_name(place.field->type), {}};
-  if (place.field->type.kind == TypeKind::reference) {
+  if (place.field->type.kind == TypeKind::reference && !place.owner->is_lambda() &&
+      !lambda_in(place)) {
     if (!is_runtimes_own(place)) types_.emplace(place.field->type.class_name);
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }

@@ -16,15 +16,24 @@ std::string Fitting::mark() {
 
 Member Fitting::promised(const std::string& of) {
   const std::string type = classes_.type_name(object(of));
-  const std::string name = methods_.name("promised " + of, {"promised-to-be-" + member_name(type)});
+  return assuming(member_name(type), fmt::format("(p0 instanceof {})", type));
+}
+
+Member Fitting::promised_not(const std::string& of) {
+  const std::string type = classes_.type_name(object(of));
+  return assuming("no-" + member_name(type), fmt::format("(not (p0 instanceof {}))", type));
+}
+
+Member Fitting::assuming(const std::string& what, const std::string& condition) {
+  const std::string name = methods_.name("promised " + condition, {"promised-to-be-" + what});
   const std::string in = classes_.made(kConstants).name;
-  if (!asked_.insert(of).second) return {in, name, {}};
+  if (!asked_.insert(condition).second) return {in, name, {}};
   const auto parameter = std::make_shared<classfile::MethodDescriptor>();
   parameter->parameters.push_back({classfile::TypeKind::reference, 0, kObject});
   const std::string body = fmt::format(
-      "(begin (assume ((p0 = null) or ((p0 instanceof {0}) or ((p0 instanceof {1}) and ((cast {1} "
+      "(begin (assume ((p0 = null) or ({0} or ((p0 instanceof {1}) and ((cast {1} "
       "p0) $ {2}))))) p0)",
-      type, classes_.class_of_objects(), mark());
+      condition, classes_.class_of_objects(), mark());
   methods_.add_static(std::string(kConstants), name, parameter,
                       classes_.type_name(object(std::string(kObject))), body);
   return {in, name, {}};

@@ -21,11 +21,14 @@ class Fitting {
 
   /// The static method that takes what is promised to be of the class or array, and gives it back.
   Member promised(const std::string& of);
+  /// Likewise, what is promised not to be of the class.
+  Member promised_not(const std::string& of);
   /// Once all bodies are there: each object that the program makes says so, if anybody asks.
   void mark_made(syntax::Program& program);
 
  private:
   std::string mark();
+  Member assuming(const std::string& what, const std::string& condition);
 
   Classes& classes_;
   Fields& fields_;

@@ -6,10 +6,12 @@
 
 #include <fmt/format.h>
 
+#include "java/lambda_types.hpp"
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
 #include "names.hpp"
+#include "own_code/field_lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -207,6 +209,35 @@ std::string Kept::library_condition(const FieldPlace& field) {
                            parts_.arrays.is_exactly(std::string(kObjects)));
 }
 
+/// Gives p0 back.
+std::string Kept::checked(const FieldPlace& field) {
+  const std::string kept = condition(field);
+  if (kept.empty()) return {};
+  if (field.field->flags.is_static()) return fmt::format("(begin (assume {}) p0)", kept);
+  const std::string remembered =
+      parts_.code.held_apart(field).empty() ? "" : fmt::format("(p1 $ {} := p0) ", seen(field));
+  return fmt::format("(begin (assume ((p1 $ {}) or {})) {}p0)", made_here(*field.owner), kept,
+                     remembered);
+}
+
+/// Of an object of the input, the lambda is made where it is read first.
+std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
+  const Klass& k = parts_.hierarchy.add(std::get<std::unique_ptr<MadeClass>>(lambda_class(site)));
+  const classfile::MethodRef& target = *std::get<LambdaTypes>(lambda_types(site)).target;
+  const bool has_object = !site.site.type->parameters.empty();
+  lambdas_.push_back({{field.owner->name, std::string(field.field->name)},
+                      {std::string(target.owner.name), std::string(target.name)},
+                      std::string(target.descriptor),
+                      has_object});
+  const std::string constructor =
+      parts_.methods.request_constructor({&k, &k.file->methods.front()}, k.name).name;
+  return fmt::format(
+      "(if (p1 $ {0}) p0 else (begin (assume (p0 = null)) (if ((p1 $ {1}) = null) (p1 $ {1} := "
+      "((new {2}) @ {3} {4})) else null) (p1 $ {1})))",
+      made_here(*field.owner), seen(field), parts_.classes.home(k.name).name, constructor,
+      has_object ? "p1" : "");
+}
+
 std::optional<Member> Kept::read(const FieldPlace& field) {
   const bool is_static = field.field->flags.is_static();
   if (!has_input_ || (is_static && !parts_.first.knows(field))) return {};
@@ -215,19 +246,15 @@ std::optional<Member> Kept::read(const FieldPlace& field) {
   const std::string in = parts_.classes.home(of).name;
   const std::string wish = fmt::format("kept-in-{}-{}", in, member_name(field.field->name));
   if (asked_.contains(key)) return Member{in, parts_.methods.name(key, {wish}), {}};
-  const std::string kept = condition(field);
-  if (kept.empty()) return {};
+  const auto site = lambda_in(field);
+  const std::string body = site ? with_lambda(field, *site) : checked(field);
+  if (body.empty()) return {};
   asked_.insert(key);
   const std::string written = parts_.methods.name(key, {wish});
   const auto type = std::make_shared<classfile::MethodDescriptor>();
   type->parameters = {field.field->type, {classfile::TypeKind::reference, 0, field.owner->name}};
   if (is_static) type->parameters.pop_back();
-  const std::string assumed =
-      is_static ? kept : fmt::format("((p1 $ {}) or {})", made_here(*field.owner), kept);
-  const std::string remembered =
-      parts_.code.held_apart(field).empty() ? "" : fmt::format("(p1 $ {} := p0) ", seen(field));
-  parts_.methods.add_static(of, written, type, parts_.classes.type_name(field.field->type),
-                            fmt::format("(begin (assume {}) {}p0)", assumed, remembered));
+  parts_.methods.add_static(of, written, type, parts_.classes.type_name(field.field->type), body);
   return Member{in, written, {}};
 }
 
@@ -248,7 +275,7 @@ std::string Kept::begun(const Klass& of) {
                        return is_of_runtime
                                   ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
                                   : parts_.code.is_never_null(field) || parts_.first.knows(field) ||
-                                        !parts_.code.held_by(field).empty() ||
+                                        lambda_in(field) || !parts_.code.held_by(field).empty() ||
                                         constructed(of).fields.contains(std::string(f.name));
                      });
   return keeps ? fmt::format("(this $ {} := true)", made_here(of)) : std::string{};

@@ -44,11 +44,14 @@ class Kept {
   [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
   /// The methods that texts call as {late name D}, with their descriptors: generics/key_types.hpp makes them.
   [[nodiscard]] const std::map<std::string, std::string>& late() const { return late_; }
+  [[nodiscard]] const std::vector<JavaNames::Lambda>& lambdas() const { return lambdas_; }
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
   std::string begun(const Klass& of);
 
  private:
   std::string made_here(const Klass& of);
+  std::string checked(const FieldPlace& field);
+  std::string with_lambda(const FieldPlace& field, const LambdaSite& site);
   std::string condition(const FieldPlace& field);
   std::string held(const FieldPlace& field);
   std::string length(const FieldPlace& field);
@@ -68,6 +71,7 @@ class Kept {
   bool has_input_, is_library_raw_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
+  std::vector<JavaNames::Lambda> lambdas_{};
   std::set<std::uint32_t> lengths_{};
   std::map<const Klass*, Constructed> constructed_{};
 };

@@ -186,6 +186,7 @@ json to_json(const Options& o) {
   if (!o.invariant.empty()) all["invariant"] = o.invariant;
   if (o.max_memory_bytes) all["max_memory_bytes"] = *o.max_memory_bytes;
   if (o.max_array_length) all["max_array_length"] = *o.max_array_length;
+  if (o.max_string_length) all["max_string_length"] = *o.max_string_length;
   add_limits(o, all);
   if (!o.assumed.empty()) all["assumed"] = o.assumed;
   if (!o.by_contract.empty()) all["by_contract"] = o.by_contract;

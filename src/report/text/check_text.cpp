@@ -134,6 +134,8 @@ class CheckText {
     if (m.options.unwind) text += fmt::format(", unwind {}", *m.options.unwind);
     if (m.options.max_array_length)
       text += fmt::format(", arrays to {}", *m.options.max_array_length);
+    if (m.options.max_string_length)
+      text += fmt::format(", strings to {}", *m.options.max_string_length);
     for (const std::string& limit : path_limits(m.options)) text += ", " + limit;
     for (const auto& [name, count] : m.options.scope)
       text += fmt::format(", at most {} {}", count, name);

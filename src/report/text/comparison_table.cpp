@@ -215,6 +215,8 @@ std::string bounds_text(const Comparison& c) {
     parts.push_back(fmt::format("at most {} {}", count, name));
   if (c.options.max_array_length)
     parts.push_back(fmt::format("arrays to {}", *c.options.max_array_length));
+  if (c.options.max_string_length)
+    parts.push_back(fmt::format("strings to {}", *c.options.max_string_length));
   for (std::string& limit : path_limits(c.options)) parts.push_back(std::move(limit));
   parts.push_back(c.options.unwind ? fmt::format("unwind {}", *c.options.unwind) : "unwind k+1");
   std::ranges::move(assumptions(c.options), std::back_inserter(parts));

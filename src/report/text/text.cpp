@@ -36,6 +36,8 @@ std::string bounds_text(const Options& options) {
     parts.push_back(fmt::format("at most {} {}", count, name));
   if (options.max_array_length)
     parts.push_back(fmt::format("arrays to {}", *options.max_array_length));
+  if (options.max_string_length)
+    parts.push_back(fmt::format("strings to {}", *options.max_string_length));
   if (options.unwind) parts.push_back(fmt::format("unwind {}", *options.unwind));
   for (std::string& limit : path_limits(options)) parts.push_back(std::move(limit));
   std::ranges::move(assumptions(options), std::back_inserter(parts));

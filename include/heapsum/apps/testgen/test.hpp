@@ -44,11 +44,15 @@ struct Ran {
 std::optional<Ran> run(const syntax::Program& program, const semantics::InputHeap& input,
                        const Conditions& conditions, std::uint64_t most_steps);
 
+/// How a test of Java makes the collections of java.util. By calls they may differ from the input in what no class promises.
+enum class Collections : std::uint8_t { by_fields, by_calls };
+
 struct Test {
   std::string name;                    // among the tests of its method none has the same
   std::vector<std::string> condition;  // of all inputs that go the same way
   semantics::InputHeap input;
   Ran ran;
+  Collections collections = Collections::by_fields;
   [[nodiscard]] bool is_defect() const { return ran.kind != semantics::OutcomeKind::returned; }
 };
 

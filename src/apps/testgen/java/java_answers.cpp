@@ -55,4 +55,15 @@ void JavaInput::fill_answers(std::size_t object, const Stub& stub) {
   }
 }
 
+void JavaInput::set_lambdas(std::size_t object) {
+  for (const lower::JavaNames::Lambda& l : scene_.names.lambdas) {
+    if (!scene_.value(input_.objects[object], l.field)) continue;
+    scene_.uses_reflection = true;
+    lines_.push_back(fmt::format(R"(Reflection.setLambda({}, {}, "{}", {}, "{}", "{}", {});)",
+                                 variables_.at(object), scene_.class_literal(l.field.owner),
+                                 l.field.name, scene_.class_literal(l.method.owner), l.method.name,
+                                 l.descriptor, l.has_object));
+  }
+}
+
 }  // namespace heapsum::testgen

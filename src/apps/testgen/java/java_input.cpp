@@ -52,6 +52,7 @@ void JavaInput::write() {
   make_all();
   for (const std::size_t i : order_) fill(i);
   if (program.statics) set_statics();
+  fill_collections();
   give();
 }
 
@@ -81,6 +82,7 @@ void JavaInput::meet(const InputValue& value, const std::string& wish) {
 
 void JavaInput::meet_fields(const Object& o) {
   if (is_atom(o)) return;
+  if (is_collection(o)) return meet_contents(o);
   const Stub* stub = scene_.stub_of(o);
   for (const Answer& a : stub != nullptr ? stub->answers : std::vector<Answer>{})
     for (const InputValue& v : answers(o, *stub, a)) meet(v, "");
@@ -213,7 +215,7 @@ bool JavaInput::make(std::size_t object, bool by_force) {
   if (of.starts_with('[')) return make_array(object, of);
   if (of == "java/lang/Object") return declare(object, "Object", "new Object()"), true;
   if (const Stub* stub = scene_.stub_of(o)) return make_stub(object, *stub), true;
-  return construct(object, of, by_force);
+  return is_collection(o) ? make_collection(object, of) : construct(object, of, by_force);
 }
 
 bool JavaInput::make_array(std::size_t object, const std::string& of) {
@@ -278,6 +280,8 @@ void JavaInput::fill(std::size_t object) {
   const std::string& holder = variables_.at(object);
   if (is_atom(o) || scene_.view.is_record(scene_.class_name(o).value_or(""))) return;
   if (syntax::is_array(scene_.program, o.of)) return fill_array(object);
+  if (is_collection(o)) return;
+  set_lambdas(object);
   if (const Stub* stub = scene_.stub_of(o)) fill_answers(object, *stub);
   const auto& given = given_[object];
   for (std::size_t f = 0; f < o.fields.size(); ++f) {

@@ -60,6 +60,11 @@ class JavaInput {
   void fill(std::size_t object);
   void fill_array(std::size_t object);
   void set(const std::string& holder, const Object& o, const Member& m, const InputValue& value);
+  bool is_collection(const Object& o) const;
+  void meet_contents(const Object& o);
+  bool make_collection(std::size_t object, const std::string& of);
+  void fill_collections();
+  void set_lambdas(std::size_t object);
   void set_statics();
   void meet_given();
   void give();

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "collections/contents.hpp"
+
 namespace heapsum::testgen {
 
 using classfile::FieldType;
@@ -69,7 +71,8 @@ void JavaOutcome::expect_object(const std::string& expression, const FieldType& 
   if (!of || *of == "java/lang/Object") return say(fmt::format("assertNotNull({});", expression));
   if (expect_atom(expression, o, *of)) return;
   const FieldType& own = scene_.type_of(*of);
-  if (!scene_.view.can_say(own) || (!own.is_array() && !is_own(*of)))
+  if (!scene_.view.can_say(own) ||
+      (!own.is_array() && !is_own(*of) && !contents_of(scene_, ran_.after, o)))
     return say(fmt::format("assertEquals(\"{}\", ((Object) {}).getClass().getName());",
                            classfile::java_name(*of), expression));
   const std::string wanted = scene_.view.type(own);
@@ -127,7 +130,7 @@ void JavaOutcome::fields_of(std::size_t object, const std::string& variable, con
   const std::string of = scene_.class_name(after).value_or("");
   if (syntax::is_array(scene_.program, after.of)) return elements_of(after, variable, before);
   const bool is_atom = of == "java/lang/String" || boxed(of) || !scene_.view.constants(of).empty();
-  if (is_atom || !is_own(of)) return;
+  if (is_atom || contents(after, variable) || !is_own(of)) return;
   for (std::size_t f = 0; f < after.fields.size(); ++f) {
     const auto m = scene_.member(after, f);
     const classfile::Field* field = m ? scene_.view.field(*m) : nullptr;

@@ -30,6 +30,7 @@ class JavaOutcome {
   bool expect_atom(const std::string& expression, const Object& o, const std::string& of);
   void fields_of(std::size_t object, const std::string& variable, const Object* before);
   void elements_of(const Object& after, const std::string& variable, const Object* before);
+  bool contents(const Object& after, const std::string& variable);
   void statics();
   std::string read(const std::string& holder, const Object& o, const Member& m,
                    const classfile::FieldType& type);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include <heapsum/apps/testgen/test.hpp>
 #include <heapsum/jvm/names.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
@@ -63,6 +64,7 @@ class JavaScene {
   /// The text of a string of the heap, as a literal; nothing where it is no proper one.
   static std::optional<std::string> text(const InputValue& coder, const Object& bytes);
 
+  Collections collections = Collections::by_fields;
   bool uses_reflection = false;
   std::map<std::string, Stub> stubs{};  // that the test needs, by name_of
 

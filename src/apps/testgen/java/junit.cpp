@@ -83,6 +83,7 @@ class ClassWriter {
 
   std::string method(const JavaMethod& m, const Test& t, SourceFile& file, JavaTests& into) {
     JavaScene scene(*m.program, *m.names, view_);
+    scene.collections = t.collections;
     const std::string name = method_name(m, t);
     const auto lines = test_lines(scene, *m.target, t, settings_);
     const std::string wrong = lines ? with_stubs(scene) : lines.error();

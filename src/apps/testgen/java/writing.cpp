@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "writing.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 
@@ -23,6 +24,10 @@ class JavaWriting {
 
   Result<WrittenTests, std::string> run() {
     name_all();
+    // Only a run shows that the calls make what the path needs.
+    for (MethodTests& m : methods_)
+      for (Test& t : m.tests)
+        if (settings_.running == Running::yes) t.collections = Collections::by_calls;
     JavaTests tests = write();
     leave_out(tests.wrong);
     if (const std::string wrong = store(tests.files); !wrong.empty()) return Failure{wrong};
@@ -105,6 +110,16 @@ class JavaWriting {
     return wrong;
   }
 
+  /// The tests make their collections field by field from now on. False: the files stay as they are.
+  bool fall_back(const std::vector<SourceFile>& files,
+                 const std::map<std::string, std::string>& tests) {
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      for (Test& t : methods_[m].tests)
+        if (tests.contains(name(m, t))) t.collections = Collections::by_fields;
+    return !tests.empty() &&
+           !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text);
+  }
+
   /// What javac refuses takes no other test with it.
   std::string run_them(std::vector<SourceFile> files) {
     auto run = run_junit(targets_.java->place(), files, settings_);
@@ -121,6 +136,10 @@ class JavaWriting {
     }
     written_.compiled = run.value().ran;
     const auto failed = unexpected(run.value());
+    if (fall_back(files, failed)) {
+      const std::string wrong = keep_others(files, {});
+      return wrong.empty() ? run_them(std::move(files)) : wrong;
+    }
     written_.passed = run.value().ran - failed.size();
     return failed.empty() ? "" : keep_others(files, failed);
   }

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Collections of java.util in a test, by their public methods.
+#include <fmt/format.h>
+
+#include "contents.hpp"
+#include "java/java_outcome.hpp"
+
+namespace heapsum::testgen {
+
+bool JavaInput::is_collection(const Object& o) const {
+  return contents_of(scene_, input_, o).has_value();
+}
+
+void JavaInput::meet_contents(const Object& o) {
+  const Contents all = *contents_of(scene_, input_, o);
+  meet(all.comparator, "");
+  for (const InputValue& v : all.elements) meet(v, all.is_map ? "key" : "element");
+  for (const InputValue& v : all.values) meet(v, "value");
+}
+
+bool JavaInput::make_collection(std::size_t object, const std::string& of) {
+  const Contents all = *contents_of(scene_, input_, input_.objects[object]);
+  if (!is_made(all.comparator)) return false;
+  const std::string arguments =
+      !is_default(all.comparator)
+          ? expression(all.comparator, scene_.type_of("java/util/Comparator"))
+      : all.is_in_order_of_use && all.is_map ? "16, 0.75f, true"
+                                             : "";
+  declare(object, scene_.type(of), fmt::format("new {}({})", scene_.type(of), arguments));
+  return true;
+}
+
+/// After all other objects have their fields, on which a hash code or an order may depend; inner collections first.
+void JavaInput::fill_collections() {
+  const classfile::FieldType& any = scene_.type_of("java/lang/Object");
+  for (auto at = order_.rbegin(); at != order_.rend(); ++at) {
+    const auto all = contents_of(scene_, input_, input_.objects[*at]);
+    for (std::size_t i = 0; all && i < all->size; ++i) {
+      const auto text = [&](const std::vector<InputValue>& of) {
+        return i < of.size() ? expression(of[i], any) : fmt::format("\"unread {}\"", i + 1);
+      };
+      lines_.push_back(all->is_map
+                           ? fmt::format("{}.put({}, {});", variables_.at(*at), text(all->elements),
+                                         text(all->values))
+                           : fmt::format("{}.add({});", variables_.at(*at), text(all->elements)));
+    }
+  }
+}
+
+/// False: it is no collection.
+bool JavaOutcome::contents(const Object& after, const std::string& variable) {
+  const auto all = contents_of(scene_, ran_.after, after);
+  if (!all) return false;
+  say(fmt::format("assertEquals({}, {}.size());", all->size, variable));
+  if (all->elements.size() < all->size || (!all->has_order && all->size > 1)) return true;
+  const classfile::FieldType& any = scene_.type_of("java/lang/Object");
+  for (std::size_t i = 0; i < all->size; ++i) {
+    expect(fmt::format("{}{}.toArray()[{}]", variable, all->is_map ? ".keySet()" : "", i), any,
+           all->elements[i]);
+    if (all->is_map)
+      expect(fmt::format("{}.values().toArray()[{}]", variable, i), any, all->values[i]);
+  }
+  return true;
+}
+
+}  // namespace heapsum::testgen
