@@ -52,6 +52,7 @@ with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
     reports = list(zip(files, pool.map(checked, files)))
 
 rows, reasons, unknown = collections.defaultdict(collections.Counter), collections.Counter(), []
+refused = collections.Counter()
 for file, (report, seconds) in reports:
     row = rows[file.parent.name]
     row["classes"] += 1
@@ -63,6 +64,7 @@ for file, (report, seconds) in reports:
         row[method["verdict"]] += 1
         if any("is known: references of that type were null" in r for r in method["reasons"]):
             unknown.append(method["entry"])
+        refused.update({r.split("unsupported: ")[1] for r in method["reasons"] if "unsupported: " in r})
         if method["verdict"] == "inconclusive":
             reasons.update({kind_of(r) for r in method["reasons"]})
 
@@ -77,6 +79,8 @@ text += (f"\nNo class was known for a type in {len(unknown)} of {total['methods'
          "| why a method is inconclusive | methods |\n|---|---|\n")
 for reason, count in sorted(reasons.items(), key=lambda r: (-r[1], r[0])):
     text += f"| {reason} | {count} |\n"
+text += "\n| what ended a path as unsupported, whatever the verdict | methods |\n|---|---|\n"
+text += "".join(f"| {what} | {count} |\n" for what, count in refused.most_common())
 print(text)
 if options.write:
     page = options.root / "docs/java.md"

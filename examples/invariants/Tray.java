@@ -1,11 +1,11 @@
 // A stack in an array, whose invariant nobody wrote down.
 //   heapsum check examples/invariants/Tray.java --find-invariants
 class Tray {
-  private final int[] items;
+  private final Integer[] items;
   private int size;
 
   Tray(int capacity) {
-    items = new int[Math.max(capacity, 0)];
+    items = new Integer[Math.max(capacity, 0)];
   }
 
   void put(int item) {

@@ -160,6 +160,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   if (const auto wrong = lower_all(world, {start.keeps_output, bodies})) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
+  world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);
   const auto printing = world.printing();

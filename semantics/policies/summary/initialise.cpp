@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <optional>
 
+#include <heapsum/semantics/unknown.hpp>
+
 namespace heapsum::semantics::summary {
 
 // RULE   summary/initialise                                  [ehs, fig. 8, Summarize →S]
@@ -82,7 +84,8 @@ void exists_also(const Step& s, Config& c, Location l, Formula more) {
     LocationSet open;
     for (const auto& [guard, target] : r->set())
       open.add(s.terms, s.terms.both(before, guard), target);
-    open.add(s.terms, !before, Location::uninitialised());
+    const bool is_book = is_for_books(s.program, s.program[c.heap[l].of].fields[f]);
+    open.add(s.terms, !before, is_book ? Location::null() : Location::uninitialised());
     c.heap.put(l, FieldSlot(f), Reference(std::move(open), r->origin(), r->of_input()));
   }
   c.heap.put_exists(l, s.terms.either(before, more));

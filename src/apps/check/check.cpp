@@ -29,9 +29,9 @@ using task::Deadline;
 constexpr std::chrono::milliseconds kForReplays{1500};  // beyond --timeout
 // Of a call in Java. To fill its stack takes one.
 constexpr Clock::duration kShortest = std::chrono::seconds(2), kLongest = std::chrono::seconds(10);
-constexpr double kPartOfRound = 0.2;  // of --timeout, where invariants are looked for
-constexpr int kPartForLowBounds = 5;  // of the time of a method
-constexpr int kPartOfTime = 10;       // that a call may take of --timeout
+constexpr double kPartOfRound = 0.2;   // of --timeout, where invariants are looked for
+constexpr int kPartForLowBounds = 10;  // of the time of a method
+constexpr int kPartOfTime = 10;        // that a call may take of --timeout
 
 class Checker {
  public:
@@ -80,10 +80,10 @@ class Checker {
   CheckedMethod with_reserve(std::size_t at, Clock::time_point deadline) {
     const Clock::time_point sooner = deadline - (deadline - Clock::now()) / kPartForLowBounds;
     task::Settings low = settings_.how;
-    const bool has_lower = make_low(low.limits);
+    const bool has_lower = make_low(low.limits) && !low.budget.max_paths;
     CheckedMethod all = within(at, settings_.how, has_lower ? sooner : deadline,
                                {settings_.accepted, settings_.rounds});
-    if (all.is_stopped && is_over(sooner) && !is_over(deadline))
+    if (all.is_stopped && has_lower && !is_over(deadline))
       add_defects(all, within(at, low, deadline, {}));
     return all;
   }

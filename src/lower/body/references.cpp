@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "type_arguments.hpp"
+
 namespace heapsum::lower {
 
 Value References::constant_for(const Value& v) {
@@ -75,6 +77,23 @@ std::string References::base_below(std::size_t depth, const Type& type) {
     base = stack_[i];
   }
   return std::get<syntax::Variable>(base.node).name;
+}
+
+Value References::with_keys_noted(const Value& v, bool of_lists) {
+  const std::string keys = TypeArguments(method_).keys_of(v, of_lists);
+  if (keys.empty()) return v;
+  if (keys == kObject) {
+    if (method_.world.keys.is_ordered(v.generic->name))
+      method_.world.stubs.may_be_given("java/lang/Comparable");
+    return v;
+  }
+  method_.world.stubs.may_be_given(keys);
+  method_.world.mentioned.also(keys);
+  const Member by = method_.world.keys.noting(v.type.of, keys);
+  const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
+  Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
+  noted.generic = v.generic;
+  return noted;
 }
 
 Value References::received(const Value& v, const Type& type) {

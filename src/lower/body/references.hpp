@@ -33,6 +33,8 @@ class References {
   std::string base_below(std::size_t depth, const Type& type);
   /// The value where it is no array. Arrays are below Cloneable and Serializable in Java, and not in Javalite.
   Value no_array(const Value& of, const std::string& type);
+  /// The collection, which is told the class of its keys. `of_lists`: a list is told that of its elements.
+  Value with_keys_noted(const Value& v, bool of_lists);
 
  private:
   const MethodCode& method_;

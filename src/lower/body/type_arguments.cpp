@@ -72,11 +72,14 @@ bool TypeArguments::promises_elements(const Value& all, const std::string& of,
   return promises(element, target);
 }
 
-std::string TypeArguments::keys_of(const Value& v) const {
+std::string TypeArguments::keys_of(const Value& v, bool of_lists) const {
   World& world = method_.world;
   const Generic& type = v.generic;
   if (!is_followed() || v.type.kind != Type::Kind::object || !type || type->dimensions > 0 ||
-      type->arguments.empty() || !world.keys.may_have_keys(type->name))
+      type->arguments.empty() ||
+      !(world.keys.may_have_keys(type->name) ||
+        (of_lists && classfile::is_of_the_runtime(type->name) &&
+         world.hierarchy.is_below(type->name, "java/util/List"))))
     return {};
   const std::string bound = world.generics.bound(
       std::make_shared<const GenericType>(type->arguments[0]), method_.job.place);
@@ -92,9 +95,9 @@ std::vector<std::string> TypeArguments::excluded(const Value& v) const {
   return all;
 }
 
-bool TypeArguments::are_of_one_enum(const Value& a, const Value& b) const {
+bool TypeArguments::are_comparable(const Value& a, const Value& b) const {
   return is_followed() && is_same(a.generic, b.generic) &&
-         method_.world.generics.is_one_enum(a.generic, method_.job.place);
+         method_.world.generics.is_comparable(a.generic, method_.job.place);
 }
 
 bool TypeArguments::promises(const Value& v, const std::string& target) const {

@@ -31,11 +31,12 @@ class TypeArguments {
   [[nodiscard]] bool promises_elements(const Value& all, const std::string& of,
                                        const std::string& target) const;
   /// The class of its keys, where the value may be a map, a set or a priority queue; empty: nothing is promised.
-  [[nodiscard]] std::string keys_of(const Value& v) const;
+  /// `of_lists`: or that of the elements of a list.
+  [[nodiscard]] std::string keys_of(const Value& v, bool of_lists) const;
   /// The classes of the program that the value has not, by its type arguments.
   [[nodiscard]] std::vector<std::string> excluded(const Value& v) const;
-  /// Both have one type variable as their type, which stands for one enum: E extends Enum<E>.
-  [[nodiscard]] bool are_of_one_enum(const Value& a, const Value& b) const;
+  /// Both have one type variable as their type, whose values can be compared with each other.
+  [[nodiscard]] bool are_comparable(const Value& a, const Value& b) const;
 
  private:
   [[nodiscard]] bool is_followed() const;

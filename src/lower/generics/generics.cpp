@@ -140,14 +140,13 @@ bool Generics::excludes(const GenericType& type, const Klass& k) {
   });
 }
 
-bool Generics::is_one_enum(const Generic& type, const MethodPlace& in) {
+bool Generics::is_comparable(const Generic& type, const MethodPlace& in) {
   if (!type || !type->is_variable) return false;
   const auto m = method(in);
   const Variables& bounds =
       m && m->bounds.contains(type->name) ? m->bounds : declared(*in.owner).bounds;
   const auto at = bounds.find(type->name);
-  return at != bounds.end() &&
-         is_same(at->second, {.name = "java/lang/Enum", .arguments = {*type}});
+  return at != bounds.end() && !at->second.arguments.empty();
 }
 
 Generic Generics::field(const Generic& holder, const FieldPlace& place) {

@@ -50,8 +50,8 @@ class Generics {
   std::string bound(const Generic& type, const MethodPlace& in);
   /// The class says other type arguments for the class of the type, so that none of its objects is of the type.
   bool excludes(const GenericType& type, const Klass& k);
-  /// A variable E extends Enum<E>, of the method or of its class.
-  bool is_one_enum(const Generic& type, const MethodPlace& in);
+  /// A variable of the method or of its class whose bound is not raw, as T extends Comparable<? super T>.
+  bool is_comparable(const Generic& type, const MethodPlace& in);
 
  private:
   using Variables = std::map<std::string, GenericType, std::less<>>;

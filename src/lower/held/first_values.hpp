@@ -23,6 +23,8 @@ class FirstValues {
   void use() { is_used_ = true; }
 
   [[nodiscard]] bool knows(const FieldPlace& field);
+  /// Parts of the collection that the field has.
+  unsigned without_null(const FieldPlace& field);
   /// In Javalite, of p0, which was read from the field of p1; it also notes p0 for what relates other fields to it. Empty: nothing is known.
   std::string condition(const FieldPlace& field);
   /// A boolean beside the field, which each assignment must set; empty: there is none.
@@ -40,7 +42,6 @@ class FirstValues {
   Nest* nest_of(const FieldPlace& field);
   std::vector<Fact> facts(const FieldPlace& field);
   bool is_always_so(const Klass& of, const Fact& fact) const;
-  unsigned without_null(const FieldPlace& field);
   std::string beside(const FieldPlace& field, std::string_view what, std::string_view descriptor);
   std::string related(const FieldPlace& field, const Fact& fact);
 

@@ -92,7 +92,9 @@ std::vector<Id> State::fields(Id object, Group& group) {
     values.at_most(kZero, kZero, -1);
     return std::vector<Id>(group.fields.size(), kZero);
   }
-  const std::vector<Id> ids = values.add(*group.values);
+  Values known = *group.values;
+  known.tighten();
+  const std::vector<Id> ids = values.add(known);
   for (std::size_t i = 0; i < ids.size(); ++i)
     values.within(ids[i], range_of(group.fields[i]->type));
   open_.push_back({object, &group, ids});

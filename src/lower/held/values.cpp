@@ -108,6 +108,12 @@ void Values::unequal(Id a, Id b) {
   if (most(b, a) == 0) at_most(b, a, -1);
 }
 
+void Values::tighten() {
+  for (Id a = 1; a < size(); ++a)
+    for (Id b = 1; b < size(); ++b)
+      within(a, {range(b).low - most(b, a), range(b).high + most(a, b)});
+}
+
 void Values::is_new(Id a) {
   for (Id b = 0; b < a; ++b) cells_[a][b].are_apart = cells_[b][a].are_apart = true;
 }

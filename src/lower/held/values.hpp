@@ -51,6 +51,8 @@ class Values {
   void within(Id a, Range range);
   void equal(Id a, Id b);
   void unequal(Id a, Id b);
+  /// After widening: a < b says again that a is not the greatest int.
+  void tighten();
   /// The object is none of those before it.
   void is_new(Id a);
   /// Afterwards it is true of what `other`, of the same size, is true of too. With thresholds it widens. False: it was so before.

@@ -38,13 +38,11 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
   const auto& ref = method_.named<MethodRef>(i);
   if (frames_.instruction(i, ref)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
-  if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref) ||
-      compared_in_enum(ref))
-    return true;
-  if (of_class) refs_.start(ref);
+  if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref)) return true;
+  of_class ? refs_.start(ref) : assume_comparable(ref);
   std::vector<Value> values = arguments(ref.type->parameters);
   if (classfile::is_of_the_runtime(ref.owner.name))
-    for (Value& v : values) v = with_keys_noted(v);
+    for (Value& v : values) v = refs_.with_keys_noted(v, true);
   if (ref.name == "<init>") return construct(ref, values), true;
   if (modelled(ref) || hashed_in_table(ref, values)) return true;
   Member m =
@@ -59,7 +57,7 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
     const Value popped = without_excluded(stack_.pop());
     on = refs_.received(popped, object(std::string(ref.owner.name)));
     on.generic = types_.of(popped);
-    on = with_keys_noted(on);
+    on = refs_.with_keys_noted(on, ref.name == "sort" || ref.name == "stream");
   }
   give(ref, on, m, values);
   return true;
@@ -106,23 +104,6 @@ void CallInstructions::call_static(const MethodRef& ref, const std::vector<Value
   give(ref, expr_.constant({}, syntax::Variable{m.owner}), m, values);
 }
 
-Value CallInstructions::with_keys_noted(const Value& v) {
-  const std::string keys = types_.keys_of(v);
-  if (keys.empty()) return v;
-  if (keys == kObject) {
-    if (method_.world.keys.is_ordered(v.generic->name))
-      method_.world.stubs.may_be_given("java/lang/Comparable");
-    return v;
-  }
-  method_.world.stubs.may_be_given(keys);
-  method_.world.mentioned.also(keys);
-  const Member by = method_.world.keys.noting(v.type.of, keys);
-  const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
-  Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
-  noted.generic = v.generic;
-  return noted;
-}
-
 Value CallInstructions::without_excluded(Value v) {
   for (const std::string& of : types_.excluded(v)) {
     const Member by = method_.world.fitting.promised_not(of);
@@ -135,13 +116,26 @@ Value CallInstructions::without_excluded(Value v) {
   return v;
 }
 
-bool CallInstructions::compared_in_enum(const MethodRef& ref) {
-  if (ref.owner.name != kEnum || ref.name != "compareTo" ||
-      ref.descriptor != "(Ljava/lang/Enum;)I" || stack_.size() < 2 ||
-      !types_.are_of_one_enum(stack_.below_top(0), stack_.below_top(1)))
-    return false;
-  call_model(ref, {std::string(kEnum), "compareTo", "(Ljava/lang/Enum;Ljava/lang/Enum;)I"});
-  return true;
+/// a.compareTo(b), where the types of the source promise that b fits.
+void CallInstructions::assume_comparable(const MethodRef& ref) {
+  const bool is_of_enums = ref.owner.name == kEnum && ref.descriptor == "(Ljava/lang/Enum;)I";
+  const bool is_of_objects =
+      ref.owner.name == "java/lang/Comparable" && ref.descriptor == "(Ljava/lang/Object;)I";
+  if (ref.name != "compareTo" || !(is_of_enums || is_of_objects) ||
+      !types_.are_comparable(stack_.below_top(1), stack_.below_top(0)))
+    return;
+  World& world = method_.world;
+  const Member by = is_of_objects
+                        ? world.fitting.comparable()
+                        : Member{world.classes.home(std::string(kEnum)).name,
+                                 world.models.called(std::string(kEnum), "assume-one",
+                                                     "(Ljava/lang/Enum;Ljava/lang/Enum;)V"),
+                                 {}};
+  stack_.spill_effects();
+  for (const std::size_t depth : {1U, 0U})
+    stack_.below_top(depth) = stack_.in_variable(stack_.below_top(depth));
+  stack_.emit(expr_.called(expr_.constant({}, syntax::Variable{by.owner}), by.name,
+                           {stack_.below_top(1), stack_.below_top(0)}));
 }
 
 /// It keeps its type in the source.

@@ -62,8 +62,7 @@ class CallInstructions {
   [[nodiscard]] std::vector<Generic> generics_of(const std::vector<Value>& values) const;
   Value coerced(const Value& v, const Type& to);
   Value without_excluded(Value v);
-  bool compared_in_enum(const classfile::MethodRef& ref);
-  Value with_keys_noted(const Value& v);
+  void assume_comparable(const classfile::MethodRef& ref);
   bool hashed_in_table(const classfile::MethodRef& ref, const std::vector<Value>& values);
   [[nodiscard]] std::optional<Member> own_body(const classfile::MethodRef& ref) const;
   bool modelled(const classfile::MethodRef& ref);

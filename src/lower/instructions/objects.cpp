@@ -108,7 +108,10 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
   Value held = expr_.made(type_of(place->field->type), Value::How::effect,
                           syntax::ReadField{from, member.name}, {&holder});
   if (kept) held = passed_through(*kept, held, holder);
-  stack_.push(typed(refs_.constant_for(held), types_.of(popped)));
+  held = typed(refs_.constant_for(held), types_.of(popped));
+  stack_.push(method_.world.first_values.without_null(*place) != 0
+                  ? refs_.with_keys_noted(held, true)
+                  : held);
 }
 
 Value ObjectInstructions::passed_through(const Member& kept, const Value& held,

@@ -47,7 +47,10 @@ constexpr auto kLowered = std::to_array<std::string_view>(
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
-    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap"});
+    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap",
+     "java/util/EnumMap", "java/util/EnumSet", "java/util/RegularEnumSet", "java/util/JumboEnumSet",
+     "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/WeakHashMap",
+     "java/util/BitSet", "java/util/StringJoiner", "java/util/StringTokenizer"});
 
 // Classes whose initialisers are not run: they deal with the machine, or only with what nobody asks for.
 constexpr auto kNotInitialised = std::to_array<std::string_view>(

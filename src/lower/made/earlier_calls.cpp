@@ -65,6 +65,7 @@ std::string EarlierCalls::body(const Klass& k) {
     const std::string field = fields_.known(k.name, std::string(f.name));
     if (!fields_.read().contains({&k, &f}) || !is_assigned_later(code_, k, f)) continue;
     const std::string left = fields_.left_by_earlier_calls({&k, &f});
+    fields_.starts_empty({in, field, {}}, f.type);
     const OwnCode::Assigned how = code_.assigned({&k, &f});
     if (f.type.is_reference() && how.begins_as_object && !how.may_be_null)
       all += fmt::format("(assume (({} $ {}) != null)) ", in, left);

@@ -9,6 +9,24 @@
 
 namespace heapsum::lower {
 
+namespace {
+
+/// What the compareTo(Object) that javac made casts to; empty: there is none.
+std::string compared_with(const classfile::ClassFile& file) {
+  for (const classfile::Method& m : file.methods)
+    if (m.name == "compareTo" && m.descriptor == "(Ljava/lang/Object;)I" && m.flags.is_bridge() &&
+        m.code)
+      for (const classfile::Instruction& i : m.code->instructions)
+        if (i.opcode == classfile::Opcode::checkcast)
+          return std::string(file.pool
+                                 .get<classfile::ClassConstant>(
+                                     std::get<classfile::PoolOperand>(i.operand).constant)
+                                 .name);
+  return {};
+}
+
+}  // namespace
+
 /// A boolean that is false in each object of the input.
 std::string Fitting::mark() {
   return fields_.added(std::string(kObjectMethods), "made-by-program!", "Z", false);
@@ -37,6 +55,29 @@ Member Fitting::assuming(const std::string& what, const std::string& condition) 
   methods_.add_static(std::string(kConstants), name, parameter,
                       classes_.type_name(object(std::string(kObject))), body);
   return {in, name, {}};
+}
+
+Member Fitting::comparable() {
+  has_comparable_ = true;
+  return {classes_.made(kConstants).name, methods_.name("#comparable", {"are-comparable"}), {}};
+}
+
+void Fitting::add_comparable() {
+  if (!has_comparable_) return;
+  std::string all;
+  for (const std::string& name : std::vector<std::string>(classes_.order())) {
+    const classfile::ClassFile& file = *classes_.klass(name).file;
+    const std::string wanted = compared_with(file);
+    if (!classes_.has(wanted)) continue;
+    const Member fits = promised(wanted);
+    all += fmt::format("(assume ((not (p0 instanceof {})) or (({} @ {} p1) = p1))) ",
+                       classes_.home(name).name, fits.owner, fits.name);
+  }
+  const auto two = std::make_shared<classfile::MethodDescriptor>();
+  two->parameters.assign(2, {classfile::TypeKind::reference, 0, kObject});
+  methods_.add_static(std::string(kConstants), comparable().name, two, "bool",
+                      fmt::format("(begin {}true)", all));
+  methods_.add_texts();
 }
 
 void Fitting::mark_made(syntax::Program& program) {

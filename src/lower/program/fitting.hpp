@@ -23,6 +23,10 @@ class Fitting {
   Member promised(const std::string& of);
   /// Likewise, what is promised not to be of the class.
   Member promised_not(const std::string& of);
+  /// The static method that takes a and b, and assumes that a.compareTo takes b.
+  Member comparable();
+  /// Once all classes are known.
+  void add_comparable();
   /// Once all bodies are there: each object that the program makes says so, if anybody asks.
   void mark_made(syntax::Program& program);
 
@@ -34,6 +38,7 @@ class Fitting {
   Fields& fields_;
   Methods& methods_;
   std::set<std::string> asked_{};
+  bool has_comparable_ = false;
 };
 
 }  // namespace heapsum::lower

@@ -205,8 +205,10 @@ std::string Kept::library_condition(const FieldPlace& field) {
   constexpr std::string_view kObjects = "[Ljava/lang/Object;";
   return field.field->descriptor != kObjects
              ? said
-             : fmt::format("({} and ({} p0))", said,
-                           parts_.arrays.is_exactly(std::string(kObjects)));
+             : fmt::format("(and {} ({} p0) {})", said,
+                           parts_.arrays.is_exactly(std::string(kObjects)),
+                           resolved("({#methods} @ {call #methods has-alone "
+                                    "(Ljava/lang/Object;[Ljava/lang/Object;)Z} p1 p0)"));
 }
 
 /// Gives p0 back.

@@ -238,7 +238,7 @@ class JavaText {
     for (; call != nullptr && java_member(call->method) == "append";
          call = as<Invoke>(call->object))
       parts.insert(parts.begin(), call->arguments[0]);
-    const auto* made = call == nullptr ? nullptr : as<New>(call->object);
+    const auto* made = call == nullptr ? nullptr : made_by(call->object);
     const bool is_builder = made != nullptr && made->class_name == "StringBuilder";
     return is_builder && call->arguments.empty() ? parts : std::vector<ExprId>{};
   }
@@ -248,8 +248,12 @@ class JavaText {
       for (std::size_t i = 1; i < parts.size(); ++i) put(" + ").put(parts[i], Level::product);
     });
   }
+  /// Lowering may mark the object before it is used.
+  [[nodiscard]] const New* made_by(ExprId at) const {
+    return as<New>(as<Let>(at) != nullptr ? as<Let>(at)->value : at);
+  }
   void constructor(const Invoke& e) {
-    const auto* made = as<New>(e.object);
+    const auto* made = made_by(e.object);
     if (made != nullptr)
       put("new ").put(java_type(made->class_name));
     else

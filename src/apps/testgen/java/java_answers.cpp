@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stubs in the input of a test: objects of a nested class, and arrays of what their methods give.
+// Stubs in the input of a test: objects of a nested class, and arrays of what their methods give. And lambdas.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -10,8 +10,6 @@
 namespace heapsum::testgen {
 
 using semantics::ObjectIndex;
-
-namespace {}  // namespace
 
 void JavaInput::make_stub(std::size_t object, const Stub& stub) {
   const std::string name = name_of(stub);

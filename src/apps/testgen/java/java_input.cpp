@@ -53,6 +53,8 @@ void JavaInput::write() {
   for (const std::size_t i : order_) fill(i);
   if (program.statics) set_statics();
   fill_collections();
+  for (const std::size_t i : order_)
+    if (const Stub* stub = scene_.stub_of(input_.objects[i])) fill_answers(i, *stub);
   give();
 }
 
@@ -282,7 +284,6 @@ void JavaInput::fill(std::size_t object) {
   if (syntax::is_array(scene_.program, o.of)) return fill_array(object);
   if (is_collection(o)) return;
   set_lambdas(object);
-  if (const Stub* stub = scene_.stub_of(o)) fill_answers(object, *stub);
   const auto& given = given_[object];
   for (std::size_t f = 0; f < o.fields.size(); ++f) {
     if (!is_field(o, f)) continue;

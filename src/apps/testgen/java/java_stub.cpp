@@ -69,10 +69,14 @@ std::string fields(const Answer& answer, JavaView& view) {
                      view.type(type_of(answer)), answer.field, answer.field);
 }
 
+/// Before it has answers, an order says that what is added to a collection comes last.
 std::string next_answer(const Answer& answer, const FieldType& type, JavaView& view) {
+  const bool is_order = answer.method.starts_with("compare") && answer.descriptor.ends_with(")I");
   if (!answer.field.empty())
-    return fmt::format("{0}[Math.min({0}Calls++, {0}.length - 1)]", answer.field);
+    return fmt::format("{1}{0}[Math.min({0}Calls++, {0}.length - 1)]", answer.field,
+                       is_order ? answer.field + ".length == 0 ? 1 : " : "");
   if (!answer.mock.empty()) return nothing_of(type, view);
+  if (is_order) return "1";
   if (type.is_reference()) return "null";
   return type.kind == classfile::TypeKind::boolean ? "false" : "0";
 }

@@ -28,6 +28,7 @@ class JavaWriting {
     for (MethodTests& m : methods_)
       for (Test& t : m.tests)
         if (settings_.running == Running::yes) t.collections = Collections::by_calls;
+    fall_back({}, write().wrong);
     JavaTests tests = write();
     leave_out(tests.wrong);
     if (const std::string wrong = store(tests.files); !wrong.empty()) return Failure{wrong};

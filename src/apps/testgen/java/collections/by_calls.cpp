@@ -20,7 +20,13 @@ void JavaInput::meet_contents(const Object& o) {
 
 bool JavaInput::make_collection(std::size_t object, const std::string& of) {
   const Contents all = *contents_of(scene_, input_, input_.objects[object]);
-  if (!is_made(all.comparator)) return false;
+  if (!is_made(all.is_optional ? all.elements[0] : all.comparator)) return false;
+  if (all.is_optional) {
+    declare(object, scene_.type(of),
+            fmt::format("java.util.Optional.ofNullable({})",
+                        expression(all.elements[0], scene_.type_of("java/lang/Object"))));
+    return true;
+  }
   const std::string arguments =
       !is_default(all.comparator)
           ? expression(all.comparator, scene_.type_of("java/util/Comparator"))
@@ -51,9 +57,10 @@ void JavaInput::fill_collections() {
 bool JavaOutcome::contents(const Object& after, const std::string& variable) {
   const auto all = contents_of(scene_, ran_.after, after);
   if (!all) return false;
+  const classfile::FieldType& any = scene_.type_of("java/lang/Object");
+  if (all->is_optional) return expect(variable + ".orElse(null)", any, all->elements[0]), true;
   say(fmt::format("assertEquals({}, {}.size());", all->size, variable));
   if (all->elements.size() < all->size || (!all->has_order && all->size > 1)) return true;
-  const classfile::FieldType& any = scene_.type_of("java/lang/Object");
   for (std::size_t i = 0; i < all->size; ++i) {
     expect(fmt::format("{}{}.toArray()[{}]", variable, all->is_map ? ".keySet()" : "", i), any,
            all->elements[i]);

@@ -22,6 +22,10 @@ class ContentsReader {
       all_.values.clear();
       all_.is_map = false;
       all_.has_order &= name != "HashSet";
+    } else if (name == "Optional") {
+      all_.is_optional = true;
+      all_.elements = {reference(o, "value")};
+      return all_;
     } else if (!map(o) && !sequence(o)) {
       return {};
     }

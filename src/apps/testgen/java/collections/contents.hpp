@@ -12,9 +12,10 @@ namespace heapsum::testgen {
 
 struct Contents {
   std::size_t size = 0;
-  /// In the order of iteration; of a map its keys. Fewer than `size` where the path did not look at them.
+  /// In the order of iteration; of a map its keys. Fewer than `size` where the path did not look at them. An Optional has one,
+  /// perhaps null, and no size.
   std::vector<InputValue> elements{}, values{};
-  bool is_map = false;
+  bool is_map = false, is_optional = false;
   bool has_order = true;  // that its class promises
   InputValue comparator = semantics::NullValue{};
   bool is_in_order_of_use = false;
