@@ -79,6 +79,7 @@ FIRST_TESTS = {
     "src/explore/frontier": ["merging_test", "join_test"],
     "src/explore/completions/segment": ["segments_test"],
     "src/explore/completions/forget": ["segments_test"],
+    "src/lower/held": ["held_random_test", "java_cases_test"],
     "src/lower/own_code": ["java_cases_test"],
     "src/lower/unknown": ["java_implementations_test", "java_unknown_test"],
     "src/lower/models/texts/kept": ["java_implementations_test", "java_cases_test"],

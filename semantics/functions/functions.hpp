@@ -107,6 +107,8 @@ struct Discovery {
   std::uint32_t chain = 0;  // of an object that is new here
 };
 
+/// The last field of the way is the only reference to its object.
+bool is_sole(const syntax::Program& program, const AccessPath& way);
 /// The input may have the object of one name where it has that of the other, by the regions of the program, which has some.
 bool in_one_region(const syntax::Program& program, const AccessPath& a, const AccessPath& b);
 

@@ -45,6 +45,10 @@ bool may_be_one(std::optional<std::uint32_t> a, std::optional<std::uint32_t> b) 
 
 }  // namespace
 
+bool is_sole(const syntax::Program& program, const AccessPath& way) {
+  return way.base && way.call == 0 && syntax::field(program, way.owner, way.field).is_sole;
+}
+
 bool in_one_region(const syntax::Program& program, const AccessPath& a, const AccessPath& b) {
   return may_be_one(region(program, a), region(program, b)) &&
          may_be_one(region_of_elements(program, a), region_of_elements(program, b));

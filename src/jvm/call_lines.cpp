@@ -33,6 +33,7 @@ class Writer {
     for (const JavaNames::Lambda& l : names_.lambdas)
       line("lambda {} {} {} {} {} {}", l.field.owner, l.field.name, l.method.owner, l.method.name,
            l.descriptor, l.has_object);
+    if (names_.are_collections_built) line("built");
     for (const JavaNames::Unknown& u : names_.unknown) answers(u);
     for (const InputValue& v : input_.arguments) line("argument {}", text(v));
     line("run {} {} {} {}", names_.entry_owner, names_.entry_method, names_.entry_descriptor,

@@ -104,6 +104,7 @@ JavaNames World::java_names() {
   names.fields = fields.java_names();
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
   names.lambdas = kept.lambdas();
+  names.are_collections_built = kept.are_collections_built();
   names.kept = first_values.assumed();
   names.stands_for = static_objects.hidden();
   for (const std::string_view of : kShared)

@@ -85,6 +85,8 @@ struct JavaNames {
     bool has_object;  // of the field, as the first argument
   };
   std::vector<Lambda> lambdas{};
+  bool are_collections_built =
+      false;  // those of the input are meant to be as add and put make them
   // What the code of a class, "p.C", keeps true of the fields that the program reads, in Java. No input is otherwise.
   std::map<std::string, std::vector<std::string>> kept{};
 };

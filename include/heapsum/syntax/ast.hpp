@@ -113,6 +113,7 @@ struct Field {
   Span where;  // of the name
   Regions regions{};
   bool is_part = false;  // its object is a part of the holder: --k does not count the hop
+  bool is_sole = false;  // in the input, no other reference has its object
 
   [[nodiscard]] bool is_gap() const { return name.empty(); }
 };

@@ -18,7 +18,7 @@ using Json = nlohmann::json;
 
 const std::string kStack = R"(public class Stack<T> {
   private Object[] items;
-  private int size;
+  private transient int size;  // so that nothing is known of it without the search
   public Stack(int capacity) { items = new Object[capacity]; }
   public Stack() { this(4); }
   public void push(T x) {

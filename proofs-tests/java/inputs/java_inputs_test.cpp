@@ -34,6 +34,20 @@ TEST(JavaInputs, AMethodThatAnswersAnythingMayPutAnythingIntoAField) {
   EXPECT_EQ(heapsum({"check", source, "--entry", "rate", "--unknown", "Meter.read"}).exit_code, 10);
 }
 
+TEST(JavaInputs, NoDefectIsConfirmedThatNeedsAMisplacedKey) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string source = folder.write("Keyed.java", R"(import java.util.*; class Keyed {
+  record Point(int x) implements Comparable<Point> { public int compareTo(Point o) { return Integer.compare(x, o.x); } }
+  static void points(HashMap<Point, String> m) { if (m != null && m.size() == 1) for (Point p : m.keySet()) assert m.containsKey(p); }
+  static void ordered(TreeSet<Point> s) { if (s != null && s.comparator() == null && s.size() == 2) assert s.first().x < s.last().x; }
+  static void heap(PriorityQueue<Point> q) { if (q != null && q.comparator() == null && q.size() == 2) assert q.poll().x <= q.poll().x; } })");
+  const nlohmann::json found =
+      nlohmann::json::parse(heapsum({"check", source, "--class", "Keyed", "--report", "json"}).out);
+  EXPECT_EQ(found["defects"].size(), 0U);
+  EXPECT_EQ(found["unconfirmed"].size(), 3U);
+}
+
 TEST(JavaInputs, TextsHaveABoundOfTheirOwn) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;

@@ -57,6 +57,8 @@ std::string KeyTypes::answer(const std::string& question) {
   const std::string text(*model("#late", question, parts_.kept.late().at(question)));
   if (question == "is-in-order-of-use")
     return parts_.classes.has("java/util/LinkedHashMap") ? parts_.models.resolved(text) : "true";
+  if (question == "is-linked-alike")
+    return parts_.classes.has("java/util/LinkedHashSet") ? parts_.models.resolved(text) : "true";
   std::string all = "true";
   for (std::size_t i = 0; i < keys_.size(); ++i)
     if (question == "is-key" ||

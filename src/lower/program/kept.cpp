@@ -35,6 +35,11 @@ bool is_part(const FieldPlace& field) {
          name == "java/util/HashMap.table";
 }
 
+/// The collection gives it to nobody.
+bool is_sole(const FieldPlace& field) {
+  return is_part(field) || (field.field->type.is_array() && kept_model(field));
+}
+
 }  // namespace
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
@@ -133,10 +138,13 @@ std::string Kept::length(const FieldPlace& field) {
 }
 
 void Kept::note_part(const std::optional<FieldPlace>& field) {
-  if (!field || !is_part(*field)) return;
+  if (!field || !is_sole(*field)) return;
   const std::string name = parts_.fields.field(*field).name;
   for (syntax::Field& f : parts_.classes.home(field->owner->name).fields)
-    f.is_part |= f.name == name;
+    if (f.name == name) {
+      f.is_part = is_part(*field);
+      f.is_sole = are_collections_built();
+    }
 }
 
 /// A text of models/texts/kept.txt, or of own_code/constructed.hpp.
@@ -205,10 +213,8 @@ std::string Kept::library_condition(const FieldPlace& field) {
   constexpr std::string_view kObjects = "[Ljava/lang/Object;";
   return field.field->descriptor != kObjects
              ? said
-             : fmt::format("(and {} ({} p0) {})", said,
-                           parts_.arrays.is_exactly(std::string(kObjects)),
-                           resolved("({#methods} @ {call #methods has-alone "
-                                    "(Ljava/lang/Object;[Ljava/lang/Object;)Z} p1 p0)"));
+             : fmt::format("({} and ({} p0))", said,
+                           parts_.arrays.is_exactly(std::string(kObjects)));
 }
 
 /// Gives p0 back.

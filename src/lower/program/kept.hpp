@@ -37,6 +37,10 @@ class Kept {
 
   /// Nothing is taken for granted of the runtime's classes: the program is about one of them, or the user says so.
   void leave_library_raw() { is_library_raw_ = true; }
+  /// Collections of the input share no parts, and a replay puts their keys where they belong. The search for an input that satisfies
+  /// an invariant cannot keep parts apart.
+  void take_collections_as_built() { are_built_ = true; }
+  [[nodiscard]] bool are_collections_built() const { return are_built_ && !is_library_raw_; }
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
   /// nothing true of the field. That of a static field takes no object.
   std::optional<Member> read(const FieldPlace& field);
@@ -68,7 +72,7 @@ class Kept {
   const Constructed& constructed(const Klass& of);
 
   Below parts_;
-  bool has_input_, is_library_raw_ = false;
+  bool has_input_, is_library_raw_ = false, are_built_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};
