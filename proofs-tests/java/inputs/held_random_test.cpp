@@ -94,19 +94,27 @@ const std::map<char, std::vector<std::string>> kGrammar{
      {"", "", "", "Calls.other(this);", "xs[p] = 0;", "p = 1 / p;", "#n = #n;", "o.a = #k;",
       "t.length();", "(p > 0 ? this : o).b = #k;", "p = (int) (1L / p);"}},
     {'i', {"", "", "", "#s", "a = #k; b = #k;"}},
+    // One statement alone changes c, so that its bounds are tight.
+    {'t',
+     {"if (c < 3) { #u c++; }", "if (c < 3 && o.c < 3) { c++; #u o.c++; }",
+      "if (c == 1) { o.c = 2; #u c++; }", "{ c = 0; #u c = 1; }", "c = p % 3;",
+      "Calls.run(this::tight);", "{ c = 5; p = o.c; c = 1; o.c = p; }"}},
+    {'u', {"", "Calls.other(this);", "#m"}},
+    {'j', {"", "", "", "Calls.other(this);", "Calls.all.add(this); p = 1 / p;"}},
     {'l', {"4", "2", "1", "p & 3", "12"}},
     {'C', {R"(
-  private int a, b; private static int s = #k; private boolean f; private String t; private int[] xs, ys;
+  private int a, b, c; private static int s = #k; private boolean f; private String t; private int[] xs, ys;
   private final java.util.List<Integer> list = new java.util.ArrayList<>();
   private final java.util.Map<Integer, Integer> map = new java.util.HashMap<>();
-  C(int p, C o) { a = 0; b = 0; xs = new int[#l]; ys = new int[#l]; #i }
+  C(int p, C o) { a = 0; b = 0; xs = new int[#l]; ys = new int[#l]; #j c = 1; #i }
   public void one(int p, C o) { #s }
   public void two(int p, C o) { #s }
-  public void three(int p, C o) { #s }
+  public void three(int p, C o) { #t }
+  private void tight(int p) { c = p; }
   boolean full() { return a #o xs.length; }
   private void set(int p) { b = p; }
-  void reset() { set(0); }
-  void read() { Object[] all = {t, xs, ys, list, map}; int sum = f ? a : b + s; }
+  void reset() { set(0); tight(1); }
+  void read() { Object[] all = {t, xs, ys, list, map}; int sum = f ? a : b + c + s; }
 )"}}};
 
 constexpr const char* kCalls = R"(
