@@ -1,4 +1,4 @@
-// hasDay violation 10; hasToken violation 11; linked inconclusive; twoSets inconclusive; twoMaps inconclusive; twoLinked safe; builder inconclusive; array inconclusive; sized violation 18
+// hasDay violation 10; hasToken violation 11; linked inconclusive; twoSets inconclusive; twoMaps inconclusive; twoLinked safe; builder inconclusive; array inconclusive; sized violation 18; copied violation 19; told violation 20
 import java.util.*;
 
 /** Collections share no parts, and a replay finds keys whose hash codes the virtual machine chooses. */
@@ -16,4 +16,6 @@ class Parts {
   static void builder(StringBuilder a, String s) { if (a == null || s == null || a.length() != 1 || s.length() != 1) return; char c = s.charAt(0); a.setCharAt(0, 'x'); assert s.charAt(0) == c; }
   static void array(ArrayList<Object> a, Object[] b) { if (a == null || b == null || a.isEmpty() || b.length == 0 || b[0] != null) return; a.set(0, a); assert b[0] == null; }
   static void sized(HashMap<Token, Token> m) { assert m == null || m.size() != 2; }
+  static void copied(String s) { assert s == null || new StringBuilder(s).capacity() != 19; }
+  static void told(String s) { if (s != null) throw new IllegalArgumentException("no such name: " + s); }
 }

@@ -40,12 +40,14 @@ TEST(JavaInputs, NoDefectIsConfirmedThatNeedsAMisplacedKey) {
   const std::string source = folder.write("Keyed.java", R"(import java.util.*; class Keyed {
   record Point(int x) implements Comparable<Point> { public int compareTo(Point o) { return Integer.compare(x, o.x); } }
   static void points(HashMap<Point, String> m) { if (m != null && m.size() == 1) for (Point p : m.keySet()) assert m.containsKey(p); }
+  static class Down implements Comparator<Integer> { public int compare(Integer a, Integer b) { return a == null || b == null ? 0 : b.compareTo(a); } }
+  static void down(PriorityQueue<Integer> q) { if (q != null && q.comparator() instanceof Down && q.size() == 2) assert q.poll() >= q.poll(); }
   static void ordered(TreeSet<Point> s) { if (s != null && s.comparator() == null && s.size() == 2) assert s.first().x < s.last().x; }
   static void heap(PriorityQueue<Point> q) { if (q != null && q.comparator() == null && q.size() == 2) assert q.poll().x <= q.poll().x; } })");
   const nlohmann::json found =
       nlohmann::json::parse(heapsum({"check", source, "--class", "Keyed", "--report", "json"}).out);
   EXPECT_EQ(found["defects"].size(), 0U);
-  EXPECT_EQ(found["unconfirmed"].size(), 3U);
+  EXPECT_EQ(found["unconfirmed"].size(), 4U);
 }
 
 TEST(JavaInputs, TextsHaveABoundOfTheirOwn) {

@@ -41,9 +41,9 @@ constexpr auto kLowered = std::to_array<std::string_view>(
     {"java/util/concurrent/atomic/AtomicInteger", "java/util/concurrent/atomic/AtomicLong",
      "java/util/concurrent/atomic/AtomicBoolean", "java/util/concurrent/atomic/AtomicReference",
      "jdk/internal/util/ArraysSupport", "jdk/internal/util/Preconditions", "jdk/internal/math/",
-     "jdk/internal/util/DecimalDigits", "jdk/internal/util/random/RandomSupport",
-     "java/util/concurrent/ConcurrentHashMap", "java/util/concurrent/ConcurrentMap",
-     "java/util/concurrent/locks/Lock"});
+     "jdk/internal/util/DecimalDigits", "jdk/internal/util/NullableKeyValueHolder",
+     "jdk/internal/util/random/RandomSupport", "java/util/concurrent/ConcurrentHashMap",
+     "java/util/concurrent/ConcurrentMap", "java/util/concurrent/locks/Lock"});
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
