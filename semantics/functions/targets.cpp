@@ -73,12 +73,15 @@ std::vector<Target> objects(const Step& s, Config& c, const Discovery& d, Formul
     return {{Location::uninitialised(), guard::yes(), d.of, call_of(c, d.unknown)}};
   const std::uint32_t call = call_of(c, d.unknown);
   std::vector<Target> found;
-  const bool has_aliases = s.bounds.symbolic_alias && !is_sole(s.program, *d.unknown.name);
+  const auto is_alone = [&](const AccessPathPtr& name) {
+    return name && is_sole(s.program, *name);
+  };
+  const bool has_aliases = s.bounds.symbolic_alias && !is_alone(d.unknown.name);
   for (std::size_t i = 0; has_aliases && i < c.heap.input_count(); ++i) {
     const Location l = Location::input(i);
     const InputObject& known = c.heap.input(l);
     if (is_list_of_answers(s.program, c.heap[l].of)) continue;
-    if (call == 0 && is_sole(s.program, *known.name)) continue;
+    if (call == 0 && is_alone(known.name)) continue;
     const bool has_regions = call == 0 && !s.program.regions.empty();
     if (has_regions && !in_one_region(s.program, *known.name, *d.unknown.name)) continue;
     const Formula is = s.terms.both(instance_guard(s, c, l, d.of), may_be(c, l, call));
