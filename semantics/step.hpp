@@ -65,6 +65,7 @@ struct Step {
   template <typename Then>
   void decide(Config& c, Formula f, Event event, Then&& then) const {
     if (f.is_constant()) return take(c, f.is_true(), event, then);
+    c.closed.clear();
     oracle.about(event.where.value);
     const guard::Verdict holds = side(c, f);
     const guard::Verdict fails = side(c, !f);

@@ -20,6 +20,7 @@
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/operators.hpp>
 
+#include "ceks/control/forced.hpp"
 #include "ceks/rules.hpp"
 
 namespace heapsum::semantics {
@@ -246,7 +247,7 @@ class Stretch {
     while (end == End::jump) {
       const syntax::Goto* to = target(k);
       if (to == nullptr) return jumps_on();
-      if (to->back && k.back_edges[to->target] >= s_.bounds.unwind) {
+      if (ceks::is_at_bound(s_, *to, k.back_edges[to->target])) {
         c_.control = jump_;
         end = End::stop;
       } else {

@@ -47,7 +47,7 @@ TEST(JavaRun, AClassOfJava25IsRunAndCheckedAndANewerOneWithAWarning) {
     set_version(file, major);
     EXPECT_EQ(findings(file, {})["paths"][0]["printed"], java.out);
     const ToolRun checked = heapsum({"check", file, "--entry", "main"});
-    EXPECT_EQ(checked.exit_code, 5) << checked.out << checked.err;  // its loops are cut
+    EXPECT_EQ(checked.exit_code, 0) << checked.out << checked.err;
     const bool warns = checked.err.find("newer than 69 (Java 25)") != std::string::npos;
     EXPECT_EQ(warns, major == 70) << checked.err;
   }

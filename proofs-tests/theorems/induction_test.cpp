@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // What induction shows not to fail fails on no path: of random programs with loops, arrays, calls and exceptions, each failure
-// that an exploration within bounds comes to is one that the proof leaves open.
+// that an exploration within bounds comes to is one that the proof leaves open. The same of random recursions, which the concrete machine
+// runs to their end; where a measure is found, they are not deep.
 #include <algorithm>
+#include <random>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <heapsum/explore/concrete.hpp>
 #include <heapsum/induction/prove.hpp>
 
 #include "exactness.hpp"
+#include "javalite_text.hpp"
 
 namespace heapsum::testing {
 namespace {
@@ -46,6 +50,126 @@ TEST(RandomInduction, WhatIsShownNotToFailDoesNot) {
   for (const char* kind : {"failing", "beyond bounds", "shown whole"})
     EXPECT_GT(tally.at(kind), 20U) << kind;
   EXPECT_LT(tally.at("given up"), 1500U);
+}
+
+/// Of two arrays, which may be one, and an index.
+std::string random_accesses(std::mt19937& random) {
+  const auto any = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };
+  const auto index = [&] { return any({"0", "0", "1", "2", "i", "((a $ length) - 1)"}); };
+  const auto number = [&] {
+    const std::string array = any({"a", "b"}), element = "(" + array + " at " + index() + ")";
+    return any({element, element, "(" + array + " $ length)", "i", "0", "3"});
+  };
+  const auto test = [&] {
+    std::string text = "(" + number();
+    text += any({" = ", " < ", " != "});
+    return text + number() + ")";
+  };
+  std::string text =
+      "(((class T () ((static bool f [(array int) a] [(array int) b] [int i] (begin ";
+  for (int n = 0; n < 3; ++n) {
+    std::string write = "(a at " + index();
+    write += " := " + number() + ")";
+    const std::string claim = test();
+    text += any({"(assume " + claim + ")", "(assert " + claim + ")", "(assert " + claim + ")",
+                 write, "(b := (new (array int) i))"});
+  }
+  return text + " true))))) (T f))";
+}
+
+// With room for one element, against arrays of up to four.
+TEST(RandomLengths, WhereNoPathIsCutForThemNoFailureIsMissed) {
+  std::mt19937 random(24);
+  Tally tally;
+  for (int i = 0; i < 400; ++i) {
+    const std::string text = random_accesses(random);
+    const syntax::Program program = loaded(text);
+    const Explored any = explored(program, PolicyName::summary,
+                                  {.scope = {}, .array_length = 1, .is_length_free = true});
+    if (std::ranges::any_of(any.ended, is_cut_by_length)) {
+      ++tally["cut"];
+      continue;
+    }
+    tally["beyond"] +=
+        any.fired[static_cast<std::size_t>(semantics::RuleId::ceks_element_beyond)] > 0 ? 1U : 0U;
+    const Explored longer =
+        explored(program, PolicyName::summary, {.scope = {}, .array_length = 4});
+    for (const semantics::Config& c : longer.ended) {
+      const Outcome& end = c.outcome();
+      const auto is_alike = [&](const semantics::Config& other) {
+        return other.outcome().kind == end.kind && other.outcome().where == end.where;
+      };
+      ASSERT_TRUE(!semantics::is_error(end.kind) || std::ranges::any_of(any.ended, is_alike))
+          << text;
+    }
+  }
+  for (const char* kind : {"cut", "beyond"}) EXPECT_GT(tally[kind], 20U) << kind;
+}
+
+/// Without input.
+std::string random_recursion(std::mt19937& random) {
+  const auto any = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };
+  const auto call = [&] {
+    std::string text = "(T @ " + any({"f ", "f ", "g "});
+    text += any({"(a - 1) ", "(a - 1) ", "(a - 2) ", "(a + 1) ", "(a >> 1) ", "a ", "b "});
+    text += any({"b ", "b ", "(b + 1) ", "(b - 1) ", "a "});
+    return text + any({"o)", "o)", "o)", "(new T))", "(if (a = 3) null else o))"});
+  };
+  const auto claim = [&] {
+    return any({"true", "true", "true", "(assert (a >= 0))", "(assert (b <= a))",
+                "(assert (b >= 0))", "(assert (r >= 0))", "(assert (r <= a))",
+                "(assert ((o $ n) < 6))", "(o $ n := ((o $ n) + 1))",
+                "(assert ((o $ n := ((o $ n) + 1)) < 7))", "(10 / (a - 2))",
+                "(if (a = 1) (throw (new RuntimeException)) else true)"});
+  };
+  const auto tried = [&](const std::string& e) {
+    return any({e, e, e, "(try " + e + " (catch RuntimeException x -1))"});
+  };
+  std::string text =
+      "(((class T ([int n]) ((static int g [int a] [int b] [T o] (T @ f a b o))\n"
+      "(static int f [int a] [int b] [T o] (var int r := 0 in (if ";
+  text += any({"(a <= 0) ", "(a <= 0) ", "(a = 0) ", "(a <= b) ", "(a > 40) "});
+  text += any({"0", "1", "a", "b"}) + " else (begin ";
+  text += claim();
+  text += " (r := " + tried(call()) + ") ";
+  text += claim() + " ";
+  text += any({"r", "(r + 1)", "(r - 1)", "a"}) + "))))\n(static int run (var int a := ";
+  text += any({"9", "12", "31", "600", "1500", "-7"}) + " in (var int b := ";
+  text += any({"0", "0", "5", "-20"}) + " in (var T o := (new T) in (var int r := ";
+  text += tried(call()) + " in (begin ";
+  return text + claim() + " r))))))))) (T run))";
+}
+
+TEST(RandomInduction, WhatIsShownOfARecursionIsTrueOfItsRun) {
+  constexpr std::uint32_t kRoom = 2100;  // two calls for each of a thousand values
+  constexpr std::uint64_t kSteps = 1'000'000;
+  std::mt19937 random(24);
+  Tally tally;
+  for (int i = 0; i < 500; ++i) {
+    const std::string text = random_recursion(random);
+    const syntax::Program program = loaded(text);
+    const bool has_stack = i % 2 == 0;
+    const induction::Proof proof = induction::prove(program, {.rounds = 1, .has_stack = has_stack});
+    if (proof.why_not || proof.recursions.empty()) continue;
+    const bool has_measure =
+        std::ranges::none_of(proof.recursions, [](const auto& r) { return r.measure.empty(); });
+    tally["with a measure"] += has_measure ? 1U : 0U;
+    tally["shown whole"] += proof.open.empty() ? 1U : 0U;
+    const semantics::InputHeap input = semantics::default_input_heap(program);
+    if (explore::beyond_stack(program, input, kRoom, kSteps)) {
+      ++tally["deep"];
+      ASSERT_FALSE(has_measure) << text;
+      continue;
+    }
+    explore::run_concretely(program, input, kSteps, [&](const semantics::Config& c) {
+      const Outcome& end = c.outcome();
+      if (!semantics::is_error(end.kind)) return;
+      ++tally["failing"];
+      EXPECT_EQ(std::ranges::count(proof.open, induction::Failure{end.kind, end.where}), 1) << text;
+    });
+  }
+  for (const char* kind : {"failing", "deep", "with a measure", "shown whole"})
+    EXPECT_GT(tally[kind], 20U) << kind;
 }
 
 }  // namespace

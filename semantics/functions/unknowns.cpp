@@ -101,7 +101,7 @@ void bound_length(const syntax::Program& program, guard::Terms& terms, const Bou
   const NumberTerm length = terms.symbol(symbol, guard::NumberType::int32);
   c.heap.put(l, syntax::kLength, length);
   Formula within = terms.less_equal(NumberTerm{}, length);
-  if (syntax::is_array(program, c.heap[l].of)) {
+  if (syntax::is_array(program, c.heap[l].of) && !bounds.is_length_free) {
     const NumberTerm most =
         NumberTerm::literal(static_cast<std::int32_t>(bounds.longest(program, c.heap[l].of)));
     Formula admitted = terms.less_equal(length, most);

@@ -39,11 +39,18 @@ struct Policy {
                         const Value& v);
 };
 
+/// An object that the program has made, or that of its static fields.
+inline bool is_own(const Step& s, const Config& c, const Reference& r) {
+  return r.is_certain() && r.location().is_object() &&
+         (!r.location().is_input() || c.heap[r.location()].of == s.program.statics);
+}
+
 /// `then` on either side of "r is null": then(state, is_null, r).
 template <typename Then>
 void dereference(const Step& s, Config& c, const Reference& r, syntax::ExprId where, Then&& then) {
   const Reference now = c.current(r);
   const Event event{.kind = Event::Kind::null_check, .where = where, .left = now};
+  if (!c.closed.empty() && !is_own(s, c, now)) c.closed.clear();
   if (is_symbolic(now)) return s.policy.dereference(s, c, now.location(), event, then);
   s.decide(c, now.guard_of(Location::null()), event,
            [&](Config& side, bool is_null) { then(side, is_null, now); });

@@ -28,6 +28,8 @@ Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Conf
   const auto go_on = [&](const Search& search) {
     if (hooks.on_progress) hooks.on_progress(search.result());
     stop = spent(budget, ended, search.result().steps);
+    if (stop == Stop::finished && hooks.is_enough && hooks.is_enough(search.result()))
+      stop = Stop::max_steps;
     return stop == Stop::finished;
   };
   Search search(machine, frontier, Track::nothing, {on_path, go_on, hooks.keep, budget.max_steps});

@@ -167,6 +167,12 @@ Extent shifted(const NumberNode& n, const Extent& a, const Extent& b) {
                                            : zeros_shifted_in(n.type, a, distance);
 }
 
+/// The least number is its own absolute value.
+Extent without_sign(NumberType width, const Extent& a) {
+  if (a.range.least == range_of(width).least) return {range_of(width), kAllBits};
+  return made({0, std::max(-a.range.least, a.range.greatest)}, kAllBits);
+}
+
 /// Of integers; what does not fit is extended from its low bits as the type says.
 Extent converted(NumberType to, const Extent& a) {
   const IntRange all = range_of(to);
@@ -203,9 +209,9 @@ Extent extent_of(const NumberNode& n, const Extent& a, const Extent& b) {
     case NumberKind::shift_unsigned: return shifted(n, a, b);
     case NumberKind::convert: return converted(n.type, a);
     case NumberKind::symbol: return made(any.range, kAllBits);
+    case NumberKind::absolute: return without_sign(n.type, a);
     case NumberKind::square_root:
-    case NumberKind::bit_cast:
-    case NumberKind::absolute: break;
+    case NumberKind::bit_cast: break;
   }
   return any;
 }

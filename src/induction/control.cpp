@@ -15,7 +15,7 @@ using syntax::MethodId;
 
 namespace {
 
-constexpr std::ptrdiff_t kMostActivations = 3;  // of one method at a time
+constexpr std::ptrdiff_t kMostActivations = 3;  // of one method at a time; more need induction
 constexpr std::size_t kMostTargets = 24;        // of a call
 
 }  // namespace
@@ -63,6 +63,9 @@ Outcomes Engine::of(State s, ExprId at, const syntax::Assert& e) {
     return decided(std::move(one), truth(v), [&](State side, bool holds) -> Outcomes {
       if (holds) return value(std::move(side), guard::yes());
       const bool is_of_call = e.duty == syntax::Duty::precondition && !calls_.empty();
+      // The place would be that of each call that the evaluation stands for.
+      if (is_of_call && facts_.recursions.contains(callers_.back()))
+        give_up_for_good("a method that calls itself may be called without its precondition");
       fails(side, semantics::failure_of(e.duty), is_of_call ? calls_.back() : at);
       return {};
     });
@@ -202,22 +205,34 @@ Outcomes Engine::entered(State s, ExprId at, MethodId m, const std::vector<Value
     give_up_for_good(fmt::format("{} has no code", method.name));
     return {};
   }
-  if (std::ranges::count(callers_, m) >= kMostActivations) {
-    if (!s.is_assumed()) give_up_for_good(fmt::format("{} calls itself", method.name));
+  const std::ptrdiff_t active = std::ranges::count(callers_, m);
+  if (active >= kMostActivations && !facts_.recursions.contains(m)) {
+    // All begins again after a change, which may end this cycle of calls at another method.
+    if (s.is_assumed() || facts_.invariants.has_changed()) return {};
+    if (!is_in_source(at)) return give_up_for_good(method.name + " calls itself"), Outcomes{};
+    facts_.recursions.emplace(
+        m, recursion_of(program_, m, facts_.declared.in(m), facts_.writes.code(m, {method.body})));
+    facts_.invariants.note_change();
     return {};
   }
+  const bool is_by_induction = facts_.recursions.contains(m) && active >= std::ptrdiff_t{rounds_};
+  Outcomes ends = is_by_induction ? by_induction(std::move(s), at, m, values)
+                                  : activation(std::move(s), at, m, values);
+  for (Outcome& o : ends)
+    if (auto* x = std::get_if<Thrown>(&o.how); x != nullptr && !is_in_source(x->at)) x->at = at;
+  return ends;
+}
+
+Outcomes Engine::activation(State s, ExprId at, MethodId m, const std::vector<Value>& values) {
   const Variables caller = std::move(s.variables);
   s.variables = Variables(facts_.declared.in(m).size());
   std::ranges::copy(values, s.variables.begin());
   calls_.push_back(at);
   callers_.push_back(m);
-  Outcomes ends = eval(std::move(s), method.body);
+  Outcomes ends = eval(std::move(s), program_[m].body);
   callers_.pop_back();
   calls_.pop_back();
-  for (Outcome& o : ends) {
-    o.state.variables = caller;
-    if (auto* x = std::get_if<Thrown>(&o.how); x != nullptr && !is_in_source(x->at)) x->at = at;
-  }
+  for (Outcome& o : ends) o.state.variables = caller;
   return ends;
 }
 

@@ -16,6 +16,7 @@
 #include <heapsum/syntax/block_order.hpp>
 
 #include "invariants.hpp"
+#include "recursion/recursion.hpp"
 
 namespace heapsum::induction {
 
@@ -28,8 +29,9 @@ struct Facts {
   WritesOf writes;
   Invariants invariants;
   std::map<ExprId, syntax::BlockOrder> orders{};
-  std::map<LoopName, Loop> loops{};             // that were met
-  std::map<ExprId, syntax::MethodId> owners{};  // of loops: the method that has them
+  std::map<LoopName, Loop> loops{};                    // that were met
+  std::map<ExprId, syntax::MethodId> owners{};         // of loops: the method that has them
+  std::map<syntax::MethodId, Recursion> recursions{};  // that were met
 
   const syntax::BlockOrder& order(ExprId blocks);
   const Loop& loop(const LoopName& name);
@@ -94,6 +96,22 @@ class Engine {
   Outcomes dispatched(State s, ExprId at, const syntax::Invoke& e,
                       const std::vector<Value>& values);
   Outcomes entered(State s, ExprId at, syntax::MethodId m, const std::vector<Value>& values);
+  Outcomes activation(State s, ExprId at, syntax::MethodId m, const std::vector<Value>& values);
+
+  // ---- methods that call themselves (recursion/calls.cpp)
+  /// The call that is evaluated in the place of all that are nested in a first one.
+  struct Hypothesis {
+    syntax::MethodId method{};
+    Variables first{}, arguments{};
+    std::size_t depth = 0;  // calls that lead to it
+  };
+  Outcomes by_induction(State s, ExprId at, syntax::MethodId m, Variables arguments);
+  void any_call(State s, ExprId at, syntax::MethodId m, const Variables& first);
+  void nested_call(const State& s, const Hypothesis& outer, const Variables& arguments);
+  Throws what_throws(const Thrown& x);
+  void sift(State s, std::set<Candidate>& all, const Variables& now, const Variables& first);
+  std::optional<State> supposed(State s, const std::set<Candidate>& all, Variables now,
+                                const Variables& first);
 
   // ---- objects (accesses.cpp)
   Outcomes of(State s, ExprId at, const syntax::New& e);
@@ -159,6 +177,7 @@ class Engine {
   Store store_;
   std::vector<ExprId> calls_{};              // that lead to where evaluation is
   std::vector<syntax::MethodId> callers_{};  // the methods, the entry first
+  std::vector<Hypothesis> hypotheses_{};
   std::size_t depth_ = 0;
   Work& work_;
   std::uint64_t asked_ = 0;  // of the hard questions, those that are taken off the work

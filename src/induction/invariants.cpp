@@ -15,9 +15,6 @@ namespace {
 
 constexpr std::size_t kMostVariables = 12;  // that are compared with each other
 
-bool is_integer(Type type) { return type.is_number() && !type.is_floating(); }
-bool is_int(Type type) { return is_integer(type) && type.kind != Type::Kind::long_integer; }
-
 std::set<LocalSlot> mentioned(const syntax::Program& program, const Loop& loop) {
   std::set<LocalSlot> all = loop.writes.variables;
   std::vector<ExprId> waiting = loop.parts;
@@ -66,7 +63,7 @@ const std::set<Candidate>& Invariants::of(const Loop& loop, const SlotTypes& typ
 
 void Invariants::drop(const LoopName& loop, const Candidate& c) {
   left_.at(loop).erase(c);
-  has_dropped_ = true;
+  note_change();
 }
 
 bool Invariants::is_of_source(const Loop& loop, const Candidate& c) const {
@@ -75,23 +72,31 @@ bool Invariants::is_of_source(const Loop& loop, const Candidate& c) const {
          names[c.y.index()].find('!') == std::string::npos;
 }
 
-std::string Invariants::text(const Loop& loop, const Candidate& c) const {
-  const std::vector<std::string>& names = program_[loop.in].local_names;
+std::string text(const std::vector<std::string>& names, const Candidate& c,
+                 std::string_view entry) {
   const std::string &x = names[c.x.index()], &y = names[c.y.index()];
   switch (c.kind) {
     case Shape::not_null: return fmt::format("{} != null", x);
     case Shape::not_negative: return fmt::format("0 <= {}", x);
-    case Shape::not_below_entry: return fmt::format("{} >= its value before the loop", x);
-    case Shape::not_above_entry: return fmt::format("{} <= its value before the loop", x);
+    case Shape::not_below_entry: return fmt::format("{} >= its value {}", x, entry);
+    case Shape::not_above_entry: return fmt::format("{} <= its value {}", x, entry);
     case Shape::at_most: return fmt::format("{} <= {}", x, y);
     case Shape::within_length: return fmt::format("{} <= {}.length", x, y);
+    case Shape::below_length: return fmt::format("{} < {}.length", x, y);
+    case Shape::positive: return fmt::format("0 < {}", x);
+    case Shape::is_true: return fmt::format("{} is never false", x);
+    case Shape::unchanged: return fmt::format("{} stays", x);
   }
   return {};
 }
 
 std::optional<Formula> formula(guard::Terms& terms, Objects& objects, Store& store, State& s,
                                const Variables& at_entry, const Candidate& c) {
-  const auto* x = std::get_if<NumberTerm>(&s.variables[c.x.index()]);
+  const Value& value = s.variables[c.x.index()];
+  if (c.kind == Shape::unchanged) return guard::constant(value == at_entry[c.x.index()]);
+  if (const auto* truth = std::get_if<Formula>(&value); truth && c.kind == Shape::is_true)
+    return *truth;
+  const auto* x = std::get_if<NumberTerm>(&value);
   const auto* y = std::get_if<NumberTerm>(&s.variables[c.y.index()]);
   const auto* old = std::get_if<NumberTerm>(&at_entry[c.x.index()]);
   if (x == nullptr || y == nullptr || old == nullptr) return std::nullopt;
@@ -101,13 +106,20 @@ std::optional<Formula> formula(guard::Terms& terms, Objects& objects, Store& sto
     case Shape::not_below_entry: return terms.less_equal(*old, *x);
     case Shape::not_above_entry: return terms.less_equal(*x, *old);
     case Shape::at_most: return terms.less_equal(*x, *y);
+    case Shape::positive: return terms.less(guard::literal_like(*x, 0), *x);
+    case Shape::is_true:
+    case Shape::unchanged: return std::nullopt;
+    case Shape::below_length:
     case Shape::within_length: break;
   }
   const Type int_type{.kind = Type::Kind::integer};
   const NumberTerm least = *x, array = *y;
-  const Value length = store.read(s, length_cells(), array, NumberTerm{}, int_type);
-  return terms.either(objects.is_null(array),
-                      terms.less_equal(least, std::get<NumberTerm>(length)));
+  if (array == NumberTerm{}) return guard::yes();
+  const auto length =
+      std::get<NumberTerm>(store.read(s, length_cells(), array, NumberTerm{}, int_type));
+  return terms.either(objects.is_null(array), c.kind == Shape::below_length
+                                                  ? terms.less(least, length)
+                                                  : terms.less_equal(least, length));
 }
 
 }  // namespace heapsum::induction

@@ -39,6 +39,11 @@ struct Candidate {
     not_above_entry,
     at_most,        // x <= y
     within_length,  // x <= y.length
+    // Of calls only:
+    below_length,
+    positive,
+    is_true,
+    unchanged,  // x is what it was at the entry
   };
   Kind kind{};
   syntax::LocalSlot x{}, y{};
@@ -52,20 +57,29 @@ class Invariants {
   /// Those of the loop that are left; all, when it is first asked for.
   const std::set<Candidate>& of(const Loop& loop, const SlotTypes& types);
   void drop(const LoopName& loop, const Candidate& c);
-  [[nodiscard]] bool has_dropped() const { return has_dropped_; }
-  void begin_round() { has_dropped_ = false; }
+  /// Something that was taken for true in this round is not.
+  [[nodiscard]] bool has_changed() const { return has_changed_; }
+  void note_change() { has_changed_ = true; }
+  void begin_round() { has_changed_ = false; }
 
   /// It speaks of no variable that lowering made, whose name has a !.
   [[nodiscard]] bool is_of_source(const Loop& loop, const Candidate& c) const;
-  [[nodiscard]] std::string text(const Loop& loop, const Candidate& c) const;
 
  private:
   std::set<Candidate> candidates(const Loop& loop, const SlotTypes& types) const;
 
   const syntax::Program& program_;
   std::map<LoopName, std::set<Candidate>> left_{};
-  bool has_dropped_ = false;
+  bool has_changed_ = false;
 };
+
+inline bool is_integer(syntax::Type type) { return type.is_number() && !type.is_floating(); }
+inline bool is_int(syntax::Type type) {
+  return is_integer(type) && type.kind != syntax::Type::Kind::long_integer;
+}
+
+/// By the names of the slots. `entry` says when the entry was: "before the loop".
+std::string text(const std::vector<std::string>& names, const Candidate& c, std::string_view entry);
 
 /// "The candidate is true in this state." Nothing: a variable that it speaks of is not there.
 std::optional<Formula> formula(guard::Terms& terms, Objects& objects, Store& store, State& s,

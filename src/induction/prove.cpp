@@ -27,7 +27,7 @@ class Attempt {
       why_not_ = engine.why_not();
       is_hopeless_ = engine.is_hopeless();
       if (why_not_) return std::nullopt;
-      if (!facts_.invariants.has_dropped()) return engine.open();
+      if (!facts_.invariants.has_changed()) return engine.open();
     }
     why_not_ = "no set of invariants was found to be inductive";
     return std::nullopt;
@@ -42,9 +42,16 @@ class Attempt {
       LoopProof proof{.head = loop.first, .rounds = rounds_};
       for (const Candidate& c : facts_.invariants.of(loop, facts_.declared.in(loop.in)))
         if (facts_.invariants.is_of_source(loop, c))
-          proof.invariants.push_back(facts_.invariants.text(loop, c));
+          proof.invariants.push_back(
+              text(facts_.program[loop.in].local_names, c, "before the loop"));
       all.push_back(std::move(proof));
     }
+    return all;
+  }
+
+  [[nodiscard]] std::vector<RecursionProof> recursions() const {
+    std::vector<RecursionProof> all;
+    for (const auto& [m, r] : facts_.recursions) all.push_back(proof_of(facts_.program[m], r));
     return all;
   }
 
@@ -76,7 +83,10 @@ Proof prove(const syntax::Program& program, const Limits& limits) {
     if (attempt.is_hopeless() || (!open && left)) break;
     if (!open) continue;
     proof.why_not.reset();
-    if (!left || in_both(*left, *open) != *left) proof.loops = attempt.loops();
+    if (!left || in_both(*left, *open) != *left) {
+      proof.loops = attempt.loops();
+      proof.recursions = attempt.recursions();
+    }
     left = left ? in_both(*left, *open) : *open;
   }
   if (left) proof.open.assign(left->begin(), left->end());

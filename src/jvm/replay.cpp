@@ -38,6 +38,9 @@ constexpr std::string_view kByClassfile =
 constexpr std::string_view kStubs =
 #include "stubs.txt"
     ;
+constexpr std::string_view kKeys =
+#include "keys.txt"
+    ;
 constexpr std::string_view kUnknown =
 #include "unknown.txt"
     ;
@@ -80,6 +83,8 @@ Ending read(const std::string& answer) {
   Ending end;
   std::string word;
   words >> word;
+  end.has_moved_keys = word == "moved";
+  if (end.has_moved_keys) words >> word;
   if (word == "returned") {
     end.kind = Ending::Kind::returned;
   } else if (word == "timeout") {
@@ -90,7 +95,7 @@ Ending read(const std::string& answer) {
     while (words >> word) end.frames.push_back(frame(word));
   } else {
     end.kind = Ending::Kind::impossible;
-    end.why = line.substr(line.find(' ') + 1);
+    std::getline(words >> std::ws, end.why);
   }
   if (bar != std::string::npos) end.lines = lines_of(answer.substr(bar + 2));
   return end;
@@ -163,7 +168,8 @@ void Machine::start() {
 void Machine::begin() {
   const std::string source = scratch_->path() + "/Replay.java";
   std::ofstream(source) << (has_asm_ ? kAsmImports : kClassfileImports) << kReplay << kReflection
-                        << kStubs << kUnknown << kLines << (has_asm_ ? kByAsm : kByClassfile);
+                        << kStubs << kKeys << kUnknown << kLines
+                        << (has_asm_ ? kByAsm : kByClassfile);
   cage::Command java = tool(home_, "java", class_path_, scratch_->path());
   java.walls = trust_ == Trust::trusted ? cage::Walls::open : cage::Walls::closed;
   if (has_asm_)

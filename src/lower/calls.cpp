@@ -42,9 +42,7 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
   if (kind != CallKind::on_object || is_private) return m;
   const bool is_class =
       !of.starts_with('[') && !hierarchy_.find(of).is_interface() && of != kObject;
-  methods_.call_on_objects(of, ref.name, ref.descriptor);
-  // All that are below a class with an abstract method have one with a body.
-  if (!place->method->code) methods_.call_on_objects(place->owner->name, ref.name, ref.descriptor);
+  methods_.call_on_objects(of, *place);
   if (place->owner->name == kObject && !is_class)
     return object_methods_.on_anything(*place, m, on_plain(*place->method));
   m.owner = classes_.reach(of).as.name;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "made/graft.hpp"
+#include "unknown/ranges.hpp"
 
 namespace heapsum::lower {
 
@@ -78,9 +79,33 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
       parts_.enums.constant_for(name_of(type), "");
       parts_.stubs.may_be_given(std::string(type.class_name));
     }
+  place_ = place;
+  if (has_input_ && !classfile::is_of_the_runtime(of)) note_types();
   is_constructor_ = place.method->name == "<init>";
   program.entry_method = is_constructor_ ? parts_.methods.request_constructor(place, of).name
                                          : parts_.methods.request(place).name;
+}
+
+void Entry::note_types() {
+  const std::vector<Generic> all = parts_.generics.parameters(place_);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const std::string of(place_.method->type->parameters[i].class_name);
+    if (says_arguments(all[i]) && all[i]->name == of && parts_.classes.wrong_class(of).empty())
+      typed_[i] = {all[i], parts_.instantiations.noting(of, all[i])};
+  }
+}
+
+/// What their types and annotations say, in Javalite; empty: nothing.
+std::string Entry::promised_of_arguments(const syntax::Method& entry) {
+  std::string all;
+  for (const auto& [i, noted] : typed_)
+    if (parts_.instantiations.has_contrary(noted.first))
+      all += fmt::format("({} @ {} {}) ", noted.second.owner, noted.second.name,
+                         entry.parameters[i].name);
+  for (std::size_t i = 0; has_input_ && i < entry.parameters.size(); ++i)
+    for (const std::string& limit : range_of(place_, i, entry.parameters[i].name))
+      all += fmt::format("(assume {}) ", limit);
+  return all;
 }
 
 void Entry::start_with_new(syntax::Program& program) {
@@ -95,7 +120,7 @@ void Entry::start_with_new(syntax::Program& program) {
 
 std::string Entry::asked(const MethodPlace& place, const std::string& of) {
   parts_.mentioned.by(*place.owner);
-  parts_.methods.call_on_objects(of, place.method->name, place.method->descriptor);
+  parts_.methods.call_on_objects(of, place);
   if (place.method->flags.is_static())
     initialises_ += parts_.initialisers.started(place.owner->name, "");
   const std::string name = parts_.methods.request(place).name;
@@ -104,7 +129,7 @@ std::string Entry::asked(const MethodPlace& place, const std::string& of) {
 
 /// Calls the entry method, `made`, of which it takes away what it does not get from the input.
 std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
-  std::string body;
+  std::string body = promised_of_arguments(made);
   for (const Fields::Empty& e : parts_.fields.empty())
     body += fmt::format("({} $ {} := {}) ", e.owner, e.name, e.value);
   const std::string on = made.kind == syntax::Method::Kind::of_class
@@ -123,8 +148,10 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
 }
 
 void Entry::start_fresh(syntax::Program& program) {
-  if (parts_.fields.empty().empty() && has_input_ && !is_main_) return;
   syntax::Method made = entry_method(program);
+  if (parts_.fields.empty().empty() && has_input_ && !is_main_ &&
+      promised_of_arguments(made).empty())
+    return;
   const std::string body = start(program, made);
   made.name = parts_.methods.name("#start", {"start-" + program.entry_method});
   become_entry(program, std::move(made), body);

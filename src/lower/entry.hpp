@@ -3,8 +3,11 @@
 // asks, first and last.
 #pragma once
 
+#include <map>
 #include <string>
+#include <utility>
 
+#include "generics/instantiations.hpp"
 #include "made/stubs.hpp"
 #include "program/kept.hpp"
 #include "unknown/mentioned.hpp"
@@ -23,6 +26,8 @@ class Entry {
     Kept& kept;
     Implementations& implementations;
     Mentioned& mentioned;
+    Generics& generics;
+    Instantiations& instantiations;
   };
 
   Entry(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
@@ -39,11 +44,16 @@ class Entry {
 
  private:
   std::string start(const syntax::Program& program, syntax::Method& made);
+  void note_types();
+  std::string promised_of_arguments(const syntax::Method& entry);
   [[nodiscard]] bool gives_no_words() const { return !has_input_ || !asks_for_words_; }
 
   Below parts_;
   bool has_input_;
   std::string initialises_{};  // the entry's class
+  MethodPlace place_{};
+  std::map<std::size_t, std::pair<Generic, Member>>
+      typed_{};  // by parameter: its type, and what notes it
   bool is_constructor_ = false;
   bool is_main_ = false;        // it is given words, and never null
   bool asks_for_words_ = true;  // its code does

@@ -63,6 +63,10 @@ void lower_contract(World& world, const Job& job, const CalleeContract& contract
 
 /// A method without code: abstract, or native.
 void lower_nothing(World& world, const Job& job) {
+  if (job.place.owner->name == "java/lang/StrictMath")
+    return end_at(
+        world, job,
+        fmt::format("Math.{}, which needs a JDK of version 21 or later", job.place.method->name));
   end_at(
       world, job,
       fmt::format("the {} method {}", job.is_missing ? "missing" : "native", java_name(job.place)));

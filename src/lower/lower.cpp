@@ -134,7 +134,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
     return Failure{std::move(wrong)};
   // A call that --unknown names is no longer refused.
   if (start.makes_stubs && start.unknown.empty()) world.fields.pass_over();
-  if (start.makes_stubs && start.assumed.empty()) world.kept.take_collections_as_built();
+  if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (bodies == Bodies::own) world.deadline = start.deadline;
   world.by_contract = start.by_contract;
@@ -161,6 +161,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   if (const auto wrong = lower_all(world, {start.keeps_output, bodies})) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
+  world.instantiations.add_methods();
   world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);

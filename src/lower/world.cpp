@@ -39,14 +39,15 @@ World::World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool 
       models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts,
               has_input}),
       keys({hierarchy, classes, methods, kept, models}),
+      instantiations({hierarchy, generics, classes, fields, methods, fitting}),
       stubs(hierarchy, classes, fields, enums, makes_stubs),
       answers({hierarchy, classes, fields, enums, stubs}),
       implementations(hierarchy, classes, fields, stubs),
       mentioned(hierarchy, classes, implementations),
       calls(hierarchy, classes, methods, object_methods, models, answers),
-      entry(
-          {classes, fields, methods, initialisers, enums, stubs, kept, implementations, mentioned},
-          has_input) {}
+      entry({classes, fields, methods, initialisers, enums, stubs, kept, implementations, mentioned,
+             generics, instantiations},
+            has_input) {}
 
 /// Classes that may be below what is reached.
 void World::reach_candidates() {

@@ -11,6 +11,7 @@
 #include "calls.hpp"
 #include "entry.hpp"
 #include "generics/generics.hpp"
+#include "generics/instantiations.hpp"
 #include "generics/key_types.hpp"
 #include "made/stubs.hpp"
 #include "models/model_text.hpp"
@@ -59,6 +60,7 @@ struct World {
   ClassFacts facts;
   ModelText models;
   KeyTypes keys;
+  Instantiations instantiations;
   Stubs stubs;
   Answers answers;
   Implementations implementations;

@@ -2,6 +2,7 @@
 #include "check.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include <fmt/ranges.h>
@@ -94,6 +95,14 @@ void raise_others(const CLI::App& check, check::Settings& into) {
   into.raised.arrays = !is_given("--max-array-length");
 }
 
+/// A search for invariants checks many times, and has no time for more.
+bool says_nothing_of_bounds(const CLI::App& check) {
+  return std::ranges::none_of(
+      std::array{"--bounds", "--k", "--scope", "--unwind", "--max-array-length",
+                 "--max-string-length", "--accept", "--find-invariants"},
+      [&](const char* name) { return check.count(name) > 0; });
+}
+
 void read_rounds(const std::string& given, check::Settings& into) {
   constexpr Interval kRounds{0, 8};
   into.rounds.reset();
@@ -111,15 +120,17 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
           "--scope bounds every class); auto: raise N until nothing is left out, or until "
           "--timeout")
       ->type_name("N|auto");
-  add_choice(check, "--bounds", flags.are_raised, kBounds,
-             "auto: of --k, --unwind and --max-array-length, those that are not given begin low, "
-             "and are raised where they leave something out, until nothing is left out, a defect "
-             "is found, or until --timeout (default fixed)");
+  add_choice(
+      check, "--bounds", flags.are_raised, kBounds,
+      "auto: of --k, --unwind and --max-array-length, those that are not given are raised "
+      "where they leave something out, until nothing is left out, a defect is found, or "
+      "until --timeout; fixed: none is raised (default: auto for about a second a method, where "
+      "the program is Java and no bound is given)");
   check
       .add_option_function<std::string>(
           "--induction", [&into](const std::string& given) { read_rounds(given, into); },
-          "What only bounds leave out is tried by induction on loops; a step assumes up to N "
-          "rounds without failure (default 2); off: it is not tried")
+          "What only bounds leave out is tried by induction on loops and calls; a step assumes up "
+          "to N rounds without failure (default 2); off: it is not tried")
       ->type_name("N|off");
   check
       .add_option_function<std::string>(
@@ -188,7 +199,8 @@ void add_check(CLI::App& check, Check& into, CheckFlags& flags) {
     check_invariant(into.what, into.how.how);
     check_merge(into.how.how);
     check_contracts(into.what, into.how.how);
-    if (flags.are_raised) raise_others(check, into.how);
+    into.how.is_raising_brief = says_nothing_of_bounds(check);
+    if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
     into.reports = wishes(flags);
     if (into.watch && into.what.program == "-")
       throw CLI::ValidationError("--watch: standard input does not change");

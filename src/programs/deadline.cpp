@@ -17,4 +17,10 @@ std::optional<Clock::time_point> deadline_after(double seconds, Clock::time_poin
          std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
 }
 
+Clock::time_point counted_from(double seconds, Clock::time_point begin) {
+  const Clock::time_point now = Clock::now();
+  const auto half = deadline_after(seconds / 2, begin);
+  return half && *half < now ? begin + (now - *half) : begin;
+}
+
 }  // namespace heapsum::programs

@@ -84,6 +84,7 @@ Target java_target(const Wanted& wanted, lower::Lowered lowered) {
   Target target{.file = wanted.program, .program = std::move(lowered.program)};
   target.assumed = assumed_of(target.program, wanted);
   target.java = std::move(lowered.names);
+  target.purpose = wanted.purpose;
   target.printing = std::move(lowered.printing);
   target.unsupported = std::move(lowered.unsupported);
   return target;
@@ -91,9 +92,10 @@ Target java_target(const Wanted& wanted, lower::Lowered lowered) {
 
 Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
   if (!is_java(wanted.program)) return read_javalite(wanted);
+  const Clock::time_point asked = Clock::now();
   const auto opened = JavaSubject::open(wanted);
   if (!opened) return Failure{opened.error()};
-  const Clock::time_point begin = Clock::now();
+  const Clock::time_point begin = counted_from(timeout_seconds, asked);
   auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong,
                                          deadline_after(timeout_seconds, begin));
   if (!lowered) return Failure{lowered.error()};

@@ -20,14 +20,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The internal name of a class file, if it can be read.
-std::optional<std::string> class_name(const fs::path& file) {
+struct Compiled {
+  std::string name, source;  // its internal name; that of its file, or empty
+};
+
+/// Of a class file, if it can be read.
+std::optional<Compiled> class_in(const fs::path& file) {
   const auto text = read_file(file.string());
   if (!text) return {};
   const std::vector<std::uint8_t> bytes(text.value().begin(), text.value().end());
   const auto read = classfile::read_class(bytes, file.string());
   if (!read) return {};
-  return std::string(read.value().name);
+  return Compiled{std::string(read.value().name),
+                  std::string(read.value().source_file.value_or(""))};
 }
 
 /// The classes of the files that `entries` goes through.
@@ -38,18 +43,21 @@ std::vector<std::string> classes_among(auto entries) {
   std::ranges::sort(files);
   std::vector<std::string> names;
   for (const fs::path& file : files)
-    if (const auto name = class_name(file)) names.push_back(*name);
+    if (const auto read = class_in(file)) names.push_back(read->name);
   return names;
 }
 
-/// The class that the file is called after, or the only one.
-std::string main_class(const std::string& file, const std::vector<std::string>& compiled) {
-  std::vector<std::string> outermost;
-  for (const std::string& name : compiled) {
+/// The class that the file is called after, else the first of its outermost ones. javac has compiled other sources `into` there too.
+std::string main_class(const std::string& file, const std::vector<std::string>& compiled,
+                       const fs::path& into) {
+  for (const std::string& name : compiled)
     if (name == file || name.ends_with("/" + file)) return name;
-    if (name.find('$') == std::string::npos) outermost.push_back(name);
+  for (const std::string& name : compiled) {
+    const auto read =
+        name.find('$') == std::string::npos ? class_in(into / (name + ".class")) : std::nullopt;
+    if (read && read->source == file + ".java") return name;
   }
-  return outermost.size() == 1 ? outermost[0] : file;
+  return file;
 }
 
 bool comes_with_heapsum(const std::string& name) {
@@ -89,7 +97,7 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   Subject subject{fs::path(wanted.program).stem().string(), into,
                   classes_among(fs::recursive_directory_iterator(into, failed))};
   std::erase_if(subject.beside, comes_with_heapsum);
-  subject.name = main_class(subject.name, subject.beside);
+  subject.name = main_class(subject.name, subject.beside, into);
   subject.contracted = std::move(woven);
   return subject;
 }

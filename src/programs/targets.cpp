@@ -75,15 +75,16 @@ const std::string* unused_pattern(const Wanted& wanted, const Targets& targets) 
 
 Result<Targets, std::string> java_targets(const Wanted& wanted, const std::string& of_class,
                                           double timeout_seconds) {
+  const Clock::time_point asked = Clock::now();
   auto opened = JavaSubject::open(wanted);
   if (!opened) return Failure{opened.error()};
+  const Clock::time_point begin = counted_from(timeout_seconds, asked);
   Targets targets{.file = wanted.program, .java = std::move(opened).value()};
   if (!of_class.empty() && !targets.java->turn_to(of_class))
     return Failure{
         fmt::format("heapsum: error: --class: {} has no class '{}'\n", wanted.program, of_class)};
   const std::string first = targets.java->name();
   std::vector<EntryOf> entries{{first, wanted.entry}};
-  const Clock::time_point begin = Clock::now();
   if (wanted.entry.empty()) entries = entries_of(targets, wanted.all_classes && of_class.empty());
   for (const auto& [of, entry] : entries) {
     targets.java->turn_to_class(of);

@@ -13,7 +13,7 @@ namespace {
 
 solver::ChainOptions chain_options(const Task& task) {
   const Budget& budget = task.settings.budget;
-  return {.limits = {kQuestionMs, budget.cancel, task.deadline, budget.memory}};
+  return {.limits = {task.effort, budget.cancel, task.deadline, budget.memory}};
 }
 
 /// In the order in which the path came to them, whatever other paths did.

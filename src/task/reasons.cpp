@@ -38,7 +38,7 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
     case explore::Stop::out_of_memory:
       return fmt::format("memory ran out, which stopped the exploration with {}", left);
     case explore::Stop::interrupted: return fmt::format("it was interrupted with {}", left);
-    case explore::Stop::max_steps:  // of replays only
+    case explore::Stop::max_steps: return fmt::format("it was given up with {}", left);
     case explore::Stop::finished: break;
   }
   return {};

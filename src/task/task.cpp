@@ -23,6 +23,13 @@ bool has_arrays(const syntax::Program& program) {
       program.classes, [](const syntax::Class& c) { return c.kind == syntax::Class::Kind::array; });
 }
 
+bool limits_aliases(const syntax::Program& program) {
+  return !program.regions.empty() ||
+         std::ranges::any_of(program.classes, [](const syntax::Class& c) {
+           return std::ranges::any_of(c.fields, &syntax::Field::is_sole);
+         });
+}
+
 }  // namespace
 
 Result<Task, std::string> task_of(const programs::Target& target, const Settings& settings) {
@@ -30,10 +37,11 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   if (!bounds) return Failure{bounds.error()};
   semantics::Bounds all = std::move(bounds).value();
   if (target.java) all.stack = std::max(kJavaStack, settings.limits.unwind.value_or(0));
+  all.forces_closed_rounds = target.purpose == programs::Purpose::judge;
   Task task{target, settings, std::move(all),
-            deadline_of(settings.budget.timeout_seconds, Clock::now())};
-  if (!target.program.regions.empty() && settings.invariant == Invariant::search)
-    task.settings.invariant = Invariant::run;  // the search does not know regions
+            deadline_of(settings.budget.timeout_seconds, Clock::now() - target.took)};
+  if (limits_aliases(target.program) && settings.invariant == Invariant::search)
+    task.settings.invariant = Invariant::run;  // the search lets all references alias
   if (task.settings.invariant == Invariant::search && syntax::has_assumptions(target.program))
     task.searched_for = std::make_shared<const SearchedFor>(SearchedFor{
         syntax::without_assumptions(target.program), syntax::assumptions_alone(target.program)});

@@ -99,12 +99,20 @@ struct Code {
   [[nodiscard]] std::optional<std::uint16_t> line_of(Pc pc) const;
 };
 
+/// `name = value` in an annotation of a parameter, where the value is a number or a text [jvms, 4.7.18].
+struct ParameterElement {
+  std::size_t parameter;
+  std::string_view annotation, name;  // the descriptor of its class; the element's name
+  PoolIndex value;                    // a constant of the pool
+};
+
 struct Method {
   AccessFlags flags;
   std::string_view name, descriptor;
   MethodType type;
   std::optional<Code> code;  // none exactly if native or abstract
   std::optional<std::string_view> signature{};
+  std::vector<ParameterElement> parameter_elements{};
 };
 
 struct BootstrapMethod {

@@ -89,6 +89,8 @@ struct Hooks {
   /// Every 64 steps and before each path, with the result so far.
   std::function<void(const Result&)> on_progress;
   Keep keep{};  // unset: all
+  /// Asked after on_progress. True stops the search, as Stop::max_steps.
+  std::function<bool(const Result&)> is_enough{};
 };
 
 /// Depth first. Requires: `start` is not empty.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Proofs without bounds, by k-induction on loops. A state is coarser than the machine's: what a loop writes is any
+// Proofs without bounds, by k-induction on loops and calls. A state is coarser than the machine's: what a loop writes is any
 // value after it, and an object of the input is a number. So a failure that is found here may be none, and what is not
 // found cannot be.
 //
@@ -10,6 +10,12 @@
 //
 // A run that leaves the loop in its round n leaves it on the base where n <= r, else in the last round of the step. An
 // invariant that some arrival does not satisfy is dropped, and all begins again [donaldson] [houdini].
+//
+//   at a call of a method that calls itself, below r activations of it, sets C and R of invariants given:
+//     the arguments satisfy C; the body is evaluated once, on any arguments that satisfy C and any value of what it writes
+//     each call of the method in there satisfies C and is not followed; each result satisfies R
+//     a call changes all that the body writes, and gives any result that satisfies R or throws what the body throws
+//
 // Promise: a run of the program ends by itself, without an end, or at one of `open`. What a run does not end with is no
 // failure: an exception that is caught.
 // Read next: src/induction/README.md.
@@ -31,6 +37,7 @@ struct Limits {
   std::uint32_t rounds = 2;      // at most, that a step assumes
   std::uint64_t steps = 30'000;  // expressions that are evaluated, in all
   std::uint64_t hard = 250;      // questions with arithmetic that are asked, in all
+  bool has_stack = false;        // a call of a recursion without a measure may end in an exception
   std::optional<std::chrono::steady_clock::time_point> deadline{};
   const std::atomic<bool>* cancel = nullptr;
 };
@@ -49,10 +56,18 @@ struct LoopProof {
   std::vector<std::string> invariants{};  // of the source's variables, in its words: "0 <= i"
 };
 
+/// What was used of a method that calls itself.
+struct RecursionProof {
+  std::string method{};
+  std::vector<std::string> invariants{};  // of arguments and results
+  std::string measure{};  // why calls do not nest deeply: "n halves"; empty: they may
+};
+
 struct Proof {
   std::optional<std::string> why_not{};  // nothing is shown: why
   std::vector<Failure> open{};           // else: all that may still fail
   std::vector<LoopProof> loops{};
+  std::vector<RecursionProof> recursions{};
 };
 
 Proof prove(const syntax::Program& program, const Limits& limits);

@@ -57,6 +57,8 @@ struct Ending {
   std::string why{};                   // impossible, absent, no_cage, ended
   std::vector<SourceLine> lines{};     // of the program, where they are known; at most 2000
   std::vector<std::string> refused{};  // what the call tried and the cage refused: "to delete /a/b"
+  bool has_moved_keys =
+      false;  // of a collection of the input, which add and put do not make as it was
 };
 
 /// Where a call leaves what another run went through: the last line in common, and the first that is not. Nothing where

@@ -11,4 +11,8 @@ namespace heapsum::programs {
 std::optional<std::chrono::steady_clock::time_point> deadline_after(
     double seconds, std::chrono::steady_clock::time_point begin);
 
+/// From when on so many seconds count, of which javac has had those since `begin`. It is charged half of them at most.
+std::chrono::steady_clock::time_point counted_from(double seconds,
+                                                   std::chrono::steady_clock::time_point begin);
+
 }  // namespace heapsum::programs

@@ -41,7 +41,8 @@ struct Target {
   std::vector<lower::Unsupported> unsupported{};  // what of a Java program ends paths
   std::vector<std::string> not_checked{};         // of the entry's contract
   std::vector<ClausePlace> clauses{};             // of all contracts of the source
-  std::chrono::steady_clock::duration took{};     // to lower a Java program
+  std::chrono::steady_clock::duration took{};     // to compile and lower a Java program
+  Purpose purpose = Purpose::run;                 // of a Java program
 };
 
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.
@@ -57,7 +58,7 @@ struct Targets {
   std::vector<Target> methods{};
   std::vector<LeftOut> left_out{};
   std::unique_ptr<JavaSubject> java{};         // where they are Java
-  std::chrono::steady_clock::duration took{};  // to lower them all
+  std::chrono::steady_clock::duration took{};  // to compile and lower them all
 };
 
 /// The entry, else the methods of a class that have a body, in the order of the text. `of_class` is empty: the class

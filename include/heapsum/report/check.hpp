@@ -48,7 +48,7 @@ struct Property {
   Standing standing = Standing::not_reached;
 };
 
-/// What induction on loops shows where bounds leave something out.
+/// What induction on loops and calls shows where bounds leave something out.
 struct Induction {
   /// All: nothing fails but what is confirmed to. Part: not at some of the open properties.
   enum class Shows : std::uint8_t { nothing, part, all };
@@ -57,9 +57,15 @@ struct Induction {
     std::uint32_t rounds = 0;  // without failure, that a step assumes
     std::vector<std::string> invariants{};
   };
+  struct Recursion {
+    std::string method;
+    std::vector<std::string> invariants{};
+    std::string measure{};  // why calls do not nest deeply; empty: they may
+  };
   Shows shows = Shows::nothing;
   std::string why_not{};  // nothing: why
   std::vector<Loop> loops{};
+  std::vector<Recursion> recursions{};
 };
 
 /// One entry method.

@@ -184,6 +184,8 @@ struct Config {
       roots;                  // the entry's `this`, arguments; the static fields' object
   Counted<const Heap> given;  // of a concrete run that asks what is unchanged: the heap at entry
   std::vector<std::uint32_t> activations;  // of each method, now
+  /// Heads of loops and bodies of methods, at their bound, that were begun since the input was last consulted.
+  std::vector<syntax::ExprId> closed{};
   // Under which of the path's inputs, which of the flows that were joined, …
   Formula heaps_left_out = guard::no();   // --k or --scope kept a new object out
   Formula arrays_left_out = guard::no();  // --max-array-length kept longer arrays out

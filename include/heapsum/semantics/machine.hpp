@@ -26,7 +26,9 @@ struct Bounds {
   std::uint32_t k = kUnbounded;       // chain length of a new input object
   std::uint32_t unwind = kUnbounded;  // activations of a method, iterations of a loop
   std::uint32_t forced_rounds = 0;    // iterations of a loop that numbers of the program decide
-  std::uint32_t stack = kUnbounded;   // activations of all methods together
+  /// Forced too is a round of blocks, or a call, where the one before it consulted no input. Policies differ in what they consult, and then in what they cut.
+  bool forces_closed_rounds = false;
+  std::uint32_t stack = kUnbounded;  // activations of all methods together
   std::vector<std::uint32_t>
       scope;                   // by ClassId: input objects of the class; short or empty: unbounded
   bool symbolic_null = true;   // an unknown reference may be null
@@ -36,6 +38,8 @@ struct Bounds {
   std::vector<std::uint32_t>
       lengths{};  // that an array of the input may have beyond that, in order
   std::optional<std::uint32_t> text_length{};  // instead of array_length, for bytes and chars
+  /// Arrays have any length, and those bounds are on the elements that a state knows. No witness can be read of such a path.
+  bool is_length_free = false;
 
   [[nodiscard]] std::uint32_t longest(const syntax::Program& program, ClassId array) const;
   /// How many elements an array of the input has room for.

@@ -22,6 +22,9 @@ namespace heapsum::task {
 using Clock = std::chrono::steady_clock;
 using Deadline = std::optional<Clock::time_point>;
 
+/// For one question to the solver, and for one about a path that rests on a question without an answer.
+inline constexpr unsigned kQuestionMs = 10'000, kDoubtfulQuestionMs = 1'250;
+
 /// The two parts of a program whose invariant is searched for.
 struct SearchedFor {
   syntax::Program body, invariant;
@@ -34,6 +37,7 @@ struct Task {
   Deadline deadline{};
   std::optional<semantics::InputHeap> input{};        // of a concrete run
   std::shared_ptr<const SearchedFor> searched_for{};  // where the invariant is searched for
+  unsigned effort = kQuestionMs;                      // for a question of the exploration
 
   [[nodiscard]] const syntax::Program& program() const { return target.program; }
   /// What the machine runs: of program(), whose numbers it has, all but an invariant that is searched for.
@@ -50,9 +54,6 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
 
 /// What a result says of how it came about. All commands say it in these words.
 report::Options shown_options(const Task& task);
-
-/// For one question to the solver, and for one about a path that rests on a question without an answer.
-inline constexpr unsigned kQuestionMs = 10'000, kDoubtfulQuestionMs = 1'250;
 
 /// When so many seconds from `begin` are over; none where that is 0.
 Deadline deadline_of(double seconds, Clock::time_point begin);

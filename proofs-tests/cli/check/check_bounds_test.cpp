@@ -60,7 +60,7 @@ TEST(CheckBounds, AutoRaisesWhatLeavesSomethingOutUntilADefectIsFound) {
   EXPECT_EQ(by_bounds(text, {}, 5)["verdict"], "inconclusive");
   const json found = by_bounds(text, {"--bounds", "auto"}, 10);
   EXPECT_EQ(options(found)["unwind"], 32);
-  EXPECT_EQ(options(found)["k"], 1);  // no heap was too large
+  EXPECT_EQ(options(found)["k"], 3);  // no heap was too large
 }
 
 TEST(CheckBounds, AutoRaisesUntilNothingIsLeftOut) {
@@ -81,7 +81,7 @@ TEST(CheckBounds, AutoRaisesHowLongArraysAre) {
       "[(array int) a]");
   const json found = by_bounds(text, {"--bounds", "auto"}, 10);
   EXPECT_EQ(options(found)["max_array_length"], 9);
-  EXPECT_EQ(options(found)["unwind"], 2);
+  EXPECT_EQ(options(found)["unwind"], 4);
 }
 
 TEST(CheckBounds, WhatIsGivenStays) {
@@ -107,12 +107,12 @@ TEST(CheckBounds, WhereNoBoundIsTheReasonAutoEndsAtOnce) {
   const std::string text =
       program("(if (i > 3) (unsupported \"a call of the machine\") else true)");
   const json found = by_bounds(text, {"--bounds", "auto", "--timeout", "0"}, 5);
-  EXPECT_EQ(options(found)["k"], 1);
+  EXPECT_EQ(options(found)["k"], 3);
 }
 
 TEST(CheckBounds, WhatEndedAutoIsAReason) {
-  const json found =
-      checked("examples/lists/merge.javalite", {"--bounds", "auto", "--timeout", "2"}, 5);
+  const json found = checked("examples/lists/merge.javalite",
+                             {"--bounds", "auto", "--induction", "off", "--timeout", "2"}, 5);
   EXPECT_NE(reasons(found).find("with k "), std::string::npos) << reasons(found);
   EXPECT_NE(reasons(found).find("--timeout 2 stopped"), std::string::npos) << reasons(found);
 }
@@ -151,8 +151,10 @@ TEST(CheckBounds, NothingElseIsAccepted) {
   by_bounds(program("(begin (assert (b = null)) true)", "[Box b]"), with({"--no-symbolic-null"}),
             10);
   by_bounds(program("(begin (assert ((b $ next) = b)) true)", "[Box b]"), all, 10);
-  checked("examples/lists/merge.javalite", with({"--timeout", "1", "--k", "30"}), 5);
-  checked("examples/lists/acyclic.javalite", with({"--entry", "List.ends", "--max-pc", "1"}), 5);
+  checked("examples/lists/merge.javalite",
+          with({"--timeout", "1", "--k", "30", "--induction", "off"}), 5);
+  checked("examples/lists/acyclic.javalite",
+          with({"--entry", "List.ends", "--max-pc", "1", "--induction", "off"}), 5);
 }
 
 TEST(CheckBounds, WhatIsSafeNeedsNoAcceptance) {

@@ -31,7 +31,7 @@ TEST(Check, TheDocumentIsOneBySchema) {
 }
 
 json sarif(const std::string& example) {
-  const ToolRun run = heapsum({"check", example, "--report", "sarif"});
+  const ToolRun run = heapsum({"check", example, "--induction", "off", "--report", "sarif"});
   return json::parse(run.out);
 }
 

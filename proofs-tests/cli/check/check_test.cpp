@@ -132,7 +132,8 @@ TEST(Check, AutoRaisesTheBoundUntilNothingIsLeftOut) {
 }
 
 TEST(Check, AutoStopsWhereTimeIsUpAndSaysHowFarItGot) {
-  const json found = checked("examples/lists/merge.javalite", {"--k", "auto", "--timeout", "2"}, 5);
+  const json found = checked("examples/lists/merge.javalite",
+                             {"--k", "auto", "--induction", "off", "--timeout", "2"}, 5);
   EXPECT_GE(found["methods"][0]["options"]["k"], 2);
   EXPECT_FALSE(found["methods"][0]["reasons"].empty());
 }

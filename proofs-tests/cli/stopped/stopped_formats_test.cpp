@@ -71,6 +71,8 @@ Words line(const Shape& shape, const Words& more) {
   Words all = shape.words;
   all.insert(all.begin() + 1, kForever.begin(), kForever.end());
   all.insert(all.end(), more.begin(), more.end());
+  // Induction would show what the exploration has left, and then nothing is left out.
+  if (all[0] == "check") all.insert(all.end(), {"--induction", "off"});
   return all;
 }
 

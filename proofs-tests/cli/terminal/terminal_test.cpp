@@ -26,7 +26,7 @@ const std::string kLongLazy = " examples/papers/linked-list.javalite --k 8 --tim
 TEST(Progress, IsShownByEveryCommandThatMayTakeLong) {
   const ScratchFolder folder;
   for (const auto& [command, words] :
-       {std::pair("check --mode lazy -q" + kLongLazy, "List.contains: "),
+       {std::pair("check --mode lazy --induction off -q" + kLongLazy, "List.contains: "),
         {"testgen --mode lazy --no-run -q -o " + folder.path() + kLongLazy, "List.contains: "},
         {"view --mode lazy -o " + folder.path("page.html") + kLongLazy, "verdicts: "},
         {"diff" + kLongLazy, " pairs of states are related"},

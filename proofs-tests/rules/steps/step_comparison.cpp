@@ -81,6 +81,7 @@ class Comparison : Expectations {
 
   std::string place(Location holder, FieldSlot field) {
     const syntax::Program& program = scene_.script.program;
+    if (holder.is_null()) return print(holder) + ".";
     return fmt::format("{}.{}", print(holder),
                        syntax::field_name(program, c_.heap[holder].of, field));
   }

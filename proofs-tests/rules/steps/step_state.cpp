@@ -153,6 +153,8 @@ class SceneReader {
         b.symbolic_null = false;
       } else if (item == "without aliases") {
         b.symbolic_alias = false;
+      } else if (item == "free lengths") {
+        b.is_length_free = true;
       } else if (word.size() == 2 && word[0] == "k") {
         b.k = static_cast<std::uint32_t>(std::stoul(word[1]));
       } else if (word.size() == 2 && word[0] == "arrays") {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state before a step, made of the rows of a `given`:
 //
-//   bounds  k 1, unwind 2, scope Node 1, without null, without aliases
+//   bounds  k 1, unwind 2, scope Node 1, without null, without aliases, arrays 1, free lengths
 //   I       f of l0.next picks null, l1, l2        an unknown reference; also `when φ` at the end
 //   I       bool b · int i                         unknown numbers and truths
 //   O       l1 Node if f=l1 chain 2 · n0 Node      objects; l0, of class Node, is always there

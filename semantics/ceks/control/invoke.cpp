@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <numeric>
 
+#include "ceks/control/forced.hpp"
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
 #include "policies/policy.hpp"
@@ -22,7 +23,8 @@ bool is_stack_full(const Step& s, const Config& c) {
 
 /// none: nothing does.
 Bound cuts_call(const Step& s, const Config& c, MethodId m) {
-  if (c.activations[m.index()] >= s.bounds.unwind) return Bound::calls;
+  if (c.activations[m.index()] >= s.bounds.unwind && !is_closed(c, s.program[m].body))
+    return Bound::calls;
   if (is_stack_full(s, c)) return Bound::stack;
   return !s.limits.admits_call || s.limits.admits_call(c, m) ? Bound::none : Bound::depth;
 }
@@ -30,7 +32,8 @@ Bound cuts_call(const Step& s, const Config& c, MethodId m) {
 // RULE   ceks/invoke-cut                                     ours, design S11
 //   from   ⟨L R φ η v (r @ m v … * → k)⟩
 //   when   m has --unwind activations already, or all methods have as many as the stack has room for, or the limits of
-//          the exploration admit no call of m
+//          the exploration admit no call of m; where closed rounds are forced, --unwind counts only if the input was
+//          consulted since m was last begun
 //   to     cut
 // RULE   ceks/invoke                                         [ehs, fig. 5, Method Invocation]
 //   from   ⟨L R φ η v (r @ m v … * → k)⟩
@@ -45,7 +48,7 @@ void enter(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
     c.ends({.kind = OutcomeKind::cut, .where = k.at, .bound = bound});
     return s.fired(RuleId::ceks_invoke_cut, c);
   }
-  ++c.activations[m.index()];
+  note_begun(s, c, s.program[m].body, ++c.activations[m.index()]);
   c.kont.push(PopTo{std::move(c.env), m, k.at});
   c.env = Environment(s.program[m].locals);
   for (std::size_t i = 0; i < k.values.size(); ++i) c.env.put(LocalSlot(i), k.values[i]);

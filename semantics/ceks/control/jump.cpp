@@ -45,7 +45,7 @@ namespace {
 
 bool is_last_round(const Step& s, const Config& c, std::uint32_t rounds, ExprId block) {
   if (rounds < s.bounds.unwind) return false;
-  return rounds >= s.bounds.forced_rounds || !decides_itself(s, c, block);
+  return rounds >= s.bounds.forced_rounds || !(is_closed(c, block) || decides_itself(s, c, block));
 }
 
 }  // namespace
@@ -53,7 +53,8 @@ bool is_last_round(const Step& s, const Config& c, std::uint32_t rounds, ExprId 
 // RULE   ceks/goto                                           ours
 //   from   ⟨L R φ η ⇑(goto l) (blocks … (l e) … → k)⟩
 //   when   it is no back edge, or fewer than --unwind led to l so far; also where e begins with a comparison of numbers that
-//          the program has made, and fewer than the forced rounds led to l: 10 000 in Java, else none
+//          the program has made, and fewer than the forced rounds led to l: 10 000 in Java, else none; likewise where
+//          closed rounds are forced, and no input was consulted since l was last begun
 //   to     ⟨L R φ η e (blocks … (l *) … → k)⟩      a back edge is counted
 // RULE   ceks/goto-cut                                       ours, design S11
 //   when   it is a back edge, and ceks/goto does not fire
@@ -67,6 +68,7 @@ void jump_at_blocks(const Step& s, Config& c, Jump jump, BlocksOf k) {
     return s.fired(RuleId::ceks_goto_cut, c);
   }
   if (e->back) ++k.back_edges[e->target];
+  note_begun(s, c, block, k.back_edges[e->target]);
   c.eval(block);
   c.kont.push(std::move(k));
   s.fired(RuleId::ceks_goto, c);

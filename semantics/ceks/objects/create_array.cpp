@@ -39,6 +39,7 @@ std::optional<std::int64_t> greatest_case(const guard::Terms& terms, NumberTerm 
 Room room(const Step& s, ClassId of, NumberTerm length) {
   const auto known = greatest_case(s.terms, length);
   const std::int64_t most = known ? kMostElements : s.bounds.longest(s.program, of);
+  if (!known && s.bounds.is_length_free) return {static_cast<std::size_t>(most), guard::yes()};
   return {static_cast<std::size_t>(known ? std::min(*known, most) : most),
           s.terms.less_equal(length, NumberTerm::literal(static_cast<std::int32_t>(most)))};
 }
@@ -56,7 +57,8 @@ Object array(const Step& s, ClassId of, NumberTerm length, std::size_t elements)
 // RULE   ceks/new-array                                      ours
 //   from   ⟨L R φ η n (new (array T) * → k)⟩
 //   when   φ′ = φ ∧ 0 ≤ n ≤ N   may hold;  l fresh of class (array T)
-//          N is n where that is known, otherwise the bound on the length of arrays
+//          N is n where that is known, otherwise the bound on the length of arrays; where lengths are free, an n that is
+//          not known may be above N
 //   to     ⟨L[r ↦ {(true, l)}] R[(l, length) ↦ n, (l, j) ↦ default, j < N] φ′ η r k⟩
 // RULE   ceks/new-array-negative                             ours
 //   when   φ′ = φ ∧ n < 0   may hold

@@ -11,6 +11,40 @@ namespace {
 
 using OnArray = std::function<void(Config&, const Reference& array)>;
 
+// RULE   ceks/element-beyond                                 ours
+//   from   ⟨L R φ η t (r at * → k)⟩
+//   when   lengths are free;  t is within the length;  the elements are numbers or bools
+//          φ′ = φ ∧ ¬∨ φ0 ∧ t < N over (φ0, l) ∈ L(r), l with room for N elements   may hold
+//   to     ⟨L R φ′ η u k⟩                  u a fresh unknown
+//   differs: such a path stands for more than the program does; it serves to show that nothing fails.
+// RULE   ceks/element-cut                                    ours
+//   when   the same, but the elements are references, or one is written: a frame condition would not see that
+//   to     cut under φ′
+void beyond_room(const Step& s, Config& c, ExprId at, const Reference& array) {
+  const syntax::Type type =
+      syntax::element_type(s.program, c.heap[objects_of(s, array)[0].value].of);
+  if (type.is_reference() || std::holds_alternative<syntax::WriteElement>(s.program[at].node)) {
+    c.ends({.kind = OutcomeKind::cut, .where = at, .bound = Bound::lengths});
+    return s.fired(RuleId::ceks_element_cut, c);
+  }
+  c.yields(primitive_unknown(s.terms, c, {}, type));
+  s.fired(RuleId::ceks_element_beyond, c);
+}
+
+void within_room(const Step& s, Config& c, ExprId at, const Reference& array, NumberTerm t,
+                 const OnArray& then) {
+  if (!s.bounds.is_length_free) return then(c, array);
+  Formula has_room = guard::no();
+  for (const auto& [guard, l] : objects_of(s, array)) {
+    const auto room = NumberTerm::literal(static_cast<std::int32_t>(most_elements(c.heap[l])));
+    has_room = s.terms.either(has_room, s.terms.both(guard, s.terms.less(t, room)));
+  }
+  const Event event{.kind = Event::Kind::bounds, .where = at, .left = array};
+  s.decide(c, has_room, event, [&](Config& side, bool fits) {
+    fits ? then(side, array) : beyond_room(s, side, at, array);
+  });
+}
+
 // RULE   ceks/element-null                                   ours, design S6
 //   from   ⟨L R φ η t (r at * → k)⟩        (x at t := *) with r = η(x)
 //   when   φ′ = φ ∧ the guard of l_null in L(r)   may hold
@@ -30,7 +64,7 @@ void within_bounds(const Step& s, Config& c, ExprId at, const Reference& r, Numb
     const Formula within = s.terms.both(s.terms.less_equal(NumberTerm{}, t), s.terms.less(t, n));
     const Event event{.kind = Event::Kind::bounds, .where = at, .left = array};
     s.decide(side, within, event, [&](Config& one, bool is_within) {
-      if (is_within) return then(one, array);
+      if (is_within) return within_room(s, one, at, array, t, then);
       raise(s, one, OutcomeKind::index_out_of_bounds, at, {{"bad-index", t}, {"bad-length", n}});
       s.fired(RuleId::ceks_element_out_of_bounds, one);
     });

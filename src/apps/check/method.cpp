@@ -1,26 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "method.hpp"
 
-#include <chrono>
-#include <map>
-#include <optional>
+#include <algorithm>
+#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include <heapsum/apps/check/replay.hpp>
-#include <heapsum/explore/concrete.hpp>
 #include <heapsum/explore/engine.hpp>
-#include <heapsum/jvm/thrown.hpp>
-#include <heapsum/report/describe.hpp>
-#include <heapsum/task/clauses.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 
+#include "bounds/any_length.hpp"
+#include "defects.hpp"
 #include "ledger.hpp"
-#include "stack.hpp"
-#include "values.hpp"
 
 namespace heapsum::check {
 
@@ -31,8 +24,8 @@ using report::Verdict;
 using semantics::Config;
 using semantics::OutcomeKind;
 
-constexpr std::uint64_t kMoreSteps = 1'000'000;  // than the path has
-constexpr std::uint64_t kDeepSteps = 3'000'000;  // to fill the stack of Java
+// Beside the work of the exploration within bounds, so many times.
+constexpr Work kForAnyLength = 200'000, kTimesForAnyLength = 2;
 
 class MethodRun {
  public:
@@ -48,8 +41,7 @@ class MethodRun {
 
   CheckedMethod run() {
     describe(can_fail(program_) ? explored() : explore::Result{});
-    for (const auto& [site, paths] : ledger_.failures()) confirm(site, paths);
-    if (java_.machine != nullptr) overflow();
+    confirm();
     prove();
     judge();
     return std::move(checked_);
@@ -65,9 +57,12 @@ class MethodRun {
     };
     hooks.on_progress = reporter_.exploring(syntax::entry_name(program_));
     hooks.keep = desk_.keep();
+    hooks.is_enough = [&](const explore::Result& so_far) {
+      return beyond_.most && work_of(so_far, desk_.asked()) > *beyond_.most;
+    };
     const auto frontier = desk_.frontier([this](const Config& c) { ledger_.look_at(c.history); });
     explore::Budget budget = task_.budget();
-    if (beyond_.rounds) leave_time_for_induction(program_, budget);
+    if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return explore::explore(desk_.machine(), *frontier, desk_.start(), budget, hooks);
   }
 
@@ -76,16 +71,12 @@ class MethodRun {
     return result.dropped > 0 && result.ended.empty();
   }
 
-  report::PlaceInSource place_of(syntax::ExprId at) const {
-    return task::as_written(task_.target, report::describe(program_, at));
-  }
-
   void describe(const explore::Result& result) {
     report::MethodCheck& m = checked_.method;
     m.entry = syntax::entry_name(program_);
     m.reasons = task::reasons(task_, result);
     for (const syntax::ExprId at : ledger_.unsupported()) {
-      const report::PlaceInSource where = place_of(at);
+      const report::PlaceInSource where = place_of(task_, at);
       m.reasons.push_back(fmt::format("{}: {}", report::shown(where), where.text));
     }
     m.complete = result.complete();
@@ -96,8 +87,24 @@ class MethodRun {
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
     if (m.vacuous) m.reasons.emplace_back("no input satisfies what it assumes");
     checked_.left_out_by = task::left_out_by(result);
+    checked_.work = work_of(result, desk_.asked());
+    is_only_longer_left_ = task::are_all_reasons({.arrays = true}, task_, result);
     checked_.is_stopped = result.stop != explore::Stop::finished;
+    checked_.is_late = result.stop == explore::Stop::timeout;
     is_accepted_ = !m.vacuous && task::are_all_reasons(beyond_.accepted, task_, result);
+  }
+
+  void confirm() {
+    if (!ledger_.failures().empty())
+      reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
+    Defects found = defects_of(task_, desk_, ledger_, java_,
+                               beyond_.most ? Recursions::left : Recursions::tried);
+    checked_.defects = std::move(found.confirmed);
+    checked_.unconfirmed = std::move(found.unconfirmed);
+    confirmed_ = std::move(found.failing);
+    overflows_ = std::move(found.overflows);
+    is_accepted_ &= found.doubts.empty();
+    std::ranges::move(found.doubts, std::back_inserter(checked_.method.reasons));
   }
 
   /// What is shown for all inputs is no longer a matter of bounds; what the program leaves out stays left out.
@@ -106,181 +113,29 @@ class MethodRun {
     std::vector<std::string> lasting = task::reasons_of_program(task_);
     if (!beyond_.rounds || m.vacuous || m.reasons == lasting || !checked_.unconfirmed.empty())
       return;
-    reporter_.doing(fmt::format("induction on loops of {}", checked_.method.entry));
-    checked_.shown = beyond_.shown ? beyond_.shown : beyond_bounds(task_, *beyond_.rounds);
-    shown_ = beside(*checked_.shown, confirmed_);
-    if (shown_.report.shows == report::Induction::Shows::all) {
+    reporter_.doing(fmt::format("induction on {}", checked_.method.entry));
+    checked_.shown = beyond_.shown;
+    const BeyondBounds of_lengths = is_only_longer_left_ ? of_any_length() : BeyondBounds{};
+    shown_ = beside(of_lengths, confirmed_);
+    if (!shown_.shows_all()) shown_ = beside(together(by_induction(), of_lengths), confirmed_);
+    if (shown_.shows_all()) {
       checked_.method.reasons = std::move(lasting);
       checked_.left_out_by = {};
     }
     checked_.method.induction = shown_.report;
   }
 
-  /// The first of the paths that is confirmed, else the first of all.
-  void confirm(const Site& site, const std::vector<Config>& paths) {
-    std::optional<report::Defect> first;
-    has_hung_ = false;
-    reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
-    for (const Config& path : paths) {
-      report::Defect d = defect(site, path);
-      if (d.unconfirmed.empty()) {
-        confirmed_.emplace(site, d.where);
-        checked_.defects.push_back(std::move(d));
-        return;
-      }
-      if (!first) first = std::move(d);
-      if (has_hung_) break;  // the next would as well
-    }
-    checked_.unconfirmed.push_back(std::move(*first));
+  BeyondBounds of_any_length() {
+    AnyLength found = for_any_length(task_, kTimesForAnyLength * checked_.work + kForAnyLength);
+    checked_.work += found.work;
+    return std::move(found.shown);
   }
 
-  report::Defect defect(const Site& site, const Config& path) {
-    report::Defect d = described(site, path);
-    const auto input = desk_.input_of(path);
-    if (!input) {
-      d.unconfirmed = "the solver found no input that takes the path";
-      return d;
-    }
-    fails_on(d, *input);
-    lead(d, *input, path.steps + kMoreSteps);
-    replay(d, site, *input, path.steps + kMoreSteps);
-    if (d.unconfirmed.empty() && java_.machine != nullptr)
-      replay_in_java(d, site, *input,
-                     jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
-    return d;
-  }
-
-  report::Defect described(const Site& site, const Config& path) {
-    const report::PathFinding found = desk_.describe(path);
-    report::Defect d{.kind = found.outcome,
-                     .exception = found.exception,
-                     .where = place_of(site.where),
-                     .entry = checked_.method.entry,
-                     .call = {},
-                     .condition = found.condition,
-                     .input = {},
-                     .heap = {},
-                     .decisions = found.decisions,
-                     .replayed_on = {},
-                     .unconfirmed = {},
-                     .values = {},
-                     .refused = {}};
-    for (report::Decision& decision : d.decisions)
-      decision.where = task::as_written(task_.target, decision.where);
-    d.call = fmt::format("{}({})", d.entry, fmt::join(parameters(), ", "));
-    return d;
-  }
-
-  void fails_on(report::Defect& d, const semantics::InputHeap& input) {
-    d.input = report::describe(program_, input);
-    const std::string values = report::in_one_line(*d.input);
-    if (!values.empty()) d.call += " with " + values;
-    d.heap = drawn(task_, input);
-  }
-
-  /// What fails in a library is shown where the user's code led there.
-  void lead(report::Defect& d, const semantics::InputHeap& input, std::uint64_t most_steps) const {
-    if (!task_.target.java || task_.target.code) return;
-    const auto call = led_there(task_.target, input, most_steps);
-    if (!call) return;
-    d.thrown_at = d.where;
-    d.where = place_of(*call);
-  }
-
-  /// Of the paths on which a recursion was cut, some go on without an end.
-  void overflow() {
-    has_hung_ = false;
-    for (const auto& [call, paths] : ledger_.deep())
-      for (const Config& path : paths)
-        if (has_hung_ || overflows(path)) break;
-  }
-
-  bool overflows(const Config& path) {
-    const auto input = desk_.input_of(path);
-    if (!input) return false;
-    for (const semantics::InputHeap& one : small_ones(program_, *input)) {
-      if (has_hung_) return false;  // the next would as well
-      const auto call = explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
-      if (!call) continue;
-      const Site site{OutcomeKind::exception, *call};
-      if (confirmed_.contains(site)) return true;
-      report::Defect d = described(site, path);
-      d.kind = OutcomeKind::exception;
-      d.exception = "StackOverflowError";
-      d.condition = {"the input is the one that is shown"};
-      fails_on(d, one);
-      d.replayed_on = "the concrete machine";
-      replay_in_java(d, site, one, "java.lang.StackOverflowError");
-      if (!d.unconfirmed.empty()) continue;
-      confirmed_.emplace(site, d.where);
-      checked_.defects.push_back(std::move(d));
-      return true;
-    }
-    return false;
-  }
-
-  /// Of a clause in Java a method says what it is, not its parts.
-  [[nodiscard]] bool has_values(const Site& site) const {
-    return !task_.target.java || site.kind == semantics::OutcomeKind::frame;
-  }
-
-  /// Callees that were run by their contract run by their code then.
-  void replay(report::Defect& d, const Site& site, const semantics::InputHeap& input,
-              std::uint64_t most_steps) {
-    d.replayed_on = "the concrete machine";
-    if (!task_.target.code) {
-      d.unconfirmed = contradiction(program_, input, site, most_steps);
-      if (has_values(site)) d.values = values_at(program_, input, site, most_steps);
-      return;
-    }
-    const syntax::Program& code = *task_.target.code;
-    const auto same = report::resolve(code, *d.input);
-    d.unconfirmed =
-        same ? contradiction_of_code(code, program_, same.value(), site, most_steps) : same.error();
-    if (!d.unconfirmed.empty())
-      d.unconfirmed =
-          "the contracts of callees admit it, but their code does not: " + d.unconfirmed;
-    else if (has_values(site))
-      d.values = values_at(code, same.value(), site, most_steps);
-  }
-
-  void replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
-                      const std::string& thrown) {
-    const jvm::Ending end =
-        java_.machine->run(program_, *task_.target.java, input, java_.at_most, java_.patience);
-    d.refused = end.refused;
-    has_hung_ = end.kind == jvm::Ending::Kind::timed_out;
-    if (end.kind == jvm::Ending::Kind::absent) {
-      d.replayed_on += "; no Java virtual machine: " + end.why;
-    } else if (jvm::shows(end, thrown, program_, site.where)) {
-      d.replayed_on += " and a Java virtual machine";
-    } else {
-      d.unconfirmed = "on a Java virtual machine " + jvm::worded(end) + parting(end, input);
-    }
-  }
-
-  /// Where Java leaves the path, by the first line that the concrete machine does not come to. The text of the entry is
-  /// where it begins.
-  std::string parting(const jvm::Ending& end, const semantics::InputHeap& input) const {
-    if (end.lines.empty()) return {};
-    std::set<std::pair<std::string, int>> lines;
-    for (const syntax::ExprId at : explore::evaluated(program_, input, kMoreSteps)) {
-      const std::uint32_t begin = program_[at].where.begin;
-      lines.emplace(program_.source.file_at(begin),
-                    static_cast<int>(program_.source.place(begin).line));
-    }
-    const auto at = jvm::parting(end, [&](const jvm::SourceFrame& f) {
-      return lines.contains({f.file, f.line});
-    });
-    if (!at || at->before.line < 1) return {};
-    return fmt::format("; it leaves the path after {}:{} and goes on at {}:{}", at->before.file,
-                       at->before.line, at->at.file, at->at.line);
-  }
-
-  std::vector<std::string> parameters() const {
-    std::vector<std::string> names;
-    for (const syntax::Parameter& p : program_[program_.entry].parameters) names.push_back(p.name);
-    return names;
+  /// It does not depend on the bounds, so that it is tried once.
+  const BeyondBounds& by_induction() {
+    if (!checked_.shown) checked_.shown = beyond_bounds(task_, *beyond_.rounds);
+    if (checked_.shown->may_overflow) checked_.shown->open.merge(overflows_);
+    return *checked_.shown;
   }
 
   void judge() {
@@ -291,7 +146,7 @@ class MethodRun {
     for (const Site& site : all_sites()) {
       const auto failed = confirmed_.find(site);
       checked_.properties.push_back(
-          {site.kind, failed == confirmed_.end() ? place_of(site.where) : failed->second,
+          {site.kind, failed == confirmed_.end() ? place_of(task_, site.where) : failed->second,
            standing(site, whole || accepted)});
     }
     if (const std::size_t n = checked_.unconfirmed.size(); n > 0)
@@ -331,9 +186,10 @@ class MethodRun {
   task::Desk desk_;
   Ledger ledger_;
   Failing confirmed_{};  // and where they are shown
+  std::set<Site> overflows_{};
   CheckedMethod checked_{};
-  bool has_hung_ = false;     // the last replay in Java
-  bool is_accepted_ = false;  // what is left out, by who accepts it
+  bool is_accepted_ = false;          // what is left out, by who accepts it
+  bool is_only_longer_left_ = false;  // nothing else is left out than longer arrays
   BeyondBounds shown_{};
 };
 

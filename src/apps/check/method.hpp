@@ -13,7 +13,8 @@
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/task.hpp>
 
-#include "beyond_bounds.hpp"
+#include "bounds/beyond_bounds.hpp"
+#include "bounds/work.hpp"
 
 namespace heapsum::check {
 
@@ -21,6 +22,8 @@ struct CheckedMethod {
   report::MethodCheck method;
   task::BoundKinds left_out_by{};
   bool is_stopped = false;              // before the end of the exploration
+  bool is_late = false;                 // it was the time that stopped it
+  Work work = 0;                        // of its explorations
   std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
   std::vector<report::Property> properties;
   std::vector<report::Defect> defects, unconfirmed;
@@ -38,6 +41,9 @@ struct Beyond {
   task::BoundKinds accepted{};            // what these leave out is no reason against the method
   std::optional<std::uint32_t> rounds{};  // of a step of induction, at most; none: no induction
   std::optional<BeyondBounds> shown{};    // what induction showed before, within other bounds
+  std::optional<Work> most{};             // nobody asked for these bounds: what they may cost
+  bool is_last_resort =
+      false;  // there is little time: --unwind counts rounds and calls that consult no input too
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,

@@ -6,8 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "annotation_reader.hpp"
 #include "attributes.hpp"
-#include "code_reader.hpp"
+#include "code/code_reader.hpp"
 #include "names.hpp"
 
 namespace heapsum::classfile {
@@ -96,6 +97,10 @@ void read_method_attributes(Cursor& at, const Lookup& lookup, std::uint16_t majo
   read_attributes(at, lookup, [&](std::string_view name, Cursor& content) {
     if (name == "Signature") {
       read_signature(m.signature, name, content, lookup);
+      return true;
+    }
+    if (name == "RuntimeVisibleParameterAnnotations") {
+      m.parameter_elements = read_parameter_elements(content.take(content.left(), name), lookup);
       return true;
     }
     if (name != "Code") return false;

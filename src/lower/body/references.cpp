@@ -89,7 +89,20 @@ Value References::with_keys_noted(const Value& v, bool of_lists) {
   }
   method_.world.stubs.may_be_given(keys);
   method_.world.mentioned.also(keys);
-  const Member by = method_.world.keys.noting(v.type.of, keys);
+  return passed_through(method_.world.keys.noting(v.type.of, keys), v);
+}
+
+Value References::taken(const Value& v) {
+  if (!says_arguments(v.generic) || !TypeArguments(method_).is_generic(v)) return v;
+  return passed_through(method_.world.instantiations.noting(v.type.of, v.generic), v);
+}
+
+Value References::stored(const Value& v) {
+  if (!TypeArguments(method_).is_generic(v)) return v;
+  return passed_through(method_.world.instantiations.sparing(v.type.of), v);
+}
+
+Value References::passed_through(const Member& by, const Value& v) {
   const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
   Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
   noted.generic = v.generic;

@@ -35,8 +35,14 @@ class References {
   Value no_array(const Value& of, const std::string& type);
   /// The collection, which is told the class of its keys. `of_lists`: a list is told that of its elements.
   Value with_keys_noted(const Value& v, bool of_lists);
+  /// The value, which may come from the input, and notes its type arguments (generics/instantiations.hpp).
+  Value taken(const Value& v);
+  /// The value, which the program puts where it may be taken from as another type.
+  Value stored(const Value& v);
 
  private:
+  Value passed_through(const Member& by, const Value& v);
+
   const MethodCode& method_;
   Expressions& expr_;
   Operands& stack_;

@@ -86,6 +86,11 @@ std::string TypeArguments::keys_of(const Value& v, bool of_lists) const {
   return bound.empty() || !world.classes.wrong_class(bound).empty() ? "" : bound;
 }
 
+bool TypeArguments::is_generic(const Value& v) const {
+  return is_followed() && v.type.kind == Type::Kind::object && !v.type.of.starts_with('[') &&
+         method_.world.generics.is_generic(method_.world.hierarchy.find(v.type.of));
+}
+
 std::vector<std::string> TypeArguments::excluded(const Value& v) const {
   std::vector<std::string> all;
   if (!is_followed() || !v.generic || v.generic->arguments.empty() || v.generic->dimensions > 0)

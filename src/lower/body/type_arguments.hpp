@@ -33,6 +33,8 @@ class TypeArguments {
   /// The class of its keys, where the value may be a map, a set or a priority queue; empty: nothing is promised.
   /// `of_lists`: or that of the elements of a list.
   [[nodiscard]] std::string keys_of(const Value& v, bool of_lists) const;
+  /// The value is an object of a class with type variables.
+  [[nodiscard]] bool is_generic(const Value& v) const;
   /// The classes of the program that the value has not, by its type arguments.
   [[nodiscard]] std::vector<std::string> excluded(const Value& v) const;
   /// Both have one type variable as their type, whose values can be compared with each other.

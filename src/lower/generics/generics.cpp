@@ -32,6 +32,7 @@ GenericType with(const std::map<std::string, GenericType, std::less<>>& variable
     const auto at = variables.find(type.name);
     if (at == variables.end() || at->second.is_open) return open();
     GenericType found = at->second;
+    found.is_bound |= type.is_bound;
     found.of_elements |= type.dimensions > 0;
     found.dimensions += type.dimensions;
     return found;
@@ -42,7 +43,18 @@ GenericType with(const std::map<std::string, GenericType, std::less<>>& variable
 
 bool is_same(const GenericType& a, const GenericType& b) {
   return a.name == b.name && a.dimensions == b.dimensions && a.is_variable == b.is_variable &&
-         a.is_open == b.is_open && std::ranges::equal(a.arguments, b.arguments, is_same);
+         a.is_open == b.is_open && a.is_bound == b.is_bound &&
+         std::ranges::equal(a.arguments, b.arguments, is_same);
+}
+
+bool is_some(const GenericType& t) { return t.is_open || t.is_variable || t.is_bound; }
+
+/// As type arguments. A raw type may be any of its class.
+bool may_be_same(const GenericType& a, const GenericType& b) {
+  if (is_some(a) || is_some(b)) return true;
+  return a.name == b.name && a.dimensions == b.dimensions &&
+         (a.arguments.size() != b.arguments.size() ||
+          std::ranges::equal(a.arguments, b.arguments, may_be_same));
 }
 
 /// The class that the object of an inner class belongs to; empty: none.
@@ -57,6 +69,10 @@ std::string outer_of(const Klass& k) {
 }  // namespace
 
 bool is_same(const Generic& a, const Generic& b) { return a == b || (a && b && is_same(*a, *b)); }
+
+bool says_arguments(const Generic& type) {
+  return type && type->dimensions == 0 && !std::ranges::all_of(type->arguments, is_some);
+}
 
 Generic Generics::type(std::string_view signature) { return kept(Signatures(signature).whole()); }
 
@@ -111,8 +127,9 @@ Generic Generics::self(const Klass& k) {
   return kept(type);
 }
 
-/// What the variables of class `of` are in objects of the type.
-Generics::Variables Generics::seen_from(const GenericType& type, const std::string& of) {
+std::vector<std::pair<std::string, Generics::Variables>> Generics::above(const GenericType& type,
+                                                                         const std::string& until) {
+  std::vector<std::pair<std::string, Variables>> found;
   std::vector<GenericType> all{type};
   for (std::size_t i = 0; i < all.size() && i < kMostSearched; ++i) {
     const GenericType at = all[i];
@@ -122,10 +139,29 @@ Generics::Variables Generics::seen_from(const GenericType& type, const std::stri
     if (at.arguments.size() == is.variables.size())
       for (std::size_t v = 0; v < is.variables.size(); ++v)
         variables.insert_or_assign(is.variables[v], at.arguments[v]);
-    if (at.name == of) return variables;
-    for (const GenericType& above : is.above) all.push_back(with(variables, above));
+    found.emplace_back(at.name, variables);
+    if (at.name == until) break;
+    for (const GenericType& next : is.above) all.push_back(with(variables, next));
   }
-  return {};
+  return found;
+}
+
+/// What the variables of class `of` are in objects of the type.
+Generics::Variables Generics::seen_from(const GenericType& type, const std::string& of) {
+  auto all = above(type, of);
+  return all.empty() || all.back().first != of ? Variables{} : std::move(all.back().second);
+}
+
+bool Generics::contradict(const GenericType& a, const GenericType& b) {
+  const auto of_b = above(b);
+  for (const auto& [name, one] : above(a))
+    for (const auto& [other_name, other] : of_b)
+      if (name == other_name && one.size() == other.size() &&
+          !std::ranges::equal(one, other, [](const auto& x, const auto& y) {
+            return may_be_same(x.second, y.second);
+          }))
+        return true;
+  return false;
 }
 
 bool Generics::excludes(const GenericType& type, const Klass& k) {
@@ -164,6 +200,7 @@ void Generics::infer(Variables& all, const Method& m, const GenericType& wanted,
     if (!m.bounds.contains(wanted.name) || given.dimensions < wanted.dimensions) return;
     GenericType is = given;
     is.dimensions -= wanted.dimensions;
+    is.is_bound = true;  // javac may have chosen a type above it
     const auto [at, is_new] = all.try_emplace(wanted.name, is);
     if (!is_new && !is_same(at->second, is)) at->second = open();
     return;

@@ -19,7 +19,8 @@ struct GenericType {
   std::string name{};  // of the class, internal; of the variable; of numbers the letter
   unsigned dimensions = 0;
   bool is_variable = false;
-  bool is_open = false;  // `?`, or below or above something that does not matter here
+  bool is_open = false;   // `?`, or below or above something that does not matter here
+  bool is_bound = false;  // `? extends`: the type is this one or any below it
   bool of_elements =
       false;  // an array whose declared elements are of a type variable: its class may say less
   std::vector<GenericType>
@@ -29,6 +30,8 @@ struct GenericType {
 using Generic = std::shared_ptr<const GenericType>;
 
 bool is_same(const Generic& a, const Generic& b);
+/// It is no array, and one of its type arguments is a class or an array.
+bool says_arguments(const Generic& type);
 
 class Generics {
  public:
@@ -50,6 +53,9 @@ class Generics {
   std::string bound(const Generic& type, const MethodPlace& in);
   /// The class says other type arguments for the class of the type, so that none of its objects is of the type.
   bool excludes(const GenericType& type, const Klass& k);
+  /// No object is of both types: they give a class above both other type arguments.
+  bool contradict(const GenericType& a, const GenericType& b);
+  [[nodiscard]] bool is_generic(const Klass& k) { return !declared(k).variables.empty(); }
   /// A variable of the method or of its class whose bound is not raw, as T extends Comparable<? super T>.
   bool is_comparable(const Generic& type, const MethodPlace& in);
 
@@ -68,6 +74,9 @@ class Generics {
 
   const Declared& declared(const Klass& k);
   static std::optional<Method> method(const MethodPlace& place);
+  /// The type and those above it, each with what the variables of its class are.
+  std::vector<std::pair<std::string, Variables>> above(const GenericType& type,
+                                                       const std::string& until = {});
   Variables seen_from(const GenericType& type, const std::string& of);
   void infer(Variables& all, const Method& method, const GenericType& wanted,
              const GenericType& given);

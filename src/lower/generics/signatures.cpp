@@ -91,9 +91,10 @@ bool Signatures::add_arguments(GenericType& type, unsigned depth) {
       continue;
     }
     const bool is_above = skip('-');
-    if (!is_above) skip('+');
+    const bool is_bound = !is_above && skip('+');
     auto argument = next(depth);
     if (!argument) return false;
+    argument->is_bound = is_bound;
     type.arguments.push_back(is_above ? some_type() : *std::move(argument));
   }
   return true;

@@ -103,7 +103,7 @@ void ArrayInstructions::read_element(Opcode op) {
   Value v = refs_.constant_for(expr_.made(type_of(element_of(of)), Value::How::effect,
                                           syntax::ReadElement{a, n}, {&array, &index}));
   v.generic = Generics::element(popped.generic);
-  stack_.push(std::move(v));
+  stack_.push(refs_.taken(v));
 }
 
 /// Makes the entry so far below the top an array of Object, and says so.
@@ -129,7 +129,7 @@ void ArrayInstructions::write_element(Opcode op) {
       element[0] != '[')
     method_.world.arrays.stores_into(element);
   const std::string array = refs_.base_below(2, object(of));
-  const Value v = stack_.pop();
+  const Value v = refs_.stored(stack_.pop());
   const Value index = expr_.as_int(stack_.pop());
   stack_.pop();
   expr_.may_throw();

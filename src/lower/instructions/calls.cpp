@@ -148,8 +148,12 @@ Value CallInstructions::coerced(const Value& v, const Type& to) {
 std::vector<Value> CallInstructions::arguments(
     const std::vector<classfile::FieldType>& parameters) {
   std::vector<Value> values(parameters.size());
-  for (std::size_t i = values.size(); i-- > 0;)
-    values[i] = coerced(stack_.pop(), type_of(parameters[i]));
+  for (std::size_t i = values.size(); i-- > 0;) {
+    const Value given = stack_.pop();
+    // Code that has it as an Object does not see that it stores a generic one.
+    const bool is_erased = parameters[i].class_name == kObject;
+    values[i] = coerced(is_erased ? refs_.stored(given) : given, type_of(parameters[i]));
+  }
   return values;
 }
 

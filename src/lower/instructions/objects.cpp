@@ -71,7 +71,7 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
   const Member member = method_.world.fields.field(*place);
   const auto typed = [&](Value v, const Generic& holder) {
     v.generic = types_.field(holder, *place);
-    return v;
+    return refs_.taken(v);
   };
   if (of_class && place->field->constant_value && place->field->flags.is_final()) {
     const classfile::ConstantPool& pool = place->owner->file->pool;
@@ -148,13 +148,13 @@ void ObjectInstructions::put_field(const classfile::Instruction& i, bool of_clas
   if (of_class) {
     refs_.start(place->owner->name);
     if (method_.job.is_initialiser) method_.world.fields.starts_empty(member, place->field->type);
-    const Value v = stack_.pop();
+    const Value v = refs_.stored(stack_.pop());
     stack_.emit(
         expr_.add(syntax::WriteField{member.owner, {}, member.name, expr_.fitted(v, type)}));
     return mark_assigned(*place, member.owner);
   }
   const std::string base = refs_.base_below(1, object(std::string(ref.owner.name)));
-  const Value v = stack_.pop();
+  const Value v = refs_.stored(stack_.pop());
   stack_.pop();
   stack_.emit(expr_.add(syntax::WriteField{base, {}, member.name, expr_.fitted(v, type)}));
   mark_assigned(*place, base);
@@ -176,7 +176,7 @@ void ObjectInstructions::class_test(const classfile::Instruction& i) {
     const Generic known = is_tested && !is_promised ? nullptr : v.generic;
     v = refs_.constant_for(expr_.coerced(is_promised ? promised(v, type) : v, type));
     v.generic = known;
-    return stack_.push(v);
+    return stack_.push(is_promised ? refs_.taken(v) : v);
   }
   const std::string name = method_.world.classes.type_name(type);
   const syntax::ExprId operand = expr_.use(v);

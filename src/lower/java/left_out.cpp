@@ -25,7 +25,7 @@ constexpr auto kLeftOut = std::to_array<std::string_view>({"java/io/",
                                                            "java/lang/ref/",
                                                            "java/util/concurrent/",
                                                            "java/util/logging/",
-
+                                                           "java/lang/ConditionalSpecialCasing",
                                                            "java/util/Locale",
                                                            "java/lang/System",
                                                            "java/lang/Thread",
@@ -43,14 +43,16 @@ constexpr auto kLowered = std::to_array<std::string_view>(
      "jdk/internal/util/ArraysSupport", "jdk/internal/util/Preconditions", "jdk/internal/math/",
      "jdk/internal/util/DecimalDigits", "jdk/internal/util/NullableKeyValueHolder",
      "jdk/internal/util/random/RandomSupport", "java/util/concurrent/ConcurrentHashMap",
-     "java/util/concurrent/ConcurrentMap", "java/util/concurrent/locks/Lock"});
+     "java/util/concurrent/ConcurrentMap", "java/util/concurrent/CopyOnWriteArrayList",
+     "java/util/concurrent/locks/Lock"});
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
     {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap",
-     "java/util/EnumMap", "java/util/EnumSet", "java/util/RegularEnumSet", "java/util/JumboEnumSet",
-     "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/WeakHashMap",
-     "java/util/BitSet", "java/util/StringJoiner", "java/util/StringTokenizer"});
+     "java/util/concurrent/CopyOnWriteArrayList", "java/util/EnumMap", "java/util/EnumSet",
+     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable",
+     "java/util/IdentityHashMap", "java/util/WeakHashMap", "java/util/BitSet",
+     "java/util/StringJoiner", "java/util/StringTokenizer"});
 
 // Classes whose initialisers are not run: they deal with the machine, or only with what nobody asks for.
 constexpr auto kNotInitialised = std::to_array<std::string_view>(
@@ -63,8 +65,16 @@ constexpr auto kNotInitialised = std::to_array<std::string_view>(
 struct ModelledField {
   std::string_view owner, name;
 };
-constexpr auto kModelledFields = std::to_array<ModelledField>(
-    {{"java/lang/System", "out"}, {"java/lang/System", "err"}, {"java/lang/Class", "name"}});
+constexpr auto kModelledFields =
+    std::to_array<ModelledField>({{"java/lang/System", "out"},
+                                  {"java/lang/System", "err"},
+                                  {"java/lang/Class", "name"},
+                                  {"java/util/Locale", "ROOT"},
+                                  {"java/util/Locale", "ENGLISH"},
+                                  {"java/util/Locale", "US"},
+                                  {"java/nio/charset/StandardCharsets", "UTF_8"},
+                                  {"java/nio/charset/StandardCharsets", "US_ASCII"},
+                                  {"java/nio/charset/StandardCharsets", "ISO_8859_1"}});
 
 }  // namespace
 

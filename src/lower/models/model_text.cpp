@@ -39,7 +39,7 @@ std::string ModelText::called(const std::string& of, const std::string& name,
   if (place && name == "<init>") return parts_.methods.request_constructor(*place, of).name;
   if (place) {
     const bool is_virtual = !place->method->flags.is_static() && !place->method->flags.is_private();
-    if (is_virtual) parts_.methods.call_on_objects(of, name, descriptor);
+    if (is_virtual) parts_.methods.call_on_objects(of, *place);
     return parts_.methods.request(*place).name;
   }
   const std::string key = fmt::format("model {}.{}{}", of, name, descriptor);

@@ -35,6 +35,8 @@ constexpr std::string_view kFiles[] = {
     ,
 #include "texts/whole.txt"
     ,
+#include "texts/locales.txt"
+    ,
 #include "texts/numbers.txt"
     ,
 #include "texts/printing.txt"
@@ -97,6 +99,8 @@ std::optional<std::string_view> silent_model(std::string_view owner, std::string
                                           "(J)V", "(F)V", "(D)V", "(Ljava/lang/String;)V"};
   const bool prints = owner == "java/io/PrintStream" && (name == "print" || name == "println");
   if (prints && std::ranges::find(kSilent, descriptor) != std::end(kSilent)) return "true";
+  if (owner == "java/lang/Throwable" && name == "printStackTrace" && descriptor == "()V")
+    return "true";
   return model(owner, name, descriptor);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `static final Logger LOG = Logger.getLogger("x")` cannot be executed, and must not end each method of its class. An initialiser passes
-// over such a statement; a path ends where it reads the field.
+// over such a statement; a constant number or text is unknown, and a path ends where it reads any other such field.
 #pragma once
 
 #include <cstddef>

@@ -122,13 +122,23 @@ std::vector<std::string> Fields::not_initialised() const {
   return all;
 }
 
+/// A number or a text is an input that no replay sets: the initialiser may never give that value. Code that cannot make another object
+/// mostly cannot use it either.
+Member Fields::without_first_value(const FieldPlace& place) {
+  const classfile::Field& f = *place.field;
+  const std::string& of = place.owner->name;
+  if (place.owner->is_interface() || !f.flags.is_final() ||
+      (f.type.is_reference() && f.descriptor != "Ljava/lang/String;"))
+    return {{}, {}, fmt::format("the value of {}.{}", classfile::java_name(of), f.name)};
+  return {classes_.home(of).name,
+          named({"input", of, member_name(f.name) + "-unknown", std::string(f.descriptor)}),
+          {}};
+}
+
 Member Fields::field(const FieldPlace& place) {
   if (place.field->flags.is_static() &&
       std::ranges::count(passed_over_in(*place.owner), place.field, &PassedOver::field) > 0)
-    return {{},
-            {},
-            fmt::format("the value of {}.{}", classfile::java_name(place.owner->name),
-                        place.field->name)};
+    return without_first_value(place);
   const bool is_unknown = place.field->flags.is_static() && !place.field->constant_value &&
                           is_not_initialised(*place.owner);
   if ((is_left_out(hierarchy_, *place.owner) || is_unknown) && !is_modelled(place))

@@ -80,6 +80,7 @@ class Fields {
   using Key = std::pair<std::string, std::string>;  // owner, name
 
   std::string name(const FieldPlace& place);
+  Member without_first_value(const FieldPlace& place);
   bool has_first_value(const FieldPlace& place);
   bool is_taken(const std::string& owner, const std::string& wish);
 

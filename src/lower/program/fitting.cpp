@@ -27,8 +27,8 @@ std::string compared_with(const classfile::ClassFile& file) {
 
 }  // namespace
 
-/// A boolean that is false in each object of the input.
-std::string Fitting::mark() {
+std::string Fitting::made_by_program() {
+  is_marked_ = true;
   return fields_.added(std::string(kObjectMethods), "made-by-program!", "Z", false);
 }
 
@@ -51,7 +51,7 @@ Member Fitting::assuming(const std::string& what, const std::string& condition) 
   const std::string body = fmt::format(
       "(begin (assume ((p0 = null) or ({0} or ((p0 instanceof {1}) and ((cast {1} "
       "p0) $ {2}))))) p0)",
-      condition, classes_.class_of_objects(), mark());
+      condition, classes_.class_of_objects(), made_by_program());
   methods_.add_static(std::string(kConstants), name, parameter,
                       classes_.type_name(object(std::string(kObject))), body);
   return {in, name, {}};
@@ -81,7 +81,7 @@ void Fitting::add_comparable() {
 }
 
 void Fitting::mark_made(syntax::Program& program) {
-  if (asked_.empty()) return;
+  if (!is_marked_) return;
   std::set<std::string> marked;
   for (const std::string& name : classes_.order()) marked.insert(classes_.home(name).name);
   const std::string variable = "new!";
@@ -95,7 +95,8 @@ void Fitting::mark_made(syntax::Program& program) {
     const syntax::New object = *made;
     const Span where = program.exprs[i].where;
     const syntax::ExprId value = add(object, where), yes = add(syntax::Boolean{true}, where);
-    const syntax::ExprId write = add(syntax::WriteField{variable, {}, mark(), yes}, where);
+    const syntax::ExprId write =
+        add(syntax::WriteField{variable, {}, made_by_program(), yes}, where);
     const syntax::ExprId given = add(syntax::Variable{variable}, where);
     const syntax::ExprId body = add(syntax::Begin{{write, given}}, where);
     program.exprs[i].node = syntax::Let{{object.class_name, {}}, variable, value, body};

@@ -27,18 +27,19 @@ class Fitting {
   Member comparable();
   /// Once all classes are known.
   void add_comparable();
+  /// A boolean of all objects that is false in each one of the input.
+  std::string made_by_program();
   /// Once all bodies are there: each object that the program makes says so, if anybody asks.
   void mark_made(syntax::Program& program);
 
  private:
-  std::string mark();
   Member assuming(const std::string& what, const std::string& condition);
 
   Classes& classes_;
   Fields& fields_;
   Methods& methods_;
   std::set<std::string> asked_{};
-  bool has_comparable_ = false;
+  bool has_comparable_ = false, is_marked_ = false;
 };
 
 }  // namespace heapsum::lower

@@ -64,6 +64,13 @@ void Methods::miss(const MethodPlace& place) {
   request(place, missing);
 }
 
+void Methods::call_on_objects(const std::string& of, const MethodPlace& named) {
+  const classfile::Method& m = *named.method;
+  call_on_objects(of, m.name, m.descriptor);
+  // All that are below a class with an abstract method have one with a body.
+  if (!m.code) call_on_objects(named.owner->name, m.name, m.descriptor);
+}
+
 void Methods::settle_calls() {
   const auto order = classes_.order();
   for (auto& [call, settled] : calls_)

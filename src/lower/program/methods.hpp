@@ -56,6 +56,8 @@ class Methods {
   void call_on_objects(const std::string& of, std::string_view name, std::string_view descriptor) {
     calls_.try_emplace({of, std::string(name), std::string(descriptor)}, 0);
   }
+  /// The same of the method that such a call names.
+  void call_on_objects(const std::string& of, const MethodPlace& named);
   /// Requests them. Classes that are reached later want this again.
   void settle_calls();
   std::string name(const std::string& key, const std::vector<std::string>& wishes) {

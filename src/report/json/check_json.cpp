@@ -40,6 +40,9 @@ json json_of(const Induction& i) {
     loops.push_back(
         {{"where", part(loop.where)}, {"rounds", loop.rounds}, {"invariants", loop.invariants}});
   json result = {{"shows", word(i.shows)}, {"loops", std::move(loops)}};
+  for (const Induction::Recursion& r : i.recursions)
+    result["recursions"].push_back(
+        {{"method", r.method}, {"invariants", r.invariants}, {"measure", r.measure}});
   if (!i.why_not.empty()) result["because"] = i.why_not;
   return result;
 }

@@ -54,6 +54,7 @@ json options_of(const Comparison& c) {
            {"timeout_seconds", or_null(o.timeout_seconds)}};
   if (o.max_memory_bytes) all["max_memory_bytes"] = *o.max_memory_bytes;
   if (o.max_array_length) all["max_array_length"] = *o.max_array_length;
+  if (o.max_string_length) all["max_string_length"] = *o.max_string_length;
   add_limits(o, all);
   if (!o.assumed.empty()) all["assumed"] = o.assumed;
   return all;

@@ -189,21 +189,31 @@ class CheckText {
   /// What it shows is good to know; that it shows nothing, only where somebody wants to know everything.
   void induction(const Induction& i) {
     using Shows = Induction::Shows;
-    const std::string loops = i.loops.empty() ? "a proof without bounds"
-                                              : "induction on " + counted(i.loops.size(), "loop");
-    if (i.shows == Shows::all) fmt::print(out_, "  + {} shows what the bounds leave out\n", loops);
+    std::vector<std::string> on;
+    if (!i.loops.empty()) on.push_back(counted(i.loops.size(), "loop"));
+    if (!i.recursions.empty()) on.push_back(counted(i.recursions.size(), "recursion"));
+    const std::string proof = on.empty() ? "a proof without bounds"
+                                         : fmt::format("induction on {}", fmt::join(on, " and "));
+    if (i.shows == Shows::all) fmt::print(out_, "  + {} shows what the bounds leave out\n", proof);
     if (i.shows == Shows::part)
-      fmt::print(out_, "  + {} shows some of the properties that the bounds leave open\n", loops);
+      fmt::print(out_, "  + {} shows some of the properties that the bounds leave open\n", proof);
     if (!style_.verbose) return;
     if (i.shows == Shows::nothing) fmt::print(out_, "  + induction shows nothing: {}\n", i.why_not);
     for (const Induction::Loop& loop : i.loops) loop_proof(loop);
+    for (const Induction::Recursion& r : i.recursions) {
+      fmt::print(out_, "    {} calls itself; {}\n", r.method,
+                 r.measure.empty() ? "no bound on the depth is known" : r.measure);
+      invariants("", r.invariants);
+    }
   }
   void loop_proof(const Induction::Loop& loop) {
     fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.text);
-    std::string text = loop.rounds == 0 ? "" : counted(loop.rounds, "round") + " assumed; ";
-    text += loop.invariants.empty()
-                ? "nothing is known of what it changes"
-                : fmt::format("invariants {}", fmt::join(loop.invariants, ", "));
+    invariants(loop.rounds == 0 ? "" : counted(loop.rounds, "round") + " assumed; ",
+               loop.invariants);
+  }
+  void invariants(std::string text, const std::vector<std::string>& all) {
+    text += all.empty() ? "nothing is known of what it changes"
+                        : fmt::format("invariants {}", fmt::join(all, ", "));
     for (const std::string& part : wrapped(text, kLineWidth - 6)) out_ << "      " << part << '\n';
   }
   std::string padded_verdict(Verdict v) const {

@@ -27,11 +27,13 @@ namespace heapsum::check {
 
 struct Settings {
   task::Settings how{};
-  /// They begin low, and are raised where they leave something out, until nothing is left out or the time is over.
+  /// They are raised where they leave something out, until nothing is left out, a defect is found, or the time is over.
   task::BoundKinds raised{};
+  /// Only of Java, and for about a second of counted work a method; only a round that decides the method counts.
+  bool is_raising_brief = false;
   /// What they leave out is no reason against a method that has no other: it is safe within its bounds.
   task::BoundKinds accepted{};
-  /// What bounds leave out is tried by induction on loops, with so many rounds assumed at most; none: it is not.
+  /// What bounds leave out is tried by induction on loops and calls, with so many rounds assumed at most; none: it is not.
   std::optional<std::uint32_t> rounds = 2;
   /// For defects of methods of a Java object, a constructor and so many calls at most are looked for that lead to them; none: not.
   std::optional<std::size_t> calls{};

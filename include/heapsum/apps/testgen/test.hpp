@@ -45,7 +45,8 @@ std::optional<Ran> run(const syntax::Program& program, const semantics::InputHea
                        const Conditions& conditions, std::uint64_t most_steps);
 
 /// How a test of Java makes the collections of java.util. By calls they may differ from the input in what no class promises.
-enum class Collections : std::uint8_t { by_fields, by_calls };
+/// By exact calls a hash table has the input's number of bins, and what calls cannot make without asking a stub is made by fields.
+enum class Collections : std::uint8_t { by_fields, by_exact_calls, by_calls };
 
 struct Test {
   std::string name;                    // among the tests of its method none has the same

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <map>
 
 #include <fmt/format.h>
@@ -24,12 +25,15 @@ class JavaWriting {
 
   Result<WrittenTests, std::string> run() {
     name_all();
-    // Only a run shows that the calls make what the path needs.
-    for (MethodTests& m : methods_)
-      for (Test& t : m.tests)
-        if (settings_.running == Running::yes) t.collections = Collections::by_calls;
-    fall_back({}, write().wrong);
+    // Only a run shows that the plain calls make what the path needs.
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      for (Test& t : methods_[m].tests)
+        t.collections = settings_.running == Running::yes ? Collections::by_calls : exactly(m);
     JavaTests tests = write();
+    if (!tests.wrong.empty()) {
+      fall_back(tests.wrong, [](std::size_t) { return Collections::by_fields; });
+      tests = write();
+    }
     leave_out(tests.wrong);
     if (const std::string wrong = store(tests.files); !wrong.empty()) return Failure{wrong};
     if (settings_.running == Running::yes && !tests.files.empty()) {
@@ -111,14 +115,18 @@ class JavaWriting {
     return wrong;
   }
 
-  /// The tests make their collections field by field from now on. False: the files stay as they are.
-  bool fall_back(const std::vector<SourceFile>& files,
-                 const std::map<std::string, std::string>& tests) {
+  /// Fields may say what no calls make, which only --raw-library asks for.
+  [[nodiscard]] Collections exactly(std::size_t method) const {
+    return targets_.methods[method].java->are_collections_built ? Collections::by_exact_calls
+                                                                : Collections::by_fields;
+  }
+
+  /// The tests make their collections as is said of their method, or stay closer to the input.
+  void fall_back(const std::map<std::string, std::string>& tests,
+                 const std::function<Collections(std::size_t)>& how) {
     for (std::size_t m = 0; m < methods_.size(); ++m)
       for (Test& t : methods_[m].tests)
-        if (tests.contains(name(m, t))) t.collections = Collections::by_fields;
-    return !tests.empty() &&
-           !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text);
+        if (tests.contains(name(m, t))) t.collections = std::min(t.collections, how(m));
   }
 
   /// What javac refuses takes no other test with it.
@@ -137,7 +145,9 @@ class JavaWriting {
     }
     written_.compiled = run.value().ran;
     const auto failed = unexpected(run.value());
-    if (fall_back(files, failed)) {
+    fall_back(failed, [this](std::size_t m) { return exactly(m); });
+    if (!failed.empty() &&
+        !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text)) {
       const std::string wrong = keep_others(files, {});
       return wrong.empty() ? run_them(std::move(files)) : wrong;
     }

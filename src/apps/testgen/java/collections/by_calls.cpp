@@ -30,6 +30,7 @@ bool JavaInput::make_collection(std::size_t object, const std::string& of) {
   const std::string arguments =
       !is_default(all.comparator)
           ? expression(all.comparator, scene_.type_of("java/util/Comparator"))
+      : all.bins > 0                         ? fmt::format("{}, {}f", all.bins, all.size)
       : all.is_in_order_of_use && all.is_map ? "16, 0.75f, true"
                                              : "";
   declare(object, scene_.type(of), fmt::format("new {}({})", scene_.type(of), arguments));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "contents.hpp"
 
+#include <algorithm>
+
 #include "java/java_input.hpp"
 
 namespace heapsum::testgen {
@@ -30,10 +32,21 @@ class ContentsReader {
       return {};
     }
     if (all_.size > kLargest || all_.elements.size() > all_.size) return {};
+    if (is_exact() && (name.starts_with("Tree") || name == "PriorityQueue") && !can_be_ordered())
+      return {};
     return all_;
   }
 
  private:
+  [[nodiscard]] bool is_exact() const { return scene_.collections == Collections::by_exact_calls; }
+  /// A stub has answers for the call only, and what the path has not read has no order.
+  [[nodiscard]] bool can_be_ordered() const {
+    const auto is_stub = [&](const InputValue& v) {
+      return object(v) != nullptr && scene_.stub_of(*object(v)) != nullptr;
+    };
+    return all_.elements.size() == all_.size && !is_stub(all_.comparator) &&
+           std::ranges::none_of(all_.elements, is_stub);
+  }
   [[nodiscard]] std::string name_of(const Object& o) const {
     constexpr std::string_view kPackage = "java/util/";
     const std::string name = scene_.class_name(o).value_or("");
@@ -90,6 +103,7 @@ class ContentsReader {
     all_.comparator = reference(o, "comparator");
     all_.is_in_order_of_use = !is_default(reference(o, "accessOrder"));
     all_.has_order = name != "HashMap";
+    if (is_exact() && name == "HashMap" && all_.size > 1) all_.bins = array(o, "table").size();
     tree(object(o, "root"));
     chain(object(o, "head"), "after");
     if (!all_.has_order)

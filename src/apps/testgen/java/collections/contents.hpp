@@ -19,6 +19,7 @@ struct Contents {
   bool has_order = true;  // that its class promises
   InputValue comparator = semantics::NullValue{};
   bool is_in_order_of_use = false;
+  std::size_t bins = 0;  // of a hash table, where the test keeps them
 };
 
 /// Nothing: it is of another class, or its fields make no small collection.

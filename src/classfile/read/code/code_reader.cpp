@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "attributes.hpp"
 #include "instruction_reader.hpp"
+#include "read/attributes.hpp"
 
 namespace heapsum::classfile {
 

@@ -9,6 +9,8 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include "recursion.hpp"
+
 namespace heapsum::check {
 
 namespace {
@@ -29,16 +31,19 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
     const auto* way = std::get_if<syntax::Goto>(&e.node);
     return std::holds_alternative<syntax::While>(e.node) || (way != nullptr && way->back);
   };
-  if (!budget.deadline || !std::ranges::any_of(program.exprs, is_loop)) return;
+  if (!budget.deadline || !(std::ranges::any_of(program.exprs, is_loop) || recurses(program)))
+    return;
   const task::Clock::duration left = *budget.deadline - task::Clock::now();
   if (left.count() > 0) *budget.deadline -= left / kPart;
 }
 
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
-  const induction::Proof proof = induction::prove(
-      program,
-      {.rounds = rounds, .deadline = task.deadline, .cancel = task.settings.budget.cancel});
+  const induction::Proof proof =
+      induction::prove(program, {.rounds = rounds,
+                                 .has_stack = static_cast<bool>(task.target.java),
+                                 .deadline = task.deadline,
+                                 .cancel = task.settings.budget.cancel});
   if (proof.why_not) return nothing(*proof.why_not);
   BeyondBounds result;
   result.report.shows = Shows::part;
@@ -48,7 +53,19 @@ BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
     result.report.loops.push_back(
         {task::as_written(task.target, report::describe(program, loop.head)), loop.rounds,
          loop.invariants});
+  for (const induction::RecursionProof& r : proof.recursions) {
+    result.report.recursions.push_back({r.method, r.invariants, r.measure});
+    result.may_overflow |= task.target.java && r.measure.empty();
+  }
   return result;
+}
+
+BeyondBounds together(BeyondBounds a, const BeyondBounds& b) {
+  if (b.report.shows == Shows::nothing) return a;
+  if (a.report.shows == Shows::nothing) return b;
+  std::erase_if(a.open, [&](const Site& site) { return b.shows(site); });
+  a.may_overflow &= b.may_overflow;
+  return a;
 }
 
 BeyondBounds beside(BeyondBounds shown, const Failing& failing) {
@@ -58,8 +75,9 @@ BeyondBounds beside(BeyondBounds shown, const Failing& failing) {
     if (!shown.open.contains(site))
       return nothing(
           fmt::format("it contradicts the defect at {}: please report this", report::shown(where)));
-  const bool is_all =
-      std::ranges::all_of(shown.open, [&](const Site& s) { return failing.contains(s); });
+  const bool is_all = !shown.may_overflow && std::ranges::all_of(shown.open, [&](const Site& s) {
+    return failing.contains(s);
+  });
   shown.report.shows = is_all ? Shows::all : Shows::part;
   return shown;
 }

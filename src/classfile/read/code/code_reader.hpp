@@ -4,7 +4,7 @@
 
 #include <heapsum/classfile/class_file.hpp>
 
-#include "cursor.hpp"
+#include "read/cursor.hpp"
 #include "sources/lookup.hpp"
 
 namespace heapsum::classfile {

@@ -7,8 +7,8 @@
 
 #include <heapsum/classfile/instruction.hpp>
 
-#include "cursor.hpp"
 #include "opcode_table.hpp"
+#include "read/cursor.hpp"
 #include "sources/lookup.hpp"
 
 namespace heapsum::classfile {

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// From the paths of a method that fail to defects: each gets an input, and is told only where replays meet it.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/task/desk.hpp>
+
+#include "ledger.hpp"
+#include "method.hpp"
+
+namespace heapsum::check {
+
+struct Defects {
+  std::vector<report::Defect> confirmed{}, unconfirmed{};
+  Failing failing{};                  // of the confirmed ones, and where they are shown
+  std::set<Site> overflows{};         // of these; the stack may be full at any call
+  std::vector<std::string> doubts{};  // about what failed only on inputs that no calls make
+};
+
+/// Whether recursions that were cut are tried on a virtual machine for a StackOverflowError.
+enum class Recursions : std::uint8_t { left, tried };
+
+Defects defects_of(const task::Task& task, task::Desk& desk, const Ledger& ledger, const Java& java,
+                   Recursions recursions);
+
+/// As the user wrote it.
+report::PlaceInSource place_of(const task::Task& task, syntax::ExprId at);
+
+}  // namespace heapsum::check

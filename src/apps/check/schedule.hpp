@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `heapsum check` spends its time on: each method in its share, then those that ran out of it, then higher bounds.
+#pragma once
+
+#include <vector>
+
+#include <heapsum/apps/check/check.hpp>
+
+#include "method.hpp"
+
+namespace heapsum::check {
+
+/// By target.
+std::vector<CheckedMethod> check_all(const programs::Targets& targets, const Settings& settings);
+
+}  // namespace heapsum::check

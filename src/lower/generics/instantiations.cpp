@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "instantiations.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include <fmt/format.h>
+
+namespace heapsum::lower {
+
+std::size_t Instantiations::number_of(const Generic& type) {
+  for (std::size_t i = 0; i < types_.size(); ++i)
+    if (is_same(types_[i].type, type)) return i;
+  Noted added{type};
+  for (std::size_t i = 1; i < types_.size(); ++i)
+    if (parts_.generics.contradict(*types_[i].type, *type)) {
+      types_[i].contrary.push_back(types_.size());
+      added.contrary.push_back(i);
+    }
+  types_.push_back(std::move(added));
+  return types_.size() - 1;
+}
+
+Member Instantiations::noting(const std::string& of, const Generic& type) {
+  const auto [at, is_new] = methods_.try_emplace({of, number_of(type)});
+  if (is_new) {
+    const std::string wish = fmt::format("promised-to-be-typed-{}", methods_.size());
+    at->second = parts_.methods.name(wish, {wish});
+  }
+  return {parts_.classes.made(kConstants).name, at->second, {}};
+}
+
+bool Instantiations::has_contrary(const Generic& type) const {
+  return std::ranges::any_of(
+      types_, [&](const Noted& n) { return !n.contrary.empty() && is_same(n.type, type); });
+}
+
+std::string Instantiations::mark(std::size_t type) {
+  return parts_.fields.added(std::string(kObjectMethods), fmt::format("of-type-{}!", type), "Z",
+                             false);
+}
+
+std::string Instantiations::body(std::size_t type) {
+  const auto is_alone = [](const Noted& n) { return n.contrary.empty(); };
+  if (type == 0 ? std::ranges::all_of(types_, is_alone) : is_alone(types_[type])) return "p0";
+  std::string fits = "true";
+  for (const std::size_t other : types_[type].contrary)
+    fits = fmt::format("((not (it $ {})) and {})", mark(other), fits);
+  return fmt::format(
+      "(if (p0 = null) p0 else (var {0} it := (cast {0} p0) in "
+      "(begin (assume (or {1} (it $ {2}) (it $ {3}))) (it $ {4} := true) p0)))",
+      parts_.classes.class_of_objects(), fits, parts_.fitting.made_by_program(), mark(0),
+      mark(type));
+}
+
+void Instantiations::add_methods() {
+  for (const auto& [key, name] : methods_) {
+    const auto& [of, type] = key;
+    const auto parameter = std::make_shared<classfile::MethodDescriptor>();
+    parameter->parameters.push_back(
+        {classfile::TypeKind::reference, 0, parts_.hierarchy.find(of).name});
+    parts_.methods.add_static(std::string(kConstants), name, parameter,
+                              parts_.classes.type_name(object(of)), body(type));
+  }
+  parts_.methods.add_texts();
+}
+
+}  // namespace heapsum::lower
