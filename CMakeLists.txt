@@ -10,7 +10,7 @@ option(BUILD_SHARED_LIBS "Install the library as a shared one" OFF)
 if(BUILD_SHARED_LIBS)
   set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 endif()
-option(HEAPSUM_SANITIZE "Build with address and undefined-behaviour sanitizers" OFF)
+option(HEAPSUM_WERROR "Treat warnings as errors" OFF)
 option(HEAPSUM_TESTS "Build the tests" ON)
 option(HEAPSUM_BENCH "Build the microbenchmarks" OFF)
 
@@ -22,7 +22,10 @@ if(HEAPSUM_CCACHE)
                                   CCACHE_SLOPPINESS=pch_defines,time_macros ${HEAPSUM_CCACHE})
 endif()
 
-add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
+add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow)
+if(HEAPSUM_WERROR)
+  add_compile_options(-Werror)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 at -O3 sees both where they are not: in moves of std::variant, in sums of strings.
   add_compile_options(-Wno-maybe-uninitialized -Wno-restrict)
@@ -31,16 +34,12 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-subobject-linkage)
   endif()
   if(CMAKE_UNITY_BUILD AND CMAKE_BUILD_TYPE STREQUAL "Release")
-    # Of a standard library that is precompiled it sees impossible sizes in sums of strings. The debug build asks for all three.
+    # Of a standard library that is precompiled it sees impossible sizes in sums of strings. The preset "apart" asks for all three.
     add_compile_options(-Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread)
     add_compile_options(-fpch-preprocess)  # ccache needs it for precompiled headers
     # The compiler's garbage collection takes a tenth of its time and finds little. Begun at 1 GB, the largest file takes 1.6.
     add_compile_options(--param=ggc-min-heapsize=1000000)
   endif()
-endif()
-if(HEAPSUM_SANITIZE)
-  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
-  add_link_options(-fsanitize=address,undefined)
 endif()
 
 find_package(fmt REQUIRED)
@@ -124,7 +123,7 @@ include(cmake/install.cmake)
 include(cmake/package.cmake)
 
 if(HEAPSUM_TESTS)
-  enable_testing()
+  include(cmake/variants.cmake)
   add_subdirectory(proofs-tests)
 endif()
 if(HEAPSUM_BENCH)

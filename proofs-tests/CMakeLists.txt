@@ -1,25 +1,114 @@
-# One executable a test file; the folder says what kind of claim it proves (see README.md).
-set(CMAKE_UNITY_BUILD OFF)  # each test is of one file
+# One executable for each kind of claim (see README.md). The files of a folder are compiled as one, so each test file has a
+# namespace of its own. Targets: `tests`, and `sanitized_tests` for the same tests with the sanitized modules.
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+find_program(HEAPSUM_LLD ld.lld)
+if(HEAPSUM_LLD)
+  add_link_options(-fuse-ld=lld)
+endif()
 
-file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cpp rules/steps/*.cpp)
-add_library(test_support STATIC ${support})
-target_include_directories(test_support PUBLIC support rules)
-# Headers of the solver name each other from their room.
-set_property(SOURCE laws/numbers/repair_test.cpp laws/numbers/small_sets_test.cpp PROPERTY INCLUDE_DIRECTORIES ${PROJECT_SOURCE_DIR}/src/solver)
-set_property(SOURCE support/tool_run.cpp PROPERTY COMPILE_DEFINITIONS
-             HEAPSUM_ROOT="${PROJECT_SOURCE_DIR}" HEAPSUM_BINARY="${PROJECT_BINARY_DIR}/heapsum")
-target_link_libraries(test_support PUBLIC heapsum_cli heapsum_api heapsum_counting nlohmann_json::nlohmann_json GTest::gtest
-                                          rapidcheck rapidcheck_gtest)
+set(in_process unit rules laws theorems papers)
+set(end_to_end cli java)
+set(folders_of_cli browser install fuzz)
 
-file(GLOB_RECURSE tests CONFIGURE_DEPENDS *_test.cpp)
-foreach(file IN LISTS tests)
-  get_filename_component(name ${file} NAME_WE)
-  add_executable(${name} ${file})
-  target_link_libraries(${name} PRIVATE test_support GTest::gtest_main)
-  add_dependencies(${name} heapsum)
-  add_test(NAME ${name} COMMAND ${name})
-  set_tests_properties(${name} PROPERTIES TIMEOUT 900 ENVIRONMENT "RC_PARAMS=seed=20160117")
+add_library(test_headers INTERFACE)
+target_include_directories(test_headers INTERFACE support rules ${PROJECT_SOURCE_DIR}/include)
+target_compile_options(test_headers INTERFACE ${HEAPSUM_CHECKS})
+target_link_libraries(test_headers INTERFACE fmt::fmt nlohmann_json::nlohmann_json GTest::gtest rapidcheck rapidcheck_gtest)
+
+# add_test_objects(NAME LEVEL SOURCES...): LEVEL is O1 for code that computes, and O0 for code that only calls and compares.
+function(add_test_objects name level)
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${ARGN})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+  target_compile_options(${name} PRIVATE -${level})
+  target_link_libraries(${name} PRIVATE test_headers)
+  if(CMAKE_UNITY_BUILD)
+    target_precompile_headers(${name} REUSE_FROM test_pch_${level})
+  endif()
+  foreach(source IN LISTS ARGN)
+    get_filename_component(folder ${source} DIRECTORY)
+    file(RELATIVE_PATH folder ${CMAKE_CURRENT_SOURCE_DIR} ${folder})
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+  endforeach()
+endfunction()
+
+# Only libraries are precompiled: no edit in this tree makes the header stale.
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+foreach(level O0 O1)
+  add_library(test_pch_${level} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+  target_compile_options(test_pch_${level} PRIVATE -${level})
+  target_link_libraries(test_pch_${level} PRIVATE test_headers)
+  target_precompile_headers(test_pch_${level} PRIVATE
+    <algorithm> <chrono> <deque> <filesystem> <fstream> <functional> <map> <random> <regex> <set> <span> <thread>
+    <unordered_map> <unordered_set> <variant> <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <gtest/gtest.h> <rapidcheck.h>)
 endforeach()
-add_dependencies(install_test heapsum_library)
+
+file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cpp)
+add_test_objects(test_support O1 ${support})
+# The one file that knows where the tree is, so that the compiler cache serves all others to every checkout.
+set_source_files_properties(support/tool_run.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_DEFINITIONS
+  "HEAPSUM_ROOT=\"${PROJECT_SOURCE_DIR}\";HEAPSUM_BINARY=\"${PROJECT_BINARY_DIR}/heapsum\"")
+
+# These laws are about templates, whose code is in the test's object file. The sanitizers must see that file.
+file(GLOB template_laws laws/persistent_vector_test.cpp laws/sparse_table_test.cpp laws/index_table_test.cpp)
+add_library(template_laws_sanitized OBJECT EXCLUDE_FROM_ALL ${template_laws})
+target_compile_options(template_laws_sanitized PRIVATE -O1 -g1 ${HEAPSUM_SANITIZERS})
+target_link_libraries(template_laws_sanitized PRIVATE test_headers)
+add_test_objects(template_laws_checked O1 ${template_laws})
+
+foreach(kind IN LISTS in_process end_to_end)
+  set(patterns ${kind} ${folders_of_${kind}})
+  list(TRANSFORM patterns APPEND /*_test.cpp)
+  if(kind STREQUAL "rules")
+    list(APPEND patterns rules/steps/*.cpp)
+  endif()
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+  list(REMOVE_ITEM sources ${template_laws})
+  set(level O0)
+  if(kind MATCHES "laws|theorems")
+    set(level O1)
+  endif()
+  add_test_objects(${kind}_objects ${level} ${sources})
+endforeach()
+# Headers of the solver name each other from their module.
+target_include_directories(laws_objects PRIVATE ${PROJECT_SOURCE_DIR}/src/solver)
+
+# add_tests(TARGET VARIANT BINARY_TARGET FOLDER): an executable of each kind in FOLDER of the build, and the list of their cases
+# for CTest. The linker keeps the first copy of an inline function, so the tests' own objects come last.
+function(add_tests target variant binary folder)
+  set(folder ${PROJECT_BINARY_DIR}/${folder})
+  set(lists "")
+  foreach(kind IN LISTS in_process end_to_end)
+    set(name ${kind}_${variant})
+    set(label in-process)
+    set(objects "")
+    if(kind IN_LIST end_to_end)
+      set(label end-to-end)
+    endif()
+    if(label STREQUAL "in-process" OR variant STREQUAL "sanitized")
+      set(objects ${HEAPSUM_${variant}_OBJECTS})
+    endif()
+    if(kind STREQUAL "laws")
+      list(APPEND objects $<TARGET_OBJECTS:template_laws_${variant}>)
+    endif()
+    add_executable(${name} EXCLUDE_FROM_ALL ${objects} $<TARGET_OBJECTS:test_support> $<TARGET_OBJECTS:${kind}_objects>)
+    set_target_properties(${name} PROPERTIES OUTPUT_NAME ${kind} RUNTIME_OUTPUT_DIRECTORY ${folder} LINKER_LANGUAGE CXX)
+    target_link_libraries(${name} PRIVATE heapsum_cli heapsum_api heapsum_counting test_headers GTest::gtest_main)
+    target_link_options(${name} PRIVATE ${HEAPSUM_${variant}_LINK})
+    # Some cases are made from files, so the list is written at every build.
+    add_custom_target(${name}_cases
+      COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/testing/list_cases.py $<TARGET_FILE:${name}>
+              --label ${label} --binary $<TARGET_FILE:${binary}> --cache ${PROJECT_BINARY_DIR}/user-cache
+      DEPENDS ${binary})
+    list(APPEND targets ${name}_cases)
+    string(APPEND lists "include(${kind}.cmake OPTIONAL)\n")
+  endforeach()
+  add_dependencies(cli_${variant}_cases heapsum_library)
+  add_custom_target(${target})
+  add_dependencies(${target} ${targets})
+  file(CONFIGURE OUTPUT ${folder}/CTestTestfile.cmake CONTENT "${lists}")
+endfunction()
+
+add_tests(tests checked heapsum tests)
+add_tests(sanitized_tests sanitized heapsum_sanitized_binary sanitized-tests)

@@ -4,7 +4,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::browser_test {
 namespace {
 
 TEST(Browser, DoesWithPagesWhatTheirDocumentSays) {
@@ -15,4 +15,4 @@ TEST(Browser, DoesWithPagesWhatTheirDocumentSays) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::browser_test

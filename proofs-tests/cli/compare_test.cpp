@@ -11,7 +11,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::compare_test {
 namespace {
 
 using nlohmann::json;
@@ -314,4 +314,4 @@ TEST(CompareJson, IsValidAndTheSchemaRefusesFiguresThatAreNotThere) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::compare_test

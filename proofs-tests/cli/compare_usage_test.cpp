@@ -6,7 +6,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::compare_usage_test {
 namespace {
 
 const std::string kContains = "examples/lists/contains.javalite";
@@ -151,4 +151,4 @@ TEST_F(ComparePlotDrawn, AFullDiskIsAnError) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::compare_usage_test

@@ -7,7 +7,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::diff_test {
 namespace {
 
 const std::string kSwap = "examples/aliasing/swap.javalite";
@@ -108,4 +108,4 @@ TEST(Diff, WrongUsageIsOneAndBadProgramsAreTwo) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::diff_test

@@ -17,7 +17,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::documents_test {
 namespace {
 
 struct Command {
@@ -132,4 +132,4 @@ TEST(Documents, EveryCommandPrintsWhatIsShownAndWritesNothingIntoTheSources) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::documents_test

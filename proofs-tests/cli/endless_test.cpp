@@ -8,7 +8,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::endless_test {
 namespace {
 
 const char* const kRounds = R"((((class N ([N next] [int count])
@@ -104,4 +104,4 @@ TEST(Endless, AStarBoundsTheClassesThatAreNotNamed) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::endless_test

@@ -8,7 +8,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::exceptions_test {
 namespace {
 
 using nlohmann::json;
@@ -108,4 +108,4 @@ TEST(Exceptions, TwoPoliciesThrowAlike) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::exceptions_test

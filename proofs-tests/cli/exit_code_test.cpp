@@ -9,7 +9,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::exit_code_test {
 namespace {
 
 const std::string kContains = "examples/lists/contains.javalite";
@@ -159,4 +159,4 @@ TEST(BadInput, StaticFieldsOfAHeapThatAreNone) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::exit_code_test

@@ -4,7 +4,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::few_questions_test {
 
 namespace {
 
@@ -19,4 +19,4 @@ TEST(Questions, DeadAliasesAreNotLookedForWhereAllLive) {
 
 }  // namespace
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::few_questions_test

@@ -10,7 +10,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::floats_test {
 namespace {
 
 using nlohmann::json;
@@ -106,4 +106,4 @@ TEST(Floats, EveryPolicyDoesTheSame) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::floats_test

@@ -8,7 +8,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::formats_test {
 namespace {
 
 using nlohmann::json;
@@ -128,4 +128,4 @@ TEST(Dot, OfEveryExampleIsAPicture) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::formats_test

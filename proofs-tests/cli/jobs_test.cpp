@@ -5,7 +5,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::jobs_test {
 namespace {
 
 const char* const kContains = "examples/lists/contains.javalite";
@@ -53,4 +53,4 @@ TEST(Jobs, NoneOrTooManyIsAMistake) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::jobs_test

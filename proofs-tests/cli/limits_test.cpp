@@ -7,7 +7,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::limits_test {
 namespace {
 
 using nlohmann::json;
@@ -90,4 +90,4 @@ TEST(Scope, BoundsTheObjectsOfAClass) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::limits_test

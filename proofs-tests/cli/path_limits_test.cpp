@@ -10,7 +10,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::path_limits_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -186,4 +186,4 @@ TEST(PathLimits, TheProfileFindsEachDefectOfItsExamplesAndOfStudents) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::path_limits_test

@@ -13,7 +13,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::same_bytes_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -128,4 +128,4 @@ TEST(SameBytes, OfPoliciesInLockStepEachTime) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::same_bytes_test

@@ -8,7 +8,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::scheduler_test {
 namespace {
 
 using nlohmann::json;
@@ -54,4 +54,4 @@ TEST(Scheduler, LazyAndSummaryDoTheSameSteps) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::scheduler_test

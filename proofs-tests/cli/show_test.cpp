@@ -6,7 +6,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::show_test {
 namespace {
 
 bool has(const std::string& text, const std::string& words) {
@@ -128,4 +128,4 @@ TEST(Show, PrintsTheJdksClasses) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::show_test

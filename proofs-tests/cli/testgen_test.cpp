@@ -10,7 +10,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::testgen_test {
 namespace {
 
 std::string content(const std::string& file) {
@@ -128,4 +128,4 @@ TEST(Testgen, RefusesWhatMakesNoSense) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::testgen_test

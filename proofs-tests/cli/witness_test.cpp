@@ -7,7 +7,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::witness_test {
 namespace {
 
 using nlohmann::json;
@@ -79,4 +79,4 @@ TEST(Witness, OfAConcreteRunIsItsInput) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::witness_test

@@ -10,7 +10,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::corpus_test {
 namespace {
 
 std::vector<std::string> corpus(const std::string& kind) {
@@ -48,4 +48,4 @@ TEST(Corpus, OfHeapsEndsWithAnAnswerOrAPlacedError) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::corpus_test

@@ -7,7 +7,7 @@
 #include "java/marked_defects.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::artemis_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -67,4 +67,4 @@ TEST(Artemis, WhatIsGuardedIsSafeOrOnlyCut) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::artemis_test

@@ -6,7 +6,7 @@
 #include "java/java_tests.hpp"
 #include "java/marked_defects.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::faults_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -66,4 +66,4 @@ TEST(Faults, TheOriginalsAreWithoutReport) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::faults_test

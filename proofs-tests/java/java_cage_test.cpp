@@ -13,7 +13,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_cage_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -205,4 +205,4 @@ TEST_F(JavaCage, TestsHarmNobody) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_cage_test

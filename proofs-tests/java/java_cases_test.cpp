@@ -10,7 +10,7 @@
 #include "java/right_answers.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_cases_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -37,4 +37,4 @@ INSTANTIATE_TEST_SUITE_P(Inputs, Cases,
                          name_of_file);
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_cases_test

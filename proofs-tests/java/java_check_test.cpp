@@ -11,7 +11,7 @@
 #include "java/java_programs.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_check_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -346,4 +346,4 @@ TEST(JavaCheck, StartsInConstructorsThatDoSomethingWithArguments) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_check_test

@@ -9,7 +9,7 @@
 #include "java/java_programs.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_diff_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -56,4 +56,4 @@ TEST(JavaPlaces, ModelsSayThatTheyAreNone) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_diff_test

@@ -8,7 +8,7 @@
 #include "java/java_programs.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_identity_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -157,4 +157,4 @@ TEST(Identity, IsNotShownAsAField) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_identity_test

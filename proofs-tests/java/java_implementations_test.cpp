@@ -10,7 +10,7 @@
 #include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_implementations_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -177,4 +177,4 @@ TEST(JavaImplementations, AreWhole) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_implementations_test

@@ -18,7 +18,7 @@
 
 #include "java/java_tools.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_library_test {
 namespace {
 
 // Of 3 699 methods in JDK 17 every seventh: lowering them all takes a minute and a half.
@@ -76,4 +76,4 @@ TEST(JavaLibrary, MethodsAreLoweredToProgramsThatReadBack) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_library_test

@@ -8,7 +8,7 @@
 #include "generate/java_maker.hpp"
 #include "java/java_programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_random_test {
 namespace {
 
 constexpr std::size_t kClasses = 100, kMethods = 10, kInputs = 2;
@@ -30,4 +30,4 @@ TEST(JavaRandom, MethodsGiveWhatJavaGives) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_random_test

@@ -12,7 +12,7 @@
 #include "modes.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_run_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -226,4 +226,4 @@ TEST(JavaRun, ComplaintsSayWhatIsWanted) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_run_test

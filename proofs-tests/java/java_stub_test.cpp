@@ -12,7 +12,7 @@
 #include "java/java_programs.hpp"
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_stub_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -267,4 +267,4 @@ TEST(JavaStub, WhatNoSourceCanHaveIsLeftOut) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_stub_test

@@ -14,7 +14,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_tasks_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -85,4 +85,4 @@ INSTANTIATE_TEST_SUITE_P(Java, Strings,
                          name_of_file);
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_tasks_test

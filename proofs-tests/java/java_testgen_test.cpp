@@ -7,7 +7,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_testgen_test {
 namespace {
 
 class Structure : public ::testing::TestWithParam<const char*> {};
@@ -164,4 +164,4 @@ TEST(JavaTestgen, WhatJavacRefusesTakesNoOtherTestWithIt) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_testgen_test

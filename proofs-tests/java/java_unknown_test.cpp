@@ -10,7 +10,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_unknown_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -188,4 +188,4 @@ TEST(JavaUnknown, TheClassIsWrittenAsSourceAndAsAJar) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_unknown_test

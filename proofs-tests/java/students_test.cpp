@@ -9,7 +9,7 @@
 #include "java/java_tools.hpp"
 #include "java/marked_defects.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::students_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -54,4 +54,4 @@ TEST(Students, WhatOnlyLooksWrongIsNotReported) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::students_test

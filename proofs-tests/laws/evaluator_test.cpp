@@ -12,7 +12,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::evaluator_test {
 namespace {
 
 using guard::Formula;
@@ -162,4 +162,4 @@ TEST(Evaluation, OfATermOfGreatDepth) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::evaluator_test

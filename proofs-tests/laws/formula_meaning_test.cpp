@@ -15,7 +15,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::formula_meaning_test {
 namespace {
 
 using guard::Formula;
@@ -289,4 +289,4 @@ TEST_F(FormulaFolding, ComparingACaseWithAnUnknownIsKept) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::formula_meaning_test

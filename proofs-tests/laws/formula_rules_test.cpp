@@ -15,7 +15,7 @@
 #include "generate/formula_gen.hpp"
 #include "plain_z3.hpp"
 
-namespace heapsum {
+namespace heapsum::formula_rules_test {
 namespace {
 
 using guard::ConjunctionRule;
@@ -199,4 +199,4 @@ TEST(FormulaRulesAtAnyDepth, AChainOfExclusionsIsWalkedByALoop) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::formula_rules_test

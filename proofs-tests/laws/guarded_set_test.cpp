@@ -15,7 +15,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::guarded_set_test {
 namespace {
 
 using guard::Formula;
@@ -129,4 +129,4 @@ TEST(AnyGuardedSet, ACopyKeepsItsCells) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::guarded_set_test

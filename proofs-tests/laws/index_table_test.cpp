@@ -9,7 +9,7 @@
 #include <rapidcheck.h>
 #include <heapsum/base/index_table.hpp>
 
-namespace heapsum {
+namespace heapsum::index_table_test {
 namespace {
 
 TEST(IndexTables, AgreeWithAMapWhateverTheHashes) {
@@ -32,4 +32,4 @@ TEST(IndexTables, AgreeWithAMapWhateverTheHashes) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::index_table_test

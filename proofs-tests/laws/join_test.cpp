@@ -15,7 +15,7 @@
 #include "judge/represents.hpp"
 #include "theorem.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::join_test {
 namespace {
 
 using explore::Merge;
@@ -145,4 +145,4 @@ TEST(JoinLaws, NoHeapIsGainedOrLostWhicheverSideComesFirst) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::join_test

@@ -11,7 +11,7 @@
 #include <rapidcheck.h>
 #include <nlohmann/json.hpp>
 
-namespace heapsum::report {
+namespace heapsum::report::json_line_test {
 namespace {
 
 using nlohmann::json;
@@ -146,4 +146,4 @@ TEST(JsonLine, LeavesAGapForWhatIsKnownLater) {
 }
 
 }  // namespace
-}  // namespace heapsum::report
+}  // namespace heapsum::report::json_line_test

@@ -16,7 +16,7 @@
 #include <heapsum/base/check.hpp>
 #include <heapsum/base/match.hpp>
 
-namespace heapsum {
+namespace heapsum::least_conditions_test {
 namespace {
 
 using guard::Formula;
@@ -239,4 +239,4 @@ TEST_F(LeastConditions, AreEquivalentToWhatWasGiven) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::least_conditions_test

@@ -11,7 +11,7 @@
 #include <rapidcheck.h>
 #include <heapsum/base/persistent_vector.hpp>
 
-namespace heapsum {
+namespace heapsum::persistent_vector_test {
 namespace {
 
 using Vector = PersistentVector<std::string>;
@@ -30,13 +30,13 @@ std::ostream& operator<<(std::ostream& out, const Act& act) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::persistent_vector_test
 
 template <>
-struct rc::Arbitrary<heapsum::Act> {
-  static Gen<heapsum::Act> arbitrary() {
-    using heapsum::Act;
-    using heapsum::Verb;
+struct rc::Arbitrary<heapsum::persistent_vector_test::Act> {
+  static Gen<heapsum::persistent_vector_test::Act> arbitrary() {
+    using heapsum::persistent_vector_test::Act;
+    using heapsum::persistent_vector_test::Verb;
     const auto number = gen::inRange<std::uint32_t>(0, 1000);
     const auto verb = gen::element(Verb::append, Verb::append, Verb::append_many, Verb::update,
                                    Verb::update, Verb::copy, Verb::assign, Verb::drop);
@@ -45,7 +45,7 @@ struct rc::Arbitrary<heapsum::Act> {
   }
 };
 
-namespace heapsum {
+namespace heapsum::persistent_vector_test {
 namespace {
 
 /// A persistent vector and what it should be.
@@ -174,4 +174,4 @@ TEST(PersistentVectors, ElementsAreFreedWithTheLastVectorThatHoldsThem) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::persistent_vector_test

@@ -11,7 +11,7 @@
 #include "generate/program_generator.hpp"
 #include "generate/program_outline.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::printer_parser_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -75,4 +75,4 @@ RC_GTEST_PROP(ProgramGenerator, TheCoreVocabularyMakesCorePrograms, ()) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::printer_parser_test

@@ -10,7 +10,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::settled_test {
 namespace {
 
 using guard::Formula;
@@ -111,4 +111,4 @@ TEST_F(SettledPath, OfAFormulaOfGreatDepth) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::settled_test

@@ -11,7 +11,7 @@
 #include <rapidcheck.h>
 #include <heapsum/base/sparse_table.hpp>
 
-namespace heapsum {
+namespace heapsum::sparse_table_test {
 namespace {
 
 TEST(SparseTables, AgreeWithAMapWhereAbsentIsTheDefault) {
@@ -65,4 +65,4 @@ TEST(SparseTables, NothingIsSetAtFirstAndNothingAfterClearing) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::sparse_table_test

@@ -14,7 +14,7 @@
 
 #include "published.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::acyclic_contains_test {
 namespace {
 
 const char* const kProgram = R"((((class Val () ())
@@ -63,4 +63,4 @@ TEST(AcyclicContains, HasTheFlowsOfTheFormulaForLongListsToo) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::acyclic_contains_test

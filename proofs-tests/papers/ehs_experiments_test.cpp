@@ -12,7 +12,7 @@
 
 #include "experiments.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::ehs_experiments_test {
 namespace {
 
 Bounds levels(std::uint32_t k) { return {.k = k, .unwind = k + 1, .scope = {}}; }
@@ -106,4 +106,4 @@ TEST(EhsLinkedListAssumedAcyclic, LazyTellsApartWhichElementsAreTheSame) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::ehs_experiments_test

@@ -18,7 +18,7 @@
 
 #include "published.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::ehs_linked_list_test {
 namespace {
 
 using guard::Terms;
@@ -149,4 +149,4 @@ TEST(EhsLinkedList, TheSummaryGrowsByOneReferenceAField) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::ehs_linked_list_test

@@ -17,7 +17,7 @@
 #include "programs.hpp"
 #include "published.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::ehs_partly_written_field_test {
 namespace {
 
 using guard::Terms;
@@ -128,4 +128,4 @@ TEST(PartlyWrittenField, IsReadRightAtEveryBound) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::ehs_partly_written_field_test

@@ -17,7 +17,7 @@
 #include "javalite_text.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::korat_test {
 namespace {
 
 explore::Census trees_of(std::uint32_t nodes) {
@@ -44,4 +44,4 @@ TEST(Korat, BinaryTreesHaveThePublishedStructuresAndCandidates) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::korat_test

@@ -12,7 +12,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::names_test {
 namespace {
 
 struct Row {
@@ -106,4 +106,4 @@ TEST(Names, ARowThatIsMissingIsNoticed) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::names_test

@@ -14,7 +14,7 @@
 #include "javalite_text.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::policy_order_test {
 namespace {
 
 using semantics::PolicyName;
@@ -75,4 +75,4 @@ TEST(PolicyOrder, LaterDecisionsMakeFewerPathsOnEveryExample) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::policy_order_test

@@ -8,7 +8,7 @@
 #include "probability/tables.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::probability_examples_test {
 namespace {
 
 std::map<std::string, std::string> inputs_by_value(const nlohmann::json& found) {
@@ -61,4 +61,4 @@ TEST(ThesisExamples, AFragmentWhoseConditionsDependHasFourKindsOfPaths) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::probability_examples_test

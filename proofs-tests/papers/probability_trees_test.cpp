@@ -11,7 +11,7 @@
 #include "java/java_tools.hpp"
 #include "probability/tables.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::probability_trees_test {
 namespace {
 
 const std::string kTree = "examples/probability/SearchTree.java";
@@ -91,4 +91,4 @@ TEST(SearchTreeProbabilities, OfAllGraphsAreOfAsManyInputsAsTheThesisHas) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::probability_trees_test

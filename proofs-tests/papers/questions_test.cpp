@@ -19,7 +19,7 @@
 #include "javalite_text.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::questions_test {
 namespace {
 
 using semantics::InputHeap;
@@ -174,4 +174,4 @@ TEST_P(Questions, AnUnknownStringMayBeTheConstant) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::questions_test

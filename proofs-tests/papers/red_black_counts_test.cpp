@@ -11,7 +11,7 @@
 #include "laws/number_question.hpp"
 #include "probability/tables.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::red_black_counts_test {
 namespace {
 
 using counting::Integer;
@@ -86,4 +86,4 @@ TEST(RedBlackCounts, AreThoseOfTheRecursion) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::red_black_counts_test

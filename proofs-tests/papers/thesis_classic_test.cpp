@@ -11,7 +11,7 @@
 #include "java/java_tools.hpp"
 #include "probability/tables.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::thesis_classic_test {
 namespace {
 
 const std::string kTree = "examples/probability/SearchTree.java";
@@ -101,4 +101,4 @@ TEST(ThesisClassic, EveryCellOfTheTablesOfSymbolicValuesIsReproduced) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::thesis_classic_test

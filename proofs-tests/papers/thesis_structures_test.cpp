@@ -13,7 +13,7 @@
 #include "java/java_tools.hpp"
 #include "probability/tables.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::thesis_structures_test {
 namespace {
 
 const std::string kTree = "examples/probability/BoundedTree.java";
@@ -192,4 +192,4 @@ TEST(ThesisStructures, SwapNodeHasItsFixedProbabilities) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::thesis_structures_test

@@ -10,7 +10,7 @@
 #include "steps/step_check.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::rules_test {
 namespace {
 
 using std::filesystem::path;
@@ -64,4 +64,4 @@ TEST(RuleFolders, HaveACaseInWhichTheRuleFiresAndOneInWhichItDoesNot) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::rules_test

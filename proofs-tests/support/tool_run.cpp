@@ -5,6 +5,7 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <fstream>
 #include <sstream>
 #include <thread>
@@ -65,8 +66,14 @@ ToolRun run_process(std::vector<std::string> arguments, const std::string& input
   return {code, content(out.name()), content(err.name())};
 }
 
+/// The binary of this build, unless the environment names another.
+std::string binary() {
+  const char* named = std::getenv("HEAPSUM_BINARY");
+  return named != nullptr ? named : HEAPSUM_BINARY;
+}
+
 std::vector<std::string> with_binary(const std::vector<std::string>& arguments) {
-  std::vector<std::string> all{HEAPSUM_BINARY};
+  std::vector<std::string> all{binary()};
   all.insert(all.end(), arguments.begin(), arguments.end());
   return all;
 }
@@ -95,7 +102,7 @@ ToolRun heapsum_interrupted(const std::vector<std::string>& arguments, int milli
 }
 
 ToolRun shell(const std::string& line) {
-  const std::string folder = std::filesystem::path(HEAPSUM_BINARY).parent_path().string();
+  const std::string folder = std::filesystem::path(binary()).parent_path().string();
   return run_process({"/bin/bash", "-c", "PATH=" + folder + ":$PATH; set -o pipefail; " + line}, {},
                      0);
 }

@@ -18,7 +18,7 @@
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::bisimulation_test {
 namespace {
 
 using guard::Terms;
@@ -236,4 +236,4 @@ TEST(RandomBisimulation, HoldsOnRandomProgramsWithIntegers) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::bisimulation_test

@@ -19,7 +19,7 @@
 #include "judge/judge.hpp"
 #include "theorem.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::calls_by_contract_random_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -136,4 +136,4 @@ TEST(CallsByContract, CoverRunsWithSubclassesExceptionsAndArraysToo) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::calls_by_contract_random_test

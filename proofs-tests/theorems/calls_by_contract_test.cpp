@@ -11,7 +11,7 @@
 
 #include "exploring.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::calls_by_contract_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -230,4 +230,4 @@ TEST(CallsByContract, MayEndByAnExceptionThatTheContractNames) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::calls_by_contract_test

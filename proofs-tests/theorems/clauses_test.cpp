@@ -14,7 +14,7 @@
 #include "judge/judge.hpp"
 #include "judge/represents.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::clauses_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -173,4 +173,4 @@ INSTANTIATE_TEST_SUITE_P(Programs, Contracts, ::testing::ValuesIn(kCases),
                          });
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::clauses_test

@@ -21,7 +21,7 @@
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::completions_test {
 namespace {
 
 using semantics::Config;
@@ -347,4 +347,4 @@ TEST(RandomAgain, APathTakesItselfAgain) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::completions_test

@@ -9,7 +9,7 @@
 #include "exactness.hpp"
 #include "theorem.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::exactness_random_test {
 namespace {
 
 TEST(RandomExactness, EveryHeapSatisfiesExactlyOnePathAndEveryPathHasAHeap) {
@@ -51,4 +51,4 @@ INSTANTIATE_TEST_SUITE_P(Policies, RandomLazierExactness,
                          });
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::exactness_random_test

@@ -17,7 +17,7 @@
 #include "judge/represents.hpp"
 #include "programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::exactness_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -249,4 +249,4 @@ TEST(Strings, AnUnknownHasAnyLengthThatIsNotNegative) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::exactness_test

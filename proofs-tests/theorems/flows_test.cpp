@@ -9,7 +9,7 @@
 
 #include "exactness.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::flows_test {
 namespace {
 
 using semantics::PolicyName;
@@ -69,4 +69,4 @@ TEST(RandomFlows, TheFlowsOfLazyAreTheFinalStatesOfSummary) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::flows_test

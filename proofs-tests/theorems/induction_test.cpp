@@ -14,7 +14,7 @@
 #include "exactness.hpp"
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::induction_test {
 namespace {
 
 using semantics::Bound;
@@ -173,4 +173,4 @@ TEST(RandomInduction, WhatIsShownOfARecursionIsTrueOfItsRun) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::induction_test

@@ -14,7 +14,7 @@
 #include "judge/judge.hpp"
 #include "theorem.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::liveness_test {
 namespace {
 
 using semantics::Config;
@@ -128,4 +128,4 @@ TEST(RandomLiveness, OfNumbersAndJumpsWhatIsNotLiveMayHaveAnyValue) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::liveness_test

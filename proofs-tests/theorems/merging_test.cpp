@@ -14,7 +14,7 @@
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::merging_test {
 namespace {
 
 using explore::Merge;
@@ -170,4 +170,4 @@ TEST(Merging, ASearchInAnAcyclicListHasTwoFlowsANodeAndOneMore) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::merging_test

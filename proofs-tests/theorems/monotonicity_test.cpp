@@ -8,7 +8,7 @@
 
 #include "exactness.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::monotonicity_test {
 namespace {
 
 /// Which path of the larger bound goes with which of the smaller one: one with one.
@@ -76,4 +76,4 @@ TEST(RandomMonotonicity, ACompletePathKeepsItsHeapsAtLargerBounds) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::monotonicity_test

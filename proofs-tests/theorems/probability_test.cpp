@@ -18,7 +18,7 @@
 #include "probability/all_inputs.hpp"
 #include "theorem.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::probability_test {
 namespace {
 
 using report::Probabilities;
@@ -274,4 +274,4 @@ TEST(RandomProbabilities, OfProgramsWithNumbersAndClassesAreTheSharesOfInputsOne
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::probability_test

@@ -16,7 +16,7 @@
 #include "judge/represents.hpp"
 #include "programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::region_heaps_test {
 namespace {
 
 using semantics::InputHeap;
@@ -175,4 +175,4 @@ TEST(RegionsTheorem, TheElementsOfAnArrayMayBeInAnotherRegionThanTheArray) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::region_heaps_test

@@ -15,7 +15,7 @@
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/parse.hpp>
 
-namespace heapsum::testing {
+namespace heapsum::testing::segments_test {
 namespace {
 
 using semantics::PolicyName;
@@ -162,4 +162,4 @@ TEST(Segments, LeaveAnErrorOfTheInvariantToBeTold) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::segments_test

@@ -12,7 +12,7 @@
 #include "judge/single_steps.hpp"
 #include "programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::single_steps_test {
 namespace {
 
 using guard::Terms;
@@ -169,4 +169,4 @@ TEST(SingleSteps, Lemma9FailsWhereNewGivesAnObjectOfTheInput) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::single_steps_test

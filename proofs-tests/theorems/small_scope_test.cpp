@@ -11,7 +11,7 @@
 #include "javalite_text.hpp"
 #include "phrases.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::small_scope_test {
 namespace {
 
 /// The core: two classes that point to each other. o, p: not written as null.
@@ -161,4 +161,4 @@ TEST(SmallScope, EveryProgramOfFloatsOfAtMostTwoOperationsIsExact) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::small_scope_test

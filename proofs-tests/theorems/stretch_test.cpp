@@ -14,7 +14,7 @@
 #include "javalite_text.hpp"
 #include "laws/state_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::stretch_test {
 namespace {
 
 using semantics::Config;
@@ -192,4 +192,4 @@ TEST(History, KeepsForcedDecisionsThatAreAskedFor) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::stretch_test

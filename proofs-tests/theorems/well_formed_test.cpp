@@ -15,7 +15,7 @@
 #include "javalite_text.hpp"
 #include "judge/final_heap.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::well_formed_test {
 namespace {
 
 using semantics::Config;
@@ -217,4 +217,4 @@ TEST(RandomDeterminism, TwoRunsHaveTheSamePathsInTheSameOrder) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::well_formed_test

@@ -16,7 +16,7 @@
 #include "javalite_text.hpp"
 #include "programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::wrong_summary_test {
 namespace {
 
 using bisim::Disagreement;
@@ -258,4 +258,4 @@ they disagree
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::wrong_summary_test

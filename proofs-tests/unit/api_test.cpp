@@ -9,7 +9,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::api_test {
 namespace {
 
 using api::Request;
@@ -153,4 +153,4 @@ TEST(Version, IsThatOfTheTool) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::api_test

@@ -19,7 +19,7 @@
 
 #include "java/java_tools.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::cage_test {
 namespace {
 
 using cage::Clock;
@@ -310,4 +310,4 @@ TEST(Scratch, AFolderThatCannotBeWrittenIsAnError) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::cage_test

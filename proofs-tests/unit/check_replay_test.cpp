@@ -6,7 +6,7 @@
 #include <heapsum/apps/check/sites.hpp>
 #include <heapsum/syntax/parse.hpp>
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_replay_test {
 namespace {
 
 using check::Site;
@@ -68,4 +68,4 @@ TEST(Sites, ADivisionOfFloatsCannotFail) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_replay_test

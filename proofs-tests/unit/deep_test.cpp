@@ -25,7 +25,7 @@
 #include "javalite_text.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::deep_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -322,4 +322,4 @@ TEST(Deep, ALoopOfAMillionIterations) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::deep_test

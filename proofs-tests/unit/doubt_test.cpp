@@ -8,7 +8,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::doubt_test {
 namespace {
 
 using guard::Answer;
@@ -76,4 +76,4 @@ TEST(Doubt, IsNotWhereTheOtherSideCannotBe) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::doubt_test

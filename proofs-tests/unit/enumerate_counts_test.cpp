@@ -9,7 +9,7 @@
 
 #include "enumerate/structures.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::enumerate_counts_test {
 namespace {
 
 using semantics::InputHeap;
@@ -178,4 +178,4 @@ TEST(Enumerate, BinaryHeapsInArraysAreAsManyAsTheRecursionSays) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::enumerate_counts_test

@@ -15,7 +15,7 @@
 #include "enumerate/structures.hpp"
 #include "exploring.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::enumerate_test {
 namespace {
 
 using explore::Census;
@@ -213,4 +213,4 @@ TEST(Enumerate, ABudgetStopsItAndSaysHowMuchIsLeft) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::enumerate_test

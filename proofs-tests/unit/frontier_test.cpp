@@ -15,7 +15,7 @@
 #include "javalite_text.hpp"
 #include "programs.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::frontier_test {
 namespace {
 
 using explore::Frontier;
@@ -191,4 +191,4 @@ TEST(Keep, SeveralThreadsDropWhatOneDoes) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::frontier_test

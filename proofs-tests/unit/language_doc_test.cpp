@@ -12,7 +12,7 @@
 #include <heapsum/syntax/parse.hpp>
 
 #include "tool_run.hpp"
-namespace heapsum::testing {
+namespace heapsum::testing::language_doc_test {
 namespace {
 
 constexpr auto kFence = "```";
@@ -75,4 +75,4 @@ TEST(LanguageReference, EveryOperatorOnOneNumberHasAnExample) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::language_doc_test

@@ -12,7 +12,7 @@
 #include "javalite_text.hpp"
 #include "judge/judge.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::live_slots_test {
 namespace {
 
 using semantics::Config;
@@ -98,4 +98,4 @@ TEST(LiveAt, ATryIsWhatComesFinallyAndThen) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::live_slots_test

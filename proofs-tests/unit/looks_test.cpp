@@ -4,7 +4,7 @@
 
 #include <heapsum/semantics/looks.hpp>
 
-namespace heapsum::semantics {
+namespace heapsum::semantics::looks_test {
 
 namespace {
 
@@ -37,4 +37,4 @@ TEST(Looks, ASignIsWorthOneAndNoMore) {
 
 }  // namespace
 
-}  // namespace heapsum::semantics
+}  // namespace heapsum::semantics::looks_test

@@ -7,7 +7,7 @@
 
 #include <heapsum/apps/testgen/test.hpp>
 
-namespace heapsum::testgen {
+namespace heapsum::testgen::testgen_cover_test {
 namespace {
 
 using Sets = std::vector<std::set<Branch>>;
@@ -60,4 +60,4 @@ TEST(TestNames, EqualOnesGetNumbers) {
 }
 
 }  // namespace
-}  // namespace heapsum::testgen
+}  // namespace heapsum::testgen::testgen_cover_test

@@ -7,7 +7,7 @@
 
 #include "check_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_bounds_test {
 namespace {
 
 using nlohmann::json;
@@ -198,4 +198,4 @@ TEST(CheckBounds, WrongWordsAreRefused) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_bounds_test

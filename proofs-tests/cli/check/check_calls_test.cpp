@@ -10,7 +10,7 @@
 #include "check_run.hpp"
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_calls_test {
 namespace {
 
 using nlohmann::json;
@@ -149,4 +149,4 @@ TEST(CheckCalls, AreForJava) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_calls_test

@@ -8,7 +8,7 @@
 
 #include "check_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_contracts_test {
 namespace {
 
 using nlohmann::json;
@@ -189,4 +189,4 @@ TEST(Contracts, MethodsThatCannotBeRunByContractAreRefused) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_contracts_test

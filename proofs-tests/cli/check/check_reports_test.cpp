@@ -14,7 +14,7 @@
 #include "check_run.hpp"
 #include "json_schema.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_reports_test {
 namespace {
 
 using nlohmann::json;
@@ -153,4 +153,4 @@ TEST(Check, WrongUsageIsOne) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_reports_test

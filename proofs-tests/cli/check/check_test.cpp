@@ -9,7 +9,7 @@
 
 #include "check_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::check_test {
 namespace {
 
 using nlohmann::json;
@@ -211,4 +211,4 @@ TEST(Check, OneDefectForEachKindAndPlace) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::check_test

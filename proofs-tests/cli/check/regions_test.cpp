@@ -7,7 +7,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::regions_test {
 namespace {
 
 ToolRun checked_text(const std::string& text, std::vector<std::string> options) {
@@ -45,4 +45,4 @@ TEST(Regions, DoNotHoldOfWhatACallByContractLeft) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::regions_test

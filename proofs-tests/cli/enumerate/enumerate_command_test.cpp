@@ -9,7 +9,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::enumerate_command_test {
 namespace {
 
 const std::string kTree = "examples/invariants/full-tree.javalite";
@@ -204,4 +204,4 @@ TEST(EnumerateCommand, WrongUsageIsOneAndBadProgramsAreTwo) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::enumerate_command_test

@@ -8,7 +8,7 @@
 #include "java/java_programs.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::assume_static_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -135,4 +135,4 @@ TEST(AssumeStatic, OfJavaIsAnyClassOfTheClassPath) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::assume_static_test

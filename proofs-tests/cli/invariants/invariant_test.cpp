@@ -11,7 +11,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::invariant_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -121,4 +121,4 @@ TEST(Scopes, ThatBoundEveryClassNeedNoK) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::invariant_test

@@ -9,7 +9,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::cases_test {
 namespace {
 
 using nlohmann::json;
@@ -116,4 +116,4 @@ TEST(Cases, AreRefusedWhereThereAreNone) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::cases_test

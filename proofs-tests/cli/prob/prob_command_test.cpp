@@ -10,7 +10,7 @@
 #include "probability/tables.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::prob_command_test {
 namespace {
 
 const std::string kSwap = "examples/probability/swap.javalite";
@@ -199,4 +199,4 @@ TEST(ProbCommand, RangesAreWholeNotEmptyAndOfSomething) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::prob_command_test

@@ -9,7 +9,7 @@
 #include "probability/tables.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::prob_enumerate_test {
 namespace {
 
 struct Invariant {
@@ -58,4 +58,4 @@ TEST(ProbBesideEnumerate, InputsOfJavaAreAsManyAsStructuresArraysAmongThem) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::prob_enumerate_test

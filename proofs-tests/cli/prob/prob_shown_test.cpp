@@ -9,7 +9,7 @@
 #include "probability/tables.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::prob_shown_test {
 namespace {
 
 const std::string kSwap = "examples/probability/swap.javalite";
@@ -165,4 +165,4 @@ TEST(ThesisDecimals, AreCutOffAfterFiveDigits) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::prob_shown_test

@@ -9,7 +9,7 @@
 #include "probability/tables.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::profile_test {
 namespace {
 
 const std::string kTriangle = "examples/probability/triangle.javalite";
@@ -166,4 +166,4 @@ TEST(Profile, WhatDoesNotFitTheProgramIsSaidAtItsPlace) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::profile_test

@@ -12,7 +12,7 @@
 #include "laws/chi_square.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::sample_command_test {
 namespace {
 
 using nlohmann::json;
@@ -219,4 +219,4 @@ TEST(SampleCommand, TestsOfJavaAreCompiledAndPass) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::sample_command_test

@@ -10,7 +10,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::memory_test {
 namespace {
 
 using nlohmann::json;
@@ -127,4 +127,4 @@ TEST(StackOfJava, IsAsDeepAsThatOfAVirtualMachine) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::memory_test

@@ -10,7 +10,7 @@
 
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::stopped_formats_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -150,4 +150,4 @@ TEST(Stopped, NobodyWaitsForTestsOfAllPaths) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::stopped_formats_test

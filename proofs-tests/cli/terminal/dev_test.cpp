@@ -7,7 +7,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::dev_test {
 namespace {
 
 bool says(const std::string& text, const std::string& words) {
@@ -111,4 +111,4 @@ TEST(Dev, ShowsWhatACompilerSays) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::dev_test

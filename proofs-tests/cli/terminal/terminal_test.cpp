@@ -7,7 +7,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::terminal_test {
 namespace {
 
 bool says(const std::string& text, const std::string& words) {
@@ -88,4 +88,4 @@ TEST(Interrupt, SeveralAtOnceAreOneAndALaterOneKills) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::terminal_test

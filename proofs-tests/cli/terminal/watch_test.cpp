@@ -7,7 +7,7 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::watch_test {
 namespace {
 
 const std::string kGood = "(((class C () ((bool m [C a] (a = a))))) (C m))";
@@ -62,4 +62,4 @@ TEST(Watch, NeedsAFile) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::watch_test

@@ -7,7 +7,7 @@
 
 #include "pages.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::completion_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -126,4 +126,4 @@ TEST(Completion, IsRefusedForAShellThatThereIsNot) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::completion_test

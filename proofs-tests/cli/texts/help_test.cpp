@@ -6,7 +6,7 @@
 
 #include "pages.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::help_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -81,4 +81,4 @@ TEST(Lines, AreFilledAndBrokenAtSpaces) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::help_test

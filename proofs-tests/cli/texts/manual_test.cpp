@@ -7,7 +7,7 @@
 #include "java/java_tools.hpp"
 #include "pages.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::manual_test {
 namespace {
 
 /// Without the signs of roff.
@@ -75,4 +75,4 @@ TEST(Manual, IsRefusedWhereThereIsNone) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::manual_test

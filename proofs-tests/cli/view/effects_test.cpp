@@ -9,7 +9,7 @@
 #include "json_schema.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::effects_test {
 namespace {
 
 using nlohmann::json;
@@ -103,4 +103,4 @@ TEST(Effects, OfJavaNeedAnEntry) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::effects_test

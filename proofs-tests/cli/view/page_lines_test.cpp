@@ -8,7 +8,7 @@
 
 #include "page_parts.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::page_lines_test {
 namespace {
 
 using nlohmann::json;
@@ -69,4 +69,4 @@ TEST(Page, OfACutPathHasNoLineBeyondTheCut) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::page_lines_test

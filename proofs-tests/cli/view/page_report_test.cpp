@@ -11,7 +11,7 @@
 #include "java/java_tools.hpp"
 #include "page_parts.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::page_report_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -109,4 +109,4 @@ TEST(PageBeside, IsRefusedWhereItCannotBe) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::page_report_test

@@ -9,7 +9,7 @@
 
 #include "page_parts.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::page_size_test {
 namespace {
 
 using nlohmann::json;
@@ -83,4 +83,4 @@ TEST(Page, IsWrittenAsPathsCome) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::page_size_test

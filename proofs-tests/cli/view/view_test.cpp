@@ -12,7 +12,7 @@
 #include "json_schema.hpp"
 #include "page_parts.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::view_test {
 namespace {
 
 using nlohmann::json;
@@ -243,4 +243,4 @@ TEST(Page, OfAStoppedRunIsWhole) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::view_test

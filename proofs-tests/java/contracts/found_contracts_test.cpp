@@ -10,7 +10,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::found_contracts_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -207,4 +207,4 @@ TEST(FoundContracts, AreOfJavaAlone) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::found_contracts_test

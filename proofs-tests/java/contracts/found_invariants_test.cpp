@@ -11,7 +11,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::found_invariants_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -206,4 +206,4 @@ TEST(FoundInvariants, AreForSourcesOfClassesWithObjects) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::found_invariants_test

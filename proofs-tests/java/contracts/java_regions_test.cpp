@@ -8,7 +8,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_regions_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -138,4 +138,4 @@ TEST(JavaRegions, ThatNothingHasAreRefused) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_regions_test

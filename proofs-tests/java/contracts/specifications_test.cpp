@@ -9,7 +9,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::specifications_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -232,4 +232,4 @@ TEST(ContractsAsOracle, GiveTestsThatPassWithMocksAndFrames) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::specifications_test

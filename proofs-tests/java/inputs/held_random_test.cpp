@@ -13,7 +13,7 @@
 #include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::held_random_test {
 namespace {
 
 constexpr int kClasses = 200;
@@ -213,4 +213,4 @@ TEST(Held, FactsAreTrueWheneverOtherCodeRuns) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::held_random_test

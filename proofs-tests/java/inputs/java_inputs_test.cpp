@@ -7,7 +7,7 @@
 #include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_inputs_test {
 namespace {
 
 bool has(const std::string& text, const std::string& words) {
@@ -268,4 +268,4 @@ TEST(JavaObjects, ThePoolAndPlainObjectsAreAsInJava) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_inputs_test

@@ -12,7 +12,7 @@
 
 #include "java/java_tools.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::library_invariants_test {
 namespace {
 
 constexpr std::int64_t kObjects = 60;
@@ -107,4 +107,4 @@ INSTANTIATE_TEST_SUITE_P(Java, LibraryInvariants, ::testing::Range<std::size_t>(
                          [](const auto& each) { return kinds()[each.param].name; });
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::library_invariants_test

@@ -9,7 +9,7 @@
 #include "java/right_answers.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_kinds_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -34,4 +34,4 @@ INSTANTIATE_TEST_SUITE_P(Java, Kinds, ::testing::ValuesIn(java_sources("proofs-t
                          name_of_file);
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_kinds_test

@@ -10,7 +10,7 @@
 #include "java/right_answers.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::java_runtime_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -95,4 +95,4 @@ TEST(JavaRuntime, KeepsNothingTrueWhereTheLibraryIsRaw) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::java_runtime_test

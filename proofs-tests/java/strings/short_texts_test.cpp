@@ -12,7 +12,7 @@
 #include "java/right_answers.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::short_texts_test {
 namespace {
 
 class ShortTexts : public ::testing::TestWithParam<std::string> {};
@@ -64,4 +64,4 @@ INSTANTIATE_TEST_SUITE_P(Java, ShortTexts,
                          name_of_file);
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::short_texts_test

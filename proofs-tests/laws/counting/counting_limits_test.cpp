@@ -8,7 +8,7 @@
 
 #include "laws/number_question.hpp"
 
-namespace heapsum {
+namespace heapsum::counting_limits_test {
 namespace {
 
 using counting::Count;
@@ -114,4 +114,4 @@ TEST(DeepFormulas, ALongDisjunctionIsNoDeepRecursion) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::counting_limits_test

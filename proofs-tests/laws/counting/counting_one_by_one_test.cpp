@@ -11,7 +11,7 @@
 
 #include "laws/counted_formulas.hpp"
 
-namespace heapsum {
+namespace heapsum::counting_one_by_one_test {
 namespace {
 
 using counting::Count;
@@ -125,4 +125,4 @@ INSTANTIATE_TEST_SUITE_P(All, Counting,
                          name_of);
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::counting_one_by_one_test

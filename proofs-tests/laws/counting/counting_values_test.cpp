@@ -10,7 +10,7 @@
 
 #include "laws/number_question.hpp"
 
-namespace heapsum {
+namespace heapsum::counting_values_test {
 namespace {
 
 using counting::Integer;
@@ -263,4 +263,4 @@ TEST(CountedNumbers, OfManyThatAreNotInOrder) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::counting_values_test

@@ -10,7 +10,7 @@
 #include "laws/chi_square.hpp"
 #include "laws/number_question.hpp"
 
-namespace heapsum {
+namespace heapsum::drawing_test {
 namespace {
 
 using counting::Counter;
@@ -173,4 +173,4 @@ TEST(DiceTest, TheSameSeedDrawsTheSame) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::drawing_test

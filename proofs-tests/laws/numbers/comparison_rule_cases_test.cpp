@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace heapsum::testing {
+namespace heapsum::testing::comparison_rule_cases_test {
 namespace {
 
 TEST_F(NumberRuleCases, BothKnown) {
@@ -147,4 +147,4 @@ TEST(ComparisonRuleNames, AreOnesAndTheirTestsAreAllThere) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::comparison_rule_cases_test

@@ -12,7 +12,7 @@
 
 #include "generate/float_literals.hpp"
 
-namespace heapsum {
+namespace heapsum::congruence_test {
 namespace {
 
 using guard::Formula;
@@ -88,4 +88,4 @@ TEST_F(Congruences, ACoreHasNoModelAndNothingToSpare) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::congruence_test

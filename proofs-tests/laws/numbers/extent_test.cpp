@@ -15,7 +15,7 @@
 #include "generate/formula_gen.hpp"
 #include "laws/plain_numbers.hpp"
 
-namespace heapsum {
+namespace heapsum::extent_test {
 namespace {
 
 using guard::Extent;
@@ -186,4 +186,4 @@ TEST_F(Extents, AreWideWhereResultsWrap) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::extent_test

@@ -12,7 +12,7 @@
 
 #include "generate/float_literals.hpp"
 
-namespace heapsum {
+namespace heapsum::float_comparisons_test {
 namespace {
 
 using guard::Formula;
@@ -85,4 +85,4 @@ TEST_F(SimplifiedComparisons, OfIntsSayTheSame) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::float_comparisons_test

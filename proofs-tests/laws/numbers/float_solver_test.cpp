@@ -16,7 +16,7 @@
 
 #include "generate/float_literals.hpp"
 
-namespace heapsum {
+namespace heapsum::float_solver_test {
 namespace {
 
 using guard::Answer;
@@ -162,4 +162,4 @@ TEST_F(FloatSolvers, TakeAtMostAsOneComparison) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::float_solver_test

@@ -18,7 +18,7 @@
 #include "generate/float_literals.hpp"
 #include "laws/plain_numbers.hpp"
 
-namespace heapsum {
+namespace heapsum::float_terms_test {
 namespace {
 
 using testing::d;
@@ -254,4 +254,4 @@ TEST_F(FloatTerms, OperandsOfDifferentWidthsAreABug) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::float_terms_test

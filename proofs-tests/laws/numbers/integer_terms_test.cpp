@@ -19,7 +19,7 @@
 #include "generate/formula_gen.hpp"
 #include "laws/plain_numbers.hpp"
 
-namespace heapsum {
+namespace heapsum::integer_terms_test {
 namespace {
 
 using guard::NumberKind;
@@ -259,4 +259,4 @@ TEST_F(IntegerTerms, OperandsOfDifferentWidthsAreABug) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::integer_terms_test

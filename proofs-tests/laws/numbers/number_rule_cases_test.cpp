@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace heapsum::testing {
+namespace heapsum::testing::number_rule_cases_test {
 namespace {
 
 TEST_F(NumberRuleCases, ZeroLeft) {
@@ -199,4 +199,4 @@ TEST(NumberRuleNames, AreOnesAndTheirTestsAreAllThere) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::number_rule_cases_test

@@ -11,7 +11,7 @@
 
 #include "laws/plain_numbers.hpp"
 
-namespace heapsum {
+namespace heapsum::number_rules_test {
 namespace {
 
 using guard::Formula;
@@ -234,4 +234,4 @@ TEST_F(NumberRules, OnComparisonsOfRootsAreValid) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::number_rules_test

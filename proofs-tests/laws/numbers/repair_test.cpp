@@ -14,7 +14,7 @@
 #include "generate/float_literals.hpp"
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::repair_test {
 namespace {
 
 using guard::Formula;
@@ -110,4 +110,4 @@ TEST(RandomRepairedModels, AreModels) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::repair_test

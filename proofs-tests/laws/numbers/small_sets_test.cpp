@@ -12,7 +12,7 @@
 #include "../../../src/solver/support.hpp"
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::small_sets_test {
 namespace {
 
 using guard::Formula;
@@ -191,4 +191,4 @@ TEST(SmallSetsOfAByte, AreThoseOfAllItsValues) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::small_sets_test

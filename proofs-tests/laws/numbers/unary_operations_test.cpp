@@ -14,7 +14,7 @@
 #include "generate/float_literals.hpp"
 #include "laws/plain_numbers.hpp"
 
-namespace heapsum {
+namespace heapsum::unary_operations_test {
 namespace {
 
 using guard::Answer;
@@ -89,4 +89,4 @@ TEST_F(UnaryOperations, AreWhatTheSolversTakeThemFor) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::unary_operations_test

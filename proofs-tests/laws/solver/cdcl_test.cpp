@@ -17,7 +17,7 @@
 #include "generate/random_clauses.hpp"
 #include "laws/counted_circuit.hpp"
 
-namespace heapsum {
+namespace heapsum::cdcl_test {
 namespace {
 
 enum class Verb : std::uint8_t { input, gate, exclusive_or, one_of_three, alternative, ask };
@@ -36,13 +36,13 @@ std::ostream& operator<<(std::ostream& out, const Act& act) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::cdcl_test
 
 template <>
-struct rc::Arbitrary<heapsum::Act> {
-  static Gen<heapsum::Act> arbitrary() {
-    using heapsum::Act;
-    using heapsum::Verb;
+struct rc::Arbitrary<heapsum::cdcl_test::Act> {
+  static Gen<heapsum::cdcl_test::Act> arbitrary() {
+    using heapsum::cdcl_test::Act;
+    using heapsum::cdcl_test::Verb;
     const auto literals = gen::resize(
         6, gen::container<std::vector<std::uint32_t>>(gen::inRange<std::uint32_t>(0, 1000)));
     const auto verb = gen::weightedElement<Verb>({{2, Verb::input},
@@ -57,7 +57,7 @@ struct rc::Arbitrary<heapsum::Act> {
   }
 };
 
-namespace heapsum {
+namespace heapsum::cdcl_test {
 namespace {
 
 using solver::Cdcl;
@@ -314,4 +314,4 @@ TEST(Cdcl, AnswersHardInstancesLikeZ3) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::cdcl_test

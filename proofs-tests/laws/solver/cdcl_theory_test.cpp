@@ -16,7 +16,7 @@
 
 #include "generate/random_clauses.hpp"
 
-namespace heapsum {
+namespace heapsum::cdcl_theory_test {
 namespace {
 
 using solver::Cdcl;
@@ -91,4 +91,4 @@ TEST(CdclTheory, ItsObjectionsAreHeard) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::cdcl_theory_test

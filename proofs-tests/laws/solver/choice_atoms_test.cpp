@@ -20,7 +20,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::choice_atoms_test {
 namespace {
 
 using guard::Answer;
@@ -187,4 +187,4 @@ TEST(ChoiceAtoms, PickingAnAliasThatDoesNotExistIsRefusedByBoth) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::choice_atoms_test

@@ -15,7 +15,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-namespace heapsum {
+namespace heapsum::difference_graph_test {
 namespace {
 
 using solver::DifferenceGraph;
@@ -39,13 +39,13 @@ std::ostream& operator<<(std::ostream& out, const Act& a) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::difference_graph_test
 
 template <>
-struct rc::Arbitrary<heapsum::Act> {
-  static Gen<heapsum::Act> arbitrary() {
-    using heapsum::Act;
-    const auto node = gen::inRange<std::uint32_t>(0, heapsum::kUnknowns);
+struct rc::Arbitrary<heapsum::difference_graph_test::Act> {
+  static Gen<heapsum::difference_graph_test::Act> arbitrary() {
+    using heapsum::difference_graph_test::Act;
+    const auto node = gen::inRange<std::uint32_t>(0, heapsum::difference_graph_test::kUnknowns);
     const auto back = gen::map(gen::inRange<std::uint32_t>(0, 12),
                                [](std::uint32_t n) { return n < 8 ? 0 : n - 7; });
     return gen::build<Act>(gen::set(&Act::from, node), gen::set(&Act::to, node),
@@ -54,7 +54,7 @@ struct rc::Arbitrary<heapsum::Act> {
   }
 };
 
-namespace heapsum {
+namespace heapsum::difference_graph_test {
 namespace {
 
 using Values = std::array<std::int64_t, kUnknowns + 1>;  // by node; [0] is zero
@@ -201,4 +201,4 @@ TEST(DifferenceGraph, ACycleThroughBothEndsOfTheIntegersIsFound) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::difference_graph_test

@@ -10,7 +10,7 @@
 #include "javalite_text.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::long_paths_test {
 namespace {
 
 TEST(LongPaths, HaveTheAnswersOfZ3) {
@@ -31,4 +31,4 @@ TEST(LongPaths, HaveTheAnswersOfZ3) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::long_paths_test

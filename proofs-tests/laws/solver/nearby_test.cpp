@@ -16,7 +16,7 @@
 
 #include "generate/formula_gen.hpp"
 
-namespace heapsum {
+namespace heapsum::nearby_test {
 namespace {
 
 using guard::ChoiceId;
@@ -184,4 +184,4 @@ TEST(Witnesses, ShowOnlyWhatThePathAdmits) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::nearby_test

@@ -13,7 +13,7 @@
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
 
-namespace heapsum {
+namespace heapsum::orders_test {
 namespace {
 
 using guard::Answer;
@@ -225,4 +225,4 @@ TEST(AtSight, AChoiceWithOneValueLeftPicksIt) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::orders_test

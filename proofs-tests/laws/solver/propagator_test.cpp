@@ -10,7 +10,7 @@
 
 #include <heapsum/solver/chain.hpp>
 
-namespace heapsum {
+namespace heapsum::propagator_test {
 namespace {
 
 using guard::ChoiceId;
@@ -122,4 +122,4 @@ TEST_F(Propagation, IsAsFarAheadAsThePathIsNotFollowed) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::propagator_test

@@ -13,7 +13,7 @@
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
 
-namespace heapsum {
+namespace heapsum::solver_chain_test {
 namespace {
 
 using guard::Answer;
@@ -272,4 +272,4 @@ TEST(CanonicalModel, OfAnUnsatisfiablePathIsNone) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::solver_chain_test

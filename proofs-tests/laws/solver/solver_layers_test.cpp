@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 #include <heapsum/solver/chain.hpp>
 
-namespace heapsum {
+namespace heapsum::solver_layers_test {
 namespace {
 
 using guard::Answer;
@@ -345,4 +345,4 @@ TEST_F(SolverLayers, AChoicePicksExactlyOneOfManyValues) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::solver_layers_test

@@ -13,7 +13,7 @@
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
 
-namespace heapsum {
+namespace heapsum::solver_questions_test {
 namespace {
 
 using guard::Answer;
@@ -54,4 +54,4 @@ TEST(SolverQuestions, AreAnsweredLikeBareZ3AtEveryLimit) {
 }
 
 }  // namespace
-}  // namespace heapsum
+}  // namespace heapsum::solver_questions_test

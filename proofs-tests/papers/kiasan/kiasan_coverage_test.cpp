@@ -10,7 +10,7 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_coverage_test {
 namespace {
 
 struct Row {
@@ -94,4 +94,4 @@ TEST(KiasanCoverage, AParentThatIsNotPaintedBlackIsFoundInTheSmallestTreeThatHas
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_coverage_test

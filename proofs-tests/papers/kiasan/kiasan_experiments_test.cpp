@@ -14,7 +14,7 @@
 
 #include "../experiments.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_experiments_test {
 namespace {
 
 using Counts = std::vector<std::uint64_t>;
@@ -184,4 +184,4 @@ TEST(KiasanAbs, HasTwoPathsAndNoneOnWhichItIsNegative) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_experiments_test

@@ -19,7 +19,7 @@
 
 #include "../published.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_search_tree_test {
 namespace {
 
 std::string tree(const std::string& run) {
@@ -119,4 +119,4 @@ TEST(KiasanSearchTree, IsExact) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_search_tree_test

@@ -13,7 +13,7 @@
 
 #include "../published.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_stack_test {
 namespace {
 
 std::string stack(const char* run) {
@@ -56,4 +56,4 @@ TEST(KiasanStack, PushHasTwoLazyPathsALengthAndOneFlow) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_stack_test

@@ -20,7 +20,7 @@
 #include "../published.hpp"
 #include "judge/final_heap.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_swap_test {
 namespace {
 
 using semantics::OutcomeKind;
@@ -155,4 +155,4 @@ TEST(KiasanSwap, AtTheBoundFourPathsLessAreLeft) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_swap_test

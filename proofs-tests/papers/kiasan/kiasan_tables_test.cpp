@@ -12,7 +12,7 @@
 
 #include "../experiments.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::kiasan_tables_test {
 namespace {
 
 using Counts = std::vector<std::uint64_t>;
@@ -250,4 +250,4 @@ INSTANTIATE_TEST_SUITE_P(Others, KiasanTables,
                                            Row{"kiasan-triangle", "", "", kAll, {15}, trees}));
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::kiasan_tables_test

@@ -4,7 +4,7 @@
 
 #include "java/classfile_matchers.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_class_test {
 namespace {
 
 using namespace classfile;
@@ -284,4 +284,4 @@ TEST(Class, OfHostileRepetitionIsReadInTimeThatItsSizeWarrants) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_class_test

@@ -5,7 +5,7 @@
 
 #include "java/classfile_matchers.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_code_test {
 namespace {
 
 using namespace classfile;
@@ -258,4 +258,4 @@ TEST(NewArray, IsOfABaseType) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_code_test

@@ -6,7 +6,7 @@
 
 #include <heapsum/classfile/descriptor.hpp>
 
-namespace heapsum::classfile {
+namespace heapsum::classfile::classfile_descriptor_test {
 namespace {
 
 std::string field(std::string_view text) {
@@ -86,4 +86,4 @@ TEST(ClassConstant, NamesAClassOrAnArray) {
 }
 
 }  // namespace
-}  // namespace heapsum::classfile
+}  // namespace heapsum::classfile::classfile_descriptor_test

@@ -10,7 +10,7 @@
 #include "java/javap_listing.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_javap_test {
 namespace {
 
 using namespace classfile;
@@ -124,4 +124,4 @@ TEST(Javap, SeesTheSameInEveryShapeThatJavacMakes) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_javap_test

@@ -12,7 +12,7 @@
 
 #include "java/java_tools.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_jdk_test {
 namespace {
 
 using namespace classfile;
@@ -83,4 +83,4 @@ TEST(Jdk, AnswersThroughAClassPathInAnyModule) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_jdk_test

@@ -6,7 +6,7 @@
 
 #include "java/classfile_matchers.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_pool_test {
 namespace {
 
 using namespace classfile;
@@ -213,4 +213,4 @@ TEST(Complaints, ShowTextsEscapedAndShort) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_pool_test

@@ -12,7 +12,7 @@
 #include "java/archive_bytes.hpp"
 #include "java/java_tools.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_sources_test {
 namespace {
 
 using namespace classfile;
@@ -265,4 +265,4 @@ TEST_F(Paths, WithPartsThatAreNotThereAreComplaints) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_sources_test

@@ -4,7 +4,7 @@
 
 #include "java/classfile_matchers.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::classfile_tables_test {
 namespace {
 
 using namespace classfile;
@@ -81,4 +81,4 @@ TEST(LocalVariables, HaveANameATypeAndARange) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::classfile_tables_test

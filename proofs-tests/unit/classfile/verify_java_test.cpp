@@ -11,7 +11,7 @@
 #include "java/java_programs.hpp"
 #include "java/verified.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::verify_java_test {
 namespace {
 
 using namespace classfile;
@@ -68,4 +68,4 @@ TEST(VerifiedJava, HasTheRuntime) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::verify_java_test

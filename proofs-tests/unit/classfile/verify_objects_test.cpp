@@ -5,7 +5,7 @@
 
 #include "java/verified.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::verify_objects_test {
 namespace {
 
 /// Code of pieces: a number below 256 is a byte, `at(index)` the two bytes of a constant's index.
@@ -342,4 +342,4 @@ TEST(VerifiedClasses, MayBeInACircle) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::verify_objects_test

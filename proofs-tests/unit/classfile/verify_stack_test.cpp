@@ -5,7 +5,7 @@
 
 #include "java/verified.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::verify_stack_test {
 namespace {
 
 void expect_code_passes(const ByteList& code, const std::string& descriptor = "()V") {
@@ -193,4 +193,4 @@ TEST(VerifiedCode, MayUseAnyNumberOfLocalsButNotInAnyNumberOfBlocks) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::verify_stack_test

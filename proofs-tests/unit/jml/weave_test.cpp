@@ -9,7 +9,7 @@
 
 #include <heapsum/jml/weave.hpp>
 
-namespace heapsum::jml {
+namespace heapsum::jml::weave_test {
 namespace {
 
 std::optional<Woven> woven(const std::string& text, Null null = Null::by_annotation) {
@@ -304,4 +304,4 @@ TEST(Weave, WhatJavacSaysIsSaidOfTheClause) {
 }
 
 }  // namespace
-}  // namespace heapsum::jml
+}  // namespace heapsum::jml::weave_test

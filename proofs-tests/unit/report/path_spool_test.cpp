@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-namespace heapsum::report {
+namespace heapsum::report::path_spool_test {
 namespace {
 
 using explore::Turn;
@@ -117,4 +117,4 @@ TEST(PathSpool, SaysWhereThereIsNoRoomForFiles) {
 }
 
 }  // namespace
-}  // namespace heapsum::report
+}  // namespace heapsum::report::path_spool_test

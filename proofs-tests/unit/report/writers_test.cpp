@@ -11,7 +11,7 @@
 
 #include "json_schema.hpp"
 
-namespace heapsum::report {
+namespace heapsum::report::writers_test {
 namespace {
 
 using nlohmann::json;
@@ -278,4 +278,4 @@ TEST(DotWriter, DrawsReferencesAsEdgesAndNumbersInTheBox) {
 }
 
 }  // namespace
-}  // namespace heapsum::report
+}  // namespace heapsum::report::writers_test

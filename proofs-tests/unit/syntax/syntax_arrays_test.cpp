@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_arrays_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -131,4 +131,4 @@ TEST(Arrays, HaveSoManyDimensions) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_arrays_test

@@ -12,7 +12,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_block_order_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -136,4 +136,4 @@ TEST(BlockOrder, SeesGotosBelowOtherExpressionsButNotThoseOfOtherBlocks) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_block_order_test

@@ -9,7 +9,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_contracts_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -83,4 +83,4 @@ TEST(Contracts, AClauseHasItsPlace) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_contracts_test

@@ -11,7 +11,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_exceptions_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -156,4 +156,4 @@ TEST(Exceptions, AClassOfTheProgramCanBeThrownIfItIsBelowThrowable) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_exceptions_test

@@ -12,7 +12,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_floats_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -162,4 +162,4 @@ TEST(Floats, TheWordsAreStillNames) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_floats_test

@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_hierarchy_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -153,4 +153,4 @@ TEST(Hierarchy, ALongChainIsRefusedBeforeItEatsTheMachine) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_hierarchy_test

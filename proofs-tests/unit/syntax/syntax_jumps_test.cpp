@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_jumps_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -133,4 +133,4 @@ TEST(Jumps, AMethodsJumpsStayInIt) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_jumps_test

@@ -9,7 +9,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_liveness_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -253,4 +253,4 @@ TEST(Live, IsFoundAtAnyDepth) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_liveness_test

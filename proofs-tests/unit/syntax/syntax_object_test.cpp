@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_object_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -123,4 +123,4 @@ TEST(Object, WhatIsWrongIsSaid) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_object_test

@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_parser_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -198,4 +198,4 @@ TEST(Parser, FoldedOperandsCountAsNested) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_parser_test

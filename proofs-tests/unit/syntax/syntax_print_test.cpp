@@ -11,7 +11,7 @@
 #include "generate/program_outline.hpp"
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_print_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -96,4 +96,4 @@ TEST(Print, TypesAreWrittenAsInTheSource) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_print_test

@@ -9,7 +9,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_reader_test {
 namespace {
 
 constexpr auto kShape = "a program looks like (((class C () ((bool m [bool x] x)))) (C m))";
@@ -113,4 +113,4 @@ TEST(Reader, AtMostTwentyComplaintsAreMade) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_reader_test

@@ -11,7 +11,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_strings_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -102,4 +102,4 @@ TEST(Strings, TheirClassIsFinalAndCannotBeHidden) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_strings_test

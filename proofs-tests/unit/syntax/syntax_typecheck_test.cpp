@@ -10,7 +10,7 @@
 
 #include "javalite_text.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::testing::syntax_typecheck_test {
 namespace {
 
 using namespace heapsum::syntax;
@@ -327,4 +327,4 @@ TEST(Load, AnUnknownEntryPointIsRefusedWhereTheProgramHasItsOwn) {
 }
 
 }  // namespace
-}  // namespace heapsum::testing
+}  // namespace heapsum::testing::syntax_typecheck_test

@@ -1,0 +1,60 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Writes the cases of a GoogleTest executable as CTest tests, into EXECUTABLE.cmake.
+
+A case is named FILE:SUITE.TEST. Its labels are its folder of proofs-tests and the given label. Its cost comes from
+proofs-tests/costs.txt, so that CTest starts the long cases first.
+"""
+import argparse
+import json
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+COSTS = Path(__file__).resolve().parents[2] / "proofs-tests/costs.txt"
+SEED = "RC_PARAMS=seed=20160117"
+TIMEOUT_SECONDS = 1200
+
+
+def read_costs() -> dict[str, float]:
+    lines = COSTS.read_text().splitlines() if COSTS.exists() else []
+    rows = (line.split(maxsplit=1) for line in lines if not line.startswith("#"))
+    return {name: float(seconds) for seconds, name in rows}
+
+
+def cases_of(executable: Path) -> Iterator[tuple[Path, str]]:
+    """Yields the source file, relative to proofs-tests, and the GoogleTest name of each case."""
+    with tempfile.NamedTemporaryFile(suffix=".json") as listing:
+        subprocess.run([executable, "--gtest_list_tests", f"--gtest_output=json:{listing.name}"],
+                       stdout=subprocess.DEVNULL, check=True)
+        suites = json.loads(Path(listing.name).read_text(errors="replace"))["testsuites"]
+    for suite in suites:
+        for case in suite["testsuite"]:
+            yield Path(case["file"].rpartition("proofs-tests/")[2]), f"{suite['name']}.{case['name']}"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("executable", type=Path)
+    parser.add_argument("--label", required=True)
+    parser.add_argument("--binary", required=True, help="the heapsum that the cases start")
+    parser.add_argument("--cache", required=True, help="stands in for the user's cache folder")
+    options = parser.parse_args()
+    costs = read_costs()
+    environment = f"{SEED};HEAPSUM_BINARY={options.binary};XDG_CACHE_HOME={options.cache}"
+    lines = []
+    for file, case in cases_of(options.executable):
+        name = f"{file.stem}:{case}"
+        lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={case}]])")
+        lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{file.parts[0]};{options.label}]]"
+                     f" COST {costs.get(name, 0)} TIMEOUT {TIMEOUT_SECONDS} ENVIRONMENT [[{environment}]]"
+                     r" SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=])")
+    if not lines:
+        sys.exit(f"{options.executable}: error: no test cases")
+    options.executable.with_suffix(".cmake").write_text("\n".join(lines) + "\n")
+
+
+if __name__ == "__main__":
+    main()
