@@ -46,6 +46,8 @@ endforeach()
 
 file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cpp)
 add_test_objects(test_support O1 ${support})
+# Its Type and Variable are Java's, and those of the files beside it are Javalite's.
+set_source_files_properties(support/generate/java_maker.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The one file that knows where the tree is, so that the compiler cache serves all others to every checkout.
 set_source_files_properties(support/tool_run.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_DEFINITIONS
   "HEAPSUM_ROOT=\"${PROJECT_SOURCE_DIR}\";HEAPSUM_BINARY=\"${PROJECT_BINARY_DIR}/heapsum\"")

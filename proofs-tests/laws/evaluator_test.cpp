@@ -23,7 +23,7 @@ using guard::NumberKind;
 using guard::NumberTerm;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 
 /// Evaluation as one would write it down; good for shallow formulas.
 class Recursion {
@@ -66,7 +66,7 @@ class Recursion {
 
 TEST(Evaluation, AgreesWithRecursionWhileItTurnsBetweenModels) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     std::vector<ModelPtr> models;
     for (int i = 0; i < 3; ++i)
@@ -87,7 +87,7 @@ TEST(Evaluation, AgreesWithRecursionWhileItTurnsBetweenModels) {
 
 TEST(Evaluation, OfAChangedModelAgreesWithRecursion) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const ModelPtr model = garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>());
     guard::Evaluator base(garden.terms), evaluator(garden.terms);

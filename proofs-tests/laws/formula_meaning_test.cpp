@@ -23,7 +23,7 @@ using guard::NumberTerm;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
 using testing::FormulaStep;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 
 constexpr std::int32_t kLeast = std::numeric_limits<std::int32_t>::min();
 constexpr std::int32_t kGreatest = std::numeric_limits<std::int32_t>::max();
@@ -175,7 +175,7 @@ std::vector<guard::ModelPtr> some_models(const FormulaGarden& garden) {
 
 TEST(FormulaMeaning, WhatTheVerbsBuildEvaluatesToWhatTheySay) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto models = some_models(garden);
     Twins twins(garden, models);
     twins.follow(*rc::gen::scale(2, rc::gen::arbitrary<FormulaRecipe>()));
@@ -198,7 +198,7 @@ auto handles(const std::vector<T>& all) {
 
 TEST(FormulaInterning, TheSameConstructionGivesTheSameHandles) {
   EXPECT_TRUE(rc::check([](const FormulaRecipe& recipe) {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     Twins first(garden, {});
     first.follow(recipe);
     const std::size_t formulas = garden.terms.size(), ints = garden.terms.number_count();

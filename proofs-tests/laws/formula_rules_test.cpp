@@ -169,7 +169,7 @@ TEST(FormulaRulesOverASmallVocabulary, EveryFiringIsValid) {
 TEST(FormulaRulesOnRandomFormulas, EveryFiringIsValid) {
   std::size_t fired = 0;
   EXPECT_TRUE(rc::check([&] {
-    testing::FormulaGarden garden(testing::Vocabulary::propositional);
+    testing::FormulaGarden garden(testing::FormulaVocabulary::propositional);
     const auto grown = garden.grow(*rc::gen::nonEmpty<testing::FormulaRecipe>());
     PlainZ3 z3(garden.terms);
     const auto one = [&] {

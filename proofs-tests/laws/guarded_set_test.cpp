@@ -22,7 +22,7 @@ using guard::Formula;
 using guard::GuardedSet;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 using Set = GuardedSet<int>;
 
 struct GuardedSets : ::testing::Test {
@@ -89,7 +89,7 @@ Set set_of(guard::Terms& terms, const Additions& additions) {
 
 TEST(AnyGuardedSet, HasCellsInOrderOneAValueAndNoFalseGuard) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::propositional);
+    FormulaGarden garden(FormulaVocabulary::propositional);
     const Set set = set_of(garden.terms, some_additions(garden));
     for (std::size_t i = 0; i < set.size(); ++i) {
       RC_ASSERT(!set[i].guard.is_false());
@@ -101,7 +101,7 @@ TEST(AnyGuardedSet, HasCellsInOrderOneAValueAndNoFalseGuard) {
 
 TEST(AnyGuardedSet, HoldsAValueWhereSomeGuardItWasAddedUnderHolds) {
   EXPECT_TRUE(rc::check([](const std::vector<std::int32_t>& seeds) {
-    FormulaGarden garden(Vocabulary::propositional);
+    FormulaGarden garden(FormulaVocabulary::propositional);
     const Additions additions = some_additions(garden);
     const Set set = set_of(garden.terms, additions);
     const guard::ModelPtr model = garden.model(seeds);
@@ -117,7 +117,7 @@ TEST(AnyGuardedSet, HoldsAValueWhereSomeGuardItWasAddedUnderHolds) {
 
 TEST(AnyGuardedSet, ACopyKeepsItsCells) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::propositional);
+    FormulaGarden garden(FormulaVocabulary::propositional);
     Set set = set_of(garden.terms, some_additions(garden));
     const Set copy = set;
     std::map<int, Formula> cells;

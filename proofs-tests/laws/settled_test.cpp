@@ -17,11 +17,11 @@ using guard::Formula;
 using guard::Settled;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 
 TEST(Settled, NoModelOfThePathSaysOtherwise) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const guard::ModelPtr model = garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>());
     guard::Evaluator evaluator(garden.terms);

@@ -25,14 +25,14 @@ constexpr std::size_t kMostJudgeSteps = 200'000;
 const std::vector<std::int32_t> kIntegers{0, 1};
 
 /// So is a float.
-const std::vector<double> kFloats{1.5, -0.0, std::numeric_limits<double>::quiet_NaN()};
+const std::vector<double> kFloatInputs{1.5, -0.0, std::numeric_limits<double>::quiet_NaN()};
 
 /// Every input heap within the bounds; nothing where they are too many.
 std::optional<std::vector<Judged>> few_heaps(const syntax::Program& program,
                                              const semantics::Bounds& bounds) {
   return enumerate_if_few(program, {.bounds = bounds,
                                     .integers = kIntegers,
-                                    .floats = kFloats,
+                                    .floats = kFloatInputs,
                                     .most = kMostHeaps,
                                     .most_steps = kMostJudgeSteps});
 }

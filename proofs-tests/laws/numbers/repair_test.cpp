@@ -94,7 +94,7 @@ TEST_F(RepairedModels, OfAContradictionThereIsNone) {
 TEST(RandomRepairedModels, AreModels) {
   std::size_t models = 0;
   EXPECT_TRUE(rc::check([&] {
-    testing::FormulaGarden garden(testing::Vocabulary::with_all_integers);
+    testing::FormulaGarden garden(testing::FormulaVocabulary::with_all_integers);
     const auto grown = garden.grow(*rc::gen::nonEmpty<testing::FormulaRecipe>());
     std::vector<Formula> formulas;
     for (const Formula f : grown)

@@ -34,7 +34,7 @@ std::int64_t value_from(NumberType type, std::int64_t seed) {
 TEST(Boxes, SayWhatIsTrueOfEachOfTheirPoints) {
   std::size_t decided = 0;
   EXPECT_TRUE(rc::check([&] {
-    testing::FormulaGarden garden(testing::Vocabulary::with_all_integers);
+    testing::FormulaGarden garden(testing::FormulaVocabulary::with_all_integers);
     const std::vector<Formula> formulas = garden.grow(*rc::gen::nonEmpty<testing::FormulaRecipe>());
     const Formula f = formulas.back();
     const auto seed = rc::gen::arbitrary<std::int64_t>();

@@ -27,10 +27,10 @@ using solver::Known;
 using solver::Nearby;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 
 /// Asks for random goals beside what a random model satisfies; how many were found.
-std::size_t found_in(Vocabulary words) {
+std::size_t found_in(FormulaVocabulary words) {
   FormulaGarden garden(words);
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
   Known known(garden.terms, garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>()));
@@ -56,13 +56,13 @@ std::size_t found_in(Vocabulary words) {
 
 TEST(NearbyModels, SatisfyTheConjunctsAndTheGoal) {
   std::size_t found = 0;
-  EXPECT_TRUE(rc::check([&] { found += found_in(Vocabulary::propositional); }));
+  EXPECT_TRUE(rc::check([&] { found += found_in(FormulaVocabulary::propositional); }));
   EXPECT_GT(found, 200U);
 }
 
 TEST(NearbyModels, SatisfyComparisonsOfIntegersToo) {
   std::size_t found = 0;
-  EXPECT_TRUE(rc::check([&] { found += found_in(Vocabulary::with_all_integers); }));
+  EXPECT_TRUE(rc::check([&] { found += found_in(FormulaVocabulary::with_all_integers); }));
   EXPECT_GT(found, 200U);
 }
 
@@ -162,7 +162,7 @@ TEST_F(WitnessesOfAPath, ShowNothingOfAPathWithoutAModel) {
 TEST(Witnesses, ShowOnlyWhatThePathAdmits) {
   std::size_t shown = 0;
   EXPECT_TRUE(rc::check([&] {
-    FormulaGarden garden(Vocabulary::propositional);
+    FormulaGarden garden(FormulaVocabulary::propositional);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const auto chain = solver::make_bare_z3(garden.terms, {});
     solver::Witnesses witnesses(garden.terms);

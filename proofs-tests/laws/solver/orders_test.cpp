@@ -25,9 +25,9 @@ using guard::Verdict;
 using solver::ChainOptions;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
+using testing::FormulaVocabulary;
 using testing::Move;
 using testing::satisfies;
-using testing::Vocabulary;
 
 constexpr std::int32_t kGreatest = std::numeric_limits<std::int32_t>::max();
 constexpr std::int32_t kLeast = std::numeric_limits<std::int32_t>::min();
@@ -47,7 +47,7 @@ struct Tally {
 };
 
 void answers_like_bare_z3(const ChainOptions& options, Tally& tally) {
-  FormulaGarden garden(Vocabulary::with_orders);
+  FormulaGarden garden(FormulaVocabulary::with_orders);
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
   const auto chain = solver::make_chain(garden.terms, options);
   const auto z3 = solver::make_bare_z3(garden.terms);
@@ -81,7 +81,7 @@ TEST(Orders, AnyChainAnswersLikeBareZ3) {
 TEST(Orders, TheCanonicalModelHasTheLeastNumbers) {
   std::uint64_t compared = 0;
   EXPECT_TRUE(rc::check([&] {
-    FormulaGarden garden(Vocabulary::with_orders);
+    FormulaGarden garden(FormulaVocabulary::with_orders);
     const auto formulas = garden.grow(*rc::gen::arbitrary<FormulaRecipe>());
     const auto chain = solver::make_chain(garden.terms, {});
     Path path;
@@ -164,7 +164,8 @@ TEST_F(OrderQuestions, WhatASumCannotChangeNeedsNoZ3) {
 // ---- at sight
 
 void answers_at_sight_as_if_never_asked(std::uint64_t& refuted) {
-  FormulaGarden garden(*rc::gen::element(Vocabulary::propositional, Vocabulary::with_orders));
+  FormulaGarden garden(
+      *rc::gen::element(FormulaVocabulary::propositional, FormulaVocabulary::with_orders));
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
   const auto chain = solver::make_chain(garden.terms, {});
   play(formulas, moves(), *chain, [&](const Path& path, Formula goal, const Verdict& verdict) {

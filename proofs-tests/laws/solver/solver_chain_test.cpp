@@ -25,12 +25,12 @@ using solver::ChainOptions;
 using testing::any_options;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
+using testing::FormulaVocabulary;
 using testing::Move;
 using testing::play;
 using testing::satisfies;
-using testing::Vocabulary;
 
-void answers_like_bare_z3(Vocabulary words, const ChainOptions& options) {
+void answers_like_bare_z3(FormulaVocabulary words, const ChainOptions& options) {
   FormulaGarden garden(words);
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
   const auto chain = solver::make_chain(garden.terms, options);
@@ -47,24 +47,25 @@ void answers_like_bare_z3(Vocabulary words, const ChainOptions& options) {
 }
 
 TEST(SolverChain, TheWholeChainAnswersPropositionsLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(Vocabulary::propositional, {}); }));
+  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(FormulaVocabulary::propositional, {}); }));
 }
 
 TEST(SolverChain, TheWholeChainAnswersIntegersLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(Vocabulary::with_integers, {}); }));
+  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_integers, {}); }));
 }
 
 TEST(SolverChain, TheWholeChainAnswersEveryOperationAndTypeLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(Vocabulary::with_all_integers, {}); }));
+  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_all_integers, {}); }));
 }
 
 TEST(SolverChain, AnyChainAnswersLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(Vocabulary::with_integers, any_options()); }));
+  EXPECT_TRUE(
+      rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_integers, any_options()); }));
 }
 
 TEST(SolverChain, TheCrossCheckAgrees) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     ChainOptions o;
     o.cross_check = true;
@@ -86,7 +87,7 @@ TEST(SolverChain, TheCrossCheckAgrees) {
 TEST(Refutes, OnlyWhatBareZ3RefutesTooAndItChangesNoAnswer) {
   std::size_t refuted = 0;
   EXPECT_TRUE(rc::check([&] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const ChainOptions options = any_options();
     const auto chain = solver::make_chain(garden.terms, options);
@@ -108,7 +109,7 @@ TEST(Refutes, OnlyWhatBareZ3RefutesTooAndItChangesNoAnswer) {
 
 TEST(Refutes, WhatAConjunctOfThePathContradicts) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const auto chain = solver::make_chain(garden.terms, any_options());
     Path path;
@@ -140,7 +141,7 @@ TEST(Refutes, WhatUnitClausesContradict) {
 
 TEST(SolverChain, TheSameQuestionsGetTheSameAnswersAndModels) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const auto moves = *rc::gen::arbitrary<std::vector<Move>>();
     const auto run = [&] {
@@ -162,7 +163,7 @@ TEST(SolverChain, TheSameQuestionsGetTheSameAnswersAndModels) {
 
 TEST(SolverChain, Z3IsToldWhatEvaluationMeans) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const ModelPtr model = garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>());
     Path path;
@@ -200,7 +201,7 @@ Path grown_path(FormulaGarden& garden, const std::vector<Formula>& formulas) {
 
 TEST(CanonicalModel, SatisfiesThePath) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::arbitrary<FormulaRecipe>());
     const Path path = grown_path(garden, formulas);
     const Verdict v = solver::canonical_model(garden.terms, path, 0);
@@ -212,7 +213,7 @@ TEST(CanonicalModel, SatisfiesThePath) {
 
 TEST(CanonicalModel, PicksTheLeastValueThatTheEarlierChoicesLeave) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::propositional);
+    FormulaGarden garden(FormulaVocabulary::propositional);
     const auto formulas = garden.grow(*rc::gen::arbitrary<FormulaRecipe>());
     const Path path = grown_path(garden, formulas);
     const Verdict v = solver::canonical_model(garden.terms, path, 0);
@@ -242,7 +243,7 @@ TEST(CanonicalModel, IsTheSameInATableThatMetTheChoicesInAnotherOrder) {
 
 TEST(CanonicalModel, OfAPathThatIsWalkedSatisfiesItToo) {
   EXPECT_TRUE(rc::check([] {
-    FormulaGarden garden(Vocabulary::with_integers);
+    FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::arbitrary<FormulaRecipe>());
     const Path path = grown_path(garden, formulas);
     const Verdict v = solver::model_along(garden.terms, path, 0);

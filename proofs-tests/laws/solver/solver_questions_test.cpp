@@ -17,7 +17,7 @@ namespace heapsum::solver_questions_test {
 namespace {
 
 using guard::Answer;
-using testing::Vocabulary;
+using testing::FormulaVocabulary;
 
 const char* word(Answer a) {
   return a == Answer::sat ? "sat" : a == Answer::unsat ? "unsat" : "unknown";
@@ -27,9 +27,10 @@ TEST(SolverQuestions, AreAnsweredLikeBareZ3AtEveryLimit) {
   constexpr unsigned kEnough = 2000;
   std::map<std::string, std::uint64_t> tally;
   EXPECT_TRUE(rc::check([&] {
-    testing::FormulaGarden garden(*rc::gen::element(
-        Vocabulary::propositional, Vocabulary::with_orders, Vocabulary::with_integers,
-        Vocabulary::with_all_integers, Vocabulary::with_floats));
+    testing::FormulaGarden garden(
+        *rc::gen::element(FormulaVocabulary::propositional, FormulaVocabulary::with_orders,
+                          FormulaVocabulary::with_integers, FormulaVocabulary::with_all_integers,
+                          FormulaVocabulary::with_floats));
     const auto formulas = garden.grow(*rc::gen::nonEmpty<testing::FormulaRecipe>());
     solver::ChainOptions options = testing::any_options();
     options.limits.effort = *rc::gen::element(1U, 5U, 30U, 200U, kEnough);

@@ -25,7 +25,7 @@ std::ostream& operator<<(std::ostream& out, const FormulaStep& step) {
   return out << '{' << step.verb << ", " << step.a << ", " << step.b << ", " << step.c << '}';
 }
 
-FormulaGarden::FormulaGarden(Vocabulary words) : words_(words) {
+FormulaGarden::FormulaGarden(FormulaVocabulary words) : words_(words) {
   for (const std::uint32_t values : {2U, 3U, 4U, 7U, 12U}) {
     choices.push_back(terms.choice(choices.size(), values));
     for (std::uint32_t v = 0; v < values; ++v) formulas_.push_back(terms.picks(choices.back(), v));
@@ -37,9 +37,9 @@ FormulaGarden::FormulaGarden(Vocabulary words) : words_(words) {
   using Int = std::numeric_limits<std::int32_t>;
   for (const std::int32_t n : {0, 1, -1, 3, 100, Int::max(), Int::min()})
     ints_.push_back(NumberTerm::literal(n));
-  if (words == Vocabulary::with_all_integers) add_typed();
-  if (words == Vocabulary::with_floats) add_floats();
-  if (words != Vocabulary::with_orders) return;
+  if (words == FormulaVocabulary::with_all_integers) add_typed();
+  if (words == FormulaVocabulary::with_floats) add_floats();
+  if (words != FormulaVocabulary::with_orders) return;
   for (const std::int32_t n : {2, -2, Int::max() - 1, Int::min() + 1})
     ints_.push_back(NumberTerm::literal(n));
 }
@@ -70,7 +70,7 @@ void FormulaGarden::add_floats() {
 std::vector<Formula> FormulaGarden::grow(const FormulaRecipe& recipe) {
   std::vector<Formula> grown;
   for (const FormulaStep& step : recipe) {
-    const bool of_integers = words_ != Vocabulary::propositional && step.verb % 3 != 0;
+    const bool of_integers = words_ != FormulaVocabulary::propositional && step.verb % 3 != 0;
     if (of_integers && step.verb % 3 == 1) grow_term(step);
     formulas_.push_back(of_integers ? comparison(step) : propositional(step));
     grown.push_back(formulas_.back());
@@ -110,7 +110,7 @@ NumberTerm FormulaGarden::floating(std::uint32_t operand) const {
 
 void FormulaGarden::grow_term(const FormulaStep& step) {
   if (!floats_.empty() && step.c % 2 == 0) return floats_.push_back(float_arithmetic(step));
-  if (words_ != Vocabulary::with_all_integers) return ints_.push_back(arithmetic(step));
+  if (words_ != FormulaVocabulary::with_all_integers) return ints_.push_back(arithmetic(step));
   const std::uint32_t verb = step.verb / 3;
   if (verb % 8 == 0) return wides_.push_back(terms.convert(term(step.a), guard::NumberType::int64));
   if (verb % 8 == 1) {
@@ -179,7 +179,7 @@ Formula FormulaGarden::comparison(const FormulaStep& step) {
 
 NumberTerm FormulaGarden::arithmetic(const FormulaStep& step) {
   constexpr std::uint32_t kCases = 3;
-  switch (words_ == Vocabulary::with_orders ? kCases : step.verb / 6 % 4) {
+  switch (words_ == FormulaVocabulary::with_orders ? kCases : step.verb / 6 % 4) {
     case 0: return terms.add(term(step.a), term(step.b));
     case 1: return terms.subtract(term(step.a), term(step.b));
     case 2: return terms.multiply(term(step.a), term(step.b));

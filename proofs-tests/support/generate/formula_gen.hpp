@@ -16,7 +16,7 @@ namespace heapsum::testing {
 
 /// Which atoms a recipe may use: orders are comparisons without sums and products; with all
 /// integers there are those of every type, and every operation; with floats there are some beside the plain integers.
-enum class Vocabulary : std::uint8_t {
+enum class FormulaVocabulary : std::uint8_t {
   propositional,
   with_orders,
   with_integers,
@@ -38,7 +38,7 @@ using FormulaRecipe = std::vector<FormulaStep>;
 
 /// The unknowns that recipes speak of, in a table of their own.
 struct FormulaGarden {
-  explicit FormulaGarden(Vocabulary words);
+  explicit FormulaGarden(FormulaVocabulary words);
   /// The formulas of the recipe's steps, one each, atoms beside them as operands.
   std::vector<guard::Formula> grow(const FormulaRecipe& recipe);
   /// Values for all unknowns, taken from the seeds in turn.
@@ -63,7 +63,7 @@ struct FormulaGarden {
   guard::Formula comparison(const FormulaStep& step);
   guard::NumberTerm arithmetic(const FormulaStep& step);
 
-  Vocabulary words_;
+  FormulaVocabulary words_;
   std::vector<guard::Formula> formulas_;
   std::vector<guard::NumberTerm> ints_, wides_, floats_;
 };
