@@ -76,10 +76,10 @@ endforeach()
 # Headers of the solver name each other from their module.
 target_include_directories(laws_objects PRIVATE ${PROJECT_SOURCE_DIR}/src/solver)
 
-# add_tests(TARGET VARIANT BINARY_TARGET FOLDER): an executable of each kind in FOLDER of the build, and the list of their cases
+# add_tests(TARGET VARIANT BINARY_TARGET): an executable of each kind in the build's folder TARGET, and the list of their cases
 # for CTest. The linker keeps the first copy of an inline function, so the tests' own objects come last.
-function(add_tests target variant binary folder)
-  set(folder ${PROJECT_BINARY_DIR}/${folder})
+function(add_tests target variant binary)
+  set(folder ${PROJECT_BINARY_DIR}/${target})
   set(lists "")
   foreach(kind IN LISTS in_process end_to_end)
     set(name ${kind}_${variant})
@@ -112,5 +112,5 @@ function(add_tests target variant binary folder)
   file(CONFIGURE OUTPUT ${folder}/CTestTestfile.cmake CONTENT "${lists}")
 endfunction()
 
-add_tests(tests checked heapsum tests)
-add_tests(sanitized_tests sanitized heapsum_sanitized_binary sanitized-tests)
+add_tests(tests checked heapsum)
+add_tests(sanitized_tests sanitized heapsum_sanitized_binary)

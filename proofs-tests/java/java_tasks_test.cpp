@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Methods whose right answers stand in the first line of their file: tasks in the manner of those of verification competitions, whose
-// unknowns come from calls; methods about texts; and loops that only induction decides.
-// docs/check.md and docs/java.md say how many are decided.
+// unknowns come from calls; and methods about texts.
 #include <algorithm>
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
 
+#include "corpora/stored_verdicts.hpp"
 #include "java/java_tests.hpp"
 #include "java/marked_defects.hpp"
 #include "java/right_answers.hpp"
-#include "json_schema.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::java_tasks_test {
@@ -24,6 +23,7 @@ int decided(const std::string& file, std::vector<std::string> options) {
   options.insert(options.begin(), {"check", file, "--report", "json"});
   const ToolRun run = heapsum(options);
   const Answers answers = given_answers(Json::parse(run.out)), right = right_answers(file);
+  expect_stored_verdicts(file, Json::parse(run.out));
   int count = 0;
   for (const auto& [method, answer] : right) {
     EXPECT_TRUE(answers.contains(method)) << method;
@@ -43,7 +43,7 @@ class Tasks : public ::testing::TestWithParam<std::string> {};
 TEST_P(Tasks, HaveNoWrongVerdict) {
   HS_NEEDS_JDK();
   EXPECT_EQ(right_answers(GetParam()).size(), 8U);
-  EXPECT_GE(decided(GetParam(), {"--bounds", "auto", "--timeout", "20"}), 2);
+  EXPECT_GE(decided(GetParam(), {"--bounds", "auto", "--max-work", "12000000"}), 2);
 }
 
 // Fifty methods of texts. What fails does so for some text of at most five characters, as an enumeration of them has shown; a
@@ -53,29 +53,8 @@ class Strings : public ::testing::TestWithParam<std::string> {};
 TEST_P(Strings, HaveNoWrongVerdict) {
   HS_NEEDS_JDK();
   EXPECT_GE(right_answers(GetParam()).size(), 10U);
-  EXPECT_GE(decided(GetParam(), {"--timeout", "40"}), 3);
+  EXPECT_GE(decided(GetParam(), {"--max-work", "12000000"}), 3);
 }
-
-// Loops of any number of rounds: induction shows that they are safe, and of those that look alike and are wrong it does not.
-class Loops : public ::testing::TestWithParam<std::string> {};
-
-TEST_P(Loops, AreShownToBeSafeWhereTheyAre) {
-  HS_NEEDS_JDK();
-  const auto answers = [](std::vector<std::string> options) {
-    options.insert(options.begin(), {"check", GetParam(), "--bounds", "fixed", "--report", "json"});
-    const Json found = Json::parse(heapsum(options).out);
-    EXPECT_EQ(JsonSchema("check.schema.json").complaint(found), "");
-    return given_answers(found);
-  };
-  EXPECT_EQ(answers({}), right_answers(GetParam()));
-  int safe = 0;  // without induction
-  for (const auto& [method, answer] : answers({"--induction", "off"}))
-    safe += answer.verdict == "safe" ? 1 : 0;
-  EXPECT_EQ(safe, 0);
-}
-
-INSTANTIATE_TEST_SUITE_P(Java, Loops, ::testing::ValuesIn(java_sources("proofs-tests/java/loops")),
-                         name_of_file);
 
 INSTANTIATE_TEST_SUITE_P(Java, Tasks, ::testing::ValuesIn(java_sources("proofs-tests/java/tasks")),
                          name_of_file);

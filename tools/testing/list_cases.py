@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes the cases of a GoogleTest executable as CTest tests, into EXECUTABLE.cmake.
 
-A case is named FILE:SUITE.TEST. Its labels are its folder of proofs-tests and the given label. Its cost comes from
+A case is named FILE:SUITE.TEST. Its labels are the folders above its file and the given label. Its cost comes from
 proofs-tests/costs.txt, so that CTest starts the long cases first.
 """
 import argparse
@@ -47,8 +47,9 @@ def main() -> None:
     lines = []
     for file, case in cases_of(options.executable):
         name = f"{file.stem}:{case}"
+        labels = ";".join([*file.parent.parts, options.label])
         lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={case}]])")
-        lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{file.parts[0]};{options.label}]]"
+        lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{labels}]]"
                      f" COST {costs.get(name, 0)} TIMEOUT {TIMEOUT_SECONDS} ENVIRONMENT [[{environment}]]"
                      r" SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=])")
     if not lines:

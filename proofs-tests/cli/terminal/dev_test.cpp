@@ -35,8 +35,8 @@ class Dev {
  public:
   Dev() {
     shell("cp dev " + folder_.path());
-    for (const char* tool : {"bash", "dirname", "nproc", "grep", "awk", "mktemp", "cat", "rm",
-                             "mkdir", "touch", "seq", "sh"})
+    for (const char* tool :
+         {"bash", "dirname", "nproc", "grep", "mktemp", "cat", "rm", "mkdir", "touch", "seq", "sh"})
       shell(fmt::format("mkdir -p {0}/bin && ln -s $(command -v {1}) {0}/bin/{1}", folder_.path(),
                         tool));
     put("id", kUser);
@@ -87,6 +87,20 @@ TEST(Dev, SaysHowFarABuildIs) {
       << run.err;
   EXPECT_TRUE(says(run.err, "dev: 25 of 60 files\ndev: 50 of 60 files\n")) << run.err;
   EXPECT_FALSE(says(run.err, "Building a")) << run.err;
+}
+
+// The awk of a fresh Debian is mawk, which reads a pipe in blocks. This build goes on only when its first line has been shown.
+TEST(Dev, ShowsProgressWhileTheBuildRunsWhereAwkIsMawk) {
+  Dev dev;
+  dev.put("dpkg", kInstalled);
+  dev.put("cmake", kConfigures);
+  ASSERT_EQ(shell("test -x /usr/bin/mawk").exit_code, 0);
+  dev.put("awk", "#!/bin/sh\nexec /usr/bin/mawk \"$@\"\n");
+  dev.put("ninja",
+          "#!/bin/bash\necho '[1/60] 1.500 Building a.o'\n"
+          "for i in $(seq 3000); do grep -q 'building 60 files' shown && exit 0; /bin/sleep 0.02; "
+          "done\nexit 1\n");
+  EXPECT_EQ(dev.run("build 2> shown").exit_code, 0);
 }
 
 TEST(Dev, SaysNothingOfABuildThatIsDone) {

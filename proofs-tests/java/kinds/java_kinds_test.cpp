@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "corpora/stored_verdicts.hpp"
 #include "java/java_tests.hpp"
 #include "java/marked_defects.hpp"
 #include "java/right_answers.hpp"
@@ -19,8 +20,10 @@ class Kinds : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(Kinds, HaveNoWrongVerdict) {
   HS_NEEDS_JDK();
-  const Answers given = given_answers(
-      Json::parse(heapsum({"check", GetParam(), "--timeout", "10", "--report", "json"}).out));
+  const Json report =
+      Json::parse(heapsum({"check", GetParam(), "--max-work", "8000000", "--report", "json"}).out);
+  expect_stored_verdicts(GetParam(), report);
+  const Answers given = given_answers(report);
   const Answers right = right_answers(GetParam());
   EXPECT_EQ(right.size(), 20U);
   for (const auto& [method, answer] : right) {

@@ -1,0 +1,123 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Lints the files that the first release did not have: clang-tidy, flake8, mypy (outside the tests) and shellcheck.
+
+A file that git recognises as a moved file of that release is not new. clang-tidy spends most of its time in library
+headers, so the new files that the build compiles as one unit are linted as one unit.
+"""
+import argparse
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+
+FIRST_RELEASE = "d20668d8"
+ROOT = Path(__file__).resolve().parents[2]
+
+
+@dataclass
+class Unit:
+    """Files that are linted together, with the include folders and definitions of their target."""
+
+    flags: list[str]
+    files: list[Path] = field(default_factory=list)
+
+
+def git(*words: str) -> list[str]:
+    done = subprocess.run(["git", "-C", ROOT, *words], capture_output=True, text=True)
+    if done.returncode != 0:
+        sys.exit(f"lint: error: git {words[0]} failed; lint needs the history back to {FIRST_RELEASE}\n{done.stderr}")
+    return [name for name in done.stdout.split("\0") if name]
+
+
+def new_files() -> list[Path]:
+    added = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", FIRST_RELEASE)
+    return sorted(ROOT / name for name in added + git("ls-files", "-z", "--others", "--exclude-standard"))
+
+
+def is_shell(file: Path) -> bool:
+    if file.suffix:
+        return file.suffix == ".sh"
+    with file.open("rb") as content:
+        return re.match(rb"#!.*\b(ba)?sh\b", content.readline()) is not None
+
+
+def build_units(build: Path) -> list[Unit]:
+    """Returns each translation unit of the build with the source files in it."""
+    units = []
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        source = Path(entry["file"])
+        words = shlex.split(entry["command"])
+        if "cmake_pch" in source.name or not source.exists():
+            continue
+        included = re.findall(r'^#include "(.+)"$', source.read_text(), re.M) if "Unity" in source.parts else [source]
+        units.append(Unit([word for word in words if word.startswith(("-I", "-D", "-std"))], list(map(Path, included))))
+    return units
+
+
+def nearest(units: Sequence[Unit], file: Path) -> Unit:
+    """Returns the first unit that compiles the file, else one that compiles files of the nearest folder."""
+    module = str(file).replace("/include/heapsum/semantics/", "/semantics/").replace("/include/heapsum/", "/src/")
+    return max(units, key=lambda unit: max(len(os.path.commonpath([module, other])) for other in unit.files))
+
+
+def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
+    if not files:
+        return []
+    units = build_units(build)
+    chosen: dict[int, Unit] = {}
+    for file in files:
+        unit = nearest(units, file)
+        chosen.setdefault(id(unit), Unit(unit.flags)).files.append(file)
+    folder = build / "lint"
+    folder.mkdir(exist_ok=True)
+    commands = []
+    for number, unit in enumerate(chosen.values()):
+        source = folder / f"unit_{number}.cpp"
+        source.write_text("".join(f'#include "{file}"\n' for file in unit.files))
+        # A header may be reached by a path with "..", so the filter has the file's name and not its whole path.
+        names = "|".join(re.escape(file.name) for file in unit.files)
+        lines = json.dumps([{"name": file.name} for file in unit.files])
+        commands.append(["clang-tidy-16", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--line-filter={lines}",
+                         f"--header-filter=/({names})$", str(source), "--", *unit.flags])
+    return commands
+
+
+def script_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
+    python = [file for file in files if file.suffix == ".py"]
+    typed = [file for file in python if not file.is_relative_to(ROOT / "proofs-tests")]
+    linters = [(["flake8"], python), (["mypy", "--strict", f"--cache-dir={build}/mypy"], typed),
+               (["shellcheck"], list(filter(is_shell, files)))]
+    return [[*words, *map(str, chosen)] for words, chosen in linters if chosen]
+
+
+def passes(command: list[str]) -> bool:
+    done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
+    if done.returncode != 0:
+        print(done.stdout, end="", flush=True)
+    return done.returncode == 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--build", type=Path, default=ROOT / "build/release", help="a build that is configured with tests")
+    parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("paths", type=Path, nargs="*", default=[ROOT], help="lint only the new files below these")
+    options = parser.parse_args()
+    files = [file for file in new_files() if any(file.is_relative_to(path.resolve()) for path in options.paths)]
+    cpp = [file for file in files if file.suffix in {".cpp", ".hpp"}]
+    commands = script_commands(files, options.build) + tidy_commands(cpp, options.build)
+    with ThreadPoolExecutor(options.jobs) as pool:
+        failed = list(pool.map(passes, commands)).count(False)
+    print(f"lint: {len(files)} new files, {len(cpp)} of them C++; {failed} of {len(commands)} linter runs have findings")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
