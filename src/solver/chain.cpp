@@ -151,7 +151,7 @@ class Chain : public Solver {
   std::uint32_t place_ = 0;
 };
 
-/// A new Z3 for each question, so that nothing but the question matters.
+/// An empty Z3 solver for each query, so that no earlier query decides an answer.
 class BareZ3 : public Solver {
  public:
   BareZ3(const Terms& terms, const Limits& limits) : core_(terms, limits), supports_(terms) {}
@@ -160,7 +160,7 @@ class BareZ3 : public Solver {
     ++stats_.queries;
     const std::vector<Formula> conjuncts = path.conjuncts();
     const Question q{&path, goal, conjuncts, supports_.unknowns(conjuncts, goal), conjuncts};
-    core_.restart();
+    core_.forget();
     Found found = core_.solve(q);
     ++(found.answer == Answer::unknown ? stats_.unknown : stats_.z3);
     if (found.answer == Answer::sat) return sat_verdict(extended(q, found.values));

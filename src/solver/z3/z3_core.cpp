@@ -118,6 +118,12 @@ class Z3Core::Session {
     return found;
   }
 
+  void forget() {
+    solver_.reset();
+    open_.clear();
+    defined_ = 0;
+  }
+
   /// So many cut constants that later questions suffer from them.
   [[nodiscard]] bool crowded() const { return defined_ > kMostDefinitions; }
 
@@ -266,6 +272,10 @@ Z3Core::~Z3Core() = default;
 
 void Z3Core::restart() { session_.reset(); }
 
+void Z3Core::forget() {
+  if (session_) session_->forget();
+}
+
 std::unique_ptr<Z3Core::Session> Z3Core::new_session() const {
   demand(kToBegin);
   return std::make_unique<Session>(*terms_, limits_);
@@ -316,32 +326,6 @@ Found Z3Core::solve(const Question& q, std::span<const Bound> bounds) {
 
 Found Z3Core::solve_apart(const Question& q, std::vector<Formula>& core) {
   return guarded([&] { return asked_apart(q, core); });
-}
-
-namespace {
-
-class Z3Layer : public Layer {
- public:
-  Z3Layer(const guard::Terms& terms, const Limits& limits) : core_(terms, limits) {}
-
-  std::optional<guard::Verdict> answer(Question& q) override {
-    Found found = core_.solve(q);
-    switch (found.answer) {
-      case Answer::sat: return sat_verdict(extended(q, found.values));
-      case Answer::unsat: return unsat_verdict();
-      case Answer::unknown: return unknown_verdict(std::move(found.reason));
-    }
-    return std::nullopt;
-  }
-
- private:
-  Z3Core core_;
-};
-
-}  // namespace
-
-LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits) {
-  return std::make_unique<Z3Layer>(terms, limits);
 }
 
 }  // namespace heapsum::solver

@@ -30,6 +30,8 @@ class Z3Core {
   Found solve_apart(const Question& q, std::vector<guard::Formula>& core);
   /// Forgets everything: the next answer depends on its question alone.
   void restart();
+  /// Drops what Z3's solver has been told and has learned. Keeps the context, which takes milliseconds to create.
+  void forget();
 
  private:
   class Session;
