@@ -13,13 +13,7 @@ namespace heapsum::jml {
 namespace {
 
 constexpr std::string_view kRuntime =
-#include "runtime.txt"
-    ;
-constexpr std::string_view kEntry =
-#include "entry.txt"
-    ;
-constexpr std::string_view kMocks =
-#include "mocks.txt"
+#include <embedded/jml/Jml.java.inc>
     ;
 constexpr std::size_t kMostLines = 60'000;  // that a class file can number, with clauses
 
@@ -113,8 +107,6 @@ Result<Woven, std::string> weave_specification(const Source& source, Null null,
   return woven_of(source, outline, null, Exits::in_turn, &of);
 }
 
-std::string runtime_source() {
-  return std::string(kRuntime.substr(1)).append(kMocks).append(kEntry);
-}
+std::string runtime_source() { return std::string(kRuntime); }
 
 }  // namespace heapsum::jml

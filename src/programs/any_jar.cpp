@@ -38,7 +38,7 @@ std::string done(const std::string& home, const std::string& name, const std::st
 std::string made(const std::string& home, const std::string& in) {
   std::error_code failed;
   fs::create_directories(fs::path(in) / "heapsum", failed);
-  std::ofstream(fs::path(in) / kSource) << library()[0].source.substr(1);
+  std::ofstream(fs::path(in) / kSource) << library()[0].source;
   // For whatever Java the user's code is compiled for.
   std::string wrong = done(home, "javac", in,
                            {"--release", "8", "-Xlint:-options", "-proc:none", "-d", in,

@@ -5,10 +5,9 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <heapsum/base/files.hpp>
-#include <heapsum/jvm/java.hpp>
+#include <heapsum/jvm/javac.hpp>
 #include <heapsum/programs/java_home.hpp>
 
 namespace heapsum::programs {
@@ -18,24 +17,19 @@ namespace fs = std::filesystem;
 /// javac runs nothing of the program. Where no walls can be closed, it runs all the same.
 Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilation& what) {
   constexpr std::chrono::minutes kLongest{2};
-  constexpr std::size_t kMostClasses = 10'000;  // that a source may become
   const std::string home = compiler_home(java_home(wanted.jdk));
   if (home.empty())
     return Failure{
         fmt::format("{}: error: there is no javac to compile it\n"
                     "  hint: --jdk says where one is; or compile it and give the class\n",
                     what.about)};
-  cage::Command javac = jvm::tool(home, "javac", what.class_path, what.into);
-  javac.readable.insert(javac.readable.end(), what.sources.begin(), what.sources.end());
-  javac.limits.files = kMostClasses;
-  if (!cage::why_no_cage().empty()) javac.walls = cage::Walls::open;
-  javac.words.insert(javac.words.end(), {"-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"});
-  javac.words.insert(
-      javac.words.end(),
-      {"-cp", fmt::format("{}", fmt::join(jvm::parts_of(what.class_path), ":")), "-d", what.into});
-  javac.words.insert(javac.words.end(), what.options.begin(), what.options.end());
-  javac.words.insert(javac.words.end(), what.sources.begin(), what.sources.end());
-  cage::RunEnd end = cage::run_program(javac, {.latest = cage::Clock::now() + kLongest});
+  jvm::Compilation javac{.home = home,
+                         .sources = what.sources,
+                         .class_path = what.class_path,
+                         .into = what.into,
+                         .options = {"-g", "-nowarn"}};
+  javac.options.insert(javac.options.end(), what.options.begin(), what.options.end());
+  cage::RunEnd end = jvm::compile(javac, {.latest = cage::Clock::now() + kLongest});
   if (end.ending == cage::Ending::ended) return end;
   return Failure{
       fmt::format("{}{}: error: javac: {}\n", end.output, what.about, cage::worded(end))};

@@ -13,19 +13,19 @@ namespace heapsum::programs {
 namespace {
 
 constexpr std::string_view kAny =
-#include "library/any.txt"
+#include <embedded/programs/library/Any.java.inc>
     ;
 constexpr std::string_view kVerifier =
-#include "library/verifier.txt"
+#include <embedded/programs/library/Verifier.java.inc>
     ;
 constexpr std::string_view kDebug =
-#include "library/debug.txt"
+#include <embedded/programs/library/Debug.java.inc>
     ;
 constexpr std::string_view kVerify =
-#include "library/verify.txt"
+#include <embedded/programs/library/Verify.java.inc>
     ;
 constexpr std::string_view kCProver =
-#include "library/cprover.txt"
+#include <embedded/programs/library/CProver.java.inc>
     ;
 
 bool is_there(const std::string& class_path, std::string_view name) {
@@ -73,7 +73,7 @@ std::vector<std::string> write_library_for(const std::string& text, const std::s
         std::filesystem::path(folder) / (std::string(c.name) + ".java");
     std::error_code failed;
     std::filesystem::create_directories(file.parent_path(), failed);
-    std::ofstream(file) << c.source.substr(1);
+    std::ofstream(file) << c.source;
     files.push_back(file.string());
   }
   return files;

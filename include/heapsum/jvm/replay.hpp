@@ -69,7 +69,7 @@ std::optional<SourceLine> parting(const Ending& ending,
 /// For people: "it throws java.lang.ArithmeticException at Div.java:3".
 std::string worded(const Ending& ending);
 
-/// The call, a line a thing, as the program in replay.txt reads it. Fails where lowering made what the input has.
+/// The call, a line a thing, as helper/Replay.java reads it. Fails where lowering made what the input has.
 Result<std::string, std::string> call_lines(const syntax::Program& program,
                                             const lower::JavaNames& names,
                                             const semantics::InputHeap& input);
@@ -81,10 +81,15 @@ enum class Trust : std::uint8_t { caged, trusted, off };
 class Machine {
  public:
   /// The class path without the runtime's classes. An empty home: there is no Java. `trust` is not off.
-  Machine(std::string home, std::string class_path, Trust trust)
-      : home_(std::move(home)), class_path_(std::move(class_path)), trust_(trust) {}
+  Machine(std::string home, const std::string& class_path, Trust trust);
+  Machine(const Machine&) = delete;
+  Machine& operator=(const Machine&) = delete;
+  ~Machine();
 
-  /// Starts the machine if it is not there, without waiting for it.
+  /// Later calls load their classes from this class path. A JVM that runs already is kept: it gets a copy of each folder
+  /// that its sandbox cannot read.
+  void use(const std::string& class_path);
+  /// Begins to prepare the machine, without waiting for it.
   void warm_up();
   /// One call at a time, whoever asks. The call itself may take `at_most`.
   Ending run(const syntax::Program& program, const lower::JavaNames& names,
@@ -92,21 +97,10 @@ class Machine {
              const cage::Patience& patience);
 
  private:
-  Ending asked(const std::string& lines, std::chrono::milliseconds at_most,
-               const cage::Patience& patience);
-  void start();
-  void begin();
-  Ending greeted(const cage::Patience& patience);
-  Ending unanswered(const cage::Patience& patience);
+  class Session;
 
   std::mutex one_at_a_time_{};
-  std::string home_, class_path_;
-  Trust trust_;
-  std::optional<cage::Scratch> scratch_{};
-  std::unique_ptr<cage::Companion> java_{};
-  bool has_asm_ = true;    // until a start fails: Java 25 changes class files by another library
-  bool is_ready_ = false;  // the machine that runs has said so
-  Ending failure_{};       // why there is none
+  std::unique_ptr<Session> session_;
 };
 
 /// A class with `make`, `set`, `get` and `call`, for what no source can reach: without a package line.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -97,8 +98,8 @@ bool are_safe(const std::vector<CheckedMethod>& checked) {
 }
 
 /// Those that are not safe, again, where there are other invariants than before.
-void again(const Again& assuming, const Settings& settings, std::vector<CheckedMethod>& checked,
-           std::vector<report::FoundInvariants>& invariants) {
+void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
+           std::vector<CheckedMethod>& checked, std::vector<report::FoundInvariants>& invariants) {
   auto second = assuming(methods_of(checked));
   if (!second) {
     for (CheckedMethod& m : checked)
@@ -110,13 +111,21 @@ void again(const Again& assuming, const Settings& settings, std::vector<CheckedM
     return a.of == b.of && a.conditions == b.conditions;
   };
   if (std::ranges::equal(with.invariants, invariants, is_same)) return;
-  std::vector<CheckedMethod> more = check_all(with.targets, settings);
+  std::vector<CheckedMethod> more = check_all(with.targets, settings, java);
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped) continue;
     rest_on(with.invariants, more[i].method);
     checked[with.instead_of[i]] = std::move(more[i]);
   }
   std::ranges::move(with.invariants, std::back_inserter(invariants));
+}
+
+/// The JVM for all replays of a run; null where nothing is replayed on one.
+std::unique_ptr<jvm::Machine> machine_for(const programs::Targets& targets,
+                                          const Settings& settings) {
+  if (!targets.java || settings.trust == jvm::Trust::off) return nullptr;
+  const programs::JavaPlace& place = targets.java->place();
+  return std::make_unique<jvm::Machine>(place.home, place.class_path, settings.trust);
 }
 
 Settings in_part_of_time(Settings settings, double part) {
@@ -138,18 +147,19 @@ std::string complaint(const programs::Targets& targets, const Settings& settings
 report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
                              const std::vector<Again>& assuming) {
   const Clock::time_point begin = Clock::now();
+  const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::vector<report::FoundInvariants> invariants;
-  std::vector<CheckedMethod> checked =
-      check_all(targets, assuming.empty() ? settings : in_part_of_time(settings, kPartOfRound));
+  std::vector<CheckedMethod> checked = check_all(
+      targets, assuming.empty() ? settings : in_part_of_time(settings, kPartOfRound), java.get());
   for (const Again& next : assuming)
     if (!are_safe(checked))
-      again(next, in_part_of_time(settings, kPartOfRound), checked, invariants);
+      again(next, in_part_of_time(settings, kPartOfRound), java.get(), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
   for (const programs::Target& t : targets.methods)
     if (t.java)
       for (const auto& [of, all] : t.java->kept) f.kept[of].insert(all.begin(), all.end());
-  tell_what_makes(targets, settings, begin - targets.took, f);
+  tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
   f.file = targets.file;

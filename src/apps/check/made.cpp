@@ -5,7 +5,6 @@
 #include <chrono>
 #include <iterator>
 #include <map>
-#include <memory>
 #include <new>
 #include <string>
 #include <utility>
@@ -72,11 +71,11 @@ class Makers {
         findings_(findings),
         end_(task::deadline_of(settings.how.budget.timeout_seconds, begin)) {}
 
-  void tell() {
+  void tell(jvm::Machine* java) {
     std::map<std::string, std::vector<const programs::Target*>> by_class;
     for (const programs::Target& t : targets_.methods)
       if (t.java && !defects_of(t).empty()) by_class[t.java->entry_owner].push_back(&t);
-    for (const auto& [owner, methods] : by_class) tell(owner, methods);
+    for (const auto& [owner, methods] : by_class) tell(owner, methods, java);
   }
 
  private:
@@ -89,7 +88,8 @@ class Makers {
     return all;
   }
 
-  void tell(const std::string& owner, const std::vector<const programs::Target*>& methods) {
+  void tell(const std::string& owner, const std::vector<const programs::Target*>& methods,
+            jvm::Machine* java) {
     std::vector<std::string> names;
     for (const programs::Target* t : methods)
       names.push_back(t->java->entry_method + t->java->entry_descriptor);
@@ -100,12 +100,9 @@ class Makers {
       return;
     }
     programs::Drivers& drivers = *made.value();
-    std::unique_ptr<jvm::Machine> java;
-    if (settings_.trust != jvm::Trust::off)
-      java = std::make_unique<jvm::Machine>(drivers.place().home, drivers.place().class_path,
-                                            settings_.trust);
+    if (java != nullptr) java->use(drivers.place().class_path);
     for (std::size_t i = 0; i < methods.size(); ++i)
-      tell(drivers, i, java.get(), defects_of(*methods[i]));
+      tell(drivers, i, java, defects_of(*methods[i]));
   }
 
   /// The fewest calls first.
@@ -178,8 +175,9 @@ class Makers {
 }  // namespace
 
 void tell_what_makes(const programs::Targets& targets, const Settings& settings,
-                     task::Clock::time_point begin, report::CheckFindings& findings) {
-  if (settings.calls && targets.java) Makers(targets, settings, begin, findings).tell();
+                     task::Clock::time_point begin, jvm::Machine* java,
+                     report::CheckFindings& findings) {
+  if (settings.calls && targets.java) Makers(targets, settings, begin, findings).tell(java);
 }
 
 }  // namespace heapsum::check

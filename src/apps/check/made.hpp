@@ -10,7 +10,9 @@
 namespace heapsum::check {
 
 /// Each defect of a method of an object is told which calls lead to it, or why none are known. The time counts from `begin`.
+/// The calls are replayed on `java`, unless it is null.
 void tell_what_makes(const programs::Targets& targets, const Settings& settings,
-                     task::Clock::time_point begin, report::CheckFindings& findings);
+                     task::Clock::time_point begin, jvm::Machine* java,
+                     report::CheckFindings& findings);
 
 }  // namespace heapsum::check

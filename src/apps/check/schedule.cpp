@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <memory>
 #include <new>
 
 #include <fmt/format.h>
@@ -32,14 +31,13 @@ constexpr int kPartOfTime = 10;        // that a call may take of --timeout
 
 class Checker {
  public:
-  Checker(const programs::Targets& targets, const Settings& settings)
+  Checker(const programs::Targets& targets, const Settings& settings, jvm::Machine* java)
       : targets_(targets.methods),
         settings_(settings),
         end_(task::deadline_of(settings.how.budget.timeout_seconds, Clock::now() - targets.took)),
-        reporter_(settings.on_progress, targets_.size()) {
-    if (!targets.java || settings.trust == jvm::Trust::off) return;
-    const programs::JavaPlace& place = targets.java->place();
-    java_ = std::make_unique<jvm::Machine>(place.home, place.class_path, settings.trust);
+        reporter_(settings.on_progress, targets_.size()),
+        java_(java) {
+    if (java_ != nullptr) java_->use(targets.java->place().class_path);
   }
 
   std::vector<CheckedMethod> all() {
@@ -177,8 +175,8 @@ class Checker {
     task.bounds.forces_closed_rounds &= !beyond.is_last_resort;
     try {
       return check_method(
-          task, {java_.get(), patience_, std::chrono::ceil<std::chrono::milliseconds>(at_most_)},
-          beyond, reporter_);
+          task, {java_, patience_, std::chrono::ceil<std::chrono::milliseconds>(at_most_)}, beyond,
+          reporter_);
     } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
       CheckedMethod nothing;
       nothing.method = without_memory(task);
@@ -199,15 +197,16 @@ class Checker {
   const Settings& settings_;
   const Deadline end_;
   task::Reporter reporter_;
-  std::unique_ptr<jvm::Machine> java_{};
+  jvm::Machine* java_;
   cage::Patience patience_{};
   Clock::duration at_most_ = kLongest;  // a call in Java
 };
 
 }  // namespace
 
-std::vector<CheckedMethod> check_all(const programs::Targets& targets, const Settings& settings) {
-  return Checker(targets, settings).all();
+std::vector<CheckedMethod> check_all(const programs::Targets& targets, const Settings& settings,
+                                     jvm::Machine* java) {
+  return Checker(targets, settings, java).all();
 }
 
 }  // namespace heapsum::check

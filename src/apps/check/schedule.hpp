@@ -10,7 +10,8 @@
 
 namespace heapsum::check {
 
-/// By target.
-std::vector<CheckedMethod> check_all(const programs::Targets& targets, const Settings& settings);
+/// By target. Defects are replayed on `java`, unless it is null.
+std::vector<CheckedMethod> check_all(const programs::Targets& targets, const Settings& settings,
+                                     jvm::Machine* java);
 
 }  // namespace heapsum::check

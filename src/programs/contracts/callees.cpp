@@ -158,7 +158,7 @@ class Writer {
     for (auto& [condition, line] : invariants()) add(Kind::postcondition, condition, line);
   }
 
-  /// The end of the name in runtime.txt, and what its `test` takes.
+  /// The end of the name in Jml.java, and what its `test` takes.
   static std::pair<std::string, std::string> kept_as(const std::string& returns) {
     constexpr std::pair<const char*, const char*> kNames[] = {
         {"Z", "Boolean"}, {"B", "Byte"},  {"S", "Short"},  {"C", "Char"},   {"I", "Int"},

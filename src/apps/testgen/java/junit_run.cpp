@@ -14,6 +14,7 @@
 #include <heapsum/cage/command.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/jvm/java.hpp>
+#include <heapsum/jvm/javac.hpp>
 
 namespace heapsum::testgen {
 
@@ -24,7 +25,6 @@ using testgen::JUnit;
 
 constexpr std::chrono::minutes kCompile{5}, kRun{10};
 constexpr std::chrono::milliseconds kMostLate{1500};  // of --timeout
-constexpr std::size_t kClasses = 10'000;              // that javac may write
 const std::string kJars = "/usr/share/java";
 
 std::vector<std::string> jars(JUnit version) {
@@ -135,7 +135,7 @@ class JUnitRunner {
 
   Result<JUnitRun, std::string> run() {
     say("the tests are compiled");
-    const cage::RunEnd compiled = cage::run_program(compilation(), patience(kCompile));
+    const cage::RunEnd compiled = jvm::compile(compilation(), patience(kCompile));
     if (compiled.ending == cage::Ending::ended && compiled.code != 0)
       return Failure{"they do not compile:\n" + compiled.output};
     if (!compiled.is_success()) return Failure{"javac: " + cage::worded(compiled) + "\n"};
@@ -158,26 +158,25 @@ class JUnitRunner {
     return {latest ? std::min(most, *latest + kMostLate) : most, settings_.how.budget.cancel};
   }
 
-  cage::Command tool(const std::string& name) const {
-    cage::Command command = jvm::tool(java_.home, name, path_, folder_);
-    const bool is_open = settings_.trust == jvm::Trust::trusted;
-    command.walls = is_open ? cage::Walls::open : cage::Walls::closed;
-    return command;
+  cage::Walls walls() const {
+    return settings_.trust == jvm::Trust::trusted ? cage::Walls::open : cage::Walls::closed;
   }
 
-  cage::Command compilation() const {
-    cage::Command javac = tool("javac");
+  jvm::Compilation compilation() const {
+    jvm::Compilation javac{.home = java_.home,
+                           .class_path = path_,
+                           .into = folder_,
+                           .options = {"-nowarn", "-Xlint:none"},
+                           .walls = walls(),
+                           .notes = jvm::Notes::dropped};
     const std::string sources = fs::absolute(settings_.folder).string();
-    javac.readable.push_back(sources);
-    javac.limits.files = kClasses;
-    javac.words.insert(javac.words.end(), {"-nowarn", "-Xlint:none", "-proc:none", "-encoding",
-                                           "UTF-8", "-cp", path_, "-d", folder_});
-    for (const SourceFile& f : files_) javac.words.push_back(sources + "/" + f.name);
+    for (const SourceFile& f : files_) javac.sources.push_back(sources + "/" + f.name);
     return javac;
   }
 
   cage::Command tests() const {
-    cage::Command java = tool("java");
+    cage::Command java = jvm::tool(java_.home, "java", path_, folder_);
+    java.walls = walls();
     java.words.insert(java.words.end(), {"-ea", "-XX:-OmitStackTraceInFastThrow", "-Xss16m", "-cp",
                                          folder_ + ":" + path_});
     const bool is_four = settings_.junit == JUnit::four;

@@ -1,4 +1,3 @@
-R"JAVA(
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -16,15 +15,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.TreeMap;
 
 /**
  * Reads calls from file descriptor 3, a word a thing, makes each in classes that are loaded anew, and says there how it
@@ -89,16 +86,15 @@ final class Replay {
     Reflection.set(channel, FileDescriptor.class, "fd", 3);
     BufferedReader in = new BufferedReader(new InputStreamReader(new FileInputStream(channel), StandardCharsets.UTF_8));
     PrintStream out = new PrintStream(new FileOutputStream(channel), false, StandardCharsets.UTF_8);
-    System.setIn(InputStream.nullInputStream());
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-    System.setErr(System.out);
     List<URL> path = new ArrayList<>();
-    for (String part : words[0].split(":"))
-      if (!part.isEmpty()) path.add(Path.of(part).toUri().toURL());
     say(out, "0 ready");
     List<String[]> lines = new ArrayList<>();
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] parts = line.split(" ", -1);
+      if (parts[0].equals("path")) {
+        path.add(Path.of(URLDecoder.decode(parts[1], StandardCharsets.UTF_8)).toUri().toURL());
+        continue;
+      }
       lines.add(parts);
       if (!parts[0].equals("run")) continue;
       String number = parts[6];
@@ -106,6 +102,7 @@ final class Replay {
       String said = answer(path, lines);
       say(out, number + (isAlone() ? " " : " last ") + said + " |" + Lines.seen());
       lines.clear();
+      path.clear();
     }
     Runtime.getRuntime().halt(0);
   }
@@ -126,6 +123,10 @@ final class Replay {
   }
 
   private static String answer(List<URL> path, List<String[]> lines) throws Exception {
+    // An earlier call may have replaced the streams, or overflowed its stack while it held their lock.
+    System.setIn(InputStream.nullInputStream());
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setErr(System.out);
     Lines.clear();
     String[] last = lines.get(lines.size() - 1);
     String[] said = new String[1];
@@ -170,7 +171,7 @@ final class Replay {
       }
     for (Made m : made.values())
       if (!isShared(m) && !(m.of.isArray() && m.of.getComponentType().isPrimitive())) fill(m);
-    if (lines.stream().anyMatch(line -> line[0].equals("built")))
+    if (has(lines, "built"))
       for (Made m : made.values()) keys.place(m.object);
     for (String[] field : statics) set(null, field);
     for (String[] line : lines)
@@ -180,6 +181,12 @@ final class Replay {
     String[] call = lines.get(lines.size() - 1);
     String end = ended(call, method(named(call[1]), call[2], call[3]));
     return keys.haveMoved ? "moved " + end : end;
+  }
+
+  private static boolean has(List<String[]> lines, String word) {
+    for (String[] line : lines)
+      if (line[0].equals(word)) return true;
+    return false;
   }
 
   private boolean isStub(Object o) {
@@ -312,9 +319,14 @@ final class Replay {
       StringBuilder said = new StringBuilder("threw " + thrown.getClass().getName());
       StackTraceElement[] frames = thrown.getStackTrace();
       for (int i = 0; i < Math.min(frames.length, FRAMES); ++i)
-        said.append(' ').append(frames[i].getFileName()).append(':').append(frames[i].getLineNumber());
+        if (!isOfHelper(frames[i]))
+          said.append(' ').append(frames[i].getFileName()).append(':').append(frames[i].getLineNumber());
       return said.toString();
     }
   }
+
+  /** The helper's frames are not reported: a file of the program may have the same name as one of ours. */
+  private static boolean isOfHelper(StackTraceElement frame) {
+    return "app".equals(frame.getClassLoaderName()) && frame.getModuleName() == null;
+  }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 package heapsum;
 
 /** What clauses of contracts call. */
@@ -284,4 +283,180 @@ public final class Jml {
       return n;
     }
   }
-)JAVA"
+
+  // What mocks remember of their calls. Loops count their rounds, so that --unwind cuts none.
+  public static final class Values {
+    long number;
+    Object object;
+    Values more;
+    int count;
+  }
+
+  public static Values value(Values more, long number) {
+    Values v = new Values();
+    v.number = number;
+    v.more = more;
+    v.count = more == null ? 1 : more.count + 1;
+    return v;
+  }
+  public static Values value(Values more, boolean truth) { return value(more, truth ? 1 : 0); }
+  public static Values value(Values more, double number) { return value(more, Double.doubleToRawLongBits(number)); }
+  public static Values value(Values more, Object object) {
+    Values v = value(more, 0);
+    v.object = object;
+    return v;
+  }
+
+  static final class Call {
+    Object on;
+    int method;  // 0: one that is not pure
+    Values given, answer;
+    Call earlier;
+    int count;
+  }
+
+  // The lowered program has models of these.
+  private static Call last;
+  static Call last() { return last; }
+  static void keep(Call call) { last = call; }
+  public static void mustThrow() { throw new Unassumed(); }
+  public static void mayAssign() { throw new Unassumed(); }
+
+  static boolean equal(Values a, Values b) {
+    for (int left = a == null ? 0 : a.count; left > 0; left--, a = a.more, b = b.more)
+      if (a.number != b.number || a.object != b.object) return false;
+    return true;
+  }
+
+  public static void changed(Object on) {
+    Call call = new Call();
+    call.on = on;
+    call.earlier = last();
+    call.count = call.earlier == null ? 1 : call.earlier.count + 1;
+    keep(call);
+  }
+
+  public static void answered(Object on, int method, Values given, Values answer) {
+    Call c = last();
+    for (int left = c == null ? 0 : c.count; left > 0; left--, c = c.earlier) {
+      if (c.method == 0 && c.on == on) break;
+      if (c.method == method && c.on == on && equal(c.given, given)) {
+        assume(equal(c.answer, answer));
+        return;
+      }
+    }
+    changed(on);
+    c = last();
+    c.method = method;
+    c.given = given;
+    c.answer = answer;
+  }
+}
+
+/** The heap at entry, as a virtual machine has it. */
+final class JmlEntry {
+  private JmlEntry() {}
+
+  private static final java.lang.invoke.MethodHandles.Lookup ALL = lookup();
+  private static final java.util.Map<Object, java.util.Map<Object, Object>> HELD = new java.util.IdentityHashMap<>();
+  private static final java.util.ArrayDeque<Object> PENDING = new java.util.ArrayDeque<>();
+
+  private static boolean hasLooked;
+
+  /** A test may come after another in the same machine. */
+  static void begin() {
+    if (hasLooked) HELD.clear();
+    hasLooked = false;
+  }
+
+  /** One that sees private fields, of the runtime too. */
+  private static java.lang.invoke.MethodHandles.Lookup lookup() {
+    try {
+      Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+      java.lang.reflect.Field only = unsafe.getDeclaredField("theUnsafe");
+      only.setAccessible(true);
+      Object it = only.get(null);
+      java.lang.reflect.Field all = java.lang.invoke.MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
+      Object base = unsafe.getMethod("staticFieldBase", java.lang.reflect.Field.class).invoke(it, all);
+      Object offset = unsafe.getMethod("staticFieldOffset", java.lang.reflect.Field.class).invoke(it, all);
+      return (java.lang.invoke.MethodHandles.Lookup)
+          unsafe.getMethod("getObject", Object.class, long.class).invoke(it, base, offset);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static java.lang.reflect.Field field(Class<?> in, String name) {
+    for (Class<?> c = in; c != null; c = c.getSuperclass())
+      for (java.lang.reflect.Field f : c.getDeclaredFields())
+        if (f.getName().equals(name)) return f;
+    throw new IllegalStateException(in + " has no field " + name);
+  }
+
+  /** An object stands for itself, and the class of an object of the program for its static fields. */
+  static void add(Object o) {
+    if (o == null || HELD.containsKey(o)) return;
+    HELD.put(o, new java.util.HashMap<>());
+    if (!(o instanceof String) && !(o instanceof ClassLoader) && !(o instanceof Thread)) PENDING.add(o);
+    if (!(o instanceof Class)) add(o.getClass());
+  }
+  static boolean has(Object o) { return HELD.containsKey(o); }
+
+  /** From what was added, and from the class that asks. */
+  static void look() {
+    try {
+      hasLooked = true;
+      add(StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+          .walk(frames -> frames.skip(2).findFirst()).get().getDeclaringClass());
+      while (!PENDING.isEmpty()) {
+        Object o = PENDING.remove();
+        java.util.Map<Object, Object> now = contents(o);
+        HELD.put(o, now);
+        for (java.util.Map.Entry<Object, Object> e : now.entrySet())
+          if (!isNumber(o, e.getKey())) add(e.getValue());
+      }
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+  }
+
+  private static boolean isNumber(Object o, Object place) {
+    return place instanceof java.lang.reflect.Field
+        ? ((java.lang.reflect.Field) place).getType().isPrimitive()
+        : o.getClass().getComponentType().isPrimitive();
+  }
+
+  /** Of the compiler, or where the stub of a test counts its calls. */
+  private static boolean isForBooks(java.lang.reflect.Field f) {
+    return f.isSynthetic() || f.getDeclaringClass().getName().matches(".*Test\\$.*Stub_*");
+  }
+
+  /** By field, or by index; of a class of the program its static fields. */
+  private static java.util.Map<Object, Object> contents(Object o) throws Throwable {
+    java.util.Map<Object, Object> now = new java.util.LinkedHashMap<>();
+    if (o.getClass().isArray())
+      for (int i = 0; i < java.lang.reflect.Array.getLength(o); i++) now.put(i, java.lang.reflect.Array.get(o, i));
+    boolean isClass = o instanceof Class;
+    if (isClass && ((Class<?>) o).getModule().isNamed()) return now;
+    for (Class<?> c = isClass ? (Class<?>) o : o.getClass(); c != null; c = isClass ? null : c.getSuperclass())
+      for (java.lang.reflect.Field f : c.getDeclaredFields()) {
+        if (java.lang.reflect.Modifier.isStatic(f.getModifiers()) != isClass || isForBooks(f)) continue;
+        java.lang.invoke.MethodHandle get = ALL.unreflectGetter(f);
+        now.put(f, isClass ? get.invoke() : get.invoke(o));
+      }
+    return now;
+  }
+
+  static boolean isAsItWas(Jml.Part but) throws Throwable {
+    for (java.util.Map.Entry<Object, java.util.Map<Object, Object>> known : HELD.entrySet()) {
+      Object o = known.getKey();
+      if (known.getValue().isEmpty()) continue;
+      for (java.util.Map.Entry<Object, Object> now : contents(o).entrySet()) {
+        Object before = known.getValue().get(now.getKey());
+        boolean isSame = isNumber(o, now.getKey()) ? before.equals(now.getValue()) : before == now.getValue();
+        if (!isSame && (but == null || !but.is(o, now.getKey()))) return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,4 +1,5 @@
-R"JAVA(
+import jdk.internal.org.objectweb.asm.*;
+
 /** What Lines changes in class files, by the library that Java has inside up to 24. */
 final class Changes {
   private static final int API = Opcodes.ASM8;
@@ -173,4 +174,3 @@ final class Changes {
     }
   }
 }
-)JAVA"

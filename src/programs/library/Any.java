@@ -1,4 +1,3 @@
-R"JAVA(
 package heapsum;
 
 import java.util.Arrays;
@@ -82,4 +81,3 @@ public final class Any {
     if (!condition) throw new LeftOut();
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 package org.sosy_lab.sv_benchmarks;
 
 import heapsum.Any;
@@ -47,4 +46,3 @@ public final class Verifier {
     Any.assume(condition);
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 package gov.nasa.jpf.vm;
 
 import heapsum.Any;
@@ -23,4 +22,3 @@ public final class Verify {
     Any.assume(!condition);
   }
 }
-)JAVA"

@@ -1,4 +1,6 @@
-R"JAVA(
+import java.lang.classfile.*;
+import java.lang.constant.*;
+
 /** What Lines changes in class files, by java.lang.classfile, which Java has from 24 on. */
 final class Changes {
   /** Frames are handed on as they are: to make them anew, all classes of the program would have to be loaded. */
@@ -47,4 +49,3 @@ final class Changes {
         .ifPresent(frames -> to.with(java.lang.classfile.attribute.StackMapTableAttribute.of(frames.entries())));
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 /** Methods that answer what they are told to, call by call, and then null, false or 0. */
 final class Unknown {
   private final java.util.Map<String, java.util.Map<String, String>> all = new java.util.HashMap<>();
@@ -72,4 +71,3 @@ final class Unknown {
     }
   }
 }
-)JAVA"

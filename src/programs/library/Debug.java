@@ -1,4 +1,3 @@
-R"JAVA(
 package gov.nasa.jpf.symbc;
 
 import heapsum.Any;
@@ -47,4 +46,3 @@ public final class Debug {
     Any.assume(condition);
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 package org.cprover;
 
 import heapsum.Any;
@@ -43,4 +42,3 @@ public final class CProver {
     Any.assume(condition);
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 /** Makes objects in states that no constructor gives, and looks into objects. */
 final class Reflection {
   private Reflection() {}
@@ -130,4 +129,3 @@ final class Reflection {
     return (T) handle.asFixedArity().invokeWithArguments(arguments);
   }
 }
-)JAVA"

@@ -1,23 +1,35 @@
-R"JAVA(
 /** Which lines of the program a call goes through: each class is given a call of ours at the beginning of each line. */
 final class Lines {
   private static final int MOST = 2000;
   private static final java.util.Map<String, String> FIRST = new java.util.LinkedHashMap<>();
-  private static String last = "";
+  private static final java.util.Map<String, boolean[]> KNOWN = new java.util.IdentityHashMap<>();
+  private static final int LINES = 1 << 16;  // that a class file can number
+  private static String lastFile;
+  private static int lastLine;
+  private static boolean[] known;  // the lines of lastFile that were seen
 
   /** What the marks call. Of each line: when it came first, and after which. */
   public static final class Seen {
+    /** Allocates nothing for a line that it knows: in a deep recursion each garbage collection scans the whole stack. */
     public static void line(String file, int line) {
       if (!Thread.currentThread().getName().equals("replay")) return;
-      String here = file + ":" + line;
-      if (FIRST.size() < MOST) FIRST.putIfAbsent(here, last);
-      last = here;
+      // The name of a file is a constant, so equal names are the same object.
+      boolean[] lines = file == lastFile ? known : KNOWN.get(file);
+      if (lines == null) KNOWN.put(file, lines = new boolean[LINES]);
+      if (!lines[line]) {
+        if (FIRST.size() < MOST) FIRST.putIfAbsent(file + ":" + line, lastFile == null ? "" : lastFile + ":" + lastLine);
+        lines[line] = true;
+      }
+      known = lines;
+      lastFile = file;
+      lastLine = line;
     }
   }
 
   static void clear() {
     FIRST.clear();
-    last = "";
+    KNOWN.clear();
+    lastFile = null;
   }
 
   /** " T.java:7<T.java:6 …" in the order in which they came. */
@@ -37,4 +49,3 @@ final class Lines {
     }
   }
 }
-)JAVA"

@@ -1,4 +1,3 @@
-R"JAVA(
 /** Writes class files: of stubs, whose methods answer from lists, and of these lists. */
 final class Stubs {
   private static final int VERSION = 52;
@@ -194,4 +193,3 @@ final class Stubs {
     return all.all();
   }
 }
-)JAVA"

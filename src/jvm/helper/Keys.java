@@ -1,4 +1,11 @@
-R"JAVA(
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+
 /** Puts the keys of maps and queues where their own code wants them, as add and put do. */
 final class Keys {
   private final java.util.function.Predicate<Object> isStub;
@@ -65,4 +72,3 @@ final class Keys {
     return true;
   }
 }
-)JAVA"

@@ -1,0 +1,10 @@
+# Each src/PATH.java is part of the program: `#include <embedded/PATH.java.inc>` is its text, as a string literal.
+file(GLOB_RECURSE java_sources RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS src/*.java)
+foreach(source IN LISTS java_sources)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS src/${source})
+  file(READ src/${source} java_text)
+  file(CONFIGURE OUTPUT java/embedded/${source}.inc CONTENT "R\"heapsum_java(@java_text@)heapsum_java\"\n" @ONLY)
+endforeach()
+foreach(room jml jvm programs)
+  target_include_directories(heapsum_${room} PRIVATE ${PROJECT_BINARY_DIR}/java)
+endforeach()

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "helper.hpp"
+
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/cage/scratch.hpp>
+#include <heapsum/jvm/replay.hpp>
+
+#include "cache/cache.hpp"
+#include "cache/keys.hpp"
+#include "compiler.hpp"
+
+namespace heapsum::jvm {
+
+namespace {
+
+constexpr std::string_view kReplay =
+#include <embedded/jvm/helper/Replay.java.inc>
+    ;
+constexpr std::string_view kReflection =
+#include <embedded/jvm/helper/Reflection.java.inc>
+    ;
+constexpr std::string_view kLines =
+#include <embedded/jvm/helper/Lines.java.inc>
+    ;
+constexpr std::string_view kStubs =
+#include <embedded/jvm/helper/Stubs.java.inc>
+    ;
+constexpr std::string_view kKeys =
+#include <embedded/jvm/helper/Keys.java.inc>
+    ;
+constexpr std::string_view kUnknown =
+#include <embedded/jvm/helper/Unknown.java.inc>
+    ;
+constexpr std::string_view kByAsm =
+#include <embedded/jvm/helper/asm/Changes.java.inc>
+    ;
+constexpr std::string_view kByClassfile =
+#include <embedded/jvm/helper/classfile/Changes.java.inc>
+    ;
+
+/// The helper rewrites class files with a library of the JDK: ASM up to Java 24, java.lang.classfile from 24 on.
+struct Variant {
+  Bundle sources;
+  std::vector<std::string> options;  // for javac and for the JVM
+
+  Variant(std::string_view changes, std::vector<std::string> needed) : options(std::move(needed)) {
+    sources.emplace("Replay.java", kReplay);
+    sources.emplace("Reflection.java", kReflection);
+    sources.emplace("Lines.java", kLines);
+    sources.emplace("Stubs.java", kStubs);
+    sources.emplace("Keys.java", kKeys);
+    sources.emplace("Unknown.java", kUnknown);
+    sources.emplace("Changes.java", changes);
+  }
+
+  [[nodiscard]] std::vector<std::string> javac_options() const {
+    std::vector<std::string> all = options;
+    // Concatenation by invokedynamic would be linked anew at each start of the helper.
+    all.insert(all.end(), {"-nowarn", "-XDstringConcat=inline"});
+    return all;
+  }
+
+  [[nodiscard]] std::string key(const std::string& home) const {
+    std::string all = fmt::format("{}", fmt::join(javac_options(), " "));
+    for (const auto& [name, text] : sources) all.append(name).append(text);
+    return jdk_key(home, all);
+  }
+};
+
+/// Compiles the helper. With a cache, this run of javac also writes the archive that later runs start from: it sees our
+/// own sources only, so no input of a user can influence the archive.
+Result<Helper, std::string> built(const Variant& variant, const std::string& home,
+                                  const std::optional<Cache>& cache,
+                                  const cage::Patience& patience) {
+  const auto scratch = cage::Scratch::make();
+  if (!scratch) return Failure{scratch.error()};
+  const std::string& folder = scratch.value().path();
+  if (!write_bundle(variant.sources, folder))
+    return Failure{fmt::format("the replay helper cannot be written to {}", folder)};
+  Compilation what{.home = home, .into = folder, .options = variant.javac_options()};
+  for (const auto& [name, text] : variant.sources)
+    what.sources.push_back(fmt::format("{}/{}", folder, name));
+
+  Bundle archive;
+  cage::RunEnd end;
+  if (cache) {
+    cage::Command dumping =
+        javac_command(what, {fmt::format("-XX:ArchiveClassesAtExit={}", kJavacArchive)});
+    dumping.limits.file = Cache::kLargestEntry;
+    end = cage::run_program(dumping, patience);
+    if (auto bytes = file_bytes(std::filesystem::path(folder) / kJavacArchive, dumping.limits.file);
+        bytes && end.is_success())
+      archive.emplace(kJavacArchive, std::move(*bytes));
+  }
+  // A JVM that cannot write archives refuses to start when it is asked for one.
+  const bool is_rejected = end.output.find(".java:") != std::string::npos;
+  if (!end.is_success() && !is_rejected) end = cage::run_program(javac_command(what, {}), patience);
+  auto classes = end.is_success() ? class_files_below(folder, Cache::kLargestEntry) : std::nullopt;
+  if (!classes) {
+    const std::string line = end.output.substr(0, end.output.find('\n'));
+    return Failure{fmt::format("java does not start: {}{}{}", cage::worded(end),
+                               line.empty() ? "" : ": ", line)};
+  }
+  if (cache) {
+    cache->store(jdk_key(home, kJavacArchive), archive);
+    cache->store(variant.key(home), *classes);
+  }
+  return Helper{std::move(*classes), variant.options};
+}
+
+}  // namespace
+
+std::string_view reflection_source() { return kReflection; }
+
+Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
+  const Variant by_asm(kByAsm,
+                       {"--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"});
+  const Variant by_classfile(kByClassfile, {});
+  const std::string archive = jdk_key(home, kJavacArchive);
+  const std::optional<Cache> cache = archive.empty() ? std::nullopt : Cache::open();
+  if (cache && cache->has(archive))
+    for (const Variant* variant : {&by_asm, &by_classfile})
+      if (auto classes = cache->load(variant->key(home)))
+        return Helper{std::move(*classes), variant->options};
+  if (auto helper = built(by_asm, home, cache, patience)) return helper;
+  return built(by_classfile, home, cache, patience);
+}
+
+}  // namespace heapsum::jvm
