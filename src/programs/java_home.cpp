@@ -24,7 +24,7 @@ std::string home_on_path(const std::string& tool) {
   while (std::getline(path, folder, ':')) {
     std::error_code missing;
     const fs::path java = fs::canonical(fs::path(folder) / tool, missing);
-    if (!missing) return java.parent_path().parent_path().string();
+    if (fs::is_regular_file(java, missing)) return java.parent_path().parent_path().string();
   }
   return {};
 }
