@@ -9,7 +9,7 @@ public final class Jml {
     if (!condition) throw new Unassumed();
   }
 
-  public static final class Unassumed extends RuntimeException {}
+  @SuppressWarnings("serial") public static final class Unassumed extends RuntimeException {}
 
   /** Unknown; a virtual machine is not asked. */
   public static int anyInt() { return 0; }

@@ -5,25 +5,41 @@
 #include <bit>
 #include <cstdint>
 #include <cstdlib>
+#include <filesystem>
 #include <map>
 #include <sstream>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <heapsum/jvm/javac.hpp>
+
 #include "tool_run.hpp"
 
 namespace heapsum::testing {
 
 Compiled::Compiled(const std::string& sources, const std::string& flags) {
-  const ToolRun javac = shell(jdk_home() + "/bin/javac -encoding UTF-8 -nowarn " + flags + " -d " +
-                              folder_.path() + " " + sources);
-  EXPECT_EQ(javac.exit_code, 0) << javac.err;
+  const auto words = [](const std::string& text) {
+    return lines_of(shell("for word in " + text + "; do echo \"$word\"; done").out);
+  };
+  jvm::Compilation what{.home = jdk_home(),
+                        .into = folder_.path(),
+                        .options = words("-nowarn " + flags),
+                        .notes = jvm::Notes::dropped};
+  for (const std::string& source : words(sources)) what.sources.push_back(root() / source);
+  // The cache and the sandbox know a folder as a part of the class path only.
+  for (std::string& option : what.options)
+    if (const std::string patch = "java.base="; option.starts_with(patch)) {
+      what.class_path = std::filesystem::canonical(root() / option.substr(patch.size()));
+      option = patch + what.class_path;
+    }
+  const cage::RunEnd javac = jvm::compile(what, {.latest = cage::Clock::time_point::max()});
+  EXPECT_TRUE(javac.is_success()) << cage::worded(javac) << "\n" << javac.output;
 }
 
 std::vector<JavaResult> run_by_java(const Compiled& compiled, const std::string& classes) {
   const ToolRun java =
-      shell(jdk_home() + "/bin/java -ea -cp " + compiled.path() + " RunAll " + classes);
+      shell(jdk_tool("java") + " -ea -cp " + compiled.path() + " RunAll " + classes);
   EXPECT_EQ(java.exit_code, 0) << java.err;
   std::vector<JavaResult> all;
   std::istringstream lines(java.out);

@@ -11,7 +11,7 @@
 
 namespace heapsum::testing {
 
-/// Sources compiled by one javac into a folder of their own.
+/// Sources compiled by one javac into a folder of their own, through heapsum's cache. Sources and flags are shell words.
 class Compiled {
  public:
   explicit Compiled(const std::string& sources, const std::string& flags = "-g");

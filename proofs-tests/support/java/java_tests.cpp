@@ -9,8 +9,10 @@
 namespace heapsum::testing {
 
 nlohmann::json checked_java(const std::string& source, const std::vector<std::string>& more) {
-  const ScratchFile file(source, ".java");
-  std::vector<std::string> words{"check", file.name(), "--report", "json"};
+  // The name of a source is part of its class files: a constant one lets the cache serve them.
+  const ScratchFolder folder;
+  std::vector<std::string> words{"check", folder.write("heapsum-test.java", source), "--report",
+                                 "json"};
   words.insert(words.end(), more.begin(), more.end());
   const ToolRun run = heapsum(words);
   EXPECT_FALSE(run.out.empty()) << run.err;

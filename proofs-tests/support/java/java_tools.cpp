@@ -21,6 +21,13 @@ std::string jdk_home() {
   return home;
 }
 
+std::string jdk_tool(const std::string& name) {
+  std::string line = jdk_home() + "/bin/" + name;
+  for (const char* option : {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"})
+    line.append(name == "java" ? " " : " -J").append(option);
+  return line;
+}
+
 ScratchFolder::ScratchFolder() {
   std::string name = (fs::temp_directory_path() / "heapsum-test-XXXXXX").string();
   if (mkdtemp(name.data()) == nullptr) std::abort();

@@ -13,6 +13,9 @@ namespace heapsum::testing {
 /// DIR for the DIR/bin/javac that is on PATH; empty where there is none.
 std::string jdk_home();
 
+/// The beginning of a shell line that runs "java", "javac" or another tool of that JDK, with options for a short run.
+std::string jdk_tool(const std::string& name);
+
 class ScratchFolder {
  public:
   ScratchFolder();

@@ -33,7 +33,7 @@ public final class Any {
   }
 
   /** An assumption is false. */
-  public static final class LeftOut extends RuntimeException {}
+  @SuppressWarnings("serial") public static final class LeftOut extends RuntimeException {}
 
   public static boolean anyBoolean() {
     return next("heapsum.Any.anyBoolean", false);

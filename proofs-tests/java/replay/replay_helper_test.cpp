@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// The replay helper is compiled once, runs in one JVM, and is out of the reach of the programs that it replays.
+#include <filesystem>
+#include <set>
+#include <string>
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <heapsum/cage/command.hpp>
+
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing {
+namespace replay_helper_test {
+
+namespace fs = std::filesystem;
+
+class ReplayHelper : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    HS_NEEDS_JDK();
+    if (const std::string lacks = cage::why_no_cage(); !lacks.empty()) GTEST_SKIP() << lacks;
+  }
+
+  /// A method that divides by zero. heapsum reports the path with the hash 7; a JVM takes the other one, and runs `code`.
+  static std::string on_jvm_only(const std::string& name, const std::string& code) {
+    return fmt::format(
+        "  public int {}(int i) throws Exception {{ if (hashCode() != 7) {{ Jvm.{}; }} return 1 / "
+        "i; }}\n",
+        name, code);
+  }
+  /// `jvm` are the members of a class that only a JVM gets into.
+  static std::string program(const std::string& methods, const std::string& jvm) {
+    return "import java.nio.file.*;\nclass T {\n" + methods +
+           "}\nfinal class Jvm { private Jvm() {}\n" + jvm + "}\n";
+  }
+
+  static void expect_confirmed(const nlohmann::json& found, std::size_t defects) {
+    std::size_t divisions = 0;
+    for (const auto& defect : found["defects"])
+      if (defect["entry"].get<std::string>().starts_with("T.") &&
+          defect["replayed_on"] == "the concrete machine and a Java virtual machine")
+        ++divisions;
+    EXPECT_EQ(divisions, defects) << found.dump(1);
+  }
+
+  ScratchFolder folder_;
+};
+
+TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
+  const std::string file =
+      folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));
+  const auto check = [&](const std::string& cache) {
+    const ToolRun run = shell(fmt::format("XDG_CACHE_HOME={} heapsum check -v {}", cache, file));
+    return run.out.substr(0, run.out.find("\n\n"));
+  };
+  const std::string cache = folder_.path("cache");
+  const auto inodes = [&] { return shell("ls -i " + cache + "/heapsum").out; };
+  const std::string cold = check(cache);
+  EXPECT_NE(cold.find("and a Java virtual machine"), std::string::npos) << cold;
+  const std::string stored = inodes();
+  EXPECT_EQ(lines_of(stored).size(), 3U) << "the helper, javac's archive and T";
+  EXPECT_EQ(check(cache), cold);
+  EXPECT_EQ(inodes(), stored) << "something was compiled again";
+  for (const auto& entry : fs::directory_iterator(cache + "/heapsum"))
+    fs::resize_file(entry.path(), entry.file_size() / 2);
+  EXPECT_EQ(check(cache), cold);
+  EXPECT_EQ(lines_of(inodes()).size(), 3U);
+  EXPECT_EQ(check("/dev/null"), cold);
+}
+
+TEST_F(ReplayHelper, OneJvmServesMethodsAndCallSequencesWithFreshStaticFields) {
+  const std::string log = folder_.path("log");
+  const std::string jvm = fmt::format(R"(private static int calls;
+    static void log() throws Exception {{
+      Files.writeString(Path.of("{}"), ProcessHandle.current().pid() + " " + ++calls + "\n",
+                        StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }})",
+                                      log);
+  const nlohmann::json found =
+      checked_java(program(on_jvm_only("f", "log()") + on_jvm_only("g", "log()"), jvm),
+                   {"--replay", "trusted", "--calls", "0"});
+  expect_confirmed(found, 2);
+  for (const auto& defect : found["defects"]) EXPECT_TRUE(defect.contains("made_by")) << defect;
+  const auto lines = lines_of(content(log));
+  ASSERT_GE(lines.size(), 4U) << "each method by itself, and after a constructor";
+  EXPECT_EQ(std::set(lines.begin(), lines.end()).size(), 1U) << content(log);
+  EXPECT_TRUE(lines[0].ends_with(" 1")) << lines[0];
+}
+
+TEST_F(ReplayHelper, TheSandboxedJvmCanReadTheClassesOfCallSequences) {
+  const nlohmann::json found =
+      checked_java("class T { public int f(int i) { return 1 / i; } }", {"--calls", "0"});
+  expect_confirmed(found, 1);
+  EXPECT_TRUE(found["defects"][0].contains("made_by")) << found.dump(1);
+}
+
+TEST_F(ReplayHelper, AReplayedProgramCanWriteNeitherToTheCacheNorToTheHelper) {
+  const std::string cache = folder_.path("cache");
+  const std::string file = folder_.write(
+      "T.java",
+      program(on_jvm_only("f", "write()"), R"(
+    static void write() {
+      for (String folder : new String[] {")" + cache +
+                                               R"(/heapsum", System.getProperty("java.class.path")})
+        try {
+          Files.writeString(Path.of(folder, "planted"), "");
+        } catch (java.io.IOException refused) {}
+    })"));
+  const ToolRun run =
+      shell(fmt::format("XDG_CACHE_HOME={} heapsum check {} --entry f", cache, file));
+  EXPECT_TRUE(says(run, "to write " + cache + "/heapsum/planted")) << run.out << run.err;
+  EXPECT_TRUE(says(run, "/helper/planted")) << run.out;
+  EXPECT_FALSE(fs::exists(cache + "/heapsum/planted"));
+}
+
+}  // namespace replay_helper_test
+}  // namespace heapsum::testing
