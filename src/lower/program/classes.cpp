@@ -47,7 +47,7 @@ std::string_view made_wish(std::string_view name) {
   return name == kConstants ? "Constants" : "Initialised";
 }
 
-/// What contracts of a source became: no input is one (src/jml/runtime.txt).
+/// What contracts of a source became: no input is one (src/jml/Jml.java).
 bool is_of_contracts(std::string_view name) { return name.starts_with("heapsum/Jml"); }
 
 }  // namespace
