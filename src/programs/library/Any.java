@@ -1,4 +1,3 @@
-R"JAVA(
 package heapsum;
 
 import java.util.Arrays;
@@ -34,7 +33,7 @@ public final class Any {
   }
 
   /** An assumption is false. */
-  public static final class LeftOut extends RuntimeException {}
+  @SuppressWarnings("serial") public static final class LeftOut extends RuntimeException {}
 
   public static boolean anyBoolean() {
     return next("heapsum.Any.anyBoolean", false);
@@ -82,4 +81,3 @@ public final class Any {
     if (!condition) throw new LeftOut();
   }
 }
-)JAVA"
