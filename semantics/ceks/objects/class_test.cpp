@@ -5,7 +5,7 @@
 #include "functions/functions.hpp"
 #include "policies/policy.hpp"
 
-namespace heapsum::semantics::ceks::class_test {
+namespace heapsum::semantics::ceks {
 
 namespace {
 
@@ -74,4 +74,4 @@ void class_test(const Step& s, Config& c, const ClassTestOf& k, const Reference&
   instance(s, c, k.at, r);
 }
 
-}  // namespace heapsum::semantics::ceks::class_test
+}  // namespace heapsum::semantics::ceks

@@ -13,7 +13,7 @@
 #include "java_input.hpp"
 #include "java_outcome.hpp"
 
-namespace heapsum::testgen::java_test {
+namespace heapsum::testgen {
 
 namespace {
 
@@ -171,4 +171,4 @@ Result<std::vector<std::string>, std::string> test_lines(JavaScene& scene,
   return lines;
 }
 
-}  // namespace heapsum::testgen::java_test
+}  // namespace heapsum::testgen
