@@ -52,6 +52,8 @@ struct Request {
   const std::atomic<bool>* cancel = nullptr;
   /// explore(): with an input for each path.
   bool with_inputs = false;
+  /// As --max-work. With timeout_seconds 0 the answer is the same on every machine.
+  std::optional<std::uint64_t> max_work{};
 };
 
 /// What was asked cannot be answered.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A JSON schema of ours, from docs/, and what a document has wrong by it.
+// A JSON schema of ours, from docs/, and what a document has wrong by it. The schemas let a later release add keys; here a
+// key that they do not name is wrong, so that all of our output is documented.
 #pragma once
 
 #include <fstream>
@@ -20,6 +21,7 @@ class JsonSchema {
  public:
   explicit JsonSchema(const std::string& name)
       : text_(nlohmann::json::parse(std::ifstream(root() / "docs" / name))) {
+    close_objects(text_);
     valijson::SchemaParser().populateSchema(Adapter(text_), schema_);
   }
   /// What is wrong with a document; empty: nothing.
@@ -35,6 +37,14 @@ class JsonSchema {
   }
 
  private:
+  /// A schema without a type only adds conditions to another one, and stays open.
+  static void close_objects(nlohmann::json& schema) {
+    if (!schema.is_structured()) return;
+    for (nlohmann::json& part : schema) close_objects(part);
+    if (schema.contains("properties") && schema.contains("type") && !schema["type"].is_object())
+      schema.emplace("additionalProperties", false);
+  }
+
   using Adapter = valijson::adapters::NlohmannJsonAdapter;
   nlohmann::json text_;
   valijson::Schema schema_;

@@ -106,6 +106,8 @@ class Walk {
 
   bool may_go_on() {
     if (on_progress_) on_progress_(result_);
+    if (budget_.is_out_of_work && budget_.is_out_of_work(result_.pairs))
+      result_.stop = explore::Stop::max_work;
     if (budget_.cancel != nullptr && budget_.cancel->load())
       result_.stop = explore::Stop::interrupted;
     if (budget_.deadline && std::chrono::steady_clock::now() >= *budget_.deadline)

@@ -42,6 +42,11 @@ Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Conf
     lost = 1;  // the state at hand
   }
   Result result = search.result();
+  // `keep` also drops a state when the budget ends its own search, and that may have been the last state.
+  if (stop == Stop::finished && result.dropped > 0) {
+    stop = spent(budget, 0, 0);
+    lost = stop == Stop::finished ? 0 : 1;
+  }
   result.stop = stop;
   result.meetings = frontier.meetings();
   result.unexplored = search.waiting() + lost;

@@ -21,7 +21,7 @@ constexpr const char* kCheckExamples = R"(Examples:
   heapsum check list.javalite --accept k,unwind               0 where nothing fails within them
   heapsum check list.javalite --report sarif=list.sarif --report junit-xml=list.xml --dot pictures
 
-Exit codes: 0 safe, or safe within bounds that --accept names, 10 a violation was found and confirmed by a replay, 5 inconclusive (a bound or --timeout left
+Exit codes: 0 safe, or safe within bounds that --accept names, 10 a violation was found and confirmed by a replay, 5 inconclusive (a bound, --timeout or --max-work left
 something out, the solver did not answer, code is not supported, or no replay confirmed a defect; the reasons are
 listed), 1 wrong usage, 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
@@ -48,6 +48,16 @@ ReportWish wish(const std::string& given) {
   return {at->second, equals == std::string::npos ? "" : given.substr(equals + 1)};
 }
 
+std::vector<ReportWish> last_for_each_file(const std::vector<ReportWish>& all) {
+  std::vector<ReportWish> kept;
+  for (const ReportWish& one : all) {
+    if (std::erase_if(kept, [&](const ReportWish& other) { return other.file == one.file; }) > 0)
+      warn("--report", fmt::format("two reports go to {}; only the last is written", one.file));
+    kept.push_back(one);
+  }
+  return kept;
+}
+
 /// Text goes to standard output, or to -o, unless another report does or -q is given.
 std::vector<ReportWish> wishes(const CheckFlags& flags) {
   std::vector<ReportWish> all;
@@ -59,14 +69,12 @@ std::vector<ReportWish> wishes(const CheckFlags& flags) {
   for (ReportWish& wish : all)
     if (wish.file.empty()) wish.file = flags.output;
   if (!flags.output.empty() && on_stdout == 0 && flags.quiet)
-    throw CLI::ValidationError("-o: with -q there is nothing to write to it");
-  for (const ReportWish& one : all)
-    if (!one.file.empty() && std::ranges::count(all, one.file, &ReportWish::file) > 1)
-      throw CLI::ValidationError(fmt::format("--report: two reports go to {}", one.file));
-  return all;
+    warn("--output", "ignored: with -q there is nothing to write to it");
+  return last_for_each_file(all);
 }
 
 void read_k(const std::string& given, check::Settings& into) {
+  if (is_ignored_as_empty("--k", given)) return;
   into.raised.heaps = given == "auto";
   if (into.raised.heaps) return;
   into.how.limits.k = static_cast<std::uint32_t>(read_whole("--k", given, {}, "auto and no "));
@@ -118,14 +126,14 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
           "--k", [&into](const std::string& given) { read_k(given, into); },
           "Input objects are at most N fields away from the entry's objects (default 3; none where "
           "--scope bounds every class); auto: raise N until nothing is left out, or until "
-          "--timeout")
+          "--timeout or --max-work")
       ->type_name("N|auto");
-  add_choice(
-      check, "--bounds", flags.are_raised, kBounds,
-      "auto: of --k, --unwind and --max-array-length, those that are not given are raised "
-      "where they leave something out, until nothing is left out, a defect is found, or "
-      "until --timeout; fixed: none is raised (default: auto for about a second a method, where "
-      "the program is Java and no bound is given)");
+  add_choice(check, "--bounds", flags.are_raised, kBounds,
+             "auto: of --k, --unwind and --max-array-length, those that are not given are raised "
+             "where they leave something out, until nothing is left out, a defect is found, or "
+             "until --timeout or --max-work; fixed: none is raised (default: auto for about a "
+             "second a method, where "
+             "the program is Java and no bound is given)");
   check
       .add_option_function<std::string>(
           "--induction", [&into](const std::string& given) { read_rounds(given, into); },

@@ -57,14 +57,26 @@ void add_k(CLI::App& command, task::Limits& into) {
 }
 
 void add_budget(CLI::App& command, task::Budget& into) {
+  const CLI::Option* timeout =
+      command
+          .add_option_function<std::string>(
+              "--timeout",
+              [&into](const std::string& given) {
+                if (is_ignored_as_empty("--timeout", given)) return;
+                into.timeout_seconds = read_seconds("--timeout", given);
+              },
+              "Stop after this many seconds; 0: no limit (default 60; none with --max-work)")
+          ->type_name("SECONDS");
   command
       .add_option_function<std::string>(
-          "--timeout",
-          [&into](const std::string& given) {
-            into.timeout_seconds = read_seconds("--timeout", given);
+          "--max-work",
+          [&into, timeout](const std::string& given) {
+            into.max_work = read_whole("--max-work", given, {1, kGreatestCount});
+            if (timeout->empty()) into.timeout_seconds = 0;
           },
-          "Stop after this many seconds; 0: no limit (default 60)")
-      ->type_name("SECONDS");
+          "Stop after N units of counted work, with the same result on every machine; a million "
+          "take about a second (default: no limit)")
+      ->type_name("N");
   command
       .add_option_function<std::string>(
           "--max-memory",
@@ -112,10 +124,8 @@ CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& 
   return command
       .add_option_function<std::string>(
           names,
-          [&into, name, kind](const std::string& given) {
-            if (given.empty())
-              throw CLI::ValidationError(fmt::format("{}: {} is wanted, not ''", name, kind));
-            into = given;
+          [&into, name](const std::string& given) {
+            if (!is_ignored_as_empty(name, given)) into = given;
           },
           text)
       ->type_name(kind);

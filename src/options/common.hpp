@@ -57,16 +57,18 @@ void add_source(CLI::App& command, programs::Wanted& into);
 /// --region, of commands whose inputs no search makes.
 void add_regions(CLI::App& command, programs::Wanted& into);
 void add_k(CLI::App& command, task::Limits& into);
-/// The bounds that every command has, --timeout and --max-memory.
+/// The bounds that every command has, --timeout, --max-work and --max-memory.
 void add_bounds(CLI::App& command, task::Settings& into);
-/// Of these, --scope, --max-array-length; --timeout, --max-memory.
+/// Of these, --scope, --max-array-length; --timeout, --max-work, --max-memory.
 void add_sizes(CLI::App& command, task::Limits& into);
 void add_budget(CLI::App& command, task::Budget& into);
-/// An option that is refused where it would not be used. `obstacle` says why, or nothing; it may look at what options
-/// that are added to the command before this one have filled in.
-void only_where(CLI::Option* option, const std::function<std::string()>& obstacle);
+/// An option that is refused with a Javalite program.
 void only_for_java(CLI::Option* option, const programs::Wanted& what);
-/// An option that takes a text that is not empty.
+/// An option that is ignored with a warning where it has no effect. `obstacle` says why, or nothing; it may look at
+/// what options that are added to the command before this one have filled in.
+void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle);
+void ignored_unless_java(CLI::Option* option, const programs::Wanted& what);
+/// An option that takes a text; an empty one is ignored with a warning.
 CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& into,
                       const std::string& text, const std::string& kind);
 /// Which of many are written: none, all, or the first N.

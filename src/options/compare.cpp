@@ -15,7 +15,7 @@ constexpr const char* kCompareExamples = R"(Examples:
   heapsum compare list.javalite --k 1..6 --plot figure.svg    the curves as well
   heapsum compare list.javalite --modes lazy,summary --k 2,4,8 --timeout 600 --format csv -o list.csv
 
-Exit codes: 0 compared (also if --timeout or a bound ended paths; the output says so), 1 wrong usage,
+Exit codes: 0 compared (also if --timeout, --max-work or a bound ended paths; the output says so), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a row ran out of memory or met a bug in heapsum, 128+n stopped by
 signal n after printing what was measured (Ctrl-C: 130).)";
 

@@ -12,7 +12,7 @@ constexpr const char* kDiffExamples = R"(Examples:
   heapsum diff list.javalite --right lazier    lazy and lazier
 
 Exit codes: 0 every pair of states is related within --k and --scope, 10 a pair is not, 5 not decided (--unwind cut
-paths, so that nothing is known of what follows, or --timeout or the solver left pairs open), 1 wrong usage,
+paths, so that nothing is known of what follows, or --timeout, --max-work or the solver left pairs open), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, Format> kDiffFormats{{"text", Format::text}, {"json", Format::json}};

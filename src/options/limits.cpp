@@ -46,7 +46,7 @@ void add_limits(CLI::App& command, task::Limits& into) {
           ->type_name("nested|path")
           ->check(one_of({"nested", "path"}))
           ->group(kGroup);
-  only_where(way, [&into] {
+  ignored_unless(way, [&into] {
     return into.branch_bound ? "" : "there is no branch bound\n  hint: --branch-bound N sets one";
   });
 }

@@ -2,6 +2,7 @@
 #include "mistakes.hpp"
 
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <string_view>
 
@@ -78,6 +79,15 @@ std::string mistake_in(const CLI::App& app, const std::vector<std::string>& give
   const Words left = command[0]->remaining();
   const bool is_extra = wrong.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError);
   return is_extra && !left.empty() ? too_much(*command[0], left) : wrong.what();
+}
+
+void warn(const std::string& option, const std::string& why) {
+  fmt::print(stderr, "heapsum: warning: {}: {}\n", option, why);
+}
+
+bool is_ignored_as_empty(const std::string& option, const std::string& value) {
+  if (value.empty()) warn(option, "ignored: the value is empty");
+  return value.empty();
 }
 
 }  // namespace heapsum::options

@@ -14,7 +14,7 @@ constexpr const char* kRunExamples = R"(Examples:
   heapsum run list.javalite --mode lazy --stats    the same by lazy initialization, with figures
   heapsum run list.javalite --path 4 --format dot | dot -Tsvg > path.svg
 
-Exit codes: 0 explored (also if a bound or --timeout ended paths; the output says so), 1 wrong usage,
+Exit codes: 0 explored (also if a bound, --timeout or --max-work ended paths; the output says so), 1 wrong usage,
 2 the program or heap cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n (Ctrl-C: 130).)";
 
 constexpr const char* kLowerExamples = R"(Examples:
@@ -32,17 +32,16 @@ void add_list(CLI::App& command, bool& into) {
                    "Only list the code of a Java program that is not supported");
 }
 
-/// Nothing is explored with --list-unsupported: what belongs to an exploration is refused beside it.
+/// Nothing is explored with --list-unsupported: what belongs to an exploration is ignored beside it.
 void check_list(const CLI::App& run) {
   CLI::App lower;
   Lower unused;
   add_lower(lower, unused);
   for (const CLI::Option* option : run.get_options())
     if (!option->empty() && lower.get_option_no_throw(option->get_name()) == nullptr)
-      throw CLI::ValidationError(
-          fmt::format("{}: --list-unsupported explores nothing\n  hint: heapsum lower --help shows "
-                      "what it takes",
-                      option->get_name()));
+      warn(option->get_name(),
+           "ignored: --list-unsupported explores nothing\n  hint: heapsum lower --help shows what "
+           "it takes");
 }
 
 /// The program of a Java class that says no entry is its main, and runs as `java` runs it.
@@ -55,19 +54,18 @@ void check_main(const CLI::App& run, const Run& o) {
   if (is_main && o.how.merge != explore::Merge::none)
     throw CLI::ValidationError("--merge: main is run as java runs it, with one input");
   if (is_main && run.count("--mode") > 0 && o.how.mode.policy != semantics::PolicyName::concrete)
-    throw CLI::ValidationError(
-        fmt::format("--mode: main is run as java runs it, with one input\n  hint: --entry C.m "
-                    "explores method m of class C"));
+    warn("--mode",
+         "ignored: main is run as java runs it, with one input\n  hint: --entry C.m "
+         "explores method m of class C");
 }
 
-/// A concrete run has its input: what bounds or restricts unknown ones is refused beside it.
+/// A concrete run has its input: what bounds or restricts unknown ones gets a warning.
 void check_concrete(const CLI::App& run, const Run& o) {
   if (!is_java_main(o) && o.how.mode.policy != semantics::PolicyName::concrete) return;
   for (const char* option : {"--k", "--scope", "--max-array-length", "--max-string-length",
                              "--no-symbolic-null", "--no-symbolic-alias"})
     if (run.count(option) > 0)
-      throw CLI::ValidationError(
-          fmt::format("{}: a concrete run has one input, and nothing in it is unknown", option));
+      warn(option, "a concrete run has one input, and nothing in it is unknown");
 }
 
 void add_exploration(CLI::App& run, Run& into) {
@@ -76,11 +74,12 @@ void add_exploration(CLI::App& run, Run& into) {
   add_invariant(run, into.how);
   add_contracts(run, into.what);
   add_whole(run, "--max-paths", into.how.budget.max_paths, "Stop after N paths",
-            {1, kGreatestCount});
-  add_whole(run, "-j,--jobs", into.how.jobs,
-            "Explore with N threads; the result is the same. One thread is used with "
-            "--max-paths, --path, --paths first, --trace, --merge, --format html, --report",
-            kJobs);
+            {0, kGreatestCount});
+  add_whole(
+      run, "-j,--jobs", into.how.jobs,
+      "Explore with N threads; the result is the same. One thread is used with "
+      "--max-paths, --max-work, --path, --paths first, --trace, --merge, --format html, --report",
+      kJobs);
   add_text(run, "--heap", into.heap,
            "The input of concrete mode, in the form that --witness prints", "FILE");
 }
@@ -137,8 +136,11 @@ void check_run(const CLI::App& run, Run& o) {
   check_cases(run, o);
   check_contracts(o.what, o.how);
   check_page(o.page, o.output);
-  if (o.wish.only_path && o.wish.first)
-    throw CLI::ValidationError("--path and --paths exclude each other (-q is --paths none)");
+  if (o.how.budget.max_paths == 0) warn("--max-paths", "0 stops before the first path");
+  if (o.wish.only_path && o.is_quiet())
+    warn("--path", "ignored: -q and --paths none show no path");
+  else if (o.wish.only_path && o.wish.first)
+    throw CLI::ValidationError("--path and --paths exclude each other");
   if (!o.heap.empty() && o.how.mode.policy != semantics::PolicyName::concrete)
     throw CLI::ValidationError("--heap needs --mode concrete");
   if (o.heap == "-" && o.what.program == "-")

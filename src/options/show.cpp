@@ -46,9 +46,9 @@ void add_show(CLI::App& show, Show& into) {
   CLI::Option* jdk = add_text(show, "--jdk", into.jdk,
                               "The Java runtime whose classes come before the others", "DIR");
   for (CLI::Option* option : {class_path, jdk})
-    only_where(option, [&into] {
+    ignored_unless(option, [&into] {
       return into.is_file() ? fmt::format(
-                                  "says where classes are looked up, and {} is a file\n"
+                                  "it says where classes are looked up, and {} is a file\n"
                                   "  hint: show takes the name of a class too, p.C",
                                   into.subject)
                             : std::string();

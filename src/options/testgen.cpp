@@ -47,13 +47,13 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
              "Write a test for each path, the fewest tests that take each branch, or a test for "
              "each defect "
              "(default branches)");
-  only_for_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
-                           "Write tests of a Java program for JUnit 4 or 5 (default 4)"),
-                into.what);
-  only_for_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
-                           "Tests of defects of a Java program expect the exception, or fail "
-                           "because of it (default expect)"),
-                into.what);
+  ignored_unless_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
+                                 "Write tests of a Java program for JUnit 4 or 5 (default 4)"),
+                      into.what);
+  ignored_unless_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
+                                 "Tests of defects of a Java program expect the exception, or fail "
+                                 "because of it (default expect)"),
+                      into.what);
   only_for_java(add_choice(testgen, "--oracle", into.how.oracle, kOracles,
                            "What tests of a Java program assert: the outcome that a method has "
                            "now, or its contract in JML (default outcome)"),

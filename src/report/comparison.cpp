@@ -39,6 +39,7 @@ const char* word(Status status) {
   switch (status) {
     case Status::finished: return "finished";
     case Status::timeout: return "timeout";
+    case Status::max_work: return "max_work";
     case Status::memory: return "memory";
     case Status::interrupted: return "interrupted";
     case Status::failed: return "failed";

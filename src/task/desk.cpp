@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/task/desk.hpp>
 
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
 #include <heapsum/explore/path_limits.hpp>
 #include <heapsum/explore/settle.hpp>
 #include <heapsum/explore/witness.hpp>
@@ -11,9 +15,17 @@ using semantics::Config;
 
 namespace {
 
+/// One query may not take much more than all the work that the task may do.
+unsigned effort_of(const Task& task) {
+  const auto work = task.settings.budget.work();
+  if (!work) return task.effort;
+  const Work enough = std::max<Work>(*work / kWorkOfEffort + 1, kBriefEffort);
+  return static_cast<unsigned>(std::min<Work>(task.effort, enough));
+}
+
 solver::ChainOptions chain_options(const Task& task) {
   const Budget& budget = task.settings.budget;
-  return {.limits = {task.effort, budget.cancel, task.deadline, budget.memory}};
+  return {.limits = {effort_of(task), budget.cancel, task.deadline, budget.memory}};
 }
 
 /// In the order in which the path came to them, whatever other paths did.
@@ -36,7 +48,28 @@ Desk::Desk(const Task& task)
       places_(task.program()) {
   machine_.limit(
       explore::machine_limits(path_limits(task.settings.limits, task.program()), task.program()));
-  if (task.searched_for) invariant_ = std::make_unique<Invariant>(task, terms_, *solver_);
+  if (!task.searched_for) return;
+  invariant_ = std::make_unique<Invariant>(task, terms_, *solver_);
+  invariant_->budget.is_out_of_work = budget().is_out_of_work;
+}
+
+explore::Budget Desk::budget() {
+  explore::Budget all = task_.budget();
+  if (const auto most = task_.settings.budget.work())
+    all.is_out_of_work = [this, most = *most](std::uint64_t steps) {
+      steps_ = std::max(steps_, steps);  // the search for the invariant does not know them
+      return work(steps_) >= most;
+    };
+  return all;
+}
+
+Work Desk::work(std::uint64_t steps) const {
+  if (!task_.settings.budget.work()) return work_of(steps, solver_->stats());
+  if (invariant_) {
+    const semantics::RuleCounts& fired = invariant_->machine.fired();
+    steps = std::accumulate(fired.begin(), fired.end(), steps);
+  }
+  return work_of(steps, solver_->stats(), effort_of(task_));
 }
 
 Desk::Invariant::Invariant(const Task& task, guard::Terms& terms, guard::Oracle& oracle)
@@ -79,7 +112,10 @@ std::optional<semantics::InputHeap> Desk::input_of(const Config& c) {
   if (task_.input) return *task_.input;
   if (!invariant_) return input_on(c);
   explore::Result unused;
+  // A path that was found within the limit on work gets its input.
+  auto limit = std::exchange(invariant_->budget.is_out_of_work, nullptr);
   const auto completed = invariant_->completions.completed(c, unused);
+  invariant_->budget.is_out_of_work = std::move(limit);
   return completed ? input_on(*completed) : std::nullopt;
 }
 

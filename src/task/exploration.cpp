@@ -38,8 +38,8 @@ class Exploration {
     // Which paths are the first, or the one that is asked for, one worker alone knows on the way.
     const bool in_order = task.input || task.searched_for ||
                           task.settings.merge != explore::Merge::none ||
-                          task.settings.budget.max_paths || wish.only_path || wish.first ||
-                          hooks.on_rule || hooks.on_path;
+                          task.settings.budget.max_paths || task.settings.budget.max_work ||
+                          wish.only_path || wish.first || hooks.on_rule || hooks.on_path;
     const std::uint32_t desks = in_order ? 1 : task.settings.jobs;
     for (std::uint32_t i = 0; i < desks; ++i) desks_.push_back(std::make_unique<Desk>(task));
     if (hooks.on_rule) desks_[0]->machine().on_rule(hooks.on_rule);
@@ -82,7 +82,7 @@ class Exploration {
     hooks.keep = desk.keep();
     const std::unique_ptr<explore::Frontier> frontier =
         desk.frontier({}, writer_ != nullptr ? wish_.cases : 0);
-    return explore::explore(desk.machine(), *frontier, desk.start(), task_.budget(), hooks);
+    return explore::explore(desk.machine(), *frontier, desk.start(), desk.budget(), hooks);
   }
 
   explore::Result together() {

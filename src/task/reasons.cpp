@@ -31,6 +31,9 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
     case explore::Stop::max_paths:
       return fmt::format("--max-paths {} stopped the exploration with {}",
                          budget.max_paths.value_or(0), left);
+    case explore::Stop::max_work:
+      return fmt::format("--max-work {} stopped the exploration with {}",
+                         budget.max_work.value_or(0), left);
     case explore::Stop::memory:
       return fmt::format("--max-memory {}{} stopped the exploration with {}",
                          memory_text(budget.memory->bytes()),

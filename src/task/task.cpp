@@ -76,6 +76,7 @@ report::Options shown_options(const Task& task) {
   shown.symbolic_null = limits.symbolic_null;
   shown.symbolic_alias = limits.symbolic_alias;
   shown.max_paths = task.settings.budget.max_paths;
+  shown.max_work = task.settings.budget.max_work;
   shown.max_memory_bytes = task.settings.budget.max_memory_bytes;
   if (task.deadline) shown.timeout_seconds = task.settings.budget.timeout_seconds;
   return shown;

@@ -74,7 +74,7 @@ struct Result {
   std::optional<Disagreement> disagreement;  // after the fewest steps of those found
 };
 
-/// Of the budget, the deadline, `cancel` and the memory. `on_progress` is called before each pair is walked on.
+/// Of the budget, the deadline, `cancel`, the memory and the work, with pairs for steps. `on_progress` is called before each pair is walked on.
 Result check(const syntax::Program& program, Side left, Side right, const explore::Budget& budget,
              const std::function<void(const Result&)>& on_progress = {});
 

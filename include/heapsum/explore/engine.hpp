@@ -26,6 +26,8 @@ struct Budget {
   const std::atomic<bool>* cancel = nullptr;
   const MemoryLimit* memory = nullptr;       // null: none
   std::optional<std::uint64_t> max_steps{};  // looked at every 64 steps: a few more may be made
+  /// Says whether the limit on work is reached after so many steps. Once true it stays true. Unset: no limit.
+  std::function<bool(std::uint64_t steps)> is_out_of_work{};
 };
 
 /// memory: more than the budget admits; out_of_memory: the system gave no more.
@@ -36,7 +38,8 @@ enum class Stop : std::uint8_t {
   interrupted,
   memory,
   out_of_memory,
-  max_steps
+  max_steps,
+  max_work
 };
 
 /// A bound that ended paths, and the expression at which it did (none for bounds on the input heap

@@ -25,7 +25,7 @@ struct Worker {
   Keep keep{};  // as of Hooks; called on the thread of the worker
 };
 
-/// Runs the workers, one thread each. `budget.max_paths` is not obeyed: which paths come first is
+/// Runs the workers, one thread each. The limits on paths and on work are not obeyed: which paths come first is
 /// known only in the end. `on_progress` is called on the calling thread.
 Result explore(std::vector<Worker> workers, const Budget& budget,
                const std::function<void(const Result&)>& on_progress);

@@ -99,6 +99,7 @@ struct CheckFindings {
   std::vector<Defect> defects;       // confirmed; one for each kind and place
   std::vector<Defect> unconfirmed;
   double seconds = 0;
+  std::uint64_t work = 0;  // of the explorations of all methods; no report shows it
 };
 
 const char* word(Verdict verdict);

@@ -25,7 +25,15 @@ struct Figures {
 
 struct ComparisonRow {
   /// Figures of a row that was stopped are of what it had explored till then.
-  enum class Status : std::uint8_t { finished, timeout, memory, interrupted, failed, skipped };
+  enum class Status : std::uint8_t {
+    finished,
+    timeout,
+    memory,
+    interrupted,
+    failed,
+    skipped,
+    max_work
+  };
 
   std::string mode;
   std::uint32_t k = 0, unwind = 0;

@@ -173,6 +173,7 @@ struct Options {
   std::optional<std::uint64_t> max_paths;
   std::optional<std::uint64_t> max_memory_bytes;  // unset: nobody asked for it
   std::optional<double> timeout_seconds;
+  std::optional<std::uint64_t> max_work{};
 };
 
 /// A question to the solver that took long.

@@ -27,6 +27,10 @@ class Desk {
       std::function<void(const semantics::Config&)> joins = {}, std::size_t cases = 0);
   /// Which states are explored: with an invariant that is searched for, those that some input takes which satisfies it.
   explore::Keep keep();
+  /// The task's budget, with its limit on work counted at this desk. The desk must outlive it.
+  [[nodiscard]] explore::Budget budget();
+  /// The work of an exploration that has made so many steps at this desk.
+  [[nodiscard]] Work work(std::uint64_t steps) const;
   [[nodiscard]] semantics::Machine& machine() { return machine_; }
   [[nodiscard]] const guard::Terms& terms() const { return terms_; }
   [[nodiscard]] guard::Terms& terms() { return terms_; }
@@ -62,6 +66,7 @@ class Desk {
   report::DescribedPlaces places_;
   semantics::RuleCounts fired_before_{}, fired_again_{};
   solver::Stats asked_before_{}, asked_again_{};
+  std::uint64_t steps_ = 0;  // of the exploration, when its budget was last looked at
 };
 
 }  // namespace heapsum::task

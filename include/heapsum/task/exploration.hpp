@@ -24,7 +24,7 @@ struct Wish {
   std::uint32_t cases = 0;                   // of flows that came together on a path, at each place
 };
 
-/// Called on the calling thread. With `on_path` or `on_rule` there is one worker, and where the wish counts paths.
+/// Called on the calling thread. With `on_path` or `on_rule` there is one worker, and where the wish counts paths or the budget work.
 struct Hooks {
   /// Every ended path, in order, and the desk that it was found at.
   std::function<void(const semantics::Config&, Desk&)> on_path{};

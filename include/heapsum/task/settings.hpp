@@ -3,6 +3,7 @@
 // policy and program (bounds_of).
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <map>
@@ -16,6 +17,7 @@
 #include <heapsum/explore/path_limits.hpp>
 #include <heapsum/semantics/machine.hpp>
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/task/work.hpp>
 
 namespace heapsum::task {
 
@@ -50,6 +52,18 @@ struct Budget {
   std::optional<std::uint64_t> max_memory_bytes{};  // unset: a share of what there is
   const std::atomic<bool>* cancel = nullptr;        // asks it to stop; null: nobody does
   const MemoryLimit* memory = nullptr;  // what max_memory_bytes comes to; null: nobody looks
+  std::optional<Work> max_work{};       // of the whole run, as the user gave it; unset: none
+  std::optional<Work> work_share{};     // of max_work, for this part of the run; unset: all
+
+  /// The work that may be done; none: no limit.
+  [[nodiscard]] std::optional<Work> work() const { return work_share ? work_share : max_work; }
+  /// Keeps one of so many equal shares of the work.
+  void divide_work(std::size_t shares) {
+    if (const auto all = work()) work_share = *all / std::max<std::size_t>(shares, 1);
+  }
+  void spend(Work done) {
+    if (const auto all = work()) work_share = *all - std::min(*all, done);
+  }
 };
 
 /// How an invariant is assumed. run: before the entry, each way through it is a path. guard: the same, its ways joined into one

@@ -44,6 +44,7 @@ struct Task {
   [[nodiscard]] const syntax::Program& explored_program() const {
     return searched_for ? searched_for->body : target.program;
   }
+  /// Without the limit on work, which Desk::budget adds.
   [[nodiscard]] explore::Budget budget() const {
     return {settings.budget.max_paths, deadline, settings.budget.cancel, settings.budget.memory};
   }

@@ -19,7 +19,8 @@ using report::CheckFindings;
 using report::Verdict;
 using task::Clock;
 
-constexpr double kPartOfRound = 0.2;  // of --timeout, where invariants are looked for
+constexpr std::size_t kShares =
+    5;  // a round has one, of --timeout and --max-work, where invariants are looked for
 
 /// By place, then kind.
 using Key = std::tuple<std::string, std::uint32_t, std::uint32_t, std::string, std::string>;
@@ -66,6 +67,7 @@ CheckFindings together(std::vector<CheckedMethod> checked,
     for (report::Defect& d : one.defects) defects.try_emplace(key(d), std::move(d));
     for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
     f.methods.push_back(std::move(one.method));
+    f.work += one.work;
   }
   std::ranges::transform(left_out, std::back_inserter(f.methods), not_checked);
   for (auto& [at, p] : properties) f.properties.push_back(std::move(p));
@@ -119,8 +121,9 @@ void again(const Again& assuming, const Settings& settings, std::vector<CheckedM
   std::ranges::move(with.invariants, std::back_inserter(invariants));
 }
 
-Settings in_part_of_time(Settings settings, double part) {
-  settings.how.budget.timeout_seconds *= part;
+Settings for_one_round(Settings settings) {
+  settings.how.budget.timeout_seconds /= kShares;
+  settings.how.budget.divide_work(kShares);
   return settings;
 }
 
@@ -140,10 +143,9 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
   const Clock::time_point begin = Clock::now();
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      check_all(targets, assuming.empty() ? settings : in_part_of_time(settings, kPartOfRound));
+      check_all(targets, assuming.empty() ? settings : for_one_round(settings));
   for (const Again& next : assuming)
-    if (!are_safe(checked))
-      again(next, in_part_of_time(settings, kPartOfRound), checked, invariants);
+    if (!are_safe(checked)) again(next, for_one_round(settings), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
   for (const programs::Target& t : targets.methods)

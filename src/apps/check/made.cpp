@@ -26,7 +26,8 @@ using report::Defect;
 using report::HeapLiteral;
 using task::Clock;
 
-constexpr std::chrono::seconds kAtMost{10};  // for the calls that may lead into a method
+constexpr Work kAtMost = 5'000'000;  // for the calls that may lead into a method
+constexpr std::chrono::seconds kForReplay{10}, kForLateReplays{2};  // a call; beyond --timeout
 
 bool is_same(const report::PlaceInSource& a, const report::PlaceInSource& b) {
   return a.file == b.file && a.line == b.line && a.text == b.text;
@@ -111,23 +112,30 @@ class Makers {
   /// The fewest calls first.
   void tell(programs::Drivers& drivers, std::size_t method, jvm::Machine* java,
             const std::vector<Defect*>& wanted) {
-    const auto latest = std::min(end_.value_or(Clock::time_point::max()), Clock::now() + kAtMost);
+    left_ = settings_.how.budget;
+    left_.max_work = std::min(left_.max_work.value_or(kAtMost), kAtMost);
     const auto is_made = [](const Defect* d) { return !d->made_by.empty(); };
     bool is_whole = true;
     for (std::size_t n = 0; n <= *settings_.calls && !std::ranges::all_of(wanted, is_made); ++n)
-      is_whole &= Clock::now() < latest && tell(drivers, method, n, java, wanted, latest);
+      is_whole &= has_budget() && tell(drivers, method, n, java, wanted);
     for (Defect* d : wanted)
       if (!is_made(d))
-        d->not_made = fmt::format("not by a constructor and up to {} calls{}", *settings_.calls,
-                                  is_whole ? "" : ", as far as there was time");
+        d->not_made =
+            fmt::format("not by a constructor and up to {} calls{}", *settings_.calls,
+                        is_whole ? "" : ", as far as the limits on work and time allowed");
+  }
+
+  [[nodiscard]] bool has_budget() const {
+    return left_.work() != 0 && (!end_ || Clock::now() < *end_);
   }
 
   /// False: not all such calls were looked at.
   bool tell(programs::Drivers& drivers, std::size_t method, std::size_t calls, jvm::Machine* java,
-            const std::vector<Defect*>& wanted, Clock::time_point latest) {
-    const auto target = drivers.target(method, calls, latest);
+            const std::vector<Defect*>& wanted) {
+    const auto target = drivers.target(method, calls, end_);
     if (!target) return false;
-    const CheckedMethod found = driven(target.value(), java, latest);
+    const CheckedMethod found = driven(target.value(), java);
+    left_.spend(found.work);
     for (Defect* d : wanted)
       for (const Defect& by_calls : found.defects)
         if (d->made_by.empty() && by_calls.input && is_same(*d, by_calls))
@@ -150,18 +158,17 @@ class Makers {
     return all;
   }
 
-  CheckedMethod driven(const programs::Target& target, jvm::Machine* java,
-                       Clock::time_point latest) {
+  CheckedMethod driven(const programs::Target& target, jvm::Machine* java) {
     task::Settings how;
     how.limits.k = 2;
-    how.budget.cancel = settings_.how.budget.cancel;
-    how.budget.memory = settings_.how.budget.memory;
+    how.budget = left_;
     task::Task task = task::task_of(target, how).value();
-    task.deadline = latest;
+    task.deadline = end_;
     task::Reporter reporter(settings_.on_progress, 1);
-    const cage::Patience patience{latest + std::chrono::seconds(2), how.budget.cancel};
+    const cage::Patience patience{end_ ? *end_ + kForLateReplays : Clock::time_point::max(),
+                                  how.budget.cancel};
     try {
-      return check_method(task, {java, patience, std::chrono::seconds(2)}, {}, reporter);
+      return check_method(task, {java, patience, kForReplay}, {}, reporter);
     } catch (const std::bad_alloc&) {
       CheckedMethod nothing;
       nothing.is_stopped = true;
@@ -173,6 +180,7 @@ class Makers {
   const Settings& settings_;
   report::CheckFindings& findings_;
   const task::Deadline end_;
+  task::Budget left_{};  // for the method at hand
 };
 
 }  // namespace

@@ -58,10 +58,10 @@ class MethodRun {
     hooks.on_progress = reporter_.exploring(syntax::entry_name(program_));
     hooks.keep = desk_.keep();
     hooks.is_enough = [&](const explore::Result& so_far) {
-      return beyond_.most && work_of(so_far, desk_.asked()) > *beyond_.most;
+      return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
     };
     const auto frontier = desk_.frontier([this](const Config& c) { ledger_.look_at(c.history); });
-    explore::Budget budget = task_.budget();
+    explore::Budget budget = desk_.budget();
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return explore::explore(desk_.machine(), *frontier, desk_.start(), budget, hooks);
   }
@@ -87,10 +87,11 @@ class MethodRun {
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
     if (m.vacuous) m.reasons.emplace_back("no input satisfies what it assumes");
     checked_.left_out_by = task::left_out_by(result);
-    checked_.work = work_of(result, desk_.asked());
+    checked_.work = task::kWorkOfSetup + desk_.work(result.steps);
     is_only_longer_left_ = task::are_all_reasons({.arrays = true}, task_, result);
     checked_.is_stopped = result.stop != explore::Stop::finished;
     checked_.is_late = result.stop == explore::Stop::timeout;
+    checked_.is_out_of_work = result.stop == explore::Stop::max_work;
     is_accepted_ = !m.vacuous && task::are_all_reasons(beyond_.accepted, task_, result);
   }
 
@@ -126,7 +127,10 @@ class MethodRun {
   }
 
   BeyondBounds of_any_length() {
-    AnyLength found = for_any_length(task_, kTimesForAnyLength * checked_.work + kForAnyLength);
+    task::Task rest = task_;
+    rest.settings.budget.spend(checked_.work - task::kWorkOfSetup);
+    AnyLength found =
+        for_any_length(std::move(rest), kTimesForAnyLength * checked_.work + kForAnyLength);
     checked_.work += found.work;
     return std::move(found.shown);
   }

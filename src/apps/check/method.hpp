@@ -14,15 +14,17 @@
 #include <heapsum/task/task.hpp>
 
 #include "bounds/beyond_bounds.hpp"
-#include "bounds/work.hpp"
 
 namespace heapsum::check {
+
+using task::Work;
 
 struct CheckedMethod {
   report::MethodCheck method;
   task::BoundKinds left_out_by{};
   bool is_stopped = false;              // before the end of the exploration
   bool is_late = false;                 // it was the time that stopped it
+  bool is_out_of_work = false;          // it was the limit on work
   Work work = 0;                        // of its explorations
   std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
   std::vector<report::Property> properties;

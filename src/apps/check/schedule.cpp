@@ -24,10 +24,9 @@ constexpr std::chrono::milliseconds kForReplays{1500};  // beyond --timeout
 constexpr Clock::duration kShortest = std::chrono::seconds(2), kLongest = std::chrono::seconds(10);
 // For higher bounds that nobody asked for: of a method, and of all.
 constexpr Work kBrief = 1'000'000, kBriefInAll = 5'000'000;
-constexpr Clock::duration kNotBrief = std::chrono::seconds(15);  // the count has gone wrong by then
 constexpr std::uint32_t kBriefRounds =
     128;  // questions about longer paths cost much more than is counted
-constexpr int kPartForLowBounds = 10;  // of the time of a method
+constexpr int kPartForLowBounds = 10;  // of the time and the work of a method
 constexpr int kPartOfTime = 10;        // that a call may take of --timeout
 
 class Checker {
@@ -48,26 +47,39 @@ class Checker {
     patience_.cancel = settings_.how.budget.cancel;
     if (end_) at_most_ = std::clamp((*end_ - Clock::now()) / kPartOfTime, kShortest, kLongest);
     std::vector<Clock::duration> took(targets_.size());
+    const task::Settings how = share_for(targets_.size(), checked);
     task::each_in_its_share(targets_.size(), settings_.how.jobs, end_,
                             [&](std::size_t i, Deadline deadline) {
                               const Clock::time_point begin = Clock::now();
-                              checked[i] = one(i, deadline);
+                              checked[i] = one(i, how, deadline);
                               took[i] = Clock::now() - begin;
                               reporter_.ended();
                             });
-    give_more_time(checked, took);
+    give_more_time(checked, how, took);
+    give_more_work(checked, how);
     raise_bounds(checked);
     return checked;
   }
 
  private:
-  CheckedMethod one(std::size_t at, Deadline deadline) {
-    if (deadline && (targets_[at].java || is_patient())) return with_reserve(at, *deadline);
-    return within(at, settings_.how, deadline, {settings_.accepted, settings_.rounds});
+  /// The settings for one of so many methods, with an equal share of the work that is left. A share does not depend on
+  /// the order in which methods end, so it is the same for every number of threads.
+  [[nodiscard]] task::Settings share_for(std::size_t methods,
+                                         const std::vector<CheckedMethod>& so_far) const {
+    task::Settings how = settings_.how;
+    for (const CheckedMethod& m : so_far) how.budget.spend(m.work);
+    how.budget.divide_work(methods);
+    return how;
+  }
+
+  CheckedMethod one(std::size_t at, const task::Settings& how, Deadline deadline) {
+    if ((deadline || how.budget.work()) && (targets_[at].java || is_patient()))
+      return with_reserve(at, how, deadline);
+    return within(at, how, deadline, {settings_.accepted, settings_.rounds});
   }
 
   /// A method that ran out of its share begins again, where the others have left it twice as much.
-  void give_more_time(std::vector<CheckedMethod>& checked,
+  void give_more_time(std::vector<CheckedMethod>& checked, const task::Settings& how,
                       const std::vector<Clock::duration>& took) {
     std::vector<std::size_t> late;
     for (std::size_t i = 0; end_ && i < checked.size(); ++i)
@@ -76,8 +88,24 @@ class Checker {
     task::each_in_its_share(late.size(), settings_.how.jobs, end_,
                             [&](std::size_t i, Deadline deadline) {
                               if (!is_over(*deadline - 2 * took[late[i]]))
-                                checked[late[i]] = one(late[i], deadline);
+                                checked[late[i]] = one(late[i], how, deadline);
                             });
+  }
+
+  /// The same for a method that ran out of its share of the work.
+  void give_more_work(std::vector<CheckedMethod>& checked, const task::Settings& first) {
+    std::vector<std::size_t> stopped;
+    for (std::size_t i = 0; i < checked.size(); ++i)
+      if (checked[i].is_out_of_work && checked[i].method.verdict == Verdict::inconclusive)
+        stopped.push_back(i);
+    const task::Settings how = share_for(stopped.size(), checked);
+    if (how.budget.work().value_or(0) <= 2 * first.budget.work().value_or(0)) return;
+    task::each_in_its_share(stopped.size(), how.jobs, end_, [&](std::size_t i, Deadline deadline) {
+      if (is_over(deadline)) return;
+      CheckedMethod again = one(stopped[i], how, deadline);
+      again.work += checked[stopped[i]].work;
+      checked[stopped[i]] = std::move(again);
+    });
   }
 
   [[nodiscard]] bool is_patient() const {
@@ -91,7 +119,7 @@ class Checker {
     return is_patient() || (m.method.verdict == Verdict::inconclusive && m.unconfirmed.empty());
   }
 
-  /// In the time that all methods have left, so that none is the worse for it.
+  /// With the time and the work that all methods have left, so that none is the worse for it.
   void raise_bounds(std::vector<CheckedMethod>& checked) {
     std::vector<std::size_t> open;
     for (std::size_t i = 0; i < checked.size(); ++i)
@@ -99,20 +127,17 @@ class Checker {
     if (open.empty()) return;
     std::optional<Work> most;
     if (!is_patient()) most = std::min(kBrief, kBriefInAll / open.size());
+    const task::Settings how = share_for(open.size(), checked);
     task::each_in_its_share(
         open.size(), settings_.how.jobs, end_, [&](std::size_t i, Deadline deadline) {
-          if (most)
-            deadline =
-                std::min(deadline.value_or(Clock::time_point::max()), Clock::now() + kNotBrief);
-          CheckedMethod far = with_higher_bounds(open[i], checked[open[i]], deadline, most);
+          CheckedMethod far = with_higher_bounds(open[i], checked[open[i]], how, deadline, most);
           if (is_patient() || far.method.verdict != Verdict::inconclusive)
             checked[open[i]] = std::move(far);
         });
   }
 
-  CheckedMethod with_higher_bounds(std::size_t at, CheckedMethod best, Deadline deadline,
-                                   std::optional<Work> left) {
-    task::Settings how = settings_.how;
+  CheckedMethod with_higher_bounds(std::size_t at, CheckedMethod best, task::Settings how,
+                                   Deadline deadline, std::optional<Work> left) {
     // A round costs more than the one before it.
     while (is_open(best) && !is_over(deadline) && (!left || best.work < *left) &&
            raise(settings_.raised, best.left_out_by, best.method.options, how.limits)) {
@@ -120,20 +145,26 @@ class Checker {
       CheckedMethod round =
           within(at, how, deadline, {settings_.accepted, settings_.rounds, best.shown, left});
       if (left) *left -= std::min(*left, round.work);
+      how.budget.spend(round.work);
       best = after(std::move(best), std::move(round));
     }
     return best;
   }
 
-  /// An exploration that is stopped may not have come to what small inputs show. The last part of the time is for these.
-  CheckedMethod with_reserve(std::size_t at, Clock::time_point deadline) {
-    const Clock::time_point sooner = deadline - (deadline - Clock::now()) / kPartForLowBounds;
-    task::Settings low = settings_.how;
-    const bool has_lower = make_low(low.limits) && !low.budget.max_paths;
-    CheckedMethod all = within(at, settings_.how, has_lower ? sooner : deadline,
-                               {settings_.accepted, settings_.rounds});
-    if (all.is_stopped && has_lower && !is_over(deadline))
-      add_defects(all, within(at, low, deadline, {.is_last_resort = true}));
+  /// An exploration that is stopped may not have come to what small inputs show. The last part of the time and of the work is for these.
+  CheckedMethod with_reserve(std::size_t at, task::Settings how, Deadline deadline) {
+    const Beyond beyond{settings_.accepted, settings_.rounds};
+    task::Settings low = how;
+    if (!make_low(low.limits) || low.budget.max_paths) return within(at, how, deadline, beyond);
+    low.budget.divide_work(kPartForLowBounds);
+    how.budget.spend(low.budget.work().value_or(0));
+    Deadline sooner = deadline;
+    if (sooner) *sooner -= (*sooner - Clock::now()) / kPartForLowBounds;
+    CheckedMethod all = within(at, how, sooner, beyond);
+    if (!all.is_stopped || is_over(deadline)) return all;
+    CheckedMethod small = within(at, low, deadline, {.is_last_resort = true});
+    all.work += small.work;
+    add_defects(all, std::move(small));
     return all;
   }
 
@@ -173,7 +204,7 @@ class Checker {
                        const Beyond& beyond) {
     task::Task task = task::task_of(targets_[at], how).value();
     task.deadline = deadline;
-    if (beyond.most) task.effort = kBriefEffort;
+    if (beyond.most) task.effort = task::kBriefEffort;
     task.bounds.forces_closed_rounds &= !beyond.is_last_resort;
     try {
       return check_method(

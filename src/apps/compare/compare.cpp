@@ -82,6 +82,7 @@ class Measurement {
     switch (stop) {
       case explore::Stop::finished: return Status::finished;
       case explore::Stop::interrupted: return Status::interrupted;
+      case explore::Stop::max_work: return Status::max_work;
       case explore::Stop::memory:
       case explore::Stop::out_of_memory: return Status::memory;
       case explore::Stop::timeout:
@@ -89,6 +90,11 @@ class Measurement {
       case explore::Stop::max_steps: break;  // a comparison sets no such limits
     }
     return Status::timeout;
+  }
+
+  static const char* why_stopped(Status status) {
+    if (status == Status::max_work) return "reached --max-work";
+    return status == Status::memory ? "out of memory" : "timed out";
   }
 
   ComparisonRow measured(ComparisonRow row, const task::Task& task) {
@@ -108,8 +114,7 @@ class Measurement {
     row.figures->stats.peak_memory_bytes = end.peak_memory_bytes;
     row.status = status(row.figures->stop);
     if (row.status != Status::finished)
-      stopped_[row.mode] = fmt::format(
-          "{} at k {}", row.status == Status::memory ? "out of memory" : "timed out", row.k);
+      stopped_[row.mode] = fmt::format("{} at k {}", why_stopped(row.status), row.k);
     return row;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/apps/diff/diff.hpp>
 
+#include <numeric>
 #include <optional>
 
 #include <fmt/format.h>
@@ -21,6 +22,13 @@ bisim::Side side(const task::Task& task, task::Desk& desk) {
   return bisim::side_of(task.program(), desk.machine(), desk.terms(), desk.solver());
 }
 
+/// Each state is copied and compared, which costs many times the step that led to it.
+task::Work work_at(task::Desk& desk) {
+  constexpr std::uint64_t kStepsOfState = 16;
+  const semantics::RuleCounts& fired = desk.machine().fired();
+  return desk.work(kStepsOfState * std::accumulate(fired.begin(), fired.end(), std::uint64_t{0}));
+}
+
 class Diff {
  public:
   Diff(const task::Task& left, const task::Task& right)
@@ -30,7 +38,7 @@ class Diff {
     std::function<void(const bisim::Result&)> tell;
     if (on_progress) tell = [&](const bisim::Result& so_far) { on_progress(so_far.pairs); };
     const bisim::Result result = bisim::check(left_task_.program(), side(left_task_, left_),
-                                              side(right_task_, right_), left_task_.budget(), tell);
+                                              side(right_task_, right_), budget(), tell);
     DiffFindings f = subject();
     f.pairs = result.pairs;
     f.left_ended = result.left_ended;
@@ -45,6 +53,16 @@ class Diff {
   }
 
  private:
+  /// The work is that of both sides.
+  explore::Budget budget() {
+    explore::Budget both = left_task_.budget();
+    if (const auto most = left_task_.settings.budget.work())
+      both.is_out_of_work = [this, most = *most](std::uint64_t) {
+        return work_at(left_) + work_at(right_) >= most;
+      };
+    return both;
+  }
+
   DiffFindings subject() const {
     DiffFindings f;
     f.file = left_task_.target.file;

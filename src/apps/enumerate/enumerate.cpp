@@ -67,6 +67,16 @@ EnumerationHead head(const task::Task& task, const explore::Domain& domain,
   return made;
 }
 
+/// Candidates run concretely, so steps are all the work.
+explore::Budget budget(const task::Task& task) {
+  explore::Budget all = task.budget();
+  if (const auto most = task.settings.budget.work())
+    all.is_out_of_work = [most = *most](std::uint64_t steps) {
+      return task::work_of(steps, {}) >= most;
+    };
+  return all;
+}
+
 std::string counted(std::uint64_t n, const char* noun) {
   return fmt::format("{} {}{}", n, noun, n == 1 ? "" : "s");
 }
@@ -107,7 +117,7 @@ EnumerationTail enumerated(const programs::Target& target, const Settings& setti
     writer.structure(++number, report::describe(task.program(), heap));
     if (hooks.on_shown) hooks.on_shown(std::move(heap));
   };
-  tail.census = explore::each_structure(task.program(), within, task.budget(),
+  tail.census = explore::each_structure(task.program(), within, budget(task),
                                         {on_structure, hooks.on_progress});
   tail.reasons = reasons(task, tail.census, within.most_steps);
   writer.end(tail);

@@ -89,8 +89,13 @@ explore::PartCensus Inquiry::search(const explore::PartDomain& within, task::Des
       so_far.states = census.steps;
       on_progress(so_far);
     };
-  return explore::each_part(program(), within, desk.machine(), desk.terms(), desk.solver(),
-                            task.budget(), hooks);
+  explore::Budget budget = task.budget();
+  if (const auto most = task.settings.budget.work())
+    budget.is_out_of_work = [&desk, &tally, most = *most](std::uint64_t steps) {
+      return desk.work(steps + tally.counted().steps) >= most;
+    };
+  return explore::each_part(program(), within, desk.machine(), desk.terms(), desk.solver(), budget,
+                            hooks);
 }
 
 std::vector<std::string> Inquiry::reasons(Sums& sums, const explore::PartCensus& census) const {

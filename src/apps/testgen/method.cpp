@@ -51,7 +51,7 @@ class MethodTestRun {
     hooks.on_progress = reporter_.exploring(made_.entry);
     hooks.keep = desk_.keep();
     const explore::Result result =
-        explore::explore(desk_.machine(), desk_.start(), task_.budget(), hooks);
+        explore::explore(desk_.machine(), desk_.start(), desk_.budget(), hooks);
     made_.reasons = task::reasons(task_, result);
     for (const auto& [site, paths] : defects_) try_one_of(paths);
     if (cover_ == Cover::paths) all_paths();
@@ -249,6 +249,7 @@ std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settin
                           [&](std::size_t i, task::Deadline deadline) {
                             auto task = task::task_of(targets.methods[i], settings.how).value();
                             task.deadline = deadline;
+                            task.settings.budget.divide_work(all.size());
                             all[i] = tests_within_memory(task, settings.cover, reporter);
                             reporter.ended();
                           });

@@ -8,7 +8,7 @@
 
 namespace heapsum::options {
 
-/// --scope, --max-array-length, --range, --profile, --max-steps, --effort, --timeout, --max-memory.
+/// --scope, --max-array-length, --range, --profile, --max-steps, --effort, --timeout, --max-work, --max-memory.
 void add_inputs(CLI::App& command, prob::Settings& how, std::string& profile);
 
 }  // namespace heapsum::options

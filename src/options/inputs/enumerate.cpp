@@ -15,7 +15,7 @@ constexpr const char* kEnumerateExamples = R"(Examples:
   heapsum enumerate Tree.java --assume-method repOK --format dot | dot -Tsvg > trees.svg
   heapsum enumerate Tree.java --assume-method repOK --scope Node=3 --format junit -o tests
 
-Exit codes: 0 every structure within the bounds was found, 5 not all are known (--timeout or --max-memory stopped it,
+Exit codes: 0 every structure within the bounds was found, 5 not all are known (--timeout, --max-work or --max-memory stopped it,
 or the invariant did not end, or came to what is not supported, on some candidates), 1 wrong usage,
 2 the program cannot be read or has errors, or has no such invariant, 6 a bug in heapsum, 128+n stopped by signal n.)";
 

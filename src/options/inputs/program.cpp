@@ -6,6 +6,9 @@ namespace heapsum::options {
 
 namespace {
 
+constexpr const char* kJavaHint =
+    "  hint: a Java program is a .class or .java file, or the name of a class, p.Main";
+
 void read_implementations(const std::vector<std::string>& all, programs::Wanted& into) {
   for (const std::string& given : all) {
     const std::size_t equals = given.find('=');
@@ -60,13 +63,13 @@ void add_source(CLI::App& command, programs::Wanted& into) {
   CLI::Option* class_path =
       command.add_option("--class-path", into.class_path,
                          "Where else to look for classes of a Java program; -cp for short");
-  only_for_java(class_path->type_name("PATH:..."), into);
+  ignored_unless_java(class_path->type_name("PATH:..."), into);
   CLI::Option* jdk = add_text(
       command, "--jdk", into.jdk,
       "The Java runtime whose classes a Java program uses (default: JAVA_HOME, or that of java "
       "on PATH)",
       "DIR");
-  only_for_java(jdk, into);
+  ignored_unless_java(jdk, into);
   CLI::Option* unknown =
       command.add_option("--unknown", into.unknown,
                          "Method m of class p.C of a Java program answers anything of its type; * "
@@ -96,18 +99,24 @@ void add_regions(CLI::App& command, programs::Wanted& into) {
 }
 
 void only_for_java(CLI::Option* option, const programs::Wanted& what) {
-  only_where(option, [&what] {
-    return programs::is_java(what.program)
-               ? std::string()
-               : fmt::format(
-                     "is for Java programs, and {} is none\n  hint: a Java program is a "
-                     ".class or .java file, or the name of a class, p.Main",
-                     what.program);
+  option->check([&what](const std::string&) {
+    if (programs::is_java(what.program)) return std::string();
+    return fmt::format("is for Java programs, and {} is none\n{}", what.program, kJavaHint);
   });
 }
 
-void only_where(CLI::Option* option, const std::function<std::string()>& obstacle) {
-  option->check([obstacle](const std::string&) { return obstacle(); });
+void ignored_unless_java(CLI::Option* option, const programs::Wanted& what) {
+  ignored_unless(option, [&what] {
+    if (programs::is_java(what.program)) return std::string();
+    return fmt::format("{} is not a Java program\n{}", what.program, kJavaHint);
+  });
+}
+
+void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle) {
+  option->each([option, obstacle](const std::string&) {
+    if (const std::string why = obstacle(); !why.empty())
+      warn(option->get_name(), "ignored: " + why);
+  });
 }
 
 }  // namespace heapsum::options

@@ -9,6 +9,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "../mistakes.hpp"
 #include "bound_list.hpp"
 
 namespace heapsum::options {
@@ -21,7 +22,7 @@ struct Interval {
   std::uint64_t least = 0, greatest = kGreatestBound;
 };
 
-/// In decimal digits. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto and no ".
+/// In decimal digits; 0x10, +3 and a bound that is too large to matter are taken with a warning. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto and no ".
 std::uint64_t read_whole(const std::string& option, const std::string& text, Interval range,
                          const std::string& wanted = {});
 /// A decimal number of seconds; throws CLI::ValidationError.
@@ -38,6 +39,7 @@ CLI::Option* add_whole(CLI::App& command, const std::string& names, T& into,
       .add_option_function<std::string>(
           names,
           [&into, name, range](const std::string& given) {
+            if (is_ignored_as_empty(name, given)) return;
             const std::uint64_t number = read_whole(name, given, range);
             if constexpr (std::unsigned_integral<T>)
               into = static_cast<T>(number);

@@ -13,7 +13,7 @@ constexpr const char* kEffectsExamples = R"(Examples:
   heapsum effects List.java --entry add --k 2 --path 2                    one path of a Java method
   heapsum effects List.java --entry add --format dot | dot -Tsvg > a.svg  the same as pictures
 
-Exit codes: 0 explored (also if a bound or --timeout ended paths; the output says so), 1 wrong usage,
+Exit codes: 0 explored (also if a bound, --timeout or --max-work ended paths; the output says so), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n (Ctrl-C: 130).)";
 
 const std::map<std::string, Format> kEffectsFormats{

@@ -52,6 +52,7 @@ json options_of(const Comparison& c) {
            {"symbolic_null", o.symbolic_null},
            {"symbolic_alias", o.symbolic_alias},
            {"timeout_seconds", or_null(o.timeout_seconds)}};
+  if (o.max_work) all["max_work"] = *o.max_work;
   if (o.max_memory_bytes) all["max_memory_bytes"] = *o.max_memory_bytes;
   if (o.max_array_length) all["max_array_length"] = *o.max_array_length;
   if (o.max_string_length) all["max_string_length"] = *o.max_string_length;

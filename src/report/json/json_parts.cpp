@@ -184,6 +184,7 @@ json to_json(const Options& o) {
            {"timeout_seconds", or_null(o.timeout_seconds)}};
   if (!o.merge.empty()) all["merge"] = o.merge;
   if (!o.invariant.empty()) all["invariant"] = o.invariant;
+  if (o.max_work) all["max_work"] = *o.max_work;
   if (o.max_memory_bytes) all["max_memory_bytes"] = *o.max_memory_bytes;
   if (o.max_array_length) all["max_array_length"] = *o.max_array_length;
   if (o.max_string_length) all["max_string_length"] = *o.max_string_length;

@@ -49,6 +49,7 @@ std::string remark(const ComparisonRow& row) {
   switch (row.status) {
     case Status::finished: return "";
     case Status::timeout: return "timed out";
+    case Status::max_work: return "reached --max-work";
     case Status::memory: return "out of memory";
     case Status::interrupted: return "interrupted";
     case Status::failed: return "failed: " + row.note;
@@ -222,6 +223,8 @@ std::string bounds_text(const Comparison& c) {
   std::ranges::move(assumptions(c.options), std::back_inserter(parts));
   if (c.options.timeout_seconds)
     parts.push_back(fmt::format("at most {} s a row", *c.options.timeout_seconds));
+  if (c.options.max_work)
+    parts.push_back(fmt::format("at most {} units of work a row", *c.options.max_work));
   if (c.options.max_memory_bytes)
     parts.push_back(fmt::format("at most {} a row", memory_text(*c.options.max_memory_bytes)));
   return fmt::format("{}", fmt::join(parts, ", "));

@@ -6,13 +6,13 @@
 
 namespace heapsum::check {
 
-AnyLength for_any_length(task::Task task, Work most) {
+AnyLength for_any_length(task::Task task, task::Work most) {
   // What a callee leaves by its contract, and what a search knows of an invariant, is said element by element.
   if (task.searched_for || !task.program().by_contract.empty()) return {};
   task.bounds.is_length_free = true;
   task.settings.merge =
       explore::Merge::none;  // what is read beyond the room has no name to join it by
-  task.effort = kBriefEffort;
+  task.effort = task::kBriefEffort;
   task::Desk desk(task);
   BeyondBounds shown;
   shown.report.shows = report::Induction::Shows::part;
@@ -23,11 +23,11 @@ AnyLength for_any_length(task::Task task, Work most) {
       shown.open.insert({end.kind, end.where});
   };
   hooks.is_enough = [&](const explore::Result& so_far) {
-    return task::left_out_by(so_far).any() || work_of(so_far, desk.asked()) > most;
+    return task::left_out_by(so_far).any() || task::kWorkOfSetup + desk.work(so_far.steps) > most;
   };
   const explore::Result result =
-      explore::explore(desk.machine(), *desk.frontier(), desk.start(), task.budget(), hooks);
-  AnyLength found{.work = work_of(result, desk.asked())};
+      explore::explore(desk.machine(), *desk.frontier(), desk.start(), desk.budget(), hooks);
+  AnyLength found{.work = task::kWorkOfSetup + desk.work(result.steps)};
   if (task::reasons(task, result) == task::reasons_of_program(task)) found.shown = std::move(shown);
   return found;
 }

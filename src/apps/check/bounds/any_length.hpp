@@ -3,16 +3,15 @@
 #pragma once
 
 #include "beyond_bounds.hpp"
-#include "work.hpp"
 
 namespace heapsum::check {
 
 struct AnyLength {
   BeyondBounds shown{};  // nothing where a path was cut, or something else was left out
-  Work work = 0;
+  task::Work work = 0;
 };
 
 /// Explores the task again with free lengths (semantics::Bounds), until it is seen to be of no use.
-AnyLength for_any_length(task::Task task, Work most);
+AnyLength for_any_length(task::Task task, task::Work most);
 
 }  // namespace heapsum::check

@@ -23,6 +23,20 @@ BeyondBounds nothing(std::string why_not) {
   return result;
 }
 
+/// Induction counts its own work. A small limit on the work of the task lowers its limits too.
+induction::Limits limits_of(const task::Task& task, std::uint32_t rounds) {
+  constexpr task::Work kWorkOfStep = 10, kWorkOfHardQuery = 1000;
+  induction::Limits limits{.rounds = rounds,
+                           .has_stack = static_cast<bool>(task.target.java),
+                           .deadline = task.deadline,
+                           .cancel = task.settings.budget.cancel};
+  if (const auto work = task.settings.budget.work()) {
+    limits.steps = std::min(limits.steps, *work / kWorkOfStep);
+    limits.hard = std::min(limits.hard, *work / kWorkOfHardQuery);
+  }
+  return limits;
+}
+
 }  // namespace
 
 void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget) {
@@ -39,11 +53,7 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
-  const induction::Proof proof =
-      induction::prove(program, {.rounds = rounds,
-                                 .has_stack = static_cast<bool>(task.target.java),
-                                 .deadline = task.deadline,
-                                 .cancel = task.settings.budget.cancel});
+  const induction::Proof proof = induction::prove(program, limits_of(task, rounds));
   if (proof.why_not) return nothing(*proof.why_not);
   BeyondBounds result;
   result.report.shows = Shows::part;

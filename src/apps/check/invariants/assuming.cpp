@@ -16,7 +16,7 @@ namespace {
 
 using report::FoundInvariants;
 
-constexpr double kPart = 0.2;  // of --timeout
+constexpr std::size_t kParts = 5;  // a search has one, of --timeout and --max-work
 
 programs::Wanted with_invariants(programs::Wanted wanted,
                                  const std::vector<FoundInvariants>& found) {
@@ -67,7 +67,8 @@ std::vector<Again> with_found_invariants(const programs::Wanted& wanted,
   how.trust = jvm::Trust::off;
   how.calls.reset();
   how.on_progress = {};
-  how.how.budget.timeout_seconds *= kPart;
+  how.how.budget.timeout_seconds /= kParts;
+  how.how.budget.divide_work(kParts);
   const auto with =
       [=](Kinds kinds,
           const std::vector<report::MethodCheck>& known) -> Result<Second, std::string> {

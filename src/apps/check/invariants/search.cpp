@@ -107,11 +107,18 @@ std::vector<std::string> said_once(std::vector<Candidate> kept) {
   return all;
 }
 
-/// What is left of the time that the user gives, for the next round; nothing: it is over.
-std::optional<Settings> for_a_round(Settings settings, Clock::time_point begin) {
+/// The time and the work that the rounds so far have used.
+struct Used {
+  Clock::time_point begin = Clock::now();
+  task::Work work = 0;
+};
+
+/// What is left of the budget that the user gives, for the next round; nothing: the time is over.
+std::optional<Settings> for_a_round(Settings settings, const Used& used) {
+  settings.how.budget.spend(used.work);
   double& seconds = settings.how.budget.timeout_seconds;
   if (seconds <= 0) return settings;
-  seconds -= std::chrono::duration<double>(Clock::now() - begin).count();
+  seconds -= std::chrono::duration<double>(Clock::now() - used.begin).count();
   if (seconds <= 0) return {};
   return settings;
 }
@@ -124,7 +131,7 @@ bool is_cancelled(const Settings& settings) {
 /// Until no method ends without one of them.
 Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject subject,
                                               const std::string& of_class, const Settings& settings,
-                                              Clock::time_point begin) {
+                                              Used& used) {
   FoundInvariants made{.of = subject.shown};
   std::vector<Candidate>& kept = subject.candidates;
   wanted.jml = jml::Null::by_default;
@@ -132,10 +139,16 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
   wanted.is_ours = true;
   wanted.entry.clear();
   for (std::size_t rounds = 0; !kept.empty(); ++rounds) {
-    const std::optional<Settings> how = for_a_round(settings, begin);
+    const std::optional<Settings> how = for_a_round(settings, used);
     if (!how || is_cancelled(settings)) {
       made.verdict = report::Verdict::inconclusive;
       made.reasons = {fmt::format("the time was over after {} rounds", rounds)};
+      return made;
+    }
+    if (how->how.budget.work() == 0) {
+      made.verdict = report::Verdict::inconclusive;
+      made.reasons = {fmt::format("--max-work {} was reached after {} rounds",
+                                  how->how.budget.max_work.value_or(0), rounds)};
       return made;
     }
     wanted.supposed.clear();
@@ -145,6 +158,7 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     if (std::string wrong = complaint(targets.value(), *how); !wrong.empty())
       return Failure{std::move(wrong)};
     const report::CheckFindings found = judged(targets.value(), *how);
+    used.work += found.work;
     rest_on(found, made);
     const std::set<std::string> wrong = refuted(found);
     if (std::erase_if(kept, [&](const Candidate& c) { return is_among(c.text(), wrong); }) == 0)
@@ -165,19 +179,19 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
 Result<FoundInvariants, std::string> invariants_of(programs::Wanted wanted,
                                                    const std::string& of_class,
                                                    const Settings& settings) {
-  const Clock::time_point begin = Clock::now();
+  Used used;
   auto java = opened(wanted, of_class);
   if (!java) return Failure{java.error()};
   auto subject = subject_of(wanted, *java.value());
   if (!subject) return Failure{subject.error()};
-  return found_of(std::move(wanted), std::move(subject).value(), of_class, settings, begin);
+  return found_of(std::move(wanted), std::move(subject).value(), of_class, settings, used);
 }
 
 Result<std::vector<FoundInvariants>, std::string> invariants_of_file(const programs::Wanted& wanted,
                                                                      const std::string& of_class,
                                                                      const Settings& settings,
                                                                      Kinds kinds) {
-  const Clock::time_point begin = Clock::now();
+  Used used;
   auto java = opened(wanted, of_class);
   if (!java) return Failure{java.error()};
   programs::JavaSubject& subject = *java.value();
@@ -193,7 +207,7 @@ Result<std::vector<FoundInvariants>, std::string> invariants_of_file(const progr
     if (kinds == Kinds::own)
       std::erase_if(about.candidates, [](const Candidate& c) { return !c.is_own; });
     const std::string shown = about.shown;
-    auto found = found_of(wanted, std::move(about), shown, settings, begin);
+    auto found = found_of(wanted, std::move(about), shown, settings, used);
     if (!found) return Failure{found.error()};
     if (!found.value().conditions.empty()) all.push_back(std::move(found).value());
   }

@@ -66,6 +66,7 @@ int run_contract(const options::Contract& options) {
   const MemoryLimit memory(task::memory_of(how.budget));
   how.budget.cancel = &interrupted();
   how.budget.memory = &memory;
+  how.budget.divide_work(all.methods.size());
   Progress progress(options.progress, task::Clock::now(), "");
   std::function<void(const explore::Result&)> on_progress;
   if (progress.is_on()) on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };

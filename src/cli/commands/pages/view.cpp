@@ -35,9 +35,10 @@ Result<programs::Targets, std::string> targets_of(const options::View& options) 
   return targets;
 }
 
-/// Each method has an equal part of the time.
+/// Each method has an equal part of the time and of the work.
 void add_paths(const programs::Targets& targets, task::Settings how, options::When progress,
                report::Page& page) {
+  how.budget.divide_work(targets.methods.size());
   how.budget.timeout_seconds /=
       static_cast<double>(std::max<std::size_t>(targets.methods.size(), 1));
   for (const programs::Target& target : targets.methods) {
