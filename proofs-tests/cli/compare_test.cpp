@@ -228,26 +228,36 @@ TEST(CompareText, IsATableWithAHeadAndAConclusion) {
       << run.out;
 }
 
-TEST(CompareTimeout, IsSaidInTheRowAndEndsThatModeOnly) {
+TEST(CompareMaxWork, IsSaidInTheRowAndEndsThatModeOnly) {
   const json all =
-      compared(kContains, {"--modes", "lazy,summary", "--k", "2,14,15", "--timeout", "4"});
+      compared(kContains, {"--modes", "lazy,summary", "--k", "2,8,9", "--max-work", "300000"});
   std::map<std::string, json> rows;
   for (const json& row : all["rows"]) rows[row["mode"].get<std::string>() + row["k"].dump()] = row;
   EXPECT_EQ(rows["lazy2"]["status"], "finished");
-  EXPECT_EQ(rows["lazy14"]["status"], "timeout");
-  EXPECT_GT(rows["lazy14"]["figures"]["paths"]["complete"], 0);
-  EXPECT_TRUE(has(rows["lazy14"]["figures"]["reasons"][0], "--timeout 4 stopped"));
-  EXPECT_EQ(rows["lazy15"]["status"], "skipped");
-  EXPECT_EQ(rows["lazy15"]["note"], "timed out at k 14");
-  EXPECT_TRUE(rows["lazy15"]["figures"].is_null());
-  EXPECT_EQ(rows["summary14"]["status"], "finished");
-  EXPECT_EQ(rows["summary15"]["status"], "finished");
+  EXPECT_EQ(rows["lazy8"]["status"], "max_work");
+  EXPECT_GT(rows["lazy8"]["figures"]["paths"]["complete"], 0);
+  EXPECT_TRUE(has(rows["lazy8"]["figures"]["reasons"][0], "--max-work 300000 stopped"));
+  EXPECT_EQ(rows["lazy9"]["status"], "skipped");
+  EXPECT_EQ(rows["lazy9"]["note"], "reached --max-work at k 8");
+  EXPECT_TRUE(rows["lazy9"]["figures"].is_null());
+  EXPECT_EQ(rows["summary8"]["status"], "finished");
+  EXPECT_EQ(rows["summary9"]["status"], "finished");
   EXPECT_EQ(JsonSchema("comparison.schema.json").complaint(all), "");
 }
 
-TEST(CompareTimeout, InTextPartialFiguresAreMarked) {
+TEST(CompareTimeout, IsSaidInTheRowAndEndsThatMode) {
+  const json all = compared(
+      kContains, {"--modes", "lazy", "--k", "40,41", "--unwind", "200", "--timeout", "0.1"});
+  EXPECT_EQ(all["rows"][0]["status"], "timeout");
+  EXPECT_TRUE(has(all["rows"][0]["figures"]["reasons"][0], "--timeout 0.1 stopped"));
+  EXPECT_EQ(all["rows"][1]["status"], "skipped");
+  EXPECT_EQ(all["rows"][1]["note"], "timed out at k 40");
+  EXPECT_EQ(JsonSchema("comparison.schema.json").complaint(all), "");
+}
+
+TEST(CompareMaxWork, InTextPartialFiguresAreMarked) {
   std::vector<std::string> more = kForever;
-  more.insert(more.end(), {"--timeout", "0.5"});
+  more.insert(more.end(), {"--max-work", "50000"});
   const ToolRun run = heapsum(arguments(kContains, more));
   EXPECT_EQ(run.exit_code, 0);
   const std::size_t at = run.out.find("\n40  lazy  ");
@@ -257,15 +267,15 @@ TEST(CompareTimeout, InTextPartialFiguresAreMarked) {
   std::string paths;
   words >> paths;
   EXPECT_EQ(paths.rfind("≥", 0), 0U) << line;
-  EXPECT_TRUE(has(line, "timed out")) << line;
-  EXPECT_TRUE(has(run.out, "\n41  lazy  skipped: timed out at k 40\n")) << run.out;
+  EXPECT_TRUE(has(line, "reached --max-work")) << line;
+  EXPECT_TRUE(has(run.out, "\n41  lazy  skipped: reached --max-work at k 40\n")) << run.out;
   EXPECT_TRUE(has(run.out, "1 of 3 rows finished")) << run.out;
 }
 
 TEST(CompareInterrupt, PrintsWhatIsThere) {
   std::vector<std::string> more = kForever;
-  more.insert(more.end(), {"--timeout", "120", "--format", "json"});
-  const ToolRun run = heapsum_interrupted(arguments(kContains, more), 1500);
+  more.insert(more.end(), {"--timeout", "0", "--format", "json"});
+  const ToolRun run = heapsum_interrupted(arguments(kContains, more), "k 40: ");
   EXPECT_EQ(run.exit_code, 130);
   const json rows = parsed(run)["rows"];
   ASSERT_EQ(rows.size(), 3U);
@@ -276,9 +286,12 @@ TEST(CompareInterrupt, PrintsWhatIsThere) {
 }
 
 TEST(CompareFailure, OfARowThatIsKilledIsSaidAndTheRestGoesOn) {
-  const ToolRun run = shell("heapsum compare " + kContains +
-                            " --modes lazy,summary --k 14 --timeout 300 --format json &"
-                            " sleep 1.5; kill -KILL $(cat /proc/$!/task/$!/children); wait $!");
+  const ScratchFile err("", ".err");
+  const ToolRun run =
+      shell("heapsum compare " + kContains +
+            " --modes lazy,summary --k 14 --timeout 0 --format json --progress always 2> " +
+            err.name() + " & await 'lazy, k 14: ' " + err.name() +
+            "; kill -KILL $(cat /proc/$!/task/$!/children); wait $!");
   EXPECT_EQ(run.exit_code, 6) << run.err;
   const json all = parsed(run);
   EXPECT_EQ(all["rows"][0]["status"], "failed");

@@ -69,12 +69,12 @@ TEST(CompareUsage, EntryScopeAndFileAreTaken) {
 }
 
 TEST(CompareProgress, NamesTheRowAndIsShownWhenItIsAskedFor) {
-  const std::vector<std::string> row{"compare", kContains,  "--modes", "lazy",      "--k",
-                                     "40",      "--unwind", "200",     "--timeout", "2"};
-  EXPECT_EQ(heapsum(row).err, "");
-  std::vector<std::string> shown = row;
-  shown.insert(shown.end(), {"--progress", "always"});
-  EXPECT_EQ(heapsum(shown).err.rfind("lazy, k 40: ", 0), 0U);
+  const std::vector<std::string> row{"compare", kContains, "--modes",  "lazy",
+                                     "--k",     "40",      "--unwind", "200"};
+  std::vector<std::string> unasked = row;
+  unasked.insert(unasked.end(), {"--timeout", "0.7"});  // progress would begin after half a second
+  EXPECT_EQ(heapsum(unasked).err, "");
+  EXPECT_EQ(heapsum_interrupted(row).err.rfind("lazy, k 40: ", 0), 0U);
 }
 
 TEST(ComparePlot, WithoutGnuplotSaysWhatToInstall) {
@@ -121,7 +121,7 @@ TEST_F(ComparePlotDrawn, HasAxesALegendAndATitle) {
 TEST_F(ComparePlotDrawn, ShowsWhichRowsWereStopped) {
   const ScratchFile file("", ".svg");
   const ToolRun run = heapsum({"compare", kContains, "--modes", "lazy", "--k", "2,40", "--unwind",
-                               "200", "--timeout", "0.5", "--plot", file.name()});
+                               "200", "--max-work", "50000", "--plot", file.name()});
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(run.err, "");
   EXPECT_TRUE(has(texts(file.name()), "\nstopped early\n"));

@@ -42,7 +42,7 @@ TEST(Diff, ACutIsInconclusive) {
 }
 
 TEST(Diff, ATimeoutIsInconclusive) {
-  const ToolRun run = heapsum({"diff", kContains, "--k", "9", "--timeout", "0.2"});
+  const ToolRun run = heapsum({"diff", kContains, "--k", "40", "--timeout", "0.2"});
   EXPECT_EQ(run.exit_code, 5);
   EXPECT_TRUE(says(run, "--timeout 0.2 stopped")) << run.out;
 }

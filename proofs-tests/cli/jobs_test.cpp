@@ -42,9 +42,9 @@ TEST(Jobs, TheWorkAddsUp) {
 
 TEST(Jobs, ATimeoutStopsAllOfThem) {
   const ToolRun run = heapsum(
-      {"run", kContains, "--k", "200", "--mode", "lazy", "-q", "-j", "3", "--timeout", "0.5"});
+      {"run", kContains, "--k", "200", "--mode", "lazy", "-q", "-j", "3", "--timeout", "0.2"});
   EXPECT_EQ(run.exit_code, 0);
-  EXPECT_NE(run.out.find("--timeout 0.5 stopped the exploration"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("--timeout 0.2 stopped the exploration"), std::string::npos) << run.out;
 }
 
 TEST(Jobs, NoneOrTooManyIsAMistake) {

@@ -34,22 +34,28 @@ void expect_incomplete(const ToolRun& run, const std::string& reason) {
 
 TEST(Timeout, EndsWithZeroAndSaysSo) {
   const auto begin = std::chrono::steady_clock::now();
-  const ToolRun run = heapsum(forever({"--timeout", "1"}));
+  const ToolRun run = heapsum(forever({"--timeout", "0.2"}));
   EXPECT_LT(std::chrono::steady_clock::now() - begin, std::chrono::seconds(20));
   EXPECT_EQ(run.exit_code, 0);
-  expect_incomplete(run, "--timeout 1 stopped the exploration with ");
+  expect_incomplete(run, "--timeout 0.2 stopped the exploration with ");
+}
+
+TEST(MaxWork, EndsWithZeroAndKeepsWhatWasFound) {
+  const ToolRun run = heapsum(forever({"--max-work", "20000"}));
+  EXPECT_EQ(run.exit_code, 0);
+  expect_incomplete(run, "--max-work 20000 stopped the exploration with ");
   EXPECT_GT(json::parse(run.out)["stats"]["paths"]["complete"], 0);
 }
 
 TEST(Timeout, InTextIsHardToOverlook) {
   const ToolRun run =
-      heapsum({"run", kEndless, "--mode", "lazy", "--k", "40", "--timeout", "0.5", "-q"});
+      heapsum({"run", kEndless, "--mode", "lazy", "--k", "40", "--timeout", "0.1", "-q"});
   EXPECT_EQ(run.exit_code, 0);
   EXPECT_NE(run.out.find("INCOMPLETE"), std::string::npos) << run.out;
 }
 
 TEST(Interrupt, PrintsWhatIsKnown) {
-  const ToolRun run = heapsum_interrupted(forever({"--timeout", "120"}), 1500);
+  const ToolRun run = heapsum_interrupted(forever({"--timeout", "0"}));
   EXPECT_EQ(run.exit_code, 130);
   expect_incomplete(run, "interrupted with ");
 }
@@ -70,9 +76,8 @@ TEST(Trace, NamesTheRulesOnStandardError) {
 }
 
 TEST(Progress, IsShownWhenItIsAskedForAndOnlyThen) {
-  EXPECT_EQ(heapsum(forever({"--timeout", "1"})).err, "");
-  EXPECT_NE(heapsum(forever({"--timeout", "2", "--progress", "always"})).err.find(" paths, "),
-            std::string::npos);
+  EXPECT_EQ(heapsum(forever({"--timeout", "0.7"})).err, "");
+  EXPECT_NE(heapsum_interrupted(forever({})).err.find(" paths, "), std::string::npos);
 }
 
 TEST(Scope, BoundsTheObjectsOfAClass) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // No command takes an option that it does not use, and each says with what a result was made.
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -61,9 +62,10 @@ TEST(CheckOutput, IsTheReportThatWouldGoToStandardOutput) {
   EXPECT_EQ(Json::parse(shell("cat " + file.name()).out)["verdict"], "violation");
 }
 
-TEST(CheckOutput, WithNothingToWriteIsAMistake) {
+TEST(CheckOutput, WithNothingToWriteIsIgnoredWithAWarning) {
   const ToolRun run = heapsum({"check", "examples/lists/contains.javalite", "-q", "-o", "out.txt"});
-  EXPECT_EQ(run.exit_code, 1);
+  EXPECT_EQ(run.exit_code, 10);
+  EXPECT_FALSE(std::filesystem::exists(root() / "out.txt"));
   EXPECT_NE(run.err.find("nothing to write"), std::string::npos) << run.err;
 }
 

@@ -32,7 +32,7 @@ void expect_an_end(const ToolRun& run, const std::string& what) {
 TEST(Corpus, OfProgramsEndsWithAnAnswerOrAPlacedError) {
   for (const std::string& file : corpus("javalite"))
     for (const char* command : {"run", "check"})
-      expect_an_end(heapsum({command, file, "--timeout", "2"}), file);
+      expect_an_end(heapsum({command, file, "--max-work", "200000"}), file);
 }
 
 /// The name of a heap says which example it is an input of: "exceptions-readings.2.json".
@@ -42,7 +42,7 @@ TEST(Corpus, OfHeapsEndsWithAnAnswerOrAPlacedError) {
     program = program.substr(0, program.find('.'));
     program.replace(program.find('-'), 1, "/");
     expect_an_end(heapsum({"run", "examples/" + program + ".javalite", "--mode", "concrete",
-                           "--heap", file, "--timeout", "2", "--format", "json"}),
+                           "--heap", file, "--max-work", "200000", "--format", "json"}),
                   file);
   }
 }

@@ -150,10 +150,10 @@ TEST(JavaUnknown, ObjectsAreOfClassesThatTheProgramNames) {
       static String told(Object o) { return o.toString(); }
       static int joined(Object o) { return ("x" + o).length(); }
     })",
-                                 {"--k", "1"});
+                                 {"--k", "1", "--max-work", "20000000"});
   for (const Json& m : told["methods"])
     for (const std::string reason : m["reasons"])
-      EXPECT_EQ(reason.find("--timeout"), std::string::npos) << m["entry"] << reason;
+      EXPECT_EQ(reason.find("--max-work"), std::string::npos) << m["entry"] << reason;
   ASSERT_EQ(told["defects"].size(), 1U) << told.dump(1);
   EXPECT_EQ(told["defects"][0]["where"]["line"], 3);
   const Json five = checked_java(R"(

@@ -2,11 +2,12 @@
 #include "bisimulation.hpp"
 
 #include <atomic>
-#include <chrono>
 
 #include <fmt/format.h>
 
 #include <heapsum/solver/chain.hpp>
+
+#include "exploring.hpp"
 
 namespace heapsum::testing {
 
@@ -16,7 +17,7 @@ using semantics::Config;
 using semantics::Machine;
 
 constexpr auto kUnlimited = std::numeric_limits<std::uint64_t>::max();
-constexpr std::chrono::seconds kLongest(20);  // where the steps are limited
+constexpr task::Work kMostWork = 20'000'000;  // of each side, where the steps are limited
 
 const char* kind_of(const bisim::Disagreement& d) {
   switch (d.kind) {
@@ -34,9 +35,9 @@ const char* kind_of(const bisim::Disagreement& d) {
 Walked walk(const syntax::Program& program, const semantics::Bounds& bounds, const Fault& fault,
             std::uint64_t most_steps, const Policies& policies) {
   Walked w;
-  solver::ChainOptions options;
-  if (most_steps < kUnlimited)
-    options.limits.deadline = std::chrono::steady_clock::now() + kLongest;
+  Effort effort{};
+  if (most_steps < kUnlimited) effort.most_work = kMostWork;
+  const solver::ChainOptions options = effort.chain_options();
   const auto left_solver = solver::make_chain(*w.left_terms, options);
   const auto right_solver = solver::make_chain(*w.right_terms, options);
   Machine left(program, policies.left, bounds, *w.left_terms, *left_solver);
@@ -54,8 +55,12 @@ Walked walk(const syntax::Program& program, const semantics::Bounds& bounds, con
     enough = ++steps >= most_steps;
     left.step(c, forks);
   };
+  const auto is_out_of_work = [&](std::uint64_t pairs) {
+    return effort.is_out_of_work(pairs, *left_solver) ||
+           effort.is_out_of_work(pairs, *right_solver);
+  };
   w.result = bisim::check(program, std::move(lazy), std::move(summary),
-                          {{}, options.limits.deadline, &enough});
+                          {.cancel = &enough, .is_out_of_work = is_out_of_work});
   return w;
 }
 

@@ -14,7 +14,7 @@ namespace heapsum::testing {
 
 /// What a random program is worth.
 inline constexpr Effort kSmallEffort{
-    .most_paths = 1000, .most_steps = 50'000, .most_time = std::chrono::seconds(20)};
+    .most_paths = 1000, .most_steps = 50'000, .most_work = 10'000'000};
 
 /// Everything that is compared, of one program under one bound.
 struct Compared {

@@ -37,15 +37,14 @@ Explored explored_by(const syntax::Program& program, semantics::PolicyName polic
                      const semantics::Bounds& bounds, const Effort& effort, explore::Merge merge,
                      const Look& look, const Look& joins) {
   Explored e;
-  std::optional<std::chrono::steady_clock::time_point> deadline;
-  if (effort.most_time) deadline = std::chrono::steady_clock::now() + *effort.most_time;
-  solver::ChainOptions options;
-  options.limits.deadline = deadline;
-  e.solver = solver::make_chain(*e.terms, options);
+  e.solver = solver::make_chain(*e.terms, effort.chain_options());
   semantics::Machine machine(program, policy, bounds, *e.terms, *e.solver);
   std::atomic<bool> enough = false;
-  const explore::Budget budget{
-      .max_paths = effort.most_paths, .deadline = deadline, .cancel = &enough};
+  const explore::Budget budget{.max_paths = effort.most_paths,
+                               .cancel = &enough,
+                               .is_out_of_work = [&](std::uint64_t steps) {
+                                 return effort.is_out_of_work(steps, *e.solver);
+                               }};
   const explore::Hooks hooks{
       [&](std::uint64_t, const semantics::Config& c) { e.ended.push_back(c); },
       [&](const explore::Result& so_far) {
@@ -61,7 +60,7 @@ Explored explored_by(const syntax::Program& program, semantics::PolicyName polic
   const std::function<void(const semantics::Config&)> see = with(look);
   Seen frontier(*strategy, see);
   e.result = explore::explore(machine, frontier, machine.start(), budget, hooks);
-  if (effort.most_time && e.result.unsure > 0) e.result.stop = explore::Stop::timeout;
+  if (effort.most_work && e.result.unsure > 0) e.result.stop = explore::Stop::max_work;
   e.fired = machine.fired();
   return e;
 }

@@ -2,7 +2,6 @@
 // One symbolic exploration, kept whole: the table of formulas and every ended state.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -12,6 +11,7 @@
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/explore/merging.hpp>
 #include <heapsum/solver/chain.hpp>
+#include <heapsum/task/work.hpp>
 
 namespace heapsum::testing {
 
@@ -23,12 +23,23 @@ struct Explored {
   semantics::RuleCounts fired{};
 };
 
-/// Beyond this an exploration stops, as interrupted, out of paths or out of time. A random program
-/// may be a question that is hard for every solver: one that is not answered in time counts as out
-/// of time.
+/// Beyond this an exploration stops, as interrupted, out of paths or out of work. A random program
+/// may be a query that is hard for every solver: one that is not answered within the work counts as out
+/// of work.
 struct Effort {
   std::optional<std::uint64_t> most_paths, most_steps;
-  std::optional<std::chrono::seconds> most_time;
+  std::optional<task::Work> most_work;
+
+  /// One query may take all the work.
+  [[nodiscard]] solver::ChainOptions chain_options() const {
+    solver::ChainOptions options;
+    options.limits.effort = static_cast<unsigned>(most_work.value_or(0) / task::kWorkOfEffort);
+    return options;
+  }
+  [[nodiscard]] bool is_out_of_work(std::uint64_t steps, const solver::Solver& asked) const {
+    return most_work &&
+           task::work_of(steps, asked.stats(), chain_options().limits.effort) >= *most_work;
+  }
 };
 
 Explored explored(const syntax::Program& program, semantics::PolicyName policy,

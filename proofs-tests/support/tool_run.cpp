@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <fstream>
+#include <regex>
 #include <sstream>
 #include <thread>
 
@@ -40,9 +41,27 @@ void redirect(const std::string& file, int flags, int to) {
   close(from);
 }
 
-/// Runs a program with its standard streams in files, so that no pipe can fill up.
+bool has_ended(pid_t child) {
+  siginfo_t info{};
+  const int failed = waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOHANG | WNOWAIT);
+  return failed != 0 || info.si_pid != 0;
+}
+
+void interrupt_at(pid_t child, const std::string& file, const std::regex& progress) {
+  constexpr std::chrono::milliseconds kBetweenLooks{10};
+  while (!has_ended(child) && !std::regex_search(content(file), progress))
+    std::this_thread::sleep_for(kBetweenLooks);
+  kill(child, SIGINT);
+}
+
+constexpr const char* kAwait =
+    R"sh(await() { until [ "$(grep -Ecs -- "$1" "$2")" -ge "${3:-1}" ] 2> /dev/null; do )sh"
+    R"sh(kill -0 $! 2> /dev/null || return; sleep 0.02; done; }; )sh";
+
+/// Runs a program with its standard streams in files, so that no pipe can fill up. It is interrupted when its standard
+/// error matches `progress`, unless that is empty.
 ToolRun run_process(std::vector<std::string> arguments, const std::string& input,
-                    int interrupt_after_ms) {
+                    const std::string& progress = {}) {
   const ScratchFile in(input, ".in"), out("", ".out"), err("", ".err");
   std::vector<char*> argv;
   for (std::string& argument : arguments) argv.push_back(argument.data());
@@ -56,10 +75,7 @@ ToolRun run_process(std::vector<std::string> arguments, const std::string& input
     execv(argv[0], argv.data());
     _exit(127);
   }
-  if (interrupt_after_ms > 0) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(interrupt_after_ms));
-    kill(child, SIGINT);
-  }
+  if (!progress.empty()) interrupt_at(child, err.name(), std::regex(progress));
   int status = 0;
   waitpid(child, &status, 0);
   const int code = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
@@ -94,17 +110,18 @@ std::vector<std::string> lines_of(const std::string& text) {
 }
 
 ToolRun heapsum(const std::vector<std::string>& arguments, const std::string& input) {
-  return run_process(with_binary(arguments), input, 0);
+  return run_process(with_binary(arguments), input);
 }
 
-ToolRun heapsum_interrupted(const std::vector<std::string>& arguments, int milliseconds) {
-  return run_process(with_binary(arguments), {}, milliseconds);
+ToolRun heapsum_interrupted(std::vector<std::string> arguments, const std::string& progress) {
+  arguments.insert(arguments.end(), {"--progress", "always"});
+  return run_process(with_binary(arguments), {}, progress);
 }
 
 ToolRun shell(const std::string& line) {
   const std::string folder = std::filesystem::path(binary()).parent_path().string();
-  return run_process({"/bin/bash", "-c", "PATH=" + folder + ":$PATH; set -o pipefail; " + line}, {},
-                     0);
+  return run_process(
+      {"/bin/bash", "-c", "PATH=" + folder + ":$PATH; set -o pipefail; " + kAwait + line}, {});
 }
 
 nlohmann::json findings(const std::string& program, std::vector<std::string> more) {

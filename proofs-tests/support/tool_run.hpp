@@ -22,9 +22,10 @@ std::vector<std::string> lines_of(const std::string& text);
 
 /// heapsum ARGUMENTS, in the root of the tree.
 ToolRun heapsum(const std::vector<std::string>& arguments, const std::string& input = {});
-/// The same, with SIGINT after so many milliseconds.
-ToolRun heapsum_interrupted(const std::vector<std::string>& arguments, int milliseconds);
-/// A line for bash, in the root of the tree, with the binary's folder in front of PATH.
+/// The same with `--progress always`, and SIGINT as soon as the progress matches a regular expression.
+ToolRun heapsum_interrupted(std::vector<std::string> arguments, const std::string& progress = ".");
+/// A line for bash, in the root of the tree, with the binary's folder in front of PATH. In it, `await REGEX FILE [N]` returns
+/// when N lines of the file match (one by default), or fails when the last background job has ended before that.
 ToolRun shell(const std::string& line);
 /// `run PROGRAM --format json MORE`, parsed. Fails the test if it does not end with 0.
 nlohmann::json findings(const std::string& program, std::vector<std::string> more = {});

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Calls by contract are sound: where the code of a method keeps its contract, every run of a caller with that code is a run
 // of the caller with the contract in its place. Random programs, random contracts; those that are not kept are not used.
-#include <chrono>
 #include <optional>
 #include <string>
 #include <utility>
@@ -25,8 +24,7 @@ namespace {
 using semantics::OutcomeKind;
 using semantics::PolicyName;
 
-constexpr Effort kEffort{
-    .most_paths = 300, .most_steps = 20'000, .most_time = std::chrono::seconds(5)};
+constexpr Effort kEffort{.most_paths = 300, .most_steps = 20'000, .most_work = 5'000'000};
 const semantics::Bounds kBounds{.unwind = 2, .scope = {}};
 
 std::optional<syntax::Program> loaded(const std::string& text, const std::string& entry,

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <limits>
 #include <memory>
+#include <numeric>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -100,14 +101,10 @@ class Search {
   Search(const Program& whole, PolicyName policy, const semantics::Bounds& bounds,
          std::uint64_t first_list)
       : body_(syntax::without_assumptions(whole)), invariant_(syntax::assumptions_alone(whole)) {
-    deadline_ = std::chrono::steady_clock::now() + *kSmallEffort.most_time;
-    solver::ChainOptions options;
-    options.limits.deadline = deadline_;
-    paths_.solver = solver::make_chain(*paths_.terms, options);
-    budget_ = {.max_paths = kSmallEffort.most_paths,
-               .deadline = deadline_,
-               .max_steps = kSmallEffort.most_steps};
-    inner_ = {.deadline = deadline_};
+    paths_.solver = solver::make_chain(*paths_.terms, kSmallEffort.chain_options());
+    inner_ = {.is_out_of_work = [this](std::uint64_t) { return is_out_of_work(); }};
+    budget_ = {.max_paths = kSmallEffort.most_paths, .max_steps = kSmallEffort.most_steps};
+    budget_.is_out_of_work = inner_.is_out_of_work;
     asking_ = std::make_unique<semantics::Machine>(invariant_, policy, bounds, *paths_.terms,
                                                    *paths_.solver);
     completions_ =
@@ -126,8 +123,8 @@ class Search {
   [[nodiscard]] const explore::Searches& searches() const { return completions_->searches(); }
   /// Nothing was stopped or left unanswered.
   [[nodiscard]] bool is_whole() const {
-    return paths_.result.stop == explore::Stop::finished && paths_.result.unsure == 0 &&
-           std::chrono::steady_clock::now() < deadline_;
+    const explore::Result& r = paths_.result;
+    return r.stop == explore::Stop::finished && r.unsure == 0 && !is_out_of_work();
   }
   std::optional<Config> completed(const Config& c) {
     explore::Result unused;
@@ -135,8 +132,11 @@ class Search {
   }
 
  private:
+  [[nodiscard]] bool is_out_of_work() const {
+    const semantics::RuleCounts& fired = asking_->fired();  // the body's steps have their own limit
+    return kSmallEffort.is_out_of_work(std::reduce(fired.begin(), fired.end()), *paths_.solver);
+  }
   Program body_, invariant_;
-  std::chrono::steady_clock::time_point deadline_;
   explore::Budget budget_, inner_;
   Explored paths_;
   std::unique_ptr<semantics::Machine> asking_;

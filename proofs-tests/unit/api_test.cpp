@@ -152,5 +152,13 @@ TEST(Version, IsThatOfTheTool) {
   EXPECT_TRUE(heapsum({"--version"}).out.starts_with("heapsum " + api::version()));
 }
 
+TEST(Api, ALimitOnWorkIsAReason) {
+  Request ask = about(kContains);
+  ask.max_work = 100;
+  const auto answer = api::explore(ask);
+  EXPECT_TRUE(
+      std::get<api::Exploration>(answer).reasons.at(0).starts_with("--max-work 100 stopped"));
+}
+
 }  // namespace
 }  // namespace heapsum::testing::api_test

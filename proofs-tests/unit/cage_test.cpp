@@ -154,24 +154,26 @@ TEST_F(Cage, ProcessorTimeIsLimited) {
 TEST_F(Cage, SomebodyMayCancel) {
   std::atomic<bool> cancel = false;
   std::thread later([&] {
-    std::this_thread::sleep_for(200ms);
+    while (!cancel && !fs::exists(folder_.path() + "/started")) std::this_thread::sleep_for(10ms);
     cancel = true;
   });
-  const cage::Command command{.words = {"/bin/bash", "-c", "while true; do :; done"},
+  const cage::Command command{.words = {"/bin/bash", "-c", ": > started; while true; do :; done"},
                               .readable = {"/bin/bash"},
                               .folder = folder_.path()};
   EXPECT_EQ(cage::run_program(command, {Clock::now() + 60s, &cancel}).ending, Ending::cancelled);
+  cancel = true;
   later.join();
 }
 
 TEST_F(Cage, WithoutWallsLimitsRemain) {
-  cage::Command command{.words = {"/bin/bash", "-c", "/bin/ls /; exec sleep 100"},
+  cage::Command command{.words = {"/bin/bash", "-c", "/bin/ls /"},
                         .readable = {},
                         .folder = folder_.path(),
                         .walls = cage::Walls::open};
-  const cage::RunEnd end = cage::run_program(command, {.latest = Clock::now() + 1s});
-  EXPECT_EQ(end.ending, Ending::late);
+  const cage::RunEnd end = cage::run_program(command, {.latest = Clock::now() + 60s});
   EXPECT_NE(end.output.find("usr"), std::string::npos);
+  command.words.back() = "exec sleep 100";
+  EXPECT_EQ(cage::run_program(command, {.latest = Clock::now() + 300ms}).ending, Ending::late);
 }
 
 /// The powers of this process are inherited while an object of it lives.

@@ -112,9 +112,9 @@ TEST(CheckBounds, WhereNoBoundIsTheReasonAutoEndsAtOnce) {
 
 TEST(CheckBounds, WhatEndedAutoIsAReason) {
   const json found = checked("examples/lists/merge.javalite",
-                             {"--bounds", "auto", "--induction", "off", "--timeout", "2"}, 5);
+                             {"--bounds", "auto", "--induction", "off", "--max-work", "200000"}, 5);
   EXPECT_NE(reasons(found).find("with k "), std::string::npos) << reasons(found);
-  EXPECT_NE(reasons(found).find("--timeout 2 stopped"), std::string::npos) << reasons(found);
+  EXPECT_NE(reasons(found).find("--max-work 200000 stopped"), std::string::npos) << reasons(found);
 }
 
 TEST(CheckBounds, WhatIsAcceptedIsNoReasonAgainstAMethod) {
@@ -152,7 +152,9 @@ TEST(CheckBounds, NothingElseIsAccepted) {
             10);
   by_bounds(program("(begin (assert ((b $ next) = b)) true)", "[Box b]"), all, 10);
   checked("examples/lists/merge.javalite",
-          with({"--timeout", "1", "--k", "30", "--induction", "off"}), 5);
+          with({"--timeout", "0.1", "--k", "30", "--induction", "off"}), 5);
+  checked("examples/lists/merge.javalite",
+          with({"--max-work", "20000", "--k", "30", "--induction", "off"}), 5);
   checked("examples/lists/acyclic.javalite",
           with({"--entry", "List.ends", "--max-pc", "1", "--induction", "off"}), 5);
 }

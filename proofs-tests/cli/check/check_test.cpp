@@ -71,7 +71,8 @@ TEST(Check, ALibraryErrorThatIsCaughtIsNoDefect) {
 TEST(Check, WhatItPrintsLeadsThere) {
   std::size_t defects = 0;
   for (const std::string& example : example_programs()) {
-    const json found = checked(example, {"--k", "2", "--timeout", "30", "--induction", "off"});
+    const json found =
+        checked(example, {"--k", "2", "--max-work", "20000000", "--induction", "off"});
     EXPECT_TRUE(found["unconfirmed"].empty()) << example << found["unconfirmed"].dump(1);
     for (const json& d : found["defects"]) {
       const ScratchFile heap(d["input"].dump(), ".json");
@@ -131,9 +132,9 @@ TEST(Check, AutoRaisesTheBoundUntilNothingIsLeftOut) {
   EXPECT_EQ(found["methods"][0]["options"]["k"], 3);
 }
 
-TEST(Check, AutoStopsWhereTimeIsUpAndSaysHowFarItGot) {
+TEST(Check, AutoStopsWhereTheWorkIsDoneAndSaysHowFarItGot) {
   const json found = checked("examples/lists/merge.javalite",
-                             {"--k", "auto", "--induction", "off", "--timeout", "2"}, 5);
+                             {"--k", "auto", "--induction", "off", "--max-work", "200000"}, 5);
   EXPECT_GE(found["methods"][0]["options"]["k"], 2);
   EXPECT_FALSE(found["methods"][0]["reasons"].empty());
 }

@@ -103,9 +103,8 @@ TEST(EnumerateCommand, ATimeoutIsSaidAndWhatWasFoundIsThere) {
 }
 
 TEST(EnumerateCommand, ProgressIsOnStandardErrorWhereItIsWishedFor) {
-  const ToolRun run = enumerate(
-      kTree, "rep-ok",
-      {"--scope", "Node=30", "--timeout", "1.5", "--progress", "always", "--structures", "none"});
+  const ToolRun run = heapsum_interrupted({"enumerate", kTree, "--assume-method", "rep-ok",
+                                           "--scope", "Node=30", "--structures", "none"});
   EXPECT_NE(run.err.find(" structures, "), std::string::npos) << run.err;
   EXPECT_EQ(run.out.find("candidates, "), std::string::npos) << run.out;
 }

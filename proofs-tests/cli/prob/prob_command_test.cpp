@@ -133,10 +133,10 @@ TEST(ProbCommand, WhatABoundOnArraysCutIsNotKnown) {
   EXPECT_EQ(found["reliability"]["not_known"], "3/5");
 }
 
-TEST(ProbCommand, ATimeoutLeavesWhatIsKnownAndTheSharesAddUp) {
+TEST(ProbCommand, ALimitLeavesWhatIsKnownAndTheSharesAddUp) {
   const auto found =
       probabilities({"examples/invariants/full-tree.javalite", "--entry", "Tree.rep-ok", "--scope",
-                     "Node=12", "--range", "*=0..12", "--timeout", "1"},
+                     "Node=12", "--range", "*=0..12", "--max-work", "50000"},
                     {5});
   const auto& all = found["reliability"];
   EXPECT_EQ(rational(all["success"]) + rational(all["failure"]) + rational(all["not_known"]), 1);

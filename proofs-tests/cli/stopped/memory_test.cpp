@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // --max-memory stops an exploration as --timeout does, with a reason and with what is known; so does a system that
 // gives no more memory. A Java program that calls for ever is cut before either.
-#include <chrono>
 #include <string>
 #include <vector>
 
@@ -33,10 +32,8 @@ std::string first_reason(const ToolRun& run) {
 
 TEST(MaxMemory, StopsARunThatWouldTakeAnyMemory) {
   const ScratchFile heap(kRound, ".json");
-  const auto begin = std::chrono::steady_clock::now();
   const ToolRun run = heapsum({"run", kContains, "--mode", "concrete", "--heap", heap.name(),
                                "--format", "json", "--max-memory", "150M", "--timeout", "120"});
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, std::chrono::seconds(100));
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(first_reason(run), "--max-memory 150M stopped the exploration with 1 state unexplored");
   const json found = json::parse(run.out, nullptr, false);

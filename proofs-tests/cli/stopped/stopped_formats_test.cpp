@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Ctrl-C, --timeout and --max-memory leave what was found so far, in every format, as a document that is whole.
+// Ctrl-C, --timeout, --max-work and --max-memory leave what was found so far, in every format, as a document that is whole.
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -20,13 +20,14 @@ struct Shape {
   /// How the document is read: json, xml, dot, text.
   std::string kind;
   /// What it says of each way to stop; empty: the format has no place for reasons.
-  std::string timeout, interrupt, memory;
+  std::string timeout, work, interrupt, memory;
 };
 
 /// More paths than anybody waits for.
 const Words kForever{"examples/lists/contains.javalite", "--k", "40", "--unwind", "200"};
 
-const std::string kTime = "--timeout 1 stopped the exploration";
+const std::string kTime = "--timeout 0.1 stopped the exploration";
+const std::string kWork = "--max-work 20000 stopped the exploration";
 const std::string kStop = "it was interrupted";
 const std::string kMemory = "--max-memory 1M stopped the exploration";
 
@@ -36,29 +37,37 @@ std::vector<Shape> shapes() {
     more.insert(more.begin(), lazy.begin(), lazy.end());
     return more;
   };
-  return {{run({}), "text", kTime, kStop, kMemory},
-          {run({"-j", "2"}), "text", kTime, kStop, kMemory},
-          {run({"--format", "json"}), "json", kTime, kStop, kMemory},
-          {run({"--format", "json", "-j", "2"}), "json", kTime, kStop, kMemory},
-          {run({"--format", "dot"}), "dot", kTime, kStop, kMemory},
-          {{"effects", "--mode", "lazy", "--format", "dot"}, "dot", kTime, kStop, kMemory},
-          {{"check"}, "text", "--timeout 1 stopped", kStop, kMemory},
-          {{"check", "--mode", "lazy", "--report", "json"}, "json", kTime, kStop, kMemory},
-          {{"check", "--mode", "lazy", "--report", "sarif"}, "json", kTime, kStop, kMemory},
-          {{"check", "--mode", "lazy", "--report", "junit-xml"}, "xml", kTime, kStop, kMemory},
-          {{"diff"}, "text", kTime, kStop, kMemory},
-          {{"diff", "--format", "json"}, "json", kTime, kStop, kMemory},
-          {{"compare", "--modes", "lazy"}, "text", "timed out", "interrupted", "out of memory"},
-          {{"compare", "--modes", "lazy", "--format", "json"},
-           "json",
-           kTime,
-           "\"interrupted\"",
-           "\"memory\""},
-          {{"compare", "--modes", "lazy", "--format", "csv"},
-           "text",
-           "timeout",
-           "interrupted",
-           "memory"}};
+  return {
+      {run({}), "text", kTime, kWork, kStop, kMemory},
+      {run({"-j", "2"}), "text", kTime, kWork, kStop, kMemory},
+      {run({"--format", "json"}), "json", kTime, kWork, kStop, kMemory},
+      {run({"--format", "json", "-j", "2"}), "json", kTime, kWork, kStop, kMemory},
+      {run({"--format", "dot"}), "dot", kTime, kWork, kStop, kMemory},
+      {{"effects", "--mode", "lazy", "--format", "dot"}, "dot", kTime, kWork, kStop, kMemory},
+      {{"check"}, "text", kTime, kWork, kStop, kMemory},
+      {{"check", "--mode", "lazy", "--report", "json"}, "json", kTime, kWork, kStop, kMemory},
+      {{"check", "--mode", "lazy", "--report", "sarif"}, "json", kTime, kWork, kStop, kMemory},
+      {{"check", "--mode", "lazy", "--report", "junit-xml"}, "xml", kTime, kWork, kStop, kMemory},
+      {{"diff"}, "text", kTime, kWork, kStop, kMemory},
+      {{"diff", "--format", "json"}, "json", kTime, kWork, kStop, kMemory},
+      {{"compare", "--modes", "lazy"},
+       "text",
+       "timed out",
+       "reached --max-work",
+       "interrupted",
+       "out of memory"},
+      {{"compare", "--modes", "lazy", "--format", "json"},
+       "json",
+       kTime,
+       kWork,
+       "\"interrupted\"",
+       "\"memory\""},
+      {{"compare", "--modes", "lazy", "--format", "csv"},
+       "text",
+       "timeout",
+       "max_work",
+       "interrupted",
+       "memory"}};
 }
 
 std::string name_of(const Shape& shape) {
@@ -97,15 +106,23 @@ void expect_code(const Shape& shape, const ToolRun& run) {
 
 TEST(Stopped, ByTime) {
   for (const Shape& shape : shapes()) {
-    const ToolRun run = heapsum(line(shape, {"--timeout", "1"}));
+    const ToolRun run = heapsum(line(shape, {"--timeout", "0.1"}));
     expect_code(shape, run);
     expect_whole(shape, run.out, shape.timeout);
   }
 }
 
+TEST(Stopped, ByWork) {
+  for (const Shape& shape : shapes()) {
+    const ToolRun run = heapsum(line(shape, {"--max-work", "20000"}));
+    expect_code(shape, run);
+    expect_whole(shape, run.out, shape.work);
+  }
+}
+
 TEST(Stopped, BySignal) {
   for (const Shape& shape : shapes()) {
-    const ToolRun run = heapsum_interrupted(line(shape, {"--timeout", "120"}), 1500);
+    const ToolRun run = heapsum_interrupted(line(shape, {"--timeout", "0"}));
     EXPECT_EQ(run.exit_code, 130) << name_of(shape) << run.err;
     expect_whole(shape, run.out, shape.interrupt);
   }
@@ -127,8 +144,8 @@ std::string folder_of_tests() {
 
 TEST(Stopped, TestsThatAreMadeTillThenAreWritten) {
   const std::string folder = folder_of_tests();
-  const Shape testgen{{"testgen", "--mode", "lazy", "-o", folder}, "text", "", "", ""};
-  const ToolRun run = heapsum_interrupted(line(testgen, {"--timeout", "120"}), 2500);
+  const Shape testgen{{"testgen", "--mode", "lazy", "-o", folder}, "text", "", "", "", ""};
+  const ToolRun run = heapsum_interrupted(line(testgen, {"--timeout", "0"}), "[0-9]{2} paths");
   EXPECT_EQ(run.exit_code, 130) << run.err;
   EXPECT_NE(run.out.find(kStop), std::string::npos) << run.out << run.err;
   EXPECT_NE(run.out.find(folder + "/contains-tests.javalite: "), std::string::npos) << run.out;
@@ -142,7 +159,7 @@ TEST(Stopped, NobodyWaitsForTestsOfAllPaths) {
   const ToolRun run =
       heapsum_interrupted({"testgen", "proofs-tests/bench/acyclic-contains.javalite", "--k", "11",
                            "--unwind", "10", "--mode", "lazy", "--cover", "paths", "-o", folder},
-                          1500);
+                          "[0-9]{4} paths");
   EXPECT_EQ(run.exit_code, 130) << run.err;
   EXPECT_NE(run.out.find("it was interrupted before every path had a test"), std::string::npos)
       << run.out.substr(0, 900) << run.err;

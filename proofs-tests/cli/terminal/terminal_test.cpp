@@ -19,28 +19,41 @@ std::string on_terminal(const std::string& kind, const std::string& arguments) {
   return shell(fmt::format("TERM={} script -qec 'heapsum {}' /dev/null", kind, arguments)).out;
 }
 
+/// Nobody waits for its end.
+const std::string kLongLazy = " examples/papers/linked-list.javalite --k 8 ";
 /// Longer than the first half second, at which progress begins.
-const std::string kLong = " examples/papers/linked-list.javalite --k 40 --timeout 2";
-const std::string kLongLazy = " examples/papers/linked-list.javalite --k 8 --timeout 2";
+const std::string kBeyondFirst = " --timeout 0.7";
+
+/// What the command writes until it has written the words, and is killed.
+std::string until(const std::string& words, const std::string& command) {
+  const ScratchFile err("", ".err");
+  return shell(fmt::format("heapsum {0} --progress always 2> {2} > /dev/null & "
+                           "await '{1}' {2}; kill -KILL $!; wait; cat {2}",
+                           command, words, err.name()))
+      .out;
+}
 
 TEST(Progress, IsShownByEveryCommandThatMayTakeLong) {
   const ScratchFolder folder;
   for (const auto& [command, words] :
        {std::pair("check --mode lazy --induction off -q" + kLongLazy, "List.contains: "),
         {"testgen --mode lazy --no-run -q -o " + folder.path() + kLongLazy, "List.contains: "},
-        {"view --mode lazy -o " + folder.path("page.html") + kLongLazy, "verdicts: "},
+        {"view --mode lazy -o " + folder.path("page.html") + kLongLazy, "List.contains: "},
         {"diff" + kLongLazy, " pairs of states are related"},
         {"run -q --mode lazy" + kLongLazy, " paths, "}}) {
-    const ToolRun run = shell("heapsum " + command + " --progress always 2>&1 >/dev/null");
-    EXPECT_TRUE(says(run.out, words)) << command << "\n" << run.out;
-    EXPECT_FALSE(says(run.out, "\x1b")) << command;
-    const ToolRun never = shell("heapsum " + command + " --progress never 2>&1 >/dev/null");
+    const std::string shown = until(words, command);
+    EXPECT_TRUE(says(shown, words)) << command << "\n" << shown;
+    EXPECT_FALSE(says(shown, "\x1b")) << command;
+    const ToolRun never =
+        shell("heapsum " + command + kBeyondFirst + " --progress never 2>&1 >/dev/null");
     EXPECT_EQ(never.out, "") << command;
   }
+  const std::string view = "view --mode lazy --timeout 2 -o " + folder.path("page.html");
+  EXPECT_TRUE(says(until("verdicts: ", view + kLongLazy), "verdicts: "));
 }
 
 TEST(Progress, IsOneLineOnATerminalAndIsErased) {
-  const std::string text = on_terminal("xterm", "check --mode lazy -q" + kLongLazy);
+  const std::string text = on_terminal("xterm", "check --mode lazy -q --timeout 2" + kLongLazy);
   EXPECT_TRUE(says(text, "\r")) << text;
   EXPECT_TRUE(text.ends_with("\r\x1b[K")) << text;
   std::size_t line = 0;
@@ -59,29 +72,30 @@ TEST(Colours, AreForTerminalsThatHaveThem) {
   EXPECT_TRUE(says(on_terminal("dumb", check + " --color always"), "\x1b[31m"));
 }
 
-/// More paths than get a test within the time that an interrupt leaves.
+/// Sends the signals when there are more paths than get a test within the time that an interrupt leaves.
+ToolRun testgen_with(const std::string& signals, const ScratchFolder& folder) {
+  return shell(
+      fmt::format(": > {1}/err; heapsum testgen {0} --mode lazy --cover paths -o {1} --timeout 0 "
+                  "--progress always "
+                  "2> {1}/err & await '[0-9]{{5}} paths' {1}/err; {2}; wait $!",
+                  kLongLazy, folder.path(), signals));
+}
+
+/// The signal comes twice, as from `timeout`: to the process and to its group.
 TEST(Interrupt, LeavesTheTestsThatWereMadeTillThen) {
   const ScratchFolder folder;
-  const ToolRun run = shell(fmt::format(
-      "timeout -s INT 3 heapsum testgen examples/papers/linked-list.javalite --mode lazy --k 8 "
-      "--cover paths -o {} --timeout 300; echo \"code $?, after $SECONDS seconds\"",
-      folder.path()));
+  const ToolRun run = testgen_with("kill -INT $!; kill -INT $!", folder);
   EXPECT_TRUE(says(run.out, "it was interrupted before every path had a test")) << run.out;
   EXPECT_TRUE(says(run.out, "tests.javalite: ")) << run.out;
-  EXPECT_TRUE(says(run.out, "code 124, after ")) << run.out << run.err;
-  const ToolRun made = shell("heapsum run -q --timeout 1 " + folder.path() + "/*.javalite");
+  EXPECT_EQ(run.exit_code, 130) << run.out << run.err;
+  const ToolRun made = shell("heapsum run -q --max-work 100000 " + folder.path() + "/*.javalite");
   EXPECT_EQ(made.exit_code, 0) << made.out << made.err;
 }
 
-/// Before the later one the process is stopped, so that it cannot end by itself.
+/// Before the later one the process is stopped, so that it cannot end by itself. Later means after a quarter of a second.
 TEST(Interrupt, SeveralAtOnceAreOneAndALaterOneKills) {
   const ScratchFolder folder;
-  const auto after = [&](const std::string& signals) {
-    return shell(fmt::format("heapsum testgen examples/papers/linked-list.javalite --mode lazy "
-                             "--k 8 --cover paths -o {} --timeout 300 & sleep 3; {}; wait",
-                             folder.path(), signals))
-        .out;
-  };
+  const auto after = [&](const std::string& signals) { return testgen_with(signals, folder).out; };
   EXPECT_TRUE(says(after("for n in {1..300}; do kill -INT $!; done"), "tests.javalite: "));
   EXPECT_EQ(after("kill -INT $!; sleep 0.3; kill -STOP $!; sleep 0.5; kill -INT $!; kill -CONT $!"),
             "");

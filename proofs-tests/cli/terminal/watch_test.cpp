@@ -20,8 +20,7 @@ ToolRun watched(const std::vector<std::string>& steps, const std::string& more =
   const std::string file = folder.write("p.javalite", std::string_view(steps[0]));
   std::string line = fmt::format(
       "heapsum check {0} --watch {2} > {1}/out 2> {1}/err & pid=$!; "
-      "rounds() {{ for i in $(seq 100); do [ $(grep -c 'waiting for a change' {1}/err) -ge $1 ] && "
-      "return; sleep 0.1; done; }}; rounds 1; ",
+      "rounds() {{ await 'waiting for a change' {1}/err $1; }}; rounds 1; ",
       file, folder.path(), more);
   for (std::size_t i = 1; i < steps.size(); ++i)
     line += fmt::format("echo '{}' > {}; rounds {}; ", steps[i], file, i + 1);

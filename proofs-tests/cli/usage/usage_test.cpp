@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A command line means something, or it is refused before any work, in words that say what is wanted.
+// A command line means something, or it is refused before any work, in words that say what is wanted. Those that
+// get a warning are in warnings_test.cpp.
 #include <string>
 #include <vector>
 
@@ -29,31 +30,32 @@ Words with(const std::string& command, Words more) {
 
 TEST(Numbers, AreWholeAndWithinTheirRange) {
   for (const char* option : {"--k", "--unwind", "--call-depth", "--branch-bound", "--max-pc"})
-    for (const char* value : {"", "-1", "4294967295", "1e2", "3.0", "0x3", " 3", "many"})
+    for (const char* value : {"-1", "4294967296", "1e2", "3.0", "0xg", "3 3", "many"})
       expect_refused(with("run", {option, value}),
                      std::string(option) + ": '" + value + "' is no whole number from 0 to");
-  for (const char* value : {"", "-1", "0", "1.5"}) {
+  for (const char* value : {"-1", "0", "1.5"}) {
     expect_refused(with("run", {"--path", value}), "--path: '" + std::string(value) + "' is no");
-    expect_refused(with("run", {"--max-paths", value}), "is no whole number from 1 to");
+    expect_refused(with("run", {"--max-work", value}), "is no whole number from 1 to");
     expect_refused(with("check", {"-j", value}),
                    "--jobs: '" + std::string(value) + "' is no whole number from 1 to 256");
   }
-  expect_refused(with("run", {"--k="}), "--k: '' is no whole number");
+  for (const char* value : {"-1", "1.5"})
+    expect_refused(with("run", {"--max-paths", value}), "is no whole number from 0 to");
   expect_refused(with("run", {"--scope", "Node=-1"}), "'-1' is no whole number");
   expect_refused(with("run", {"--max-array-length", "1001"}), "from 0 to 1000");
   expect_refused(with("run", {"--paths", "first", "-1"}), "--paths first: '-1' is no");
 }
 
 TEST(Numbers, OfTheCommandsThatTakeOtherWordsToo) {
-  for (const char* value : {"", "-1", "4294967295", "autos"}) {
+  for (const char* value : {"-1", "4294967296", "autos"})
     expect_refused(with("check", {"--k", value}), "is no auto and no whole number from 0 to");
+  for (const char* value : {"", "-1", "4294967295", "autos"})
     expect_refused(with("compare", {"--k", value}), "is no bound; write 3, 1..6 or 1,2,4");
-  }
 }
 
 TEST(Seconds, AreANumberThatIsNotNegative) {
   for (const char* command : {"run", "check", "testgen", "diff", "compare"})
-    for (const char* value : {"", "-1", "nan", "inf", "1e999", "0x10", "2s"})
+    for (const char* value : {"-1", "nan", "-inf", "2s"})
       expect_refused(with(command, {"--timeout", value}),
                      "--timeout: '" + std::string(value) + "' is no number of seconds from 0 to");
 }
@@ -88,14 +90,6 @@ TEST(Suggestions, OfAnOption) {
   expect_refused(with("run", {"more"}), "more is one argument too many");
 }
 
-TEST(Names, ThatAreEmptyAreRefused) {
-  for (const char* option : {"-o", "--entry", "--heap"})
-    expect_refused(with("run", {option, ""}), "is wanted, not ''");
-  expect_refused({"run", "p.Main", "--jdk", ""}, "--jdk: DIR is wanted, not ''");
-  for (const char* option : {"--class", "--dot", "-o"})
-    expect_refused(with("check", {option, ""}), "is wanted, not ''");
-}
-
 TEST(Names, OfClassesThatThereAreNot) {
   for (const char* command : {"check", "testgen"})
     expect_refused(with(command, {"--class", "Nope"}), "--class: the program has no class 'Nope'",
@@ -113,42 +107,19 @@ TEST(Programs, ThatAreArchives) {
 }
 
 TEST(Options, ThatContradictEachOther) {
-  expect_refused(with("run", {"-q", "--path", "3"}), "--path and --paths exclude each other");
-  expect_refused(with("check", {"--report", "json=a", "--report", "sarif=a"}),
-                 "two reports go to a");
+  expect_refused(with("run", {"--paths", "first", "1", "--path", "3"}),
+                 "--path and --paths exclude each other");
+  expect_refused(with("check", {"--report", "json", "--report", "sarif"}),
+                 "only one can go to standard output");
 }
 
 TEST(Options, OfJavaAreRefusedForAJavaliteProgram) {
   const std::string none = " is for Java programs, and " + kContains + " is none\n  hint: ";
-  for (const char* command : {"run", "check", "testgen", "diff", "compare"}) {
-    expect_refused(with(command, {"-cp", "classes"}), "--class-path:" + none);
-    expect_refused(with(command, {"--jdk", "/nowhere"}), "--jdk:" + none);
-  }
+  for (const char* command : {"run", "check", "testgen", "diff", "compare"})
+    expect_refused(with(command, {"--unknown", "p.C.m"}), "--unknown:" + none);
   for (const char* command : {"check", "testgen"})
     expect_refused(with(command, {"--replay", "off"}), "--replay:" + none);
-  expect_refused(with("testgen", {"--junit", "5"}), "--junit:" + none);
-  expect_refused(with("testgen", {"--defects", "fail"}), "--defects:" + none);
-  expect_refused({"run", "-cp", "classes", kContains}, "--class-path:" + none);
-}
-
-TEST(Options, ThatSayWhereClassesAreAreRefusedForAFile) {
-  for (const char* option : {"-cp", "--jdk"})
-    for (const char* file : {"p/A.class", "-"})
-      expect_refused({"show", file, option, "classes"}, std::string(file) + " is a file\n  hint: ");
-}
-
-TEST(Options, OfAModeOfABoundNeedTheBound) {
-  for (const char* command : {"run", "check", "compare"}) {
-    expect_refused(with(command, {"--branch-bound-mode", "path"}),
-                   "--branch-bound-mode: there is no branch bound\n  hint: ");
-    expect_refused(with(command, {"--branch-bound-mode", "nested", "--call-depth", "1"}),
-                   "--branch-bound-mode: there is no branch bound");
-  }
-  for (const Words& bound : {Words{"--branch-bound", "2"}, Words{"--profile", "artemis"}}) {
-    Words more = bound;
-    more.insert(more.begin(), {"-q", "--branch-bound-mode", "path"});
-    EXPECT_EQ(heapsum(with("run", more)).exit_code, 0) << bound[0];
-  }
+  expect_refused(with("testgen", {"--oracle", "contract"}), "--oracle:" + none);
 }
 
 TEST(Options, MergeIsRefusedWhereStatesCannotBeJoined) {
@@ -162,28 +133,9 @@ TEST(Options, MergeIsRefusedWhereStatesCannotBeJoined) {
   }
 }
 
-TEST(Options, ThatBoundUnknownInputsAreRefusedInAConcreteRun) {
-  for (const Words& bound :
-       {Words{"--k", "2"}, Words{"--scope", "*=2"}, Words{"--no-symbolic-null"}}) {
-    Words more = bound;
-    more.insert(more.begin(), {"-q", "--mode", "concrete"});
-    expect_refused(with("run", more), bound[0] + ": a concrete run has one input");
-    more[2] = "lazy";
-    EXPECT_EQ(heapsum(with("run", more)).exit_code, 0) << bound[0];
-  }
-  const Words loops{"-q", "--mode", "concrete", "--unwind", "3", "--call-depth", "9"};
-  EXPECT_EQ(heapsum(with("run", loops)).exit_code, 0);
-}
-
 TEST(Options, OfAnExplorationAreRefusedWhereThereIsNone) {
-  for (const Words& option : {Words{"--mode", "lazy"}, Words{"--mode", "summary"}})
-    expect_refused({"run", "p/Main.java", option[0], option[1]},
-                   "--mode: main is run as java runs it, with one input\n  hint: ");
   expect_refused({"run", "p/Main.java", "--merge", "all"},
                  "--merge: main is run as java runs it, with one input");
-  for (const char* option : {"--k", "--timeout", "--unwind", "-j"})
-    expect_refused({"run", "p/Main.java", "--list-unsupported", option, "3"},
-                   "--list-unsupported explores nothing\n  hint: ");
 }
 
 }  // namespace

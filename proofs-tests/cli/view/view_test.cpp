@@ -235,11 +235,11 @@ TEST(Page, AgainHasTheSameBytesButTimes) {
 /// A run that is stopped leaves a page that is whole, and says why it is short.
 TEST(Page, OfAStoppedRunIsWhole) {
   const std::string page = page_of({"run", kContains, "--k", "40", "--unwind", "200", "--mode",
-                                    "lazy", "--timeout", "0.3", "--format", "html"});
+                                    "lazy", "--max-work", "20000", "--format", "html"});
   EXPECT_TRUE(page.ends_with("</script>\n</body>\n</html>\n"));
   const json found = PageParts(page).findings();
   EXPECT_EQ(found["complete"], false);
-  EXPECT_NE(found["reasons"].dump().find("--timeout 0.3"), std::string::npos);
+  EXPECT_NE(found["reasons"].dump().find("--max-work 20000"), std::string::npos);
 }
 
 }  // namespace

@@ -158,8 +158,7 @@ TEST_F(Specifications, AFalsePromiseOfTheRuntimeIsReplayed) {
 
 TEST(TreeMapsContracts, HoldOfItsCodeAndProveACaller) {
   HS_NEEDS_JDK();
-  const std::string check =
-      "heapsum check --k 2 --unwind 5 --accept k,unwind,arrays --timeout 300 ";
+  const std::string check = "heapsum check --k 2 --unwind 5 --accept k,unwind,arrays --timeout 0 ";
   for (const char* what : {"java.util.TreeMap -cp examples/specifications --entry put",
                            "java.util.TreeMap -cp examples/specifications --entry size",
                            "examples/specifications/Seats.java --modular"}) {

@@ -200,7 +200,7 @@ TEST(Held, FactsAreTrueWheneverOtherCodeRuns) {
   const ScratchFolder folder;
   const std::string source = folder.write("All.java", program(bodies, nlohmann::json::object()));
   const ToolRun checked =
-      heapsum({"check", source, "--entry", "read", "--timeout", "600", "--report", "json"});
+      heapsum({"check", source, "--entry", "read", "--timeout", "0", "--report", "json"});
   ASSERT_EQ(checked.exit_code, 10) << checked.err;
   const nlohmann::json kept = nlohmann::json::parse(checked.out).at("kept");
   EXPECT_GE(kept.flatten().size(), 8U * kClasses);

@@ -196,7 +196,7 @@ TEST(JavaInputs, TextsHaveABoundOfTheirOwn) {
   EXPECT_FALSE(fails("code", "8"));
 }
 
-TEST(JavaInputs, WhatSmallInputsShowIsFoundWhereTheTimeRunsOut) {
+TEST(JavaInputs, WhatSmallInputsShowIsFoundWhereTheWorkRunsOut) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;
   const std::string source = folder.write("Wide.java", R"(class Wide {
@@ -209,8 +209,8 @@ TEST(JavaInputs, WhatSmallInputsShowIsFoundWhereTheTimeRunsOut) {
       else if (a.length == 3) bits(n);
     } })");
   const ToolRun run =
-      heapsum({"check", source, "--entry", "between", "--merge", "none", "--timeout", "20"});
-  EXPECT_TRUE(has(run.out, "--timeout 20 stopped") && has(run.out, "Wide.java:7:")) << run.out;
+      heapsum({"check", source, "--entry", "between", "--merge", "none", "--max-work", "200000"});
+  EXPECT_TRUE(has(run.out, "--max-work 200000 stopped") && has(run.out, "Wide.java:7:")) << run.out;
 }
 
 TEST(JavaInputs, TestsMakeCollectionsByTheirMethods) {
@@ -228,7 +228,7 @@ TEST(JavaInputs, TestsMakeCollectionsByTheirMethods) {
         "<Integer, String> all) { assert all == null || all.size() != 1 || all.get(7) == null; }\n";
   const std::string source =
       folder.write("Sevens.java", "import java.util.*;\nclass Sevens {\n" + methods + "}\n");
-  const ToolRun run = heapsum({"testgen", source, "-o", folder.path("out"), "--timeout", "600"});
+  const ToolRun run = heapsum({"testgen", source, "-o", folder.path("out"), "--timeout", "0"});
   const auto count = [&](const std::string& words) {
     return std::stoi(
         shell("grep -cF '" + words + "' " + folder.path("out/SevensDefectTest.java")).out);

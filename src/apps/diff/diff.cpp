@@ -24,7 +24,7 @@ bisim::Side side(const task::Task& task, task::Desk& desk) {
 
 /// Each state is copied and compared, which costs many times the step that led to it.
 task::Work work_at(task::Desk& desk) {
-  constexpr std::uint64_t kStepsOfState = 16;
+  constexpr std::uint64_t kStepsOfState = 128;
   const semantics::RuleCounts& fired = desk.machine().fired();
   return desk.work(kStepsOfState * std::accumulate(fired.begin(), fired.end(), std::uint64_t{0}));
 }

@@ -1,0 +1,7 @@
+public class Counter {
+  int count;
+
+  int next() { return ++count; }
+
+  int back() { return --count; }
+}

@@ -1,0 +1,3 @@
+public class Plain {
+  static int half(int n) { return n / 2; }
+}

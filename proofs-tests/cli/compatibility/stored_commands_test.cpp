@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+// Command lines, files and reports of a release keep working (docs/compatibility.md). README.md describes the data.
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "java/java_tools.hpp"
+#include "json_schema.hpp"
+#include "tool_run.hpp"
+
+namespace heapsum::testing::stored_commands_test {
+namespace {
+
+using nlohmann::json;
+using Words = std::vector<std::string>;
+
+std::filesystem::path release() { return root() / "proofs-tests/cli/compatibility/d20668d8"; }
+
+std::string stored(const std::string& name) {
+  std::ostringstream text;
+  text << std::ifstream(release() / name).rdbuf();
+  return text.str();
+}
+
+Words words_of(const std::string& text) {
+  Words all;
+  std::istringstream in(text);
+  for (std::string word; in >> word;) all.push_back(word);
+  return all;
+}
+
+/// The values below these keys are defaults and results. Other values, such as times and wording, may change.
+bool has_fixed_value(const std::string& key) {
+  static const std::set<std::string> fixed{"schema_version", "options", "verdict",     "outcome",
+                                           "kind",           "status",  "reliability", "inputs"};
+  return fixed.contains(key);
+}
+
+enum class Values : std::uint8_t { fixed, free };
+
+/// Everything in the old document is in the new one, with the same type.
+void expect_kept(const json& old, const json& now, const std::string& path, Values values) {
+  ASSERT_STREQ(now.type_name(), old.type_name()) << path;
+  if (old.is_array()) {
+    ASSERT_GE(now.size(), old.size()) << path;
+    for (std::size_t i = 0; i < old.size(); ++i)
+      expect_kept(old[i], now[i], path + "/" + std::to_string(i), values);
+  } else if (old.is_object()) {
+    for (const auto& [key, value] : old.items()) {
+      const std::string below = std::string(path).append("/").append(key);
+      ASSERT_TRUE(now.contains(key)) << below;
+      if (!below.ends_with("/stats/rules"))  // its keys are the rules that happened to fire
+        expect_kept(value, now[key], below, has_fixed_value(key) ? Values::fixed : values);
+    }
+  } else if (values == Values::fixed) {
+    EXPECT_EQ(now, old) << path;
+  }
+}
+
+/// New columns come last.
+void expect_columns_kept(const std::string& old, const std::string& now) {
+  const Words before = lines_of(old), after = lines_of(now);
+  ASSERT_EQ(after.size(), before.size());
+  const auto columns = [](const std::string& head) {
+    return head.substr(0, head.find('\r')) + ",";
+  };
+  EXPECT_TRUE(columns(after[0]).starts_with(columns(before[0]))) << after[0];
+}
+
+void expect_same_end(const json& command) {
+  const std::string line = command["line"];
+  SCOPED_TRACE(line);
+  const ScratchFolder out;
+  const ToolRun run =
+      shell("cd '" + (release() / "files").string() + "'; out=" + out.path() + "; " + line);
+  ASSERT_EQ(run.exit_code, command["exit_code"]) << run.out << run.err;
+  EXPECT_TRUE(says(run, command.value("says", ""))) << run.out << run.err;
+  if (!command.contains("report")) return;
+  const std::string name = command["report"];
+  const std::string old = stored("reports/" + name);
+  if (name.ends_with(".csv"))
+    expect_columns_kept(old, run.out);
+  else
+    expect_kept(json::parse(old), json::parse(run.out), name, Values::free);
+}
+
+TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
+  std::size_t count = 0;
+  for (const json& command : json::parse(stored("commands.json"))) {
+    if (command.contains("needs_jdk")) continue;
+    expect_same_end(command);
+    ++count;
+  }
+  EXPECT_EQ(count, 36U);
+}
+
+TEST(Compatibility, StoredCommandsOnJavaDoToo) {
+  HS_NEEDS_JDK();
+  std::size_t count = 0;
+  for (const json& command : json::parse(stored("commands.json"))) {
+    if (!command.contains("needs_jdk")) continue;
+    expect_same_end(command);
+    ++count;
+  }
+  EXPECT_EQ(count, 6U);
+}
+
+TEST(Compatibility, EveryOptionIsStillAccepted) {
+  const Words lines = lines_of(stored("options.txt"));
+  EXPECT_EQ(lines.size(), 511U);
+  for (const std::string& line : lines) {
+    const ToolRun run = heapsum(words_of(line));
+    EXPECT_EQ(run.exit_code, 2) << line << "\n" << run.err;
+  }
+}
+
+/// The default that the help of a command gives for each option, by its long name.
+std::map<std::string, std::string> defaults_of(const std::string& command) {
+  std::map<std::string, std::string> all;
+  std::string option;
+  bool is_next = false;
+  for (const std::string& line : lines_of(heapsum({command, "--help"}).out)) {
+    const Words words = words_of(line);
+    if (line.starts_with("  -")) option = words[0].substr(words[0].find(',') + 1);
+    for (const std::string& word : words) {
+      if (is_next) all.emplace(option, word.substr(0, word.find_first_of(";:)")));
+      is_next = word == "(default";
+    }
+  }
+  return all;
+}
+
+TEST(Compatibility, DefaultsStay) {
+  const Words lines = lines_of(stored("defaults.txt"));
+  EXPECT_EQ(lines.size(), 112U);
+  std::map<std::string, std::map<std::string, std::string>> by_command;
+  for (const std::string& line : lines) {
+    const Words words = words_of(line);
+    if (!by_command.contains(words[0])) by_command[words[0]] = defaults_of(words[0]);
+    EXPECT_EQ(by_command[words[0]][words[1]], words[2]) << line;
+  }
+}
+
+const std::map<std::string, Words> kReportsBySchema{
+    {"findings.schema.json", {"run", "run-exceptions", "run-heap", "run-witness"}},
+    {"check.schema.json", {"check", "check-contracts", "check-jml"}},
+    {"comparison.schema.json", {"compare"}},
+    {"effects.schema.json", {"effects"}},
+    {"probability.schema.json", {"prob-operations", "prob-usage"}}};
+
+TEST(Compatibility, StoredReportsAreValidByTheSchemas) {
+  for (const auto& [schema, reports] : kReportsBySchema)
+    for (const std::string& name : reports)
+      EXPECT_EQ(JsonSchema(schema).complaint(json::parse(stored("reports/" + name + ".json"))), "")
+          << name;
+}
+
+TEST(Compatibility, SchemasAllowFurtherKeysAndOurTestsDoNot) {
+  for (const auto& [schema, reports] : kReportsBySchema) {
+    const json flat = json::parse(std::ifstream(root() / "docs" / schema)).flatten();
+    for (const auto& [path, value] : flat.items())
+      EXPECT_FALSE(path.ends_with("/additionalProperties") && value == false) << schema << path;
+    EXPECT_NE(flat["/description"].dump().find("keeps schema_version"), std::string::npos);
+    json report = json::parse(stored("reports/" + reports[0] + ".json"));
+    report["undocumented"] = 1;
+    EXPECT_NE(JsonSchema(schema).complaint(report), "") << schema;
+  }
+}
+
+TEST(Compatibility, TheInputOfAStoredDefectStillFails) {
+  const json defects = json::parse(stored("reports/check.json"))["defects"];
+  ASSERT_FALSE(defects.empty());
+  for (const json& defect : defects) {
+    const ScratchFile heap(defect["input"].dump(), ".json");
+    const json run = findings((release() / "files/pair.javalite").string(),
+                              {"--mode", "concrete", "--heap", heap.name()});
+    EXPECT_EQ(run["paths"][0]["outcome"], defect["kind"]);
+    EXPECT_EQ(run["paths"][0]["where"], defect["where"]);
+  }
+}
+
+}  // namespace
+}  // namespace heapsum::testing::stored_commands_test
