@@ -72,6 +72,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
     if (into.how.how.invariant == task::Invariant::guard)
       throw CLI::ValidationError(
           "--invariant guard: which branches a test takes cannot be told where states are joined");
+    if (!programs::is_java(into.what.program)) into.how.defects = testgen::Expected::exception;
     const bool by_contract = into.how.oracle == testgen::Oracle::contract;
     if (into.what.jml && !by_contract)
       throw CLI::ValidationError("--nullable-by-default: needs --oracle contract");

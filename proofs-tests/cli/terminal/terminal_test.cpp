@@ -38,7 +38,7 @@ TEST(Progress, IsShownByEveryCommandThatMayTakeLong) {
   for (const auto& [command, words] :
        {std::pair("check --mode lazy --induction off -q" + kLongLazy, "List.contains: "),
         {"testgen --mode lazy --no-run -q -o " + folder.path() + kLongLazy, "List.contains: "},
-        {"view --mode lazy -o " + folder.path("page.html") + kLongLazy, "List.contains: "},
+        {"view --mode lazy -o " + folder.path("page.html") + kLongLazy, "List.run: "},
         {"diff" + kLongLazy, " pairs of states are related"},
         {"run -q --mode lazy" + kLongLazy, " paths, "}}) {
     const std::string shown = until(words, command);
