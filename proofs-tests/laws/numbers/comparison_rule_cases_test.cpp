@@ -141,8 +141,7 @@ TEST_F(NumberRuleCases, SignOfQuotient) {
 
 TEST(ComparisonRuleNames, AreOnesAndTheirTestsAreAllThere) {
   const std::size_t rules = std::size(guard::kComparisonRules);
-  const auto* cases = ::testing::UnitTest::GetInstance()->GetTestSuite(0);
-  EXPECT_EQ(static_cast<std::size_t>(cases->total_test_count()), rules)
+  EXPECT_EQ(rule_cases_in(__FILE__), rules)
       << "one test of NumberRuleCases for each row of number_rules.hpp";
 }
 

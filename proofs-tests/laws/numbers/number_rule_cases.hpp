@@ -73,4 +73,17 @@ struct NumberRuleCases : ::testing::Test {
   void TearDown() override { EXPECT_TRUE(fired > 0 && quiet > 0) << rule; }
 };
 
+/// The number of tests of NumberRuleCases that a source file defines.
+inline std::size_t rule_cases_in(std::string_view file) {
+  const ::testing::UnitTest& all = *::testing::UnitTest::GetInstance();
+  std::size_t count = 0;
+  for (int i = 0; i < all.total_test_suite_count(); ++i) {
+    const ::testing::TestSuite& suite = *all.GetTestSuite(i);
+    if (suite.name() != std::string_view("NumberRuleCases")) continue;
+    for (int j = 0; j < suite.total_test_count(); ++j)
+      if (suite.GetTestInfo(j)->file() == file) ++count;
+  }
+  return count;
+}
+
 }  // namespace heapsum::testing

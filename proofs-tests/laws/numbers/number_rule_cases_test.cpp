@@ -193,8 +193,7 @@ TEST(NumberRanges, OfMasksShiftsAndRemainders) {
 TEST(NumberRuleNames, AreOnesAndTheirTestsAreAllThere) {
   const std::size_t rules = std::size(guard::kTermRules) + std::size(guard::kConversionRules) +
                             std::size(guard::kCasesRules);
-  const auto* cases = ::testing::UnitTest::GetInstance()->GetTestSuite(0);
-  EXPECT_EQ(static_cast<std::size_t>(cases->total_test_count()), rules)
+  EXPECT_EQ(rule_cases_in(__FILE__), rules)
       << "one test of NumberRuleCases for each row of number_rules.hpp";
 }
 
