@@ -300,8 +300,8 @@ TEST(CompareFailure, OfARowThatIsKilledIsSaidAndTheRestGoesOn) {
   EXPECT_EQ(JsonSchema("comparison.schema.json").complaint(all), "");
 }
 
-#ifndef __SANITIZE_ADDRESS__  // which reserves more than any limit allows
 TEST(CompareFailure, OfARowWithoutMemoryIsSaid) {
+  if (is_sanitized()) GTEST_SKIP() << "the address sanitizer reserves more than any limit allows";
   const ScratchFile endless("(((class C () ((bool m (this @ m))))) (C m))");
   const ToolRun run = shell("ulimit -v 300000; heapsum compare " + endless.name() +
                             " --modes summary --k 1..2 --unwind 1000000000 --max-memory 1G");
@@ -309,7 +309,6 @@ TEST(CompareFailure, OfARowWithoutMemoryIsSaid) {
   EXPECT_TRUE(has(run.out, "  out of memory\n")) << run.out;
   EXPECT_TRUE(has(run.out, "\n2  summary  skipped: out of memory at k 1\n")) << run.out;
 }
-#endif
 
 TEST(CompareJson, IsValidAndTheSchemaRefusesFiguresThatAreNotThere) {
   JsonSchema schema("comparison.schema.json");

@@ -71,9 +71,7 @@ TEST(CheckOutput, WithNothingToWriteIsIgnoredWithAWarning) {
 
 /// 6801 paths, which took 157 MB when they were kept.
 TEST(PathsOfRun, AreNotKeptInMemory) {
-#ifdef __SANITIZE_ADDRESS__
-  GTEST_SKIP() << "the sanitizer keeps what was freed";
-#endif
+  if (is_sanitized()) GTEST_SKIP() << "the sanitizer keeps what was freed";
   for (const char* jobs : {"1", "2"}) {
     const ToolRun run =
         shell(std::string("heapsum run examples/lists/contains.javalite --mode lazy --k 5 "

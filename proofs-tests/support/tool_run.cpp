@@ -98,6 +98,8 @@ std::vector<std::string> with_binary(const std::vector<std::string>& arguments) 
 
 std::filesystem::path root() { return HEAPSUM_ROOT; }
 
+bool is_sanitized() { return binary().ends_with("/sanitized/heapsum"); }
+
 bool says(const ToolRun& run, const std::string& words) {
   return (run.out + run.err).find(words) != std::string::npos;
 }

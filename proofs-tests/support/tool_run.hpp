@@ -31,6 +31,8 @@ ToolRun shell(const std::string& line);
 nlohmann::json findings(const std::string& program, std::vector<std::string> more = {});
 
 std::filesystem::path root();
+/// True if the binary under test was built with the sanitizers.
+bool is_sanitized();
 /// A file that is gone after the test.
 class ScratchFile {
  public:

@@ -38,9 +38,9 @@ int made(const std::string& source, const json& calls) {
                                "Throwable {{\n{}  }}\n}}\n",
                                body));
   const std::string out = folder.path("out");
-  const ToolRun compiled = shell("javac -d " + out + " " + source + " " + main);
+  const ToolRun compiled = shell(jdk_tool("javac") + " -d " + out + " " + source + " " + main);
   EXPECT_EQ(compiled.exit_code, 0) << compiled.err << body;
-  return shell("java -ea -cp " + out + " Main").exit_code;
+  return shell(jdk_tool("java") + " -ea -cp " + out + " Main").exit_code;
 }
 
 TEST(CheckCalls, WhatTheyLeadToFailsOnAVirtualMachine) {

@@ -73,9 +73,7 @@ TEST(MaxMemory, EndsRowsOfAComparison) {
 }
 
 TEST(Memory, ThatTheSystemDoesNotGiveEndsNothingInAnAbort) {
-#ifdef __SANITIZE_ADDRESS__
-  GTEST_SKIP() << "the address sanitizer itself needs terabytes of addresses";
-#endif
+  if (is_sanitized()) GTEST_SKIP() << "the address sanitizer itself needs terabytes of addresses";
   const ScratchFile heap(kRound, ".json");
   const std::string run = "ulimit -v 400000; heapsum run " + kContains +
                           " --max-memory 100G --timeout 120 --format json -q ";
@@ -88,9 +86,7 @@ TEST(Memory, ThatTheSystemDoesNotGiveEndsNothingInAnAbort) {
 
 /// Where there are no addresses Z3 gives no context, or ends the process: it is not asked then.
 TEST(Memory, ThatIsScarceFromTheStartEndsNothingInASignal) {
-#ifdef __SANITIZE_ADDRESS__
-  GTEST_SKIP() << "the address sanitizer itself needs terabytes of addresses";
-#endif
+  if (is_sanitized()) GTEST_SKIP() << "the address sanitizer itself needs terabytes of addresses";
   constexpr int kStep = 10'000, kMost = 400'000;  // kilobytes
   const auto run_within = [](int kilobytes, const std::string& words) {
     return shell("ulimit -v " + std::to_string(kilobytes) + "; heapsum " + words);

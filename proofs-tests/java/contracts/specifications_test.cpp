@@ -84,7 +84,8 @@ class Specifications : public ::testing::Test {
     write("source/Bag.java", kCode);
     write("lib/p/Bag.jml", kContracts);
     write("Caller.java", kCaller);
-    ASSERT_EQ(there("javac -g:none -d classes source/Bag.java && jar cf lib/bag.jar -C classes p")
+    ASSERT_EQ(there(jdk_tool("javac") + " -g:none -d classes source/Bag.java && " +
+                    jdk_tool("jar") + " cf lib/bag.jar -C classes p")
                   .exit_code,
               0);
   }
