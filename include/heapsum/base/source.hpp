@@ -6,7 +6,7 @@
 //         (this $ nxt)
 //                 ^~~
 //       hint: did you mean 'next'?
-// Lines and columns count from 1; a column counts bytes.
+// Lines and columns count from 1; a column counts characters.
 #pragma once
 
 #include <cstdint>
@@ -41,19 +41,37 @@ class Source {
   Source(std::string name, std::string text);
   /// Offset n is somewhere in the n-th of these lines.
   Source(std::string name, std::vector<SourceLine> lines);
+
+  /// One of the files whose texts follow each other in text().
+  struct File {
+    std::string name;
+    Span where;
+  };
+  /// Appends a file that the first one refers to. Its lines count from 1 again.
+  void add_file(std::string name, std::string_view text);
+  [[nodiscard]] const std::vector<File>& files() const { return files_; }
+  /// The index in files() of the one that holds the offset. Requires a text.
+  [[nodiscard]] std::size_t file_index(std::uint32_t offset) const;
+
+  /// The name of the first file.
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] std::string_view text() const { return text_; }
   [[nodiscard]] Place place(std::uint32_t offset) const;
-  /// The file of a line that is elsewhere; empty: this one.
+  /// The file of a line that is elsewhere or in an added file; empty: the first file.
   [[nodiscard]] std::string file_at(std::uint32_t offset) const;
   /// The whole line (no newline) that holds the offset.
   [[nodiscard]] std::string_view line_at(std::uint32_t offset) const;
   [[nodiscard]] std::string_view text_of(Span span) const;
 
  private:
+  void index_from(std::size_t begin);
+  [[nodiscard]] std::size_t line_index(std::uint32_t offset) const;
+
   std::string name_;
   std::string text_;
   std::vector<std::uint32_t> line_starts_;
+  std::vector<std::uint32_t> continuations_;  // offsets of the bytes that begin no character
+  std::vector<File> files_;
   std::vector<SourceLine> elsewhere_;
 };
 
@@ -66,5 +84,7 @@ struct Diagnostic {
 
 /// The printed form shown above, with a final newline. Long lines are shortened around the span.
 std::string render(const Diagnostic& d, const Source& source);
+/// The same with "warning" in place of "error".
+std::string render_warning(const Diagnostic& d, const Source& source);
 
 }  // namespace heapsum
