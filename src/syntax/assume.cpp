@@ -39,7 +39,8 @@ class Assumer {
     const Method* asked = find_method(class_, method_);
     const Method* entry = find_method(program_.entry_class, program_.entry_method);
     if (asked == nullptr)
-      return Refusal{fmt::format("there is no method {}.{} to assume", class_, method_)};
+      return Refusal{fmt::format("there is no method {}{}{} to assume", class_,
+                                 method_.empty() ? "" : ".", method_)};
     if (entry == nullptr) return {};  // check_types says so
     const bool is_static = asked->kind == Method::Kind::of_class;
     if (asked->parameters.empty() == is_static || asked->result.name != "bool")

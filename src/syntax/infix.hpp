@@ -27,6 +27,8 @@ constexpr BinaryOperator kBinaryOperators[] = {
 
 /// `(a != b)` is written for `(not (a = b))`.
 constexpr std::string_view kNotEqual = "!=";
+/// The thesis' word for `=`.
+constexpr std::string_view kThesisEqual = "==";
 
 constexpr const BinaryOperator* binary_operator(std::string_view word) {
   for (const BinaryOperator& row : kBinaryOperators)

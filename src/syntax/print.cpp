@@ -27,10 +27,16 @@ Pieces pieces_of(const Begin& e) {
   return p.close(), p;
 }
 
-Pieces pieces_of(const Invoke& e) {
+Pieces pieces_of(const Invoke& e, Notation notation) {
   Pieces p;
   p.open(2).expr(e.object).blank().text("@").blank().text(e.method);
-  for (const ExprId id : e.arguments) p.put(Fill{}).expr(id);
+  const bool has_list = notation == Notation::thesis;
+  if (has_list) p.put(Fill{}).open(1);
+  for (std::size_t i = 0; i < e.arguments.size(); ++i) {
+    if (i > 0 || !has_list) p.put(Fill{});
+    p.expr(e.arguments[i]);
+  }
+  if (has_list) p.close();
   return p.close(), p;
 }
 
@@ -79,7 +85,10 @@ Pieces pieces_of(const InstanceOf& e) {
   return p;
 }
 
-Pieces pieces_of(const Cast& e) {
+Pieces pieces_of(const Cast& e, Notation notation) {
+  // The name of an array type is no word, and one in lower case may begin another form: (old e).
+  if (notation == Notation::thesis && e.class_name[0] >= 'A' && e.class_name[0] <= 'Z')
+    return Pieces::keyword(e.class_name, {e.object});
   Pieces p;
   p.open(2).text("cast").blank().text(e.class_name).put(Break{}).expr(e.object).close();
   return p;
@@ -135,7 +144,8 @@ Pieces pieces_of(const Program& program, const Not& e) {
   return Pieces::keyword("not", {e.operand});
 }
 
-Pieces pieces_of(const Program& program, ExprId id) {
+Pieces pieces_of(const Program& program, ExprId id, Notation notation) {
+  const std::string_view equal = notation == Notation::thesis ? kThesisEqual : "=";
   const match one_level{
       [&](const Variable& e) { return Pieces::word(e.name); },
       [&](const Null&) { return Pieces::word("null"); },
@@ -147,10 +157,10 @@ Pieces pieces_of(const Program& program, ExprId id) {
       [&](const ReadField& e) { return pieces_of(e); },
       [&](const WriteField& e) { return pieces_of(e); },
       [&](const Assign& e) { return pieces_of(e); },
-      [&](const Equal& e) { return Pieces::infix(e.left, "=", e.right); },
+      [&](const Equal& e) { return Pieces::infix(e.left, equal, e.right); },
       [&](const If& e) { return pieces_of(e); },
       [&](const Let& e) { return pieces_of(e); },
-      [&](const Invoke& e) { return pieces_of(e); },
+      [&](const Invoke& e) { return pieces_of(e, notation); },
       [&](const Begin& e) { return pieces_of(e); },
       [&](const Arithmetic& e) { return Pieces::infix(e.left, written(e.op), e.right); },
       [&](const Unary& e) { return Pieces::keyword(written(e.op), {e.operand}); },
@@ -164,7 +174,7 @@ Pieces pieces_of(const Program& program, ExprId id) {
       [&](const Assert& e) { return Pieces::keyword("assert", {e.condition}); },
       [&](const Assume& e) { return Pieces::keyword("assume", {e.condition}); },
       [&](const InstanceOf& e) { return pieces_of(e); },
-      [&](const Cast& e) { return pieces_of(e); },
+      [&](const Cast& e) { return pieces_of(e, notation); },
       [&](const BreakLoop&) { return Pieces::keyword("break", {}); },
       [&](const ContinueLoop&) { return Pieces::keyword("continue", {}); },
       [&](const Blocks& e) { return pieces_of(e); },
@@ -172,7 +182,7 @@ Pieces pieces_of(const Program& program, ExprId id) {
       [&](const Throw& e) { return Pieces::keyword("throw", {e.value}); },
       [&](const Try& e) { return pieces_of(e); },
       [&](const Convert& e) {
-        return e.implicit ? pieces_of(program, e.operand)
+        return e.implicit ? pieces_of(program, e.operand, notation)
                           : Pieces::keyword(written(e.to), {e.operand});
       },
       [&](const NewArray& e) { return pieces_of(e); },
@@ -189,7 +199,7 @@ Pieces pieces_of(const Program& program, ExprId id) {
   return std::visit(one_level, program[id].node);
 }
 
-std::vector<Mark> unfold(const Program& program, Pieces start) {
+std::vector<Mark> unfold(const Program& program, Pieces start, Notation notation) {
   std::vector<Mark> marks;
   std::vector<Piece> pending(std::move_iterator(start.list.rbegin()),
                              std::move_iterator(start.list.rend()));
@@ -200,7 +210,7 @@ std::vector<Mark> unfold(const Program& program, Pieces start) {
       marks.push_back(std::move(*mark));
       continue;
     }
-    Pieces parts = pieces_of(program, std::get<ExprId>(next));
+    Pieces parts = pieces_of(program, std::get<ExprId>(next), notation);
     pending.insert(pending.end(), std::move_iterator(parts.list.rbegin()),
                    std::move_iterator(parts.list.rend()));
   }
@@ -214,16 +224,19 @@ void add_declaration(Pieces& p, std::string_view modifier, const TypeName& type,
   p.text(type.name).blank().text(name).put(Close{']'});
 }
 
-void add_method(Pieces& p, const Method& method) {
+void add_method(Pieces& p, const Method& method, Notation notation) {
   p.open(2);
   if (method.kind == Method::Kind::of_class) p.text("static").blank();
   if (method.kind == Method::Kind::abstract) p.text("abstract").blank();
   if (method.contract.pure) p.text("pure").blank();
   p.text(method.result.name).blank().text(method.name);
+  const bool has_list = notation == Notation::thesis;
+  if (has_list) p.put(Fill{}).open(1);
   for (const Parameter& parameter : method.parameters) {
-    p.put(Fill{});
+    if (&parameter != method.parameters.data() || !has_list) p.put(Fill{});
     add_declaration(p, {}, parameter.type, parameter.name);
   }
+  if (has_list) p.close();
   add_contract(p, method.contract);
   if (method.kind != Method::Kind::abstract) p.put(Break{}).expr(method.body);
   p.close();
@@ -254,7 +267,7 @@ void add_head(Pieces& p, const Class& declared) {
   for (const Super& super : declared.interfaces) p.blank().text(super.name);
 }
 
-void add_class(Pieces& p, const Program& program, const Class& declared) {
+void add_class(Pieces& p, const Program& program, const Class& declared, Notation notation) {
   p.open(2);
   add_head(p, declared);
   if (declared.kind != Class::Kind::interface) add_fields(p, declared);
@@ -266,30 +279,30 @@ void add_class(Pieces& p, const Program& program, const Class& declared) {
   }
   for (std::size_t i = 0; i < declared.methods.size(); ++i) {
     if (p.list.size() > before) p.put(Break{});
-    add_method(p, program[declared.methods[i]]);
+    add_method(p, program[declared.methods[i]], notation);
   }
   p.close().close();
 }
 
 }  // namespace
 
-std::string print(const Program& program) {
+std::string print(const Program& program, Notation notation) {
   Pieces p;
   p.open(1).open(1);
   for (std::size_t i = 0; i < program.classes.size(); ++i) {
     if (program.classes[i].is_made() || program.classes[i].built_in) continue;
     if (i > 0) p.put(Break{});
-    add_class(p, program, program.classes[i]);
+    add_class(p, program, program.classes[i], notation);
   }
   p.close().put(Break{}).open(1).text(program.entry_class).blank().text(program.entry_method);
   p.close().close();
-  return laid_out(unfold(program, std::move(p))) + "\n";
+  return laid_out(unfold(program, std::move(p), notation)) + "\n";
 }
 
 std::string print(const Program& program, ExprId expr) {
   Pieces p;
   p.expr(expr);
-  return on_one_line(unfold(program, std::move(p)));
+  return on_one_line(unfold(program, std::move(p), Notation::paper));
 }
 
 std::string print(const Program& program, Type type) {

@@ -7,19 +7,21 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/spelling.hpp>
+#include <heapsum/base/unicode.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 namespace heapsum::syntax {
 
 namespace {
 
-// The words of the core grammar, then those of the extensions.
-constexpr auto kReserved = std::to_array<std::string_view>(
-    {"class",     "new",      "if",     "else",       "var",    "in",      "begin",
-     "this",      "null",     "true",   "false",      "bool",   "int",     "and",
-     "or",        "not",      "while",  "assert",     "assume", "extends", "implements",
-     "interface", "abstract", "static", "instanceof", "cast",   "break",   "continue",
-     "blocks",    "goto",     "throw",  "try",        "catch",  "finally", "unsupported"});
+constexpr auto kReservedByCore = std::to_array<std::string_view>(
+    {"class", "new", "if", "else", "var", "in", "begin", "this", "null", "true", "false", "bool"});
+
+constexpr auto kReservedByExtensions = std::to_array<std::string_view>(
+    {"int",        "and",     "or",         "not",       "while",      "assert",
+     "assume",     "extends", "implements", "interface", "abstract",   "static",
+     "instanceof", "cast",    "break",      "continue",  "blocks",     "goto",
+     "throw",      "try",     "catch",      "finally",   "unsupported"});
 
 // Where they may stand is in contracts; elsewhere they are names.
 constexpr auto kOfContracts =
@@ -35,6 +37,12 @@ constexpr bool continues_name(char c) {
   return is_letter(c) || is_digit(c) || c == '-' || c == '?' || c == '!';
 }
 
+/// Returns the length in bytes of the letter beyond ASCII that the word begins with, or 0.
+std::size_t wide_letter_at(std::string_view word) {
+  const auto c = first_character(word);
+  return c && is_wide_letter(c->code) ? c->bytes : 0;
+}
+
 template <typename Words>
 bool contains(const Words& words, std::string_view word) {
   return std::find(words.begin(), words.end(), word) != words.end();
@@ -43,11 +51,22 @@ bool contains(const Words& words, std::string_view word) {
 }  // namespace
 
 bool is_name(std::string_view word) {
-  return !word.empty() && is_letter(word[0]) &&
-         std::all_of(word.begin(), word.end(), continues_name);
+  if (word.empty() || (!is_letter(word[0]) && wide_letter_at(word) == 0)) return false;
+  while (!word.empty()) {
+    const std::size_t bytes = continues_name(word[0]) ? 1 : wide_letter_at(word);
+    if (bytes == 0) return false;
+    word.remove_prefix(bytes);
+  }
+  return true;
 }
 
-bool is_reserved(std::string_view word) { return contains(kReserved, word); }
+bool is_reserved(std::string_view word) {
+  return contains(kReservedByCore, word) || contains(kReservedByExtensions, word);
+}
+
+bool is_member_name(std::string_view word) {
+  return is_name(word) && !contains(kReservedByCore, word);
+}
 
 bool is_identifier(std::string_view word) { return is_name(word) && !is_reserved(word); }
 
@@ -60,13 +79,15 @@ bool looks_like_number(std::string_view word) {
 
 std::string shown(std::string_view word) {
   std::string out;
-  for (const char c : word.substr(0, kShownLength)) {
-    if (c >= 0x20 && c < 0x7f)
-      out += c;
+  for (std::size_t count = 0; !word.empty() && count < kShownLength; ++count) {
+    const std::size_t bytes = word[0] >= 0x20 && word[0] < 0x7f ? 1 : wide_letter_at(word);
+    if (bytes > 0)
+      out += word.substr(0, bytes);
     else
-      out += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
+      out += fmt::format("\\x{:02x}", static_cast<unsigned char>(word[0]));
+    word.remove_prefix(std::max<std::size_t>(bytes, 1));
   }
-  if (word.size() > kShownLength) out += "...";
+  if (!word.empty()) out += "...";
   return out;
 }
 

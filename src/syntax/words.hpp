@@ -16,6 +16,8 @@ constexpr std::string_view kProgramShape =
 /// Letter or '_' first, then letters, digits, and any of _ - ? !
 [[nodiscard]] bool is_name(std::string_view word);
 [[nodiscard]] bool is_reserved(std::string_view word);
+/// A field or method may also have a name that only an extension reserves, such as `not`.
+[[nodiscard]] bool is_member_name(std::string_view word);
 /// A digit first, or '-' and a digit.
 [[nodiscard]] bool looks_like_number(std::string_view word);
 /// Words that begin a clause of a contract.

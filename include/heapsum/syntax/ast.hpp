@@ -219,6 +219,7 @@ struct Program {
   std::vector<std::string> by_contract{};   // "C.m": methods that are run by their contract
   std::vector<std::string> regions{};       // named parts of the input: no object is in two
   std::set<std::uint32_t> lengths{};        // of arrays that fields of the input are known to hold
+  std::vector<Diagnostic> warnings{};       // of the parser, in order of location
 
   [[nodiscard]] const Expr& operator[](ExprId id) const { return exprs[id.index()]; }
   [[nodiscard]] const Class& operator[](ClassId id) const { return classes[id.index()]; }

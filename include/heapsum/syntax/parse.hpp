@@ -23,7 +23,10 @@ namespace heapsum::syntax {
 /// At least one, in order of place. At most 20: after that the reader gives up.
 using Diagnostics = std::vector<Diagnostic>;
 
-Result<Program, Diagnostics> parse(Source source);
+/// Reads either notation. A Racket module must have the files that it requires (racket.hpp). It may
+/// define several programs: the first is read that has `entry`, which is "C.m", "m", or "C." for any
+/// method of C. If it has classes and no program, the result has no entry class.
+Result<Program, Diagnostics> parse(Source source, std::string_view entry = {});
 Result<Program, Diagnostics> check_types(Program program);
 
 /// What is assumed of an entry that has no argument for it: that is wrong, or nothing.
@@ -42,7 +45,8 @@ struct ByContract {
 };
 
 /// "C.m" instead of the program's own entry point. Where they are empty, the program's own. `assumed`: as for
-/// assume_before_entry. Contracts become code (contract.hpp), or stay as they are where none are given.
+/// assume_before_entry. "m" stands for "C.m" if only C declares m. Contracts become code (contract.hpp), or stay as
+/// they are where none are given.
 Result<Program, Diagnostics> load(Source source, const std::string& entry = {},
                                   const std::vector<std::string>& assumed = {},
                                   Unfit unfit = Unfit::wrong,

@@ -323,7 +323,7 @@ TEST(Load, AnUnknownEntryPointIsRefusedWhereTheProgramHasItsOwn) {
   EXPECT_EQ(complaints(kTwoClasses, "List.ran"),
             std::string("9:2 no method 'ran' in class List") + kMethods);
   EXPECT_EQ(complaints(kTwoClasses, "List"),
-            std::string("9:2 an entry point is written as class.method") + kMethods);
+            std::string("9:2 no class has a method 'List'") + kMethods);
 }
 
 }  // namespace

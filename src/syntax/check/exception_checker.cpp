@@ -13,9 +13,10 @@ Typing ExpressionChecker::of(Throw& e, Span) {
 }
 
 Typing ExpressionChecker::of(Try& e, Span where) {
-  Typing common = check(e.body);
+  const Value value = value_;
+  Typing common = check(e.body, value);
   for (Catch& handler : e.handlers) {
-    const Typing type = check_handler(handler);
+    const Typing type = check_handler(handler, value);
     if (common && type) {
       const Typing both = common_type(*common, *type);
       if (!both) wrong_handler(*common, *type, where);
@@ -24,20 +25,20 @@ Typing ExpressionChecker::of(Try& e, Span where) {
       common = {};
     }
   }
-  if (e.finally) check(*e.finally);
+  if (e.finally) check(*e.finally, Value::dropped);
   if (!common) return common;
   widen(e.body, *common);
   for (Catch& handler : e.handlers) widen(handler.body, *common);
   return common;
 }
 
-Typing ExpressionChecker::check_handler(Catch& handler) {
+Typing ExpressionChecker::check_handler(Catch& handler, Value value) {
   TypeName name{handler.class_name, handler.class_at};
   const Typing caught = resolve(name, table_, complaints_);
   want_throwable(caught, handler.class_at, "caught");
   if (caught) handler.of = caught->of;
   handler.slot = scope_.enter(handler.variable, caught);
-  const Typing type = check(handler.body);
+  const Typing type = check(handler.body, value);
   scope_.leave();
   return type;
 }

@@ -40,9 +40,10 @@ void ExpressionChecker::check_method(Method& method) {
   check_contract(method);
 }
 
-Typing ExpressionChecker::check(ExprId id) {
+Typing ExpressionChecker::check(ExprId id, Value value) {
   Expr& e = program_.exprs[id.index()];
   at_ = id;
+  value_ = value;
   const Typing type = std::visit([&](auto& node) { return of(node, e.where); }, e.node);
   e.type = type.value_or(kNull);
   return type;
@@ -146,23 +147,42 @@ Typing ExpressionChecker::of(Equal& e, Span where) {
 }
 
 Typing ExpressionChecker::of(If& e, Span where) {
+  const Value value = value_;
   want_boolean(e.condition, "the condition");
-  const Typing then_type = check(e.then_branch);
-  const Typing else_type = check(e.else_branch);
+  const Typing then_type = check(e.then_branch, value);
+  const Typing else_type = check(e.else_branch, value);
   if (!then_type || !else_type) return {};
   const Typing common = common_type(*then_type, *else_type);
+  if (!common && value == Value::dropped) {
+    drop_value(e.then_branch);
+    drop_value(e.else_branch);
+    return kNull;
+  }
   if (!common) return wrong_branches(*then_type, *else_type, where), common;
   widen(e.then_branch, *common);
   widen(e.else_branch, *common);
   return common;
 }
 
+/// Makes it (begin e null), so that states which are merged after an `if` hold values of one type.
+/// The program has room for it (see check_types).
+void ExpressionChecker::drop_value(ExprId& id) {
+  if (program_[id].type == kNull) return;
+  HS_CHECK(program_.exprs.size() + 2 <= program_.exprs.capacity());
+  const Span where = program_[id].where;
+  const ExprId nothing(program_.exprs.size());
+  program_.exprs.push_back({Null{}, where, kNull});
+  program_.exprs.push_back({Begin{{id, nothing}}, where, kNull});
+  id = ExprId(program_.exprs.size() - 1);
+}
+
 Typing ExpressionChecker::of(Let& e, Span) {
+  const Value of_body = value_;
   const Typing value = check(e.value);
   const Typing type = resolve(e.type, table_, complaints_);
   want_assignable(value, type, e.value, "the variable");
   e.slot = scope_.enter(e.variable, type);
-  const Typing body = check(e.body);
+  const Typing body = check(e.body, of_body);
   scope_.leave();
   return body;
 }
@@ -216,8 +236,9 @@ void ExpressionChecker::check_arguments(Invoke& e, const Method& target, Span wh
 }
 
 Typing ExpressionChecker::of(Begin& e, Span) {
+  const Value of_last = value_;
   Typing last = kNull;
-  for (const ExprId id : e.body) last = check(id);
+  for (const ExprId id : e.body) last = check(id, id == e.body.back() ? of_last : Value::dropped);
   return last;
 }
 
@@ -243,7 +264,7 @@ Typing ExpressionChecker::of(While& e, Span) {
   e.loop = LoopId(program_.loops++);
   want_boolean(e.condition, "the condition");
   around_.push_back({self, true});
-  check(e.body);
+  check(e.body, Value::dropped);
   around_.pop_back();
   return kBoolean;
 }

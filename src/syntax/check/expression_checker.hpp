@@ -36,7 +36,11 @@ class ExpressionChecker {
   void check_invariants(ClassId of);
 
  private:
-  Typing check(ExprId id);
+  /// Whether anything looks at the value of an expression.
+  enum class Value : std::uint8_t { used, dropped };
+
+  Typing check(ExprId id, Value value = Value::used);
+  void drop_value(ExprId& id);
   void check_contract(Method& method);
   void enter_parameters(const Method& method);
   void check_clause(Clause& clause);
@@ -111,7 +115,7 @@ class ExpressionChecker {
 
   /// The class of an array, or nothing and a complaint.
   std::optional<ClassId> array_class(Typing array, Span where);
-  Typing check_handler(Catch& handler);
+  Typing check_handler(Catch& handler, Value value);
   void want_throwable(Typing found, Span where, std::string_view done);
   void wrong_handler(Type body, Type handler, Span where);
   /// What a jump may lead to from here: a loop, or blocks and which of them is being checked.
@@ -147,6 +151,7 @@ class ExpressionChecker {
   Scope scope_;
   ClassId owner_{};
   ExprId at_{};                           // what is being checked
+  Value value_ = Value::used;             // of that expression
   std::vector<Around> around_{};          // innermost last
   std::optional<Clause::Kind> clause_{};  // what is being checked belongs to one
   bool in_old_ = false;

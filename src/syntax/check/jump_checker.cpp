@@ -29,11 +29,12 @@ Typing ExpressionChecker::of(ContinueLoop& e, Span where) {
 
 Typing ExpressionChecker::of(Blocks& e, Span where) {
   const ExprId self = at_;
+  const Value value = value_;
   check_labels(e);
   Typing common = kNever;
   for (std::uint32_t i = 0; i < e.blocks.size(); ++i) {
     around_.push_back({self, false, i});
-    const Typing type = check(e.blocks[i].body);
+    const Typing type = check(e.blocks[i].body, value);
     around_.pop_back();
     if (!common) continue;
     if (!type) common = {};

@@ -6,16 +6,19 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/standard.hpp>
 
 #include "arrays.hpp"
 #include "classes/class_table.hpp"
+#include "classes/declared.hpp"
 #include "classes/hierarchy.hpp"
 #include "classes/overriding.hpp"
 #include "complaints.hpp"
 #include "expression_checker.hpp"
+#include "stages.hpp"
 #include "strings.hpp"
 #include "words.hpp"
 
@@ -34,8 +37,13 @@ class ProgramChecker {
  public:
   explicit ProgramChecker(Program program) : program_(with_standard_classes(std::move(program))) {}
   Result<Program, Diagnostics> run();
+  std::optional<Program> declarations() {
+    return declare() ? std::optional(std::move(program_)) : std::nullopt;
+  }
+  bool has_typed_classes() { return check_classes() && complaints_.empty(); }
 
  private:
+  bool check_classes();
   bool declare();
   void check_standard_classes();
   void check_class(const ClassTable& table, ClassId id);
@@ -50,22 +58,28 @@ class ProgramChecker {
 };
 
 Result<Program, Diagnostics> ProgramChecker::run() {
+  if (check_classes()) check_entry(ClassTable(program_));
+  if (!complaints_.empty()) return Failure{std::move(complaints_).in_order()};
+  return std::move(program_);
+}
+
+/// False where the declarations are too wrong to go on.
+bool ProgramChecker::check_classes() {
   program_.loops = 0;
   number_constants(program_);
-  if (!declare()) return Failure{std::move(complaints_).in_order()};
+  if (!declare()) return false;
   const ClassTable table(program_);
   for (std::size_t i = 0; i < program_.classes.size(); ++i) check_class(table, ClassId(i));
   check_standard_classes();
   check_overriding(program_, complaints_);
-  program_.exprs.reserve(2 * program_.exprs.size());  // of each expression at most one is converted
+  // An expression gets at most one more for a conversion, or two more to drop its value.
+  program_.exprs.reserve(3 * program_.exprs.size());
   ExpressionChecker expressions(program_, table, complaints_);
   for (Method& method : program_.methods)
     if (!complaints_.full()) expressions.check_method(method);
   for (std::size_t i = 0; i < program_.classes.size(); ++i)
     if (!complaints_.full()) expressions.check_invariants(ClassId(i));
-  check_entry(table);
-  if (!complaints_.empty()) return Failure{std::move(complaints_).in_order()};
-  return std::move(program_);
+  return true;
 }
 
 /// Types of fields and methods, then what classes inherit. False where their supertypes are wrong.
@@ -160,13 +174,13 @@ void ProgramChecker::duplicate(std::string_view what, const std::string& name, S
 /// "the methods are List.contains, List.add"
 std::string known_methods(const Program& program) {
   std::string out;
-  const std::size_t listed = std::min(program.methods.size(), kListedMethods);
-  for (std::size_t i = 0; i < listed; ++i) {
-    const Method& method = program.methods[i];
-    out += fmt::format("{}{}.{}", i == 0 ? "the methods are " : ", ",
-                       shown(program[method.owner].name), shown(method.name));
-  }
-  if (listed < program.methods.size()) out += ", ...";
+  std::size_t listed = 0;
+  for (const Class& c : program.classes)
+    for (const MethodId m : c.methods) {
+      if (listed++ == kListedMethods) return out + ", ...";
+      out += fmt::format("{}{}.{}", out.empty() ? "the methods are " : ", ", shown(c.name),
+                         shown(program[m].name));
+    }
   return out;
 }
 
@@ -185,7 +199,9 @@ void ProgramChecker::check_entry(const ClassTable& table) {
     return;
   }
   std::string message;
-  if (program_.entry_method.empty())
+  if (program_.entry_class.empty() && program_.entry_method.empty())
+    message = "there are classes and no program: choose a method with --entry C.m";
+  else if (program_.entry_method.empty())
     message = "an entry point is written as class.method";
   else if (in)
     message = fmt::format("no method {} in class {}", quoted(program_.entry_method),
@@ -195,7 +211,45 @@ void ProgramChecker::check_entry(const ClassTable& table) {
   complaints_.add(program_.entry_at, std::move(message), known_methods(program_));
 }
 
+/// Turns each "m" into "C.m". A name that no class declares stays as it is.
+std::optional<Refusal> qualify(const Program& program, std::vector<std::string>& methods) {
+  for (std::string& name : methods) {
+    if (name.find('.') != std::string::npos) continue;
+    std::vector<std::string> all = qualified_names(program, name);
+    if (all.size() == 1) name = all[0];
+    if (all.size() <= 1) continue;
+    const std::string message =
+        fmt::format("{} classes have a method {}", all.size(), quoted(name));
+    if (all.size() > kListedMethods) {
+      all.resize(kListedMethods);
+      all.emplace_back("...");
+    }
+    return Refusal{message, fmt::format("name one of them: {}", fmt::join(all, ", "))};
+  }
+  return {};
+}
+
+std::optional<Refusal> set_entry(Program& program, const std::string& entry) {
+  if (entry.empty()) return {};
+  std::vector<std::string> whole{entry};
+  if (auto wrong = qualify(program, whole)) return wrong;
+  const std::size_t dot = whole[0].rfind('.');
+  if (dot == std::string::npos)
+    return Refusal{fmt::format("no class has a method {}", quoted(entry)), known_methods(program)};
+  program.entry_class = whole[0].substr(0, dot);
+  program.entry_method = whole[0].substr(dot + 1);
+  return {};
+}
+
 }  // namespace
+
+std::optional<Program> with_resolved_declarations(Program program) {
+  return ProgramChecker(std::move(program)).declarations();
+}
+
+bool has_typed_classes(Program program) {
+  return ProgramChecker(std::move(program)).has_typed_classes();
+}
 
 Result<Program, Diagnostics> check_types(Program program) {
   return ProgramChecker(std::move(program)).run();
@@ -204,25 +258,25 @@ Result<Program, Diagnostics> check_types(Program program) {
 Result<Program, Diagnostics> load(Source source, const std::string& entry,
                                   const std::vector<std::string>& assumed, Unfit unfit,
                                   const std::optional<ByContract>& contracts) {
-  auto parsed = parse(std::move(source));
+  auto parsed = parse(std::move(source), entry);
   if (!parsed) return parsed;
   Program program = std::move(parsed).value();
-  if (!entry.empty()) {
-    const std::size_t dot = entry.rfind('.');
-    program.entry_class = entry.substr(0, dot);
-    program.entry_method = dot == std::string::npos ? std::string{} : entry.substr(dot + 1);
-  }
   const auto refused = [&](Refusal wrong) {
     return Failure{
         Diagnostics{{program.entry_at, std::move(wrong.message), std::move(wrong.hint)}}};
   };
+  std::vector<std::string> invariants = assumed;
+  ByContract by = contracts.value_or(ByContract{});
+  if (auto wrong = set_entry(program, entry)) return refused(*std::move(wrong));
+  if (auto wrong = qualify(program, invariants)) return refused(*std::move(wrong));
+  if (auto wrong = qualify(program, by.methods)) return refused(*std::move(wrong));
   if (contracts && (has_contracts(program) || !contracts->methods.empty())) {
     const auto checked = check_types(program);
     if (!checked) return checked;
-    if (auto wrong = apply_contracts(program, checked.value(), *contracts))
+    if (auto wrong = apply_contracts(program, checked.value(), by))
       return refused(*std::move(wrong));
   }
-  if (auto wrong = assume_all(program, assumed, unfit)) return refused(*std::move(wrong));
+  if (auto wrong = assume_all(program, invariants, unfit)) return refused(*std::move(wrong));
   return check_types(std::move(program));
 }
 

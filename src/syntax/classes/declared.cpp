@@ -40,6 +40,17 @@ std::optional<MethodId> declared_method(const Program& program, const std::strin
   return {};
 }
 
+std::vector<std::string> qualified_names(const Program& program, const std::string& method) {
+  std::vector<std::string> with_body;
+  std::vector<std::string> abstract;
+  for (const Class& c : program.classes)
+    for (const MethodId m : c.methods)
+      if (program[m].name == method)
+        (program[m].kind == Method::Kind::abstract ? abstract : with_body)
+            .push_back(c.name + "." + method);
+  return with_body.empty() ? abstract : with_body;
+}
+
 std::string free_method_name(const Program& program, std::string name) {
   const auto is_taken = [&] {
     return std::ranges::any_of(program.methods, [&](const Method& m) { return m.name == name; });

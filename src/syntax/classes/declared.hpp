@@ -17,6 +17,9 @@ bool is_below(const Program& program, const std::string& name, const std::string
 /// The method that objects of the class have by that name.
 std::optional<MethodId> declared_method(const Program& program, const std::string& in,
                                         const std::string& name);
+/// Returns "C.m" for each class C that declares the method with a body; if none does, for each that
+/// declares it.
+std::vector<std::string> qualified_names(const Program& program, const std::string& method);
 /// The name, or more, if a method has it already.
 std::string free_method_name(const Program& program, std::string name);
 

@@ -72,7 +72,7 @@ Modified ContractParser::part(DatumId at) {
   const bool every = expressions_.is_word(items[2], kEvery);
   if (is_field) {
     found.part = every ? HeapPart::fields : HeapPart::field;
-    if (!every) found.field = expressions_.name(items[2], "a field");
+    if (!every) found.field = expressions_.member(items[2], "a field");
   } else {
     found.part = every ? HeapPart::elements : HeapPart::element;
     if (!every) found.index = expressions_.expression(items[2]);

@@ -16,7 +16,7 @@ namespace heapsum::syntax {
 ExprId ExpressionParser::field_form(Span span, const Items& items) {
   if (items.size() != 3) return wrong_shape(span, "(e $ f)");
   const ExprId object = expression(items[0]);
-  return add(ReadField{object, name(items[2], "a field"), {}, where(items[2])}, span);
+  return add(ReadField{object, member(items[2], "a field"), {}, where(items[2])}, span);
 }
 
 ExprId ExpressionParser::write_form(Span span, const Items& items) {
@@ -26,7 +26,7 @@ ExprId ExpressionParser::write_form(Span span, const Items& items) {
     return not_an_expression(where(items[0]), "only a variable's field can be written",
                              "bind the object first: (var C x := ... in (x $ f := e))");
   std::string object = variable(items[0]);
-  std::string field = name(items[2], "a field");
+  std::string field = member(items[2], "a field");
   const ExprId value = expression(items[4]);
   return add(
       WriteField{
@@ -35,9 +35,13 @@ ExprId ExpressionParser::write_form(Span span, const Items& items) {
 }
 
 ExprId ExpressionParser::call_form(Span span, const Items& items) {
+  const bool is_thesis = notation_ == Notation::thesis;
+  if (is_thesis && (items.size() != 4 || !is_list(items[3])))
+    return wrong_shape(span, "(e @ m (e ...)), with the arguments in a list");
   if (items.size() < 3) return wrong_shape(span, "(e @ m e ...)");
-  Invoke call{expression(items[0]), name(items[2], "a method"), {}, {}, where(items[2])};
-  for (std::size_t i = 3; i < items.size(); ++i) call.arguments.push_back(expression(items[i]));
+  Invoke call{expression(items[0]), member(items[2], "a method"), {}, {}, where(items[2])};
+  for (const DatumId at : is_thesis ? tree_.items(items[3]) : Items(items.begin() + 3, items.end()))
+    call.arguments.push_back(expression(at));
   return add(std::move(call), span);
 }
 
@@ -108,6 +112,7 @@ ExprId ExpressionParser::conversion_form(Span span, const Items& items) {
 
 ExprId ExpressionParser::binary(Span span, std::string_view op, ExprId left, ExprId right) {
   if (op == kNotEqual) return add(Not{add(Equal{left, right}, span)}, span);
+  if (op == kThesisEqual) return add(Equal{left, right}, span);
   return add(binary_operator(op)->make(left, right), span);
 }
 

@@ -85,7 +85,8 @@ ExprId ExpressionParser::form(Span span, const Items& items) {
   if (second == "@") return call_form(span, items);
   if (second == ":=") return assign_form(span, items);
   if (second == "instanceof") return instance_form(span, items);
-  if (is_operator(second)) return infix_form(span, items);
+  const bool is_thesis = notation_ == Notation::thesis;
+  if (is_operator(second) || (is_thesis && second == kThesisEqual)) return infix_form(span, items);
 
   const std::string_view head = word_at(items[0]);
   for (const Keyword& keyword : kKeywords)
@@ -93,6 +94,8 @@ ExprId ExpressionParser::form(Span span, const Items& items) {
   if (unary_operator(head)) return unary_form(span, items);
   if (is_operator(head)) return prefix_form(span, items);
   if (second == "at") return element_form(span, items);
+  if (is_thesis && items.size() == 2 && is_identifier(head) && !is_of_contracts(head))
+    return add(Cast{std::string(head), expression(items[1]), {}, where(items[0])}, span);
   return unknown_form(span, items);
 }
 
@@ -105,7 +108,7 @@ ExprId ExpressionParser::unknown_form(Span span, const Items& items) {
                                  : "a clause of a contract stands between the parameters of a "
                                    "method and its body");
   const std::string_view second = items.size() > 1 ? word_at(items[1]) : std::string_view{};
-  if (second == "==")
+  if (second == kThesisEqual)
     return not_an_expression(span, "'==' is no operator", "equality is written (e = e)");
   for (const std::string_view word : {head, second})
     if (lacks_blanks(word))
@@ -113,7 +116,8 @@ ExprId ExpressionParser::unknown_form(Span span, const Items& items) {
                                std::string(kBlanksHint));
   if (is_name(head) && !is_reserved(head))
     return not_an_expression(span, fmt::format("{} begins no expression", quoted(head)),
-                             fmt::format("a call is written (this @ {} e ...)", shown(head)));
+                             fmt::format("a call is written (this @ {} {})", shown(head),
+                                         notation_ == Notation::thesis ? "(e ...)" : "e ..."));
   return not_an_expression(span, "this list is no expression",
                            "an expression is like (e $ f), (e @ m e), (e = e) or (if e e else e)");
 }
@@ -198,6 +202,10 @@ std::string ExpressionParser::name(DatumId at, std::string_view what) {
                     "a name is a letter or '_', then letters, digits and any of _ - ? !");
   }
   return std::string(word);
+}
+
+std::string ExpressionParser::member(DatumId at, std::string_view what) {
+  return is_member_name(word_at(at)) ? std::string(word_at(at)) : name(at, what);
 }
 
 std::string ExpressionParser::variable(DatumId at) {

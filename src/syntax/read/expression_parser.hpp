@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/syntax/print.hpp>
 
 #include "check/complaints.hpp"
 #include "reader.hpp"
@@ -25,12 +26,15 @@ class ExpressionParser {
   ExpressionParser(const DatumTree& tree, Program& program, Complaints& complaints)
       : tree_(tree), program_(program), complaints_(complaints) {}
 
+  void use(Notation notation) { notation_ = notation; }
   ExprId expression(DatumId at);
   /// What stands where an expression is wanted and none is written.
   ExprId nothing(Span where) { return add(Null{}, where); }
 
   /// An identifier that is not reserved. `what` says what it would name: "a field".
   std::string name(DatumId at, std::string_view what);
+  /// The name of a field or method.
+  std::string member(DatumId at, std::string_view what);
   TypeName type(DatumId at);
   /// What an object may be tested for: a class, or (array T).
   std::string class_or_array(DatumId at);
@@ -103,6 +107,7 @@ class ExpressionParser {
   const DatumTree& tree_;
   Program& program_;
   Complaints& complaints_;
+  Notation notation_ = Notation::paper;
   std::size_t depth_ = kDepthOfBody;  // of brackets, those that folded operands would need included
 };
 

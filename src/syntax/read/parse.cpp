@@ -6,10 +6,15 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/syntax/racket.hpp>
+
 #include "check/complaints.hpp"
 #include "contract_parser.hpp"
 #include "expression_parser.hpp"
+#include "notations.hpp"
+#include "racket/selection.hpp"
 #include "reader.hpp"
+#include "untyped/elaborate.hpp"
 #include "words.hpp"
 
 namespace heapsum::syntax {
@@ -22,9 +27,14 @@ class ProgramParser {
 
   ProgramParser(Source source, const DatumTree& tree)
       : program_{std::move(source), {}, {}, {}, {}, {}, {}}, tree_(tree) {}
+  /// The root of the tree is a program.
   Result<Program, Diagnostics> run();
+  /// The root of the tree is a list of classes.
+  Result<Program, Diagnostics> run_without_entry();
 
  private:
+  Result<Program, Diagnostics> finish();
+  void class_list(DatumId at);
   void class_declaration(DatumId at);
   bool word(const Items& items, std::size_t& next, std::string_view wanted);
   bool is_pure(const Items& items, std::size_t next, bool has_body);
@@ -40,6 +50,7 @@ class ProgramParser {
   Program program_;
   const DatumTree& tree_;
   Complaints complaints_;
+  Notations notations_;
   ExpressionParser expressions_{tree_, program_, complaints_};
   ContractParser contracts_{tree_, expressions_, complaints_};
 };
@@ -48,21 +59,34 @@ Result<Program, Diagnostics> ProgramParser::run() {
   const DatumId root{};
   const Items parts = tree_.items(root);
   if (parts.size() == 2) {
-    if (expressions_.is_list(parts[0])) {
-      const Items classes = tree_.items(parts[0]);
-      if (!classes.empty() && expressions_.is_word(classes[0], "class"))
-        wrong(parts[0], "the classes go into a list of their own", "((CL ...) (C m))");
-      else
-        for (const DatumId at : classes) class_declaration(at);
-    } else {
-      wrong(parts[0], "the list of classes is wanted here", "((CL ...) (C m))");
-    }
+    class_list(parts[0]);
     entry(parts[1]);
   } else {
     wrong(root, "a program has two parts: a list of classes, and an entry point", kProgramShape);
   }
+  return finish();
+}
+
+Result<Program, Diagnostics> ProgramParser::run_without_entry() {
+  class_list(DatumId{});
+  program_.entry_at = expressions_.where(DatumId{});
+  return finish();
+}
+
+Result<Program, Diagnostics> ProgramParser::finish() {
   if (!complaints_.empty()) return Failure{std::move(complaints_).in_order()};
+  if (notations_.has_thesis()) elaborate(program_);
   return std::move(program_);
+}
+
+void ProgramParser::class_list(DatumId at) {
+  if (!expressions_.is_list(at))
+    return wrong(at, "the list of classes is wanted here", "((CL ...) (C m))");
+  const Items classes = tree_.items(at);
+  if (!classes.empty() && expressions_.is_word(classes[0], "class"))
+    return wrong(at, "the classes go into a list of their own", "((CL ...) (C m))");
+  notations_ = Notations(program_.source, tree_, classes);
+  for (const DatumId one : classes) class_declaration(one);
 }
 
 void ProgramParser::class_declaration(DatumId at) {
@@ -135,8 +159,10 @@ void ProgramParser::members(DatumId at, const Items& items, std::size_t next, Cl
   }
   if (!expressions_.is_list(items[next]))
     wrong(items[next], "a list of methods is wanted here", shape);
-  for (const DatumId item : tree_.items(items[next]))
+  for (const DatumId item : tree_.items(items[next])) {
+    expressions_.use(notations_.of(program_.source, expressions_.where(item)));
     if (!contracts_.invariant(item, declared)) method(item, declared);
+  }
 }
 
 void ProgramParser::field(DatumId at, Class& owner) {
@@ -149,7 +175,7 @@ void ProgramParser::field(DatumId at, Class& owner) {
   TypeName type = expressions_.type(items[next]);
   const DatumId name = items[next + 1];
   (of_class ? owner.of_class : owner.fields)
-      .push_back({std::move(type), expressions_.name(name, "a field"), expressions_.where(name)});
+      .push_back({std::move(type), expressions_.member(name, "a field"), expressions_.where(name)});
 }
 
 void ProgramParser::method(DatumId at, Class& owner) {
@@ -169,12 +195,24 @@ void ProgramParser::method(DatumId at, Class& owner) {
                                      : "(T m [T x] ... e)";
   if (items.size() - next < (has_body ? 3 : 2)) return wrong(at, "this is no method", shape);
   declared.result = expressions_.type(items[next]);
-  declared.name = expressions_.name(items[next + 1], "a method");
+  declared.name = expressions_.member(items[next + 1], "a method");
   declared.where = expressions_.where(items[next + 1]);
   const std::size_t end = has_body ? items.size() - 1 : items.size();
-  for (std::size_t i = next + 2; i < end; ++i)
-    if (!contracts_.clause(items[i], declared.contract))
-      declared.parameters.push_back(parameter(items[i]));
+  next += 2;
+  const bool has_list = next < end && is_parameter_list(tree_, items[next]);
+  if (auto mixed = notations_.misfit(program_.source, declared.where,
+                                     has_list ? Notation::thesis : Notation::paper))
+    return complaints_.add(mixed->where, std::move(mixed->message), std::move(mixed->hint));
+  if (has_list)
+    for (const DatumId one : tree_.items(items[next++]))
+      declared.parameters.push_back(parameter(one));
+  for (; next < end; ++next) {
+    if (contracts_.clause(items[next], declared.contract)) continue;
+    if (has_list)
+      return wrong(items[next], "a method has one expression as its body",
+                   "(T m ([T x] ...) e); a longer body goes into (begin e ...)");
+    declared.parameters.push_back(parameter(items[next]));
+  }
   declared.body = has_body ? expressions_.expression(items.back())
                            : expressions_.nothing(expressions_.where(at));
   owner.methods.emplace_back(program_.methods.size());
@@ -216,10 +254,20 @@ void ProgramParser::wrong(DatumId at, std::string message, std::string_view shap
 
 }  // namespace
 
-Result<Program, Diagnostics> parse(Source source) {
-  auto tree = read(source);
-  if (!tree) return Failure{Diagnostics{tree.error()}};
-  return ProgramParser(std::move(source), tree.value()).run();
+Result<Program, Diagnostics> parse(Source source, std::string_view entry) {
+  if (!is_racket(source)) {
+    const auto tree = read(source);
+    if (!tree) return Failure{Diagnostics{tree.error()}};
+    return ProgramParser(std::move(source), tree.value()).run();
+  }
+  const auto selected = select_program(source, entry);
+  if (!selected) return Failure{Diagnostics{selected.error()}};
+  ProgramParser parser(std::move(source), selected.value().tree);
+  auto parsed = selected.value().has_entry ? parser.run() : parser.run_without_entry();
+  if (!parsed || !selected.value().warning) return parsed;
+  Program program = std::move(parsed).value();
+  program.warnings.insert(program.warnings.begin(), *selected.value().warning);
+  return program;
 }
 
 }  // namespace heapsum::syntax

@@ -19,9 +19,10 @@ constexpr std::size_t kMaxTextBytes = std::size_t{64} << 20U;
 
 using DatumId = Id<struct DatumTag>;
 
-/// A word (strings are words, with their quotes), or a list with its items chained by `next`.
+/// A word (strings are words, with their quotes), or a list with its items chained by `next`. The other kinds are
+/// Racket's prefixes, with one item each: ,x  ,@x  'x or `x  and #'x, #(x) and the like.
 struct Datum {
-  enum class Kind : std::uint8_t { word, list };
+  enum class Kind : std::uint8_t { word, list, unquote, splice, quote, hash };
   static constexpr std::uint32_t kNone = 0xffffffff;
 
   Span where;
@@ -38,5 +39,7 @@ struct DatumTree {
 };
 
 Result<DatumTree, Diagnostic> read(const Source& source);
+/// Reads one of the source's files as Racket. The root is the list of its forms.
+Result<DatumTree, Diagnostic> read_racket(const Source& source, std::size_t file);
 
 }  // namespace heapsum::syntax

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// The first stages of check_types, for the passes that run before it.
+#pragma once
+
+#include <optional>
+
+#include <heapsum/syntax/ast.hpp>
+
+namespace heapsum::syntax {
+
+/// Resolves the class hierarchy and the types of fields and methods. Returns nothing if they are
+/// wrong. Classes, methods and expressions keep their numbers.
+std::optional<Program> with_resolved_declarations(Program program);
+
+/// check_types would accept the program, whatever its entry point is.
+bool has_typed_classes(Program program);
+
+}  // namespace heapsum::syntax
