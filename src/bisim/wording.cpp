@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/base/match.hpp>
+#include <heapsum/base/unicode.hpp>
 #include <heapsum/guard/literal_text.hpp>
 #include <heapsum/syntax/print.hpp>
 
@@ -20,9 +21,8 @@ using semantics::Location;
 std::string placed(const syntax::Program& program, syntax::ExprId at) {
   constexpr std::size_t kLongest = 60;
   const Place place = program.source.place(program[at].where.begin);
-  std::string text = syntax::print(program, at);
-  if (text.size() > kLongest) text = text.substr(0, kLongest) + "...";
-  return fmt::format("{}:{}  {}", place.line, place.column, text);
+  return fmt::format("{}:{}  {}", place.line, place.column,
+                     abbreviated(syntax::print(program, at), kLongest));
 }
 
 }  // namespace

@@ -6,16 +6,17 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/prob/profile.hpp>
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 
 namespace heapsum::cli {
 
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
+                                                     const std::string& encoding,
                                                      const syntax::Program& program) {
   if (file.empty()) return semantics::default_input_heap(program);
-  const auto text = read_file(file);
+  const auto text = read_text_file(file, TextKind::json, encoding);
   if (!text) return Failure{text.error()};
   const auto complaint = [&](const std::string& why) {
     return Failure{fmt::format("{}: error: {}\n", file, why)};
@@ -27,9 +28,9 @@ Result<semantics::InputHeap, std::string> read_input(const std::string& file,
   return std::move(heap).value();
 }
 
-std::string add_profile(const std::string& file, prob::Settings& to) {
+std::string add_profile(const std::string& file, const std::string& encoding, prob::Settings& to) {
   if (file.empty()) return {};
-  auto text = read_file(file);
+  auto text = read_text_file(file, TextKind::json, encoding);
   if (!text) return text.error();
   return prob::add_profile(file, std::move(text).value(), to);
 }

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <thread>
 
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/jvm/java.hpp>
 
 #include "interrupt.hpp"
@@ -22,7 +23,7 @@ std::vector<fs::path> files_of(const std::string& part) {
   std::vector<fs::path> files;
   for (auto at = fs::recursive_directory_iterator(part, failed);
        !failed && at != fs::recursive_directory_iterator(); at.increment(failed))
-    if (at->path().extension() == ".class" || at->path().extension() == ".jml")
+    if (at->path().extension() == ".class" || has_extension(at->path().string(), ".jml"))
       files.push_back(at->path());
   return files;
 }
@@ -32,7 +33,7 @@ std::vector<fs::path> files_of(const std::string& part) {
 Watch::Stamps Watch::now() const {
   std::vector<fs::path> files{what_.program};
   std::vector<std::string> class_path = jvm::parts_of(what_.class_path);
-  const bool is_name = programs::is_java(what_.program) && !what_.program.ends_with(".java") &&
+  const bool is_name = programs::is_java(what_.program) && !has_extension(what_.program, ".java") &&
                        !what_.program.ends_with(".class");
   if (is_name && class_path.empty()) class_path.emplace_back(".");
   for (const std::string& part : class_path)

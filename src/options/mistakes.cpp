@@ -10,6 +10,7 @@
 #include <CLI/CLI.hpp>
 
 #include <heapsum/base/spelling.hpp>
+#include <heapsum/base/text_file.hpp>
 
 namespace heapsum::options {
 
@@ -47,8 +48,9 @@ std::string no_command(const CLI::App& app, const std::string& word) {
   if (word == "help" || word == "version")
     return fmt::format("there is no command {}; did you mean heapsum --{}?", word, word);
   std::error_code unknown;
-  const bool is_program = word.ends_with(".javalite") || word.ends_with(".java") ||
-                          word.ends_with(".class") || std::filesystem::exists(word, unknown);
+  const bool is_program = has_extension(word, ".javalite") || has_extension(word, ".java") ||
+                          has_extension(word, ".rkt") || word.ends_with(".class") ||
+                          std::filesystem::exists(word, unknown);
   if (is_program) return fmt::format("a command is wanted before {}: heapsum run {}", word, word);
   const std::string_view near = nearest_of(word, all);
   if (!near.empty()) return fmt::format("there is no command {}{}", word, meant(near));

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/java_home.hpp>
 #include <heapsum/programs/target.hpp>
@@ -90,7 +91,8 @@ std::string no_such_class(const Wanted& wanted, const JavaPlace& place) {
 /// A class of the class path or the runtime: java.util.TreeMap.
 bool is_class_name(const std::string& program) {
   const auto fits = [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_' || c == '$';
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_' || c == '$' ||
+           static_cast<unsigned char>(c) >= 0x80;
   };
   const std::string simple = program.substr(program.rfind('.') + 1);
   std::error_code missing;
@@ -101,7 +103,7 @@ bool is_class_name(const std::string& program) {
 }  // namespace
 
 bool is_java(const std::string& program) {
-  return program.ends_with(".class") || program.ends_with(".java") || is_class_name(program);
+  return program.ends_with(".class") || has_extension(program, ".java") || is_class_name(program);
 }
 
 JavaSubject::Opened JavaSubject::open(const Wanted& wanted) {
@@ -237,7 +239,7 @@ std::vector<std::string> JavaSubject::classes_of_file() {
 /// Its own code does, or that of the classes of its file.
 bool JavaSubject::asks_unknowns() {
   std::vector<std::string> own{name_};
-  const bool is_source = wanted_.program.ends_with(".java");
+  const bool is_source = has_extension(wanted_.program, ".java");
   for (const std::string& name : beside_)
     if (is_source || name.starts_with(name_ + "$")) own.push_back(name);
   return lower::asks_unknowns(classes_, own, wanted_.unknown);

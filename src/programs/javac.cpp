@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/jvm/java.hpp>
 #include <heapsum/programs/java_home.hpp>
 
@@ -41,10 +41,10 @@ Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilat
       fmt::format("{}{}: error: javac: {}\n", end.output, what.about, cage::worded(end))};
 }
 
-std::string source_root(const std::string& program) {
-  const auto text = read_file(program);
+std::string source_root(const Wanted& wanted) {
+  const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   std::string package = ";";
-  for (fs::path at = fs::absolute(program).lexically_normal().parent_path();
+  for (fs::path at = fs::absolute(wanted.program).lexically_normal().parent_path();
        text && at.has_relative_path(); at = at.parent_path()) {
     package.insert(0, at.filename().string());
     if (text.value().find("package " + package) != std::string::npos)

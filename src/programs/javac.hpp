@@ -22,6 +22,6 @@ struct Compilation {
 Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilation& what);
 
 /// "src" of "src/p/q/C.java", where that says `package p.q;`. Empty: it has no package, or lies elsewhere.
-std::string source_root(const std::string& program);
+std::string source_root(const Wanted& wanted);
 
 }  // namespace heapsum::programs

@@ -18,6 +18,13 @@ using Clock = std::chrono::steady_clock;
 /// Every diagnostic with its line of the source.
 std::string rendered(const std::vector<Diagnostic>& wrong, const Source& source);
 
+/// The text of the program's file, and of the files that it requires.
+Result<Source, std::string> read_source(const Wanted& wanted);
+Result<Source, std::string> source_of_text(std::string text, const Wanted& wanted);
+
+/// To standard error.
+void print_warnings(const syntax::Program& program);
+
 Result<Target, std::string> read_javalite(const Wanted& wanted);
 
 /// Of the invariants that are wanted, those that say something of the entry.

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/library.hpp>
 
@@ -71,18 +72,32 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
   return said;
 }
 
+/// Returns the file itself if javac would read it as `text`, else a clean copy.
+Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
+                                                                const std::string& text,
+                                                                const std::string& into) {
+  if (const auto bytes = read_file(file); bytes && bytes.value() == text && file.ends_with(".java"))
+    return std::vector{fs::absolute(file).string()};
+  const std::string copy =
+      fs::path(into) / "sources" / fs::path(file).filename().replace_extension(".java");
+  if (std::string wrong = write_bytes(copy, text); !wrong.empty()) return Failure{std::move(wrong)};
+  return std::vector{copy};
+}
+
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {
   auto contracts = contracted(wanted, into);
   if (!contracts) return Failure{contracts.error()};
   std::optional<Contracted> woven = std::move(contracts).value();
-  std::vector<std::string> sources =
-      woven ? woven->files : std::vector{fs::absolute(wanted.program).string()};
-  if (const auto text = read_file(wanted.program))
-    std::ranges::move(write_library_for(text.value(), wanted.class_path, into),
-                      std::back_inserter(sources));
+  const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
+  if (!text) return Failure{text.error()};
+  const auto own = woven ? woven->files : as_javac_reads_it(wanted.program, text.value(), into);
+  if (!own) return Failure{own.error()};
+  std::vector<std::string> sources = own.value();
+  std::ranges::move(write_library_for(text.value(), wanted.class_path, into),
+                    std::back_inserter(sources));
   // As javac itself: without a class path it looks for other classes in the working directory.
   std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
-  if (const std::string root = source_root(wanted.program); !root.empty()) class_path += ":" + root;
+  if (const std::string root = source_root(wanted); !root.empty()) class_path += ":" + root;
   const auto ran = run_javac(wanted, {wanted.program, sources, class_path, into});
   if (!ran) return Failure{ran.error()};
   const cage::RunEnd& end = ran.value();
@@ -133,7 +148,7 @@ Result<Subject, std::string> named_class(const Wanted& wanted) {
 }  // namespace
 
 Result<Subject, std::string> find_subject(const Wanted& wanted, const std::string& scratch) {
-  if (wanted.program.ends_with(".java")) return compiled(wanted, scratch);
+  if (has_extension(wanted.program, ".java")) return compiled(wanted, scratch);
   if (wanted.program.ends_with(".class")) return class_file(wanted);
   return named_class(wanted);
 }

@@ -8,6 +8,7 @@
 #include <heapsum/programs/target.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
+#include <heapsum/syntax/racket.hpp>
 
 #include "contracts/contracts.hpp"
 #include "contracts/regions.hpp"
@@ -150,8 +151,27 @@ Wanted as_a_whole(Wanted wanted) {
   return wanted;
 }
 
-Result<Targets, std::string> javalite_targets(Result<Target, std::string> read,
+Failure<std::string> no_class(const std::string& name) {
+  return {fmt::format("heapsum: error: --class: the program has no class '{}'\n", name)};
+}
+
+/// A Racket module may have the class in any of its programs, or have no program at all.
+Result<Targets, std::string> racket_targets(const Source& source, const Wanted& wanted,
+                                            const std::string& of_class) {
+  const auto parsed = syntax::parse(source, of_class + ".");
+  if (!parsed) return Failure{rendered(parsed.error(), source)};
+  const syntax::Program& all = parsed.value();
+  const auto of = std::ranges::find(all.classes, of_class, &syntax::Class::name);
+  if (of == all.classes.end()) return no_class(of_class);
+  return methods_of(all, *of, wanted);
+}
+
+Result<Targets, std::string> javalite_targets(const Result<Source, std::string>& source,
                                               const Wanted& wanted, const std::string& of_class) {
+  if (!source) return Failure{source.error()};
+  if (!of_class.empty() && wanted.entry.empty() && syntax::is_racket(source.value()))
+    return racket_targets(source.value(), wanted, of_class);
+  auto read = javalite_target(as_a_whole(wanted), source.value(), wanted.entry, Unfit::wrong);
   if (!read) return Failure{read.error()};
   if (!wanted.entry.empty()) {
     Targets targets{.file = wanted.program};
@@ -162,9 +182,7 @@ Result<Targets, std::string> javalite_targets(Result<Target, std::string> read,
   const auto of = std::ranges::find_if(all.classes, [&](const syntax::Class& c) {
     return of_class.empty() ? &c == &all[all.entry_owner] : c.name == of_class;
   });
-  if (of == all.classes.end())
-    return Failure{
-        fmt::format("heapsum: error: --class: the program has no class '{}'\n", of_class)};
+  if (of == all.classes.end()) return no_class(of_class);
   return methods_of(all, *of, wanted);
 }
 
@@ -196,13 +214,15 @@ Result<Targets, std::string> targets_of(const Wanted& wanted, const std::string&
                                         double timeout_seconds) {
   if (is_java(wanted.program))
     return all_used(java_targets(wanted, of_class, timeout_seconds), wanted);
-  return all_used(javalite_targets(read_javalite(as_a_whole(wanted)), wanted, of_class), wanted);
+  auto all = all_used(javalite_targets(read_source(wanted), wanted, of_class), wanted);
+  if (all && !all.value().methods.empty()) print_warnings(all.value().methods[0].program);
+  return all;
 }
 
 Result<Targets, std::string> targets_of_text(std::string text, const Wanted& wanted,
                                              const std::string& of_class) {
-  return all_used(
-      javalite_targets(read_text(std::move(text), as_a_whole(wanted)), wanted, of_class), wanted);
+  return all_used(javalite_targets(source_of_text(std::move(text), wanted), wanted, of_class),
+                  wanted);
 }
 
 }  // namespace heapsum::programs

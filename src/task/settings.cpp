@@ -148,7 +148,7 @@ explore::PathLimits path_limits(const Limits& given, const syntax::Program& prog
   limits.conditions = given.max_pc.value_or(semantics::kUnbounded);
   if (!given.call_depth) return limits;
   const auto file_of = [&](const syntax::Method& m) {
-    return program.source.file_at(program[m.body].where.begin);
+    return syntax::is_lowered(program) ? program.source.file_at(program[m.body].where.begin) : "";
   };
   const std::string home = file_of(program[program.entry]);
   for (const syntax::Method& m : program.methods) limits.counts.push_back(file_of(m) == home);

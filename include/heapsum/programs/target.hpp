@@ -43,6 +43,7 @@ struct Target {
   std::vector<ClausePlace> clauses{};             // of all contracts of the source
   std::chrono::steady_clock::duration took{};     // to compile and lower a Java program
   Purpose purpose = Purpose::run;                 // of a Java program
+  std::string encoding{};                         // of the source of a Java program
 };
 
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.

@@ -47,6 +47,7 @@ struct Wanted {
   bool is_library_raw = false;  // nothing is assumed of the Java runtime's objects in the input
   bool is_ours = false;         // the source was made here: what javac says of it is for nobody
   bool all_classes = false;     // of a file of Java, where neither an entry nor a class is named
+  std::string encoding{};       // of text files without a byte order mark; empty: UTF-8
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.

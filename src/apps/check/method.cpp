@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/engine.hpp>
+#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 
@@ -164,7 +165,7 @@ class MethodRun {
     for (const auto& [site, where] : confirmed_) all.insert(site);
     const std::string home = file_of(program_[program_.entry].body);
     for (const Site& site : sites(program_))
-      if (file_of(site.where) == home) all.insert(site);
+      if (!syntax::is_lowered(program_) || file_of(site.where) == home) all.insert(site);
     return all;
   }
   std::string file_of(syntax::ExprId at) const {

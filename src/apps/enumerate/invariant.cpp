@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/apps/enumerate/enumerate.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/syntax/origin.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -44,12 +45,11 @@ std::string complaint(const Program& program) {
   return fmt::format("heapsum: error: --assume-method: {}\n  hint: {}\n", what, hint(program));
 }
 
-/// The program again, to start in the invariant; "m" is a method of the class of its entry.
+/// The program again, to start in the invariant; "m" is a method of the class of its entry, if that has one.
 Result<Target, std::string> turned_to(const Target& target, const std::string& invariant) {
   const Program& read = target.program;
-  const bool has_class = invariant.find('.') != std::string::npos;
-  auto turned =
-      syntax::load(read.source, has_class ? invariant : read.entry_class + "." + invariant);
+  auto turned = syntax::load(read.source, read.entry_class + "." + invariant);
+  if (!turned) turned = syntax::load(read.source, invariant);
   if (turned) return Target{.file = target.file, .program = std::move(turned).value()};
   std::string wrong;
   for (const Diagnostic& d : turned.error()) wrong += render(d, read.source);
@@ -59,7 +59,8 @@ Result<Target, std::string> turned_to(const Target& target, const std::string& i
 Result<Target, std::string> read_target(programs::Wanted wanted, double timeout_seconds) {
   const std::string invariant = wanted.assumed.at(0);
   wanted.assumed.clear();
-  if (programs::is_java(wanted.program)) {
+  // A Racket module may have no entry of its own.
+  if (programs::is_java(wanted.program) || has_extension(wanted.program, ".rkt")) {
     wanted.entry = invariant;
     return programs::read(wanted, timeout_seconds);
   }

@@ -7,6 +7,7 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/origin.hpp>
 
 namespace heapsum::prob {
 
@@ -66,8 +67,8 @@ std::string PlaceList::file_of(ExprId e) const {
 /// Of Java: it holds statements together, and is of no line of its own.
 bool PlaceList::is_made_by_lowering(ExprId e) const {
   const syntax::Node& node = program_[e].node;
-  return !file_of(e).empty() && (std::holds_alternative<syntax::Begin>(node) ||
-                                 std::holds_alternative<syntax::Blocks>(node));
+  return syntax::is_lowered(program_) && (std::holds_alternative<syntax::Begin>(node) ||
+                                          std::holds_alternative<syntax::Blocks>(node));
 }
 
 void PlaceList::add_lines(const std::string& home) {
@@ -151,7 +152,7 @@ std::vector<Visit> PlaceList::evaluations(const explore::Part& part) const {
 /// The line as the text has it, or the longest of its expressions.
 report::PlaceInSource PlaceList::line_at(const std::vector<ExprId>& of) const {
   report::PlaceInSource where = report::describe(program_, of.front());
-  if (where.file.empty()) {
+  if (where.file.empty() || !syntax::is_lowered(program_)) {
     where.text = trimmed(program_.source.line_at(program_[of.front()].where.begin));
     where.column = 0;
     return where;

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/task.hpp>
@@ -137,8 +137,8 @@ std::vector<std::string> source_lines(const task::Task& task) {
   const Program& program = task.program();
   const std::string of = program.source.file_at(program[program[program.entry].body].where.begin);
   const std::string& file = task.target.file;
-  if (of.empty() || !(file == of || file.ends_with("/" + of))) return {};
-  const auto text = read_file(file);
+  if (!is_java_file(file, of)) return {};
+  const auto text = read_text_file(file, TextKind::java, task.target.encoding);
   if (!text) return {};
   std::vector<std::string> lines;
   std::istringstream in(text.value());

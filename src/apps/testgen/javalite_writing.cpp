@@ -74,7 +74,8 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
                                                        std::vector<MethodTests>& methods,
                                                        const Settings& settings) {
   WrittenTests written;
-  const auto program = syntax::load(targets.methods[0].program.source);
+  const syntax::Program& first = targets.methods[0].program;
+  const auto program = syntax::load(first.source, syntax::entry_name(first));
   JavaliteTests tests = javalite_tests(program.value(), targets, methods);
   written.generated = written.compiled = tests.tests.size() + tests.defects.size();
   std::map<std::string, std::string> failed;

@@ -12,6 +12,7 @@
 
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -69,7 +70,8 @@ class MethodTestRun {
     const auto& java = task_.target.java;
     const auto& known = java ? java->decisions : all_conditions(program_);
     for (const syntax::ExprId at : known)
-      if (file_of(at) == home && !is_of_clause(at)) all.insert(at);
+      if ((!syntax::is_lowered(program_) || file_of(at) == home) && !is_of_clause(at))
+        all.insert(at);
     return all;
   }
   bool is_of_clause(syntax::ExprId at) const {

@@ -4,6 +4,8 @@
 #include <string>
 #include <variant>
 
+#include <heapsum/syntax/origin.hpp>
+
 namespace heapsum::view {
 
 namespace {
@@ -21,7 +23,7 @@ Lines::Lines(const syntax::Program& program) : lines_(program.exprs.size(), 0) {
   const std::string home = program.source.file_at(begin(program[program.entry].body));
   for (std::size_t i = 0; i < lines_.size(); ++i) {
     const syntax::ExprId e(i);
-    const bool is_made = !home.empty() && holds_together(program[e].node);
+    const bool is_made = syntax::is_lowered(program) && holds_together(program[e].node);
     if (!is_made && program.source.file_at(begin(e)) == home)
       lines_[i] = program.source.place(begin(e)).line;
   }

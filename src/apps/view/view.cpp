@@ -6,11 +6,12 @@
 #include <string>
 #include <utility>
 
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "lines.hpp"
@@ -70,13 +71,6 @@ class Beside {
   std::optional<report::HeapLiteral> witness_{};
 };
 
-/// Its text, where it can be read.
-std::optional<std::string> text_of(const std::string& file) {
-  auto text = read_file(file);
-  if (!text) return std::nullopt;
-  return std::move(text).value();
-}
-
 /// Of a class in a file, the source of that name in the same folder.
 std::string beside(const std::string& program, const std::string& file) {
   const std::size_t slash = program.find_last_of('/');
@@ -87,11 +81,17 @@ std::string beside(const std::string& program, const std::string& file) {
 
 std::vector<report::PageSource> sources(const programs::Target& target) {
   const syntax::Program& program = target.program;
-  const std::string at = program.source.file_at(program[program[program.entry].body].where.begin);
-  if (at.empty()) return {{target.file, "", std::string(program.source.text())}};
+  const std::uint32_t begin = program[program[program.entry].body].where.begin;
+  const std::string at = program.source.file_at(begin);
+  if (!syntax::is_lowered(program)) {
+    const Span home = program.source.files()[program.source.file_index(begin)].where;
+    return {{at.empty() ? target.file : at, at, std::string(program.source.text_of(home))}};
+  }
+  if (at.empty()) return {{target.file, "", ""}};
   for (const std::string& file : {target.file, beside(target.file, at)})
-    if (file == at || file.ends_with("/" + at))
-      if (auto text = text_of(file)) return {{file, at, std::move(*text)}};
+    if (is_java_file(file, at))
+      if (auto text = read_text_file(file, TextKind::java, target.encoding))
+        return {{file, at, std::move(text).value()}};
   return {};
 }
 

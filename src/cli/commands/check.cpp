@@ -11,6 +11,7 @@
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "../colours.hpp"
@@ -101,7 +102,7 @@ int exit_code(Verdict verdict) {
 
 /// Once.
 int checked(const options::Check& options) {
-  if (options.find_invariants && !options.what.program.ends_with(".java"))
+  if (options.find_invariants && !has_extension(options.what.program, ".java"))
     return complain(fmt::format("{}: error: --find-invariants: it is no Java source, FILE.java\n",
                                 options.what.program),
                     kBadInput);

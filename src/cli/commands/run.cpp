@@ -179,7 +179,7 @@ int run(const options::Run& options) {
   if (!task) return complain(task.error(), kUsage);
   task::Task whole = std::move(task).value();
   if (how.mode.policy == semantics::PolicyName::concrete) {
-    auto input = read_input(options.heap, target.value().program);
+    auto input = read_input(options.heap, options.what.encoding, target.value().program);
     if (!input) return complain(input.error(), kBadInput);
     whole.input = std::move(input).value();
   }

@@ -3,6 +3,7 @@
 
 #include <cctype>
 
+#include <heapsum/base/unicode.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 namespace heapsum::lower {
@@ -14,9 +15,12 @@ bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
 /// What Javalite does not have in names is a '-'.
 std::string spelled(std::string_view java_name) {
   std::string name;
-  for (const char c : java_name) {
-    const bool is_plain = std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
-    name += is_plain && static_cast<unsigned char>(c) < 0x80 ? c : '-';
+  while (!java_name.empty()) {
+    const Character c = first_character(java_name).value_or(Character{'-', 1});
+    const bool is_plain =
+        c.code < 0x80 && (std::isalnum(static_cast<int>(c.code)) != 0 || c.code == '_');
+    name += is_plain || is_wide_letter(c.code) ? java_name.substr(0, c.bytes) : "-";
+    java_name.remove_prefix(c.bytes);
   }
   return name;
 }

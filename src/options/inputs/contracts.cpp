@@ -41,6 +41,7 @@ Exit codes: 0 written, 1 wrong usage, 2 the program has errors or no contracts, 
   add_text(command, "--class-path", into.what.class_path,
            "Directories and jars with classes and .jml files; -cp for short", "PATH:...");
   add_text(command, "--jdk", into.what.jdk, "The JDK that compiles it", "DIR");
+  add_encoding(command, into.what);
   add_nullable(command, into.what);
   add_text(command, "-o,--output", into.folder,
            "Write the class files into DIR (default heapsum-tests/woven)", "DIR");

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which program, and what is said of it.
+#include <heapsum/base/text_file.hpp>
+
 #include "../common.hpp"
 
 namespace heapsum::options {
@@ -38,7 +40,9 @@ void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
 void add_program(CLI::App& command, programs::Wanted& into) {
   add_source(command, into);
   add_text(command, "--entry", into.entry,
-           "Start at method m of class C instead of the program's entry", "C.m");
+           "Start at method m of class C instead of the program's entry; m alone, if only one "
+           "class has it",
+           "C.m");
   command
       .add_option(
           "--assume-method", into.assumed,
@@ -49,14 +53,28 @@ void add_program(CLI::App& command, programs::Wanted& into) {
       ->allow_extra_args(false);
 }
 
+void add_encoding(CLI::App& command, programs::Wanted& into) {
+  add_text(command, "--encoding", into.encoding,
+           "The encoding of text files without a byte order mark, such as windows-1252 (default "
+           "UTF-8)",
+           "NAME")
+      ->each([](const std::string& name) {
+        if (!is_known_encoding(name))
+          throw CLI::ValidationError(
+              fmt::format("unknown encoding '{}'; iconv --list shows the known ones", name));
+      });
+}
+
 void add_source(CLI::App& command, programs::Wanted& into) {
   command
-      .add_option("PROGRAM", into.program,
-                  "A Javalite file, a .class or .java file, or the name of a Java class; - reads "
-                  "Javalite from "
-                  "standard input")
+      .add_option(
+          "PROGRAM", into.program,
+          "A Javalite or .rkt file, a .class or .java file, or the name of a Java class; - reads "
+          "Javalite from "
+          "standard input")
       ->required()
       ->type_name("");
+  add_encoding(command, into);
   CLI::Option* class_path =
       command.add_option("--class-path", into.class_path,
                          "Where else to look for classes of a Java program; -cp for short");

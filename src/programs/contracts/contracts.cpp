@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/class_files.hpp>
@@ -85,7 +86,7 @@ Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                                                           const std::string& folder) {
   if (!wanted.jml || (wanted.contracts == Contracts::ignored && wanted.supposed.empty()))
     return std::optional<Contracted>{};
-  auto text = read_file(wanted.program);
+  auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return Failure{text.error()};
   Source source(wanted.program, jml::with_supposed(text.value(), wanted.supposed));
   const bool is_ours = !wanted.supposed.empty() && !jml::has_contracts(text.value());
@@ -95,7 +96,7 @@ Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
   Contracted made{std::move(source),
                   *std::move(woven).value(),
                   {},
-                  fs::path(wanted.program).filename().string()};
+                  fs::path(wanted.program).filename().replace_extension(".java").string()};
   if (std::string wrong = write_sources(made, folder + "/sources"); !wrong.empty())
     return Failure{std::move(wrong)};
   return std::optional(std::move(made));

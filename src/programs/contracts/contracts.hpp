@@ -8,6 +8,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/base/source.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/target.hpp>
@@ -23,7 +24,7 @@ struct Contracted {
   std::string file_name;               // "List.java", as class files say it
   std::vector<std::string> classes{};  // by internal name, once they are compiled
 
-  [[nodiscard]] bool is_specification() const { return source.name().ends_with(".jml"); }
+  [[nodiscard]] bool is_specification() const { return has_extension(source.name(), ".jml"); }
   /// The class of the source as `woven` names it, "Outer$Inner"; empty: it is another's.
   [[nodiscard]] std::string_view name_in(std::string_view internal) const;
 };

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/jml/class_files.hpp>
 
@@ -27,8 +28,8 @@ constexpr std::uint32_t kFirstLine = 40'000;  // of clauses; a class has none of
 /// Where files are looked for: with the source, in the folders of the class path, and beside its jars.
 std::vector<fs::path> folders_of(const Wanted& wanted, const std::string& class_path) {
   std::vector<fs::path> all;
-  if (wanted.program.ends_with(".java")) {
-    const std::string root = source_root(wanted.program);
+  if (has_extension(wanted.program, ".java")) {
+    const std::string root = source_root(wanted);
     all.push_back(root.empty() ? fs::path(wanted.program).parent_path() : fs::path(root));
   }
   std::istringstream parts(wanted.class_path + ":" + class_path);
@@ -38,6 +39,16 @@ std::vector<fs::path> folders_of(const Wanted& wanted, const std::string& class_
       all.push_back(fs::is_directory(part, missing) ? fs::path(part)
                                                     : fs::path(part).parent_path());
   return all;
+}
+
+/// Returns the first .jml file of the class, or an empty name.
+std::string specification_file(const std::vector<fs::path>& folders, const std::string& of_class) {
+  std::error_code missing;
+  for (const fs::path& folder : folders)
+    for (const char* extension : {".jml", ".JML", ".Jml", ".jML", ".JMl", ".JmL", ".jMl", ".jmL"})
+      if (const fs::path file = folder / (of_class + extension); fs::is_regular_file(file, missing))
+        return file.lexically_normal().string();
+  return {};
 }
 
 /// The outermost classes around these, around what they name, and around what is run by contract.
@@ -71,8 +82,8 @@ class Specification {
         work_(std::move(work)),
         is_runtime_(classfile::is_of_the_runtime(of.name)) {}
 
-  std::string weave(const std::string& file, jml::Null null, std::uint32_t first) {
-    const auto text = read_file(file);
+  std::string weave(const std::string& file, const Wanted& wanted, std::uint32_t first) {
+    const auto text = read_text_file(file, TextKind::java, wanted.encoding);
     if (!text) return text.error();
     made_.source = Source(file, text.value());
     made_.file_name =
@@ -82,7 +93,8 @@ class Specification {
         }))
       return misfit(of_.name, {0, "has contracts of its own"});
     // A virtual machine calls the runtime's methods for itself, whatever a file requires.
-    auto woven = jml::weave_specification(made_.source, null, {first, open(of_), !is_runtime_});
+    auto woven =
+        jml::weave_specification(made_.source, *wanted.jml, {first, open(of_), !is_runtime_});
     if (!woven) return woven.error();
     made_.woven = std::move(woven).value();
     return write_sources(made_, seen() + "/sources");
@@ -180,17 +192,13 @@ Result<std::vector<Contracted>, std::string> specifications(const Wanted& wanted
   const std::vector<fs::path> folders = folders_of(wanted, class_path);
   std::uint32_t first = kFirstLine;
   for (const std::string& name : classes_named(wanted, own, classes)) {
-    std::error_code missing;
-    const auto in = std::ranges::find_if(folders, [&](const fs::path& f) {
-      return fs::is_regular_file(f / (name + ".jml"), missing);
-    });
-    const ClassFile* of = in == folders.end() ? nullptr : file_of(classes, name);
+    const std::string file = specification_file(folders, name);
+    const ClassFile* of = file.empty() ? nullptr : file_of(classes, name);
     if (of == nullptr) continue;
     const auto work = cage::Scratch::make();
     if (!work) return Failure{fmt::format("heapsum: error: {}\n", work.error())};
     Specification one(*of, classes, work.value().path());
-    std::string wrong =
-        one.weave((*in / (name + ".jml")).lexically_normal().string(), *wanted.jml, first);
+    std::string wrong = one.weave(file, wanted, first);
     if (wrong.empty()) wrong = one.compile(wanted, class_path);
     if (wrong.empty()) wrong = one.graft(folder);
     if (!wrong.empty()) return Failure{std::move(wrong)};

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/base/unicode.hpp>
 #include <heapsum/syntax/print.hpp>
 
 #include "conditions.hpp"
@@ -76,8 +77,7 @@ PlaceInSource describe(const syntax::Program& program, syntax::ExprId where) {
   std::string text = is_written                   ? written->second
                      : is_of_java(program, where) ? java_text(program, where, kLongestText)
                                                   : syntax::print(program, where);
-  if (text.size() > kLongestText) text = text.substr(0, kLongestText) + "...";
-  return {place.line, place.column, std::move(text),
+  return {place.line, place.column, abbreviated(std::move(text), kLongestText),
           program.source.file_at(program[where].where.begin)};
 }
 

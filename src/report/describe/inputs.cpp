@@ -41,6 +41,14 @@ class Places {
   const syntax::Program& program_;
 };
 
+/// JSON may write an integer as 1e3 or 1000.0. From 2^53 on, the double may not be what was written.
+std::optional<std::int64_t> exact_integer(const LiteralValue& value) {
+  if (const auto* n = std::get_if<std::int64_t>(&value)) return *n;
+  const auto* x = std::get_if<double>(&value);
+  if (x == nullptr || std::trunc(*x) != *x || std::abs(*x) >= 0x1p53) return {};
+  return static_cast<std::int64_t>(*x);
+}
+
 LiteralValue to_literal(const syntax::Program& program, const InputValue& v, Type type) {
   if (type.is_floating()) return shortest_double(std::get<std::int64_t>(v), type);
   const Places at(program);
@@ -184,8 +192,8 @@ class Resolver {
     }
     if (type.is_number()) {
       const guard::IntRange range = guard::range_of(semantics::number_type(type.kind));
-      const auto* n = std::get_if<std::int64_t>(&value);
-      if (n != nullptr && range.least <= *n && *n <= range.greatest) return *n;
+      const std::optional<std::int64_t> n = exact_integer(value);
+      if (n && range.least <= *n && *n <= range.greatest) return *n;
       return wrong(fmt::format("an integer from {} to {}", range.least, range.greatest).c_str());
     }
     if (std::holds_alternative<HeapLiteral::Null>(value)) return semantics::NullValue{};

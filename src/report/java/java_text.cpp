@@ -11,6 +11,7 @@
 #include <heapsum/base/float_text.hpp>
 #include <heapsum/report/java_operators.hpp>
 #include <heapsum/syntax/operators.hpp>
+#include <heapsum/syntax/origin.hpp>
 
 #include "java_constant.hpp"
 #include "java_flow.hpp"
@@ -326,7 +327,7 @@ class JavaText {
 }  // namespace
 
 bool is_of_java(const Program& program, ExprId at) {
-  return !program.source.file_at(program[at].where.begin).empty();
+  return syntax::is_lowered(program) && !program.source.file_at(program[at].where.begin).empty();
 }
 
 std::string java_text(const Program& program, ExprId at, std::size_t longest) {

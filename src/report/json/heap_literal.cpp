@@ -13,6 +13,8 @@
 #include <cmath>
 #include <limits>
 #include <optional>
+#include <set>
+#include <sstream>
 #include <unordered_map>
 
 #include <fmt/format.h>
@@ -185,6 +187,42 @@ class Reader {
   std::string error_;
 };
 
+/// Finds a key that an object has twice; the parsed document would keep only its last value.
+class RepeatedKey : public nlohmann::json_sax<json> {
+ public:
+  /// Returns the error, or an empty text. Requires well-formed JSON.
+  static std::string in(const std::string& text) {
+    std::istringstream stream(text);
+    RepeatedKey finder;
+    if (json::sax_parse(stream, &finder)) return {};
+    const std::streamoff read = stream.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in);
+    return fmt::format("line {}: '{}' is there twice",
+                       std::count(text.begin(), text.begin() + read, '\n') + 1, finder.last_);
+  }
+
+  bool start_object(std::size_t /*size*/) override { return keys_.emplace_back(), true; }
+  bool end_object() override { return keys_.pop_back(), true; }
+  bool key(std::string& name) override { return keys_.back().insert(last_ = name).second; }
+
+  bool null() override { return true; }
+  bool boolean(bool /*value*/) override { return true; }
+  bool number_integer(number_integer_t /*value*/) override { return true; }
+  bool number_unsigned(number_unsigned_t /*value*/) override { return true; }
+  bool number_float(number_float_t /*value*/, const std::string& /*text*/) override { return true; }
+  bool string(std::string& /*value*/) override { return true; }
+  bool binary(binary_t& /*value*/) override { return true; }
+  bool start_array(std::size_t /*size*/) override { return true; }
+  bool end_array() override { return true; }
+  bool parse_error(std::size_t /*at*/, const std::string& /*token*/,
+                   const json::exception& /*error*/) override {
+    return false;
+  }
+
+ private:
+  std::vector<std::set<std::string>> keys_;  // of each open object
+  std::string last_;
+};
+
 /// "line 3, column 7: …" out of the library's own words.
 std::string syntax_complaint(std::string message) {
   const std::size_t at = message.find("line ");
@@ -236,6 +274,7 @@ Result<HeapLiteral, std::string> heap_from_json(const std::string& text) {
   } catch (const json::out_of_range& error) {  // a number that no double is near
     return Failure{range_complaint(error.what())};
   }
+  if (std::string wrong = RepeatedKey::in(text); !wrong.empty()) return Failure{std::move(wrong)};
   return Reader().read(document);
 }
 

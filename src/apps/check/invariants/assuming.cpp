@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/invariants.hpp>
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/jml/weave.hpp>
 
 #include "search.hpp"
@@ -20,7 +20,7 @@ constexpr double kPart = 0.2;  // of --timeout
 
 programs::Wanted with_invariants(programs::Wanted wanted,
                                  const std::vector<FoundInvariants>& found) {
-  const auto text = read_file(wanted.program);
+  const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   const bool promises = text && jml::has_contracts(text.value());
   wanted.exits = promises ? jml::Exits::in_turn : jml::Exits::none;
   wanted.is_ours = true;

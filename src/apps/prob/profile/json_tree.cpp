@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 namespace heapsum::prob {
 
@@ -90,21 +91,16 @@ class JsonReader {
     return true;
   }
 
-  /// Names of classes and fields need no escapes but these.
   bool text(JsonTree& into) {
     into.kind = JsonTree::Kind::text;
     const std::size_t begin = at_++;
-    for (; at_ < text_.size() && text_[at_] != '"' && text_[at_] != '\n'; ++at_) {
-      if (text_[at_] == '\\') {
-        const char escaped = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
-        if (escaped != '"' && escaped != '\\' && escaped != '/')
-          return fail(at_, at_ + 2, "no other escapes than \\\", \\\\ and \\/ are known here");
-        ++at_;
-      }
-      into.text += text_[at_];
-    }
+    while (at_ < text_.size() && text_[at_] != '"' && text_[at_] != '\n')
+      at_ = std::min(at_ + (text_[at_] == '\\' ? 2 : 1), text_.size());
     if (next() != '"') return fail(begin, at_, "this text has no end");
-    ++at_;
+    const auto read = nlohmann::json::parse(text_.substr(begin, ++at_ - begin), nullptr, false);
+    if (!read.is_string())
+      return fail(begin, at_, "this string has a control character or an unknown escape");
+    into.text = read.get<std::string>();
     return true;
   }
 

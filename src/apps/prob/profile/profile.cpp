@@ -3,8 +3,9 @@
 #include <heapsum/apps/prob/profile.hpp>
 
 #include <algorithm>
-#include <charconv>
+#include <cstdlib>
 #include <initializer_list>
+#include <limits>
 #include <set>
 #include <utility>
 
@@ -26,11 +27,50 @@ using Kind = JsonTree::Kind;
 constexpr const char* kProbabilityForm =
     "a probability is a number from 0 to 1, such as 0.25, or \"1/3\"";
 
-std::optional<std::int64_t> whole_number(std::string_view text) {
-  std::int64_t n = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+/// Of digits alone.
+std::optional<Integer> natural(std::string_view digits) {
+  constexpr std::size_t kMostDigits = 40;
+  if (digits.empty() || digits.size() > kMostDigits ||
+      digits.find_first_not_of("0123456789") != std::string_view::npos)
+    return std::nullopt;
+  Integer n = 0;
+  for (const char c : digits) n = 10 * n + (c - '0');
   return n;
+}
+
+/// The exact value of a number without a sign, such as 0.25 or 1e-05.
+std::optional<Rational> exact_decimal(std::string_view text) {
+  constexpr int kGreatestExponent = 400;  // beyond that of any double
+  int exponent = 0;
+  if (const std::size_t e = text.find_first_of("eE"); e != std::string_view::npos) {
+    std::string_view digits = text.substr(e + 1);
+    const bool is_negative = digits.starts_with('-');
+    if (is_negative || digits.starts_with('+')) digits.remove_prefix(1);
+    const auto n = natural(digits);
+    if (!n || *n > kGreatestExponent) return std::nullopt;
+    exponent = n->convert_to<int>() * (is_negative ? -1 : 1);
+    text = text.substr(0, e);
+  }
+  std::string digits(text);
+  if (const std::size_t point = text.find('.'); point != std::string_view::npos) {
+    digits.erase(point, 1);
+    exponent -= static_cast<int>(digits.size() - point);
+  }
+  const auto n = natural(digits);
+  if (!n) return std::nullopt;
+  const Integer scale =
+      boost::multiprecision::pow(Integer(10), static_cast<unsigned>(std::abs(exponent)));
+  return exponent < 0 ? Rational(*n, scale) : Rational(Integer(*n * scale));
+}
+
+std::optional<std::int64_t> whole_number(std::string_view text) {
+  const bool is_negative = text.starts_with('-');
+  const auto value = exact_decimal(text.substr(is_negative ? 1 : 0));
+  if (!value || denominator(*value) != 1) return std::nullopt;
+  const Integer n = numerator(*value) * (is_negative ? -1 : 1);
+  using Limits = std::numeric_limits<std::int64_t>;
+  if (n < Limits::min() || n > Limits::max()) return std::nullopt;
+  return n.convert_to<std::int64_t>();
 }
 
 /// The first complaint ends it.
@@ -238,17 +278,6 @@ class ProfileReader {
   Diagnostic wrong_{};
 };
 
-/// Of digits alone.
-std::optional<Integer> natural(std::string_view digits) {
-  constexpr std::size_t kMostDigits = 40;
-  if (digits.empty() || digits.size() > kMostDigits ||
-      digits.find_first_not_of("0123456789") != std::string_view::npos)
-    return std::nullopt;
-  Integer n = 0;
-  for (const char c : digits) n = 10 * n + (c - '0');
-  return n;
-}
-
 }  // namespace
 
 std::optional<Rational> probability_of(std::string_view text) {
@@ -258,13 +287,9 @@ std::optional<Rational> probability_of(std::string_view text) {
     if (!above || !below || *below == 0) return std::nullopt;
     p = Rational(*above, *below);
   } else {
-    const std::size_t point = text.find('.');
-    std::string digits(text.substr(0, point));
-    if (point != std::string_view::npos) digits += text.substr(point + 1);
-    const std::size_t behind = point == std::string_view::npos ? 0 : text.size() - point - 1;
-    const auto n = natural(digits);
-    if (!n) return std::nullopt;
-    p = Rational(*n, boost::multiprecision::pow(Integer(10), static_cast<unsigned>(behind)));
+    const auto value = exact_decimal(text);
+    if (!value) return std::nullopt;
+    p = *value;
   }
   return p <= 1 ? std::optional(p) : std::nullopt;
 }

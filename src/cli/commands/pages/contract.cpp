@@ -6,6 +6,7 @@
 
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/apps/contract/contract.hpp>
+#include <heapsum/base/text_file.hpp>
 
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
@@ -28,7 +29,7 @@ std::string not_a_source(const std::string& program) {
 }
 
 int run_invariants(const options::Contract& options) {
-  if (!options.what.program.ends_with(".java"))
+  if (!has_extension(options.what.program, ".java"))
     return complain(not_a_source(options.what.program), kBadInput);
   const auto opened = open_output(options.output, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
