@@ -29,7 +29,7 @@ syntax::Program read_back(const syntax::Program& program, Notation notation) {
 /// The decisions and the outcome of each path, in the order of the search.
 std::vector<std::string> paths_of(const syntax::Program& program, semantics::PolicyName policy) {
   const Explored all = explored(program, policy, {.k = 1, .unwind = 2, .scope = {}},
-                                {.most_paths = 200, .most_steps = {}, .most_time = {}});
+                                {.most_paths = 200, .most_steps = {}, .most_work = {}});
   std::vector<std::string> paths;
   for (const semantics::Config& ended : all.ended) {
     std::string& path = paths.emplace_back(semantics::word(ended.outcome().kind));
