@@ -4,7 +4,7 @@
 //
 // Promise: a damaged archive or entry is a complaint. Opening reads the directory at the end of the file; a
 // class is unpacked when it is asked for. The file must not shrink while it is open.
-// Versions of classes for later releases (META-INF/versions) are not looked at.
+// A multi-release jar has versions of classes for later releases of Java in META-INF/versions [openjdk, JEP 238].
 #pragma once
 
 #include <memory>
@@ -18,7 +18,8 @@ namespace heapsum::classfile {
 
 class Archive {
  public:
-  static Result<Archive, Complaint> open(const std::string& file);
+  /// `release`: the Java whose versions of classes are found; 0: the base versions.
+  static Result<Archive, Complaint> open(const std::string& file, unsigned release = 0);
 
   /// By internal name: java/util/HashMap.
   [[nodiscard]] Search find(std::string_view class_name) const;

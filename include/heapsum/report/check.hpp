@@ -99,7 +99,8 @@ struct CheckFindings {
   std::vector<Defect> defects;       // confirmed; one for each kind and place
   std::vector<Defect> unconfirmed;
   double seconds = 0;
-  std::uint64_t work = 0;  // of the explorations of all methods; no report shows it
+  std::uint64_t work = 0;   // of the explorations of all methods; no report shows it
+  bool is_stopped = false;  // a limit on time, work or memory ended the exploration of a method
 };
 
 const char* word(Verdict verdict);

@@ -69,6 +69,7 @@ CheckFindings together(std::vector<CheckedMethod> checked,
     for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
     f.methods.push_back(std::move(one.method));
     f.work += one.work;
+    f.is_stopped |= one.is_cut_short;
   }
   std::ranges::transform(left_out, std::back_inserter(f.methods), not_checked);
   for (auto& [at, p] : properties) f.properties.push_back(std::move(p));

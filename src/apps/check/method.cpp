@@ -91,6 +91,7 @@ class MethodRun {
     checked_.work = task::kWorkOfSetup + desk_.work(result.steps);
     is_only_longer_left_ = task::are_all_reasons({.arrays = true}, task_, result);
     checked_.is_stopped = result.stop != explore::Stop::finished;
+    checked_.is_cut_short = checked_.is_stopped;
     checked_.is_late = result.stop == explore::Stop::timeout;
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
     is_accepted_ = !m.vacuous && task::are_all_reasons(beyond_.accepted, task_, result);
@@ -123,6 +124,8 @@ class MethodRun {
     if (shown_.shows_all()) {
       checked_.method.reasons = std::move(lasting);
       checked_.left_out_by = {};
+      checked_.is_stopped = checked_.is_cut_short =
+          false;  // the proof covers the states that were not explored
     }
     checked_.method.induction = shown_.report;
   }

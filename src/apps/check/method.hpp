@@ -23,6 +23,7 @@ struct CheckedMethod {
   report::MethodCheck method;
   task::BoundKinds left_out_by{};
   bool is_stopped = false;              // before the end of the exploration
+  bool is_cut_short = false;            // the same, but not by an attempt at higher bounds
   bool is_late = false;                 // it was the time that stopped it
   bool is_out_of_work = false;          // it was the limit on work
   Work work = 0;                        // of its explorations

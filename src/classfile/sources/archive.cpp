@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <optional>
 
 #include <zip.h>
@@ -62,12 +63,40 @@ std::optional<std::vector<std::uint8_t>> unpack(zip_t* archive, zip_uint64_t ind
   return bytes;
 }
 
+/// The main section of the manifest says "Multi-Release: true", in any letter case.
+bool is_multi_release(zip_t* archive) {
+  zip_stat_t status{};
+  if (zip_stat(archive, "META-INF/MANIFEST.MF", ZIP_FL_NOCASE, &status) != 0 ||
+      status.size > kLargestClass)
+    return false;
+  std::string text = "\n";
+  const auto bytes = unpack(archive, status.index, static_cast<std::size_t>(status.size));
+  if (!bytes) return false;
+  for (std::size_t i = 0; i < bytes->size(); ++i) {
+    const int c = (*bytes)[i];
+    if (c == '\n' && i > 0 && (*bytes)[i - 1] == '\r') continue;
+    text += c == '\r' ? '\n' : static_cast<char>(std::tolower(c));
+  }
+  return text.find("\nmulti-release: true\n") < text.find("\n\n");
+}
+
+/// The folders in which a class is looked for, in order.
+std::vector<std::string> class_folders(zip_t* archive, unsigned release) {
+  constexpr unsigned kFirstVersion = 8;
+  std::vector<std::string> folders;
+  if (release > kFirstVersion && is_multi_release(archive))
+    for (unsigned version = release; version >= kFirstVersion; --version)
+      folders.push_back(fmt::format("META-INF/versions/{}/", version));
+  folders.emplace_back();
+  return folders;
+}
+
 }  // namespace
 
 struct Archive::Content {
   std::string file;
   MappedFile mapped;
-  std::string_view prefix;  // of the names of classes
+  std::vector<std::string> folders;  // of classes; the last has their base versions
   Zip zip;
 
   Failure<Complaint> complaint(const std::string& entry, std::string message) const {
@@ -76,7 +105,7 @@ struct Archive::Content {
   std::string place(const std::string& entry) const { return fmt::format("{}!/{}", file, entry); }
 };
 
-Result<Archive, Complaint> Archive::open(const std::string& file) {
+Result<Archive, Complaint> Archive::open(const std::string& file, unsigned release) {
   auto mapped = MappedFile::open(file);
   if (!mapped) return Failure{mapped.error()};
   const Bytes all = mapped.value().bytes();
@@ -88,14 +117,19 @@ Result<Archive, Complaint> Archive::open(const std::string& file) {
   zip_error_fini(&error);
   if (!zip)
     return Failure{Complaint{file, std::nullopt, fmt::format("expected an archive: {}", why)}};
+  auto folders = jmod ? std::vector<std::string>{"classes/"} : class_folders(zip.get(), release);
   return Archive(std::make_shared<const Content>(
-      Content{file, std::move(mapped).value(), jmod ? "classes/" : "", std::move(zip)}));
+      Content{file, std::move(mapped).value(), std::move(folders), std::move(zip)}));
 }
 
 Search Archive::find(std::string_view class_name) const {
   const Content& c = *content_;
-  const std::string entry = fmt::format("{}{}{}", c.prefix, class_name, kSuffix);
-  const zip_int64_t index = zip_name_locate(c.zip.get(), entry.c_str(), ZIP_FL_ENC_RAW);
+  std::string entry;
+  zip_int64_t index = -1;
+  for (auto folder = c.folders.begin(); index < 0 && folder != c.folders.end(); ++folder) {
+    entry = fmt::format("{}{}{}", *folder, class_name, kSuffix);
+    index = zip_name_locate(c.zip.get(), entry.c_str(), ZIP_FL_ENC_RAW);
+  }
   if (index < 0) return std::optional<FoundClass>();
   zip_stat_t status{};
   const auto at = static_cast<zip_uint64_t>(index);
@@ -116,8 +150,8 @@ std::vector<std::string> Archive::classes() const {
     const char* raw =
         zip_get_name(content_->zip.get(), static_cast<zip_uint64_t>(i), ZIP_FL_ENC_RAW);
     std::string_view name = raw != nullptr ? raw : "";
-    if (!name.starts_with(content_->prefix) || !name.ends_with(kSuffix)) continue;
-    name.remove_prefix(content_->prefix.size());
+    if (!name.starts_with(content_->folders.back()) || !name.ends_with(kSuffix)) continue;
+    name.remove_prefix(content_->folders.back().size());
     name.remove_suffix(kSuffix.size());
     names.emplace_back(name);
   }

@@ -61,10 +61,21 @@ Result<Place, Complaint> as_place(Result<T, Complaint> opened) {
   return Place(std::move(opened).value());
 }
 
-Result<Place, Complaint> open_place(const std::string& name) {
+/// 17 for Java 17.0.2: the class files of a runtime have its release in their version. 0 where there is no runtime.
+unsigned release_of(const Place& runtime) {
+  constexpr std::size_t kMajorVersionAt = 6;
+  constexpr unsigned kVersionOfRelease0 = 44;
+  const Search object =
+      std::visit([](const auto& p) { return p.find("java/lang/Object"); }, runtime);
+  if (!object || !object.value() || object.value()->bytes.size() <= kMajorVersionAt + 1) return 0;
+  const unsigned version = object.value()->bytes[kMajorVersionAt + 1];
+  return version - std::min(version, kVersionOfRelease0);
+}
+
+Result<Place, Complaint> open_place(const std::string& name, unsigned release) {
   if (name.empty()) return Place(Directory{"."});
   if (is_directory(name)) return Place(Directory{name});
-  return as_place(Archive::open(name));
+  return as_place(Archive::open(name, release));
 }
 
 Result<Place, Complaint> open_runtime(const std::string& java_home) {
@@ -142,8 +153,13 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
                                              const std::string& java_home) {
   auto content = std::make_unique<Content>();
   content->java_home = java_home;
-  for (const std::string& name : split(path)) {
-    auto place = open_place(name);
+  const std::vector<std::string> names = split(path);
+  unsigned release =
+      0;  // only archives depend on it; a missing runtime is reported at the first search
+  if (!java_home.empty() && std::ranges::any_of(names, is_file))
+    if (const auto runtime = open_runtime(java_home)) release = release_of(runtime.value());
+  for (const std::string& name : names) {
+    auto place = open_place(name, release);
     if (!place) return Failure{place.error()};
     content->places.push_back(std::move(place).value());
   }

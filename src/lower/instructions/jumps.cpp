@@ -27,7 +27,7 @@ bool Jumps::instruction(const classfile::Instruction& i, std::size_t& at) {
     case Opcode::areturn:
     case Opcode::return_: give_back(i); return true;
     case Opcode::athrow: raise(); return true;
-    case Opcode::monitorenter:
+    case Opcode::monitorenter: enter_monitor(); return true;
     case Opcode::monitorexit: stack_.drop(stack_.pop()); return true;
     case Opcode::nop: return true;
     default: break;
@@ -104,6 +104,18 @@ void Jumps::give_back(const classfile::Instruction& i) {
                                       name,
                                       value,
                                       expr_.add(syntax::Variable{name})}));
+}
+
+/// With one thread a lock is always free, but null has none.
+void Jumps::enter_monitor() {
+  const Value popped = stack_.pop();
+  stack_.spill_effects();
+  const Value lock = stack_.in_variable(popped);
+  expr_.may_throw();
+  const syntax::ExprId given = expr_.use(lock);
+  const syntax::ExprId is_null = expr_.add(syntax::Equal{given, expr_.add(syntax::Null{})});
+  const syntax::ExprId fails = expr_.add(syntax::Throw{expr_.add(syntax::Null{})});
+  stack_.add_statement(expr_.add(syntax::If{is_null, fails, expr_.add(syntax::Null{})}));
 }
 
 void Jumps::raise() {

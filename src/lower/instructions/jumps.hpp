@@ -33,6 +33,7 @@ class Jumps {
   void branch(const classfile::Instruction& i, std::size_t at, const Condition& c);
   void select(const classfile::Instruction& i);
   void give_back(const classfile::Instruction& i);
+  void enter_monitor();
   void raise();
 
   const MethodCode& method_;

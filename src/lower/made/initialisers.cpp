@@ -24,7 +24,7 @@ bool has_initialiser_that_runs(Hierarchy& hierarchy, const Klass& k) {
 bool has_default_methods(const Klass& interface) {
   if (interface.file == nullptr) return false;
   return std::ranges::any_of(interface.file->methods, [](const classfile::Method& m) {
-    return m.code && !m.flags.is_static() && !m.flags.is_private();
+    return m.code && !m.flags.is_static();
   });
 }
 

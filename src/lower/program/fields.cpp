@@ -64,6 +64,9 @@ bool Fields::has_first_value(const FieldPlace& place) {
   const std::string& owner = place.owner->name;
   if (classfile::is_of_the_runtime(owner)) return false;
   if (is_first_) return true;
+  // ecj computes the table of a switch on an enum at its first use, always with the same result.
+  if (place.field->flags.is_synthetic() && place.field->name.starts_with("$SWITCH_TABLE$"))
+    return true;
   if (!place.field->flags.is_private() || place.field->constant_value) return false;
   code_.add(owner);
   const OwnCode::Assigned how = code_.assigned(place);

@@ -6,9 +6,22 @@
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"
+#include "java/overriding.hpp"
 #include "made/graft.hpp"
 
 namespace heapsum::lower {
+
+namespace {
+
+/// Induction and the reports know a constructor by "init-" at the start of its name, so no other method may get such a name.
+std::vector<std::string> unlike_constructors(std::vector<std::string> wishes) {
+  for (std::string& wish : wishes)
+    if (wish.starts_with("init-")) wish.insert(0, "j-");
+  if (wishes.back() == "init") wishes.emplace_back("j-init");  // the last wish may get a number
+  return wishes;
+}
+
+}  // namespace
 
 void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_constructor) {
   const classfile::Method& method = *place.method;
@@ -26,7 +39,8 @@ void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_const
 
 Member Methods::request(const MethodPlace& place, const Request& how) {
   const std::string owner = classes_.home(place.owner->name).name;
-  const std::string written = names_.of(how.key, how.wishes);
+  const std::string written =
+      names_.of(how.key, how.is_constructor ? how.wishes : unlike_constructors(how.wishes));
   if (!requested_.emplace(place.owner, how.key).second) return {owner, written, {}};
   syntax::Method m{};
   m.name = written;
@@ -53,13 +67,14 @@ Methods::Request Methods::usual(const MethodPlace& place) {
   const std::string key = fmt::format("{}{}", m.name, m.descriptor);
   if (m.flags.is_static() || m.flags.is_private())
     return {fmt::format("{}.{}", place.owner->name, key), {simple, own}};
+  if (const Klass* top = introducing_class(hierarchy_, place))
+    return {fmt::format("{}.{}", top->name, key), {own}};
   return {key, {simple}};
 }
 
 /// An object of the class has no such method: what gets there is an end.
-void Methods::miss(const MethodPlace& place) {
+void Methods::miss(const MethodPlace& place, Request missing) {
   if (place.owner->is_abstract()) return;
-  Request missing = usual(place);
   missing.is_missing = true;
   request(place, missing);
 }
@@ -79,12 +94,24 @@ void Methods::settle_calls() {
       const std::string& c = order[settled];
       const Klass& k = classes_.klass(c);
       if (k.is_interface() || !hierarchy_.is_below(c, of)) continue;
-      const auto place = hierarchy_.method(c, called, descriptor);
-      const bool is_overriding =
-          place && !place->method->flags.is_static() && !place->method->flags.is_private();
-      if (is_overriding && has_body(*place)) request(*place);
-      if (is_overriding && place->method->flags.is_abstract()) miss({&k, place->method});
+      const auto resolved = hierarchy_.method(of, called, descriptor);
+      const auto place = resolved ? selected_method(hierarchy_, c, *resolved)
+                                  : hierarchy_.method(c, called, descriptor);
+      if (place && !place->method->flags.is_static() && !place->method->flags.is_private())
+        implement(k, resolved.value_or(*place), *place);
     }
+}
+
+/// A call that resolves to `resolved` runs `selected` on objects of the class.
+void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
+  const Request call = usual(resolved);
+  // The interface's method has the name of a package-private one here, which `selected` must not override.
+  const bool is_ambiguous =
+      resolved.owner->is_interface() && introducing_class(hierarchy_, selected) != nullptr;
+  if (is_ambiguous || selected.method->flags.is_abstract())
+    miss({&k, selected.method}, call);
+  else if (has_body(selected))
+    request(selected, call);
 }
 
 void Methods::add_static(const std::string& in, const std::string& written,

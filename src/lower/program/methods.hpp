@@ -80,7 +80,8 @@ class Methods {
   Request usual(const MethodPlace& place);
   void add(const std::string& in, syntax::Method m, const std::string& body);
   void declare(syntax::Method& m, const MethodPlace& place, bool is_constructor);
-  void miss(const MethodPlace& place);
+  void miss(const MethodPlace& place, Request missing);
+  void implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected);
 
   Hierarchy& hierarchy_;
   Classes& classes_;

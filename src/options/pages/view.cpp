@@ -22,6 +22,8 @@ Exit codes: 0 written, whatever it says, 1 wrong usage, 2 the program cannot be 
 void add_view(CLI::App& view, View& into) {
   view.footer(kViewExamples);
   into.what.purpose = programs::Purpose::judge;
+  into.what.all_classes = true;
+  into.what.jml = jml::Null::by_annotation;
   add_program(view, into.what);
   add_text(
       view, "--class", into.of_class,

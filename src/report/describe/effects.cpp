@@ -80,7 +80,8 @@ class Join {
                        .before = {},
                        .after = numbered(then.cases)};
       if (first != nullptr) made.before = numbered(first->cases);
-      made.is_changed = first != nullptr && !are_same(made.before, made.after);
+      // The guards of a reference that was only read may differ in form between the two pictures.
+      made.is_changed = first != nullptr && !then.of_input && !are_same(made.before, made.after);
       for (Case& c : made.before) c.guard.clear();  // the input's own: the names say it
       all.push_back(std::move(made));
     }

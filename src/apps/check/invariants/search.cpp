@@ -161,8 +161,11 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     used.work += found.work;
     rest_on(found, made);
     const std::set<std::string> wrong = refuted(found);
-    if (std::erase_if(kept, [&](const Candidate& c) { return is_among(c.text(), wrong); }) == 0)
-      break;
+    if (std::erase_if(kept, [&](const Candidate& c) { return is_among(c.text(), wrong); }) > 0)
+      continue;
+    // A method that was not explored to its bounds may break any of the candidates.
+    if (found.is_stopped) return made;
+    break;
   }
   if (!std::ranges::all_of(kept, &Candidate::is_own)) {
     made.verdict = std::max(made.verdict, report::Verdict::inconclusive);
