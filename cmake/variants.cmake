@@ -1,5 +1,6 @@
 # Further builds of the modules for the tests, beside the release binary and in the same build folder.
 #
+#   release    the modules of the binary, as they are
 #   checked    the core with HS_DCHECK and libstdc++'s assertions; the other modules come from the release build
 #   sanitized  every module with those checks and the address and undefined-behaviour sanitizers
 #
@@ -29,7 +30,9 @@ endforeach()
 # Optimizing instrumented code takes longer than the tests spend in these modules. They come last on the link line, so
 # that the core keeps its optimized copies of inline functions.
 foreach(module IN LISTS HEAPSUM_ROOMS)
+  list(APPEND HEAPSUM_release_OBJECTS $<TARGET_OBJECTS:heapsum_${module}>)
   if(NOT module IN_LIST HEAPSUM_CORE)
+    list(APPEND HEAPSUM_checked_OBJECTS $<TARGET_OBJECTS:heapsum_${module}>)
     add_to_variant(sanitized ${module} -O0 -g1 ${HEAPSUM_SANITIZERS})
   endif()
 endforeach()

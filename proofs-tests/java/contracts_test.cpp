@@ -21,7 +21,8 @@ using Json = nlohmann::json;
 const std::string kExamples = "examples/contracts/";
 
 Json checked_contracts(const std::string& file, std::vector<std::string> more = {}) {
-  std::vector<std::string> words{"check", file, "--report", "json", "--k", "2", "--unwind", "5"};
+  std::vector<std::string> words{"check", file,       "--report", "json",       "--k",
+                                 "2",     "--unwind", "5",        "--max-work", "20000000"};
   words.insert(words.end(), more.begin(), more.end());
   const ToolRun run = heapsum(words);
   EXPECT_TRUE(run.exit_code == 0 || run.exit_code == 5 || run.exit_code == 10) << file << run.err;
@@ -92,21 +93,29 @@ bool is_found(const Json& found, const std::string& clause) {
   });
 }
 
-TEST(Contracts, EachSeededFaultIsAViolatedClauseOnAVirtualMachineToo) {
+class SeededFaults : public ::testing::TestWithParam<Variant> {};
+
+TEST_P(SeededFaults, AreViolatedClausesOnAVirtualMachineToo) {
   HS_NEEDS_JDK();
+  const Variant& v = GetParam();
+  const ScratchFolder folder;
+  const std::string file = folder.path(v.file + ".java");
+  write(file, seeded(v));
+  // Induction proves clauses, and finds no fault.
+  std::vector<std::string> options{"--induction", "off"};
+  if (!v.of_class.empty()) options.insert(options.end(), {"--class", v.of_class});
+  const Json found = checked_contracts(file, options);
+  for (const Fault& f : v.faults)
+    EXPECT_TRUE(is_found(found, f.clause))
+        << v.file << ": " << f.clause << found["defects"].dump(1) << found["unconfirmed"].dump(1);
+}
+
+INSTANTIATE_TEST_SUITE_P(Contracts, SeededFaults, ::testing::ValuesIn(variants()),
+                         [](const auto& v) { return v.param.file + std::to_string(v.index); });
+
+TEST(Contracts, HaveThirtySeededFaults) {
   std::size_t faults = 0;
-  for (const Variant& v : variants()) {
-    const ScratchFolder folder;
-    const std::string file = folder.path(v.file + ".java");
-    write(file, seeded(v));
-    const Json found = checked_contracts(
-        file, v.of_class.empty() ? std::vector<std::string>{}
-                                 : std::vector<std::string>{"--class", v.of_class});
-    for (const Fault& f : v.faults)
-      EXPECT_TRUE(is_found(found, f.clause))
-          << v.file << ": " << f.clause << found["defects"].dump(1) << found["unconfirmed"].dump(1);
-    faults += v.faults.size();
-  }
+  for (const Variant& v : variants()) faults += v.faults.size();
   EXPECT_GE(faults, 30u);
 }
 

@@ -214,7 +214,7 @@ TEST(AssumeMethod, ComplaintsSayWhatIsWrong) {
             std::string::npos);
   EXPECT_NE(complaint("Tree.find").find("Tree.find is no method that could be assumed"),
             std::string::npos);
-  EXPECT_NE(complaint("is-ordered").find("no method"), std::string::npos);
+  EXPECT_NE(complaint("is-orderly").find("no method"), std::string::npos);
   const ToolRun none = heapsum({"run", "examples/trees/bst.javalite", "--entry",
                                 "Node.ordered-between", "--assume-method", "Tree.is-ordered"});
   EXPECT_NE(none.err.find("no argument of Node.ordered-between is one of class Tree"),

@@ -23,12 +23,15 @@ using semantics::PolicyName;
 constexpr std::uint64_t kMostSteps = 20'000;       // of a program, under one policy
 constexpr std::size_t kMostFormulas = 5000;        // those beyond take minutes to ask about
 constexpr std::uint64_t kNoLimit = 1'000'000'000;  // of a stretch
+// Both machines must agree whatever the solver answers, so a hard query may as well stay unanswered.
+constexpr unsigned kEffort = 100;
 
 /// A machine and the states that it has still to follow.
 class Walker {
  public:
   Walker(const syntax::Program& program, PolicyName policy, const semantics::Bounds& bounds)
-      : solver_(solver::make_chain(terms, {})), machine(program, policy, bounds, terms, *solver_) {
+      : solver_(solver::make_chain(terms, {.limits = {.effort = kEffort, .deadline = {}}})),
+        machine(program, policy, bounds, terms, *solver_) {
     if (policy == PolicyName::concrete) {
       waiting.push_back(machine.start(semantics::default_input_heap(program)));
     } else {

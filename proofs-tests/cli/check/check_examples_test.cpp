@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of docs/check.md: heapsum check on every file of examples/, its verdict and what it finds.
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -59,11 +60,19 @@ std::string defects(const Json& checked) {
   return text.empty() ? "none" : text;
 }
 
+std::string name_of(std::string text) {
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+  return text;
+}
+
 void expect(const Row& row, const std::string& merge) {
   SCOPED_TRACE(row.file + " " + row.flags + " --merge " + merge);
   std::vector<std::string> words{"check", "examples/" + row.file, "--report", "json", "--merge",
                                  merge};
   if (row.flags.find("--k ") == std::string::npos) words.insert(words.end(), {"--k", "2"});
+  if (row.flags.find("--max-work ") == std::string::npos)
+    words.insert(words.end(), {"--max-work", "60000000"});
   std::istringstream flags(row.flags);
   for (std::string word; flags >> word;) words.push_back(word);
   const ToolRun run = heapsum(words);
@@ -74,10 +83,17 @@ void expect(const Row& row, const std::string& merge) {
   EXPECT_TRUE(checked["unconfirmed"].empty()) << checked["unconfirmed"].dump(1);
 }
 
-TEST(CheckExamples, GiveWhatIsDocumented) {
-  for (const Row& row : documented())
-    if (!row.file.ends_with(".java") || !jdk_home().empty()) expect(row, "none");
+class CheckExample : public ::testing::TestWithParam<Row> {};
+
+TEST_P(CheckExample, GivesWhatIsDocumented) {
+  if (GetParam().file.ends_with(".java")) {
+    HS_NEEDS_JDK();
+  }
+  expect(GetParam(), "none");
 }
+
+INSTANTIATE_TEST_SUITE_P(Table, CheckExample, ::testing::ValuesIn(documented()),
+                         [](const auto& row) { return name_of(row.param.file + row.param.flags); });
 
 /// But for calls by contract, which do not go with it.
 TEST(CheckExamples, GiveTheSameWhereStatesAreJoined) {
