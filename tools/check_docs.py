@@ -1,10 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Documents tell the truth about the tree: links resolve, files that are named exist, commands stand where the documents'
-test runs them, sources say their licence."""
+test runs them, sources say their licence, the manual has no retired words."""
 import pathlib
 import re
 import sys
+
+sys.dont_write_bytecode = True  # nothing is written into the sources
+from retired_words import retired_words  # noqa: E402
 
 root = pathlib.Path(sys.argv[1])
 documents = [root / "README.md", root / "CHANGELOG.md", *sorted((root / "docs").rglob("*.md")),
@@ -52,6 +55,10 @@ for document in filter(pathlib.Path.exists, documents):
     for named in re.findall(rf"`((?:{ROOMS})/[\w./-]+)`", text):
         if not (root / named).exists() and not (document.parent / named).exists():
             complaints.append(f"{document.relative_to(root)}: error: `{named}` does not exist")
+for page in [root / "README.md", root / "CHANGELOG.md", root / "examples/README.md", *sorted((root / "docs").rglob("*.md"))]:
+    if page.exists() and page.name != "rule-book.md":  # generated from the code's comments
+        for line, message in sorted(retired_words(page.read_text())):
+            complaints.append(f"{page.relative_to(root)}:{line}: error: {message}")
 for file in sorted(f for room in ROOMS.split("|") for f in (root / room).rglob("*.?pp")):
     if not file.read_text().startswith("// SPDX-License-Identifier: Apache-2.0\n"):
         complaints.append(f"{file.relative_to(root)}:1: error: no SPDX line")

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Measures six methods of the JDK from any receiver, by each policy at k 1 to 3, and writes the table into docs/java.md.
+"""Measures six methods of the JDK from any receiver, by each policy at k 1 to 3, and writes the table into docs/benchmarks.md.
 
 jdk_table.py ROOT [--binary FILE] [--jobs N]
 """
@@ -43,5 +43,5 @@ def row(of, entry, k):
 with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
     rows = [pool.submit(row, of, entry, k) for of, entry in METHODS for k in (1, 2, 3)]
 table = f"| method | k | {' | '.join(MODES)} |\n" + "|---" * (len(MODES) + 2) + "|\n" + "".join(r.result() for r in rows)
-page = options.root / "docs/java.md"
+page = options.root / "docs/benchmarks.md"
 page.write_text(re.sub(r"(?s)(?<=<!-- jdk_table.py begin -->\n).*(?=<!-- jdk_table.py end -->)", table, page.read_text()))

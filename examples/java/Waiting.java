@@ -1,4 +1,4 @@
-// A queue of numbers with a fault, for the tutorial of docs/java.md.
+// A queue of numbers with a fault, for docs/tutorial.md.
 //   heapsum check examples/java/Waiting.java --assume-method repOK --dot out
 class Waiting {
   static class Node {

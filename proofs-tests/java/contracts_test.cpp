@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The classes of examples/contracts with their contracts in JML: each seeded fault is found as a violated clause that a virtual machine
-// violates too (that nothing fails without faults is a row of docs/check.md). Then: what is said of clauses that are wrong.
+// violates too (that nothing fails without faults is a row of cli/check/examples.md). Then: what is said of clauses that are wrong.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>

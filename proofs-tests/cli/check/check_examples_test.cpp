@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of docs/check.md: heapsum check on every file of examples/, its verdict and what it finds.
+// The table of examples.md: heapsum check on every file of examples/, its verdict and what it finds.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -39,7 +39,7 @@ std::vector<std::string> cells(const std::string& line) {
 
 std::vector<Row> documented() {
   std::vector<Row> rows;
-  std::ifstream in(root() / "docs/check.md");
+  std::ifstream in(root() / "proofs-tests/cli/check/examples.md");
   std::string line;
   while (std::getline(in, line) && line.rfind("| file | checked |", 0) != 0) continue;
   std::getline(in, line);
