@@ -14,8 +14,8 @@
 #include "generate/program_generator.hpp"
 #include "generate/program_outline.hpp"
 
-namespace heapsum::testing {
-namespace notations_test {
+namespace heapsum::testing::notations_test {
+namespace {
 
 using syntax::Notation;
 
@@ -61,5 +61,5 @@ RC_GTEST_PROP(Notations, AProgramWithExtensionsIsTheSameTreeInBoth, ()) {
   RC_ASSERT(outline(read_back(program, Notation::thesis)) == outline(program));
 }
 
-}  // namespace notations_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::notations_test

@@ -3,7 +3,7 @@
 """Lints the files that the first release did not have: clang-tidy, flake8, mypy (outside the tests) and shellcheck.
 
 A file that git recognises as a moved file of that release is not new. clang-tidy spends most of its time in library
-headers, so the new files that the build compiles as one unit are linted as one unit.
+headers, so the new files that the build compiles as one unit are linted as one unit, and so are all new tests.
 """
 import argparse
 import json
@@ -74,7 +74,9 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     chosen: dict[int, Unit] = {}
     for file in files:
         unit = nearest(units, file)
-        chosen.setdefault(id(unit), Unit(unit.flags)).files.append(file)
+        group = chosen.setdefault(0 if file.is_relative_to(ROOT / "proofs-tests") else id(unit), Unit([]))
+        group.flags = list(dict.fromkeys(group.flags + unit.flags))
+        group.files.append(file)
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     commands = []

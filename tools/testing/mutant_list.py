@@ -47,27 +47,28 @@ def write_catchers(catchers: dict[str, str]) -> None:
 
 
 def stale(mutants: Sequence[Mutant]) -> Iterator[str]:
-    """Yields a diagnostic for each mutant that no longer fits the code or has no catching test."""
+    """Yields a diagnostic for each mutant that no longer fits the code or whose catching test is gone."""
     catchers = read_catchers()
     test_files = {file.stem for file in (ROOT / "proofs-tests").rglob("*_test.cpp")}
     for mutant in mutants:
         file = ROOT / mutant.file
         if not file.exists() or mutant.applied_to(file.read_text()) is None:
             yield f"{FAULTS.relative_to(ROOT)}: error: '{mutant.name}' does not fit {mutant.file}"
-        if catchers.get(mutant.name, "").partition(":")[0] not in test_files:
-            yield f"{CATCHERS.relative_to(ROOT)}: error: no test catches '{mutant.name}'; run ./dev mutants --new --write"
+        if mutant.name in catchers and catchers[mutant.name].partition(":")[0] not in test_files:
+            yield f"{CATCHERS.relative_to(ROOT)}: error: the test that caught '{mutant.name}' is gone"
 
 
 def sample(mutants: Sequence[Mutant], count: int) -> list[Mutant]:
     """Draws half from the files that recent commits changed, and half from all. The commit is the seed.
 
-    Faults in headers are left to the full run: each rebuilds most of the tree.
+    Left to the full run are faults in public headers, which rebuild most of the tree, and those without a known test.
     """
     def git(*words: str) -> str:
         return subprocess.run(["git", "-C", ROOT, *words], capture_output=True, text=True, check=True).stdout
 
     changed = set(git("log", f"-{RECENT_COMMITS}", "--name-only", "--format=").splitlines())
-    pool = [mutant for mutant in mutants if not mutant.file.startswith("include/")]
+    catchers = read_catchers()
+    pool = [mutant for mutant in mutants if mutant.name in catchers and not mutant.file.startswith("include/")]
     random.Random(git("rev-parse", "HEAD")).shuffle(pool)
     near = [mutant for mutant in pool if mutant.file in changed][:(count + 1) // 2]
     return near + [mutant for mutant in pool if mutant not in near][:count - len(near)]

@@ -9,6 +9,7 @@ unchanged tree, whose tests must be built. The copy stays in build/mutants, so t
 import argparse
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -123,7 +124,7 @@ def examine(mutant: Mutant, mutants: Sequence[Mutant], options: argparse.Namespa
         if errors := build_errors(options.jobs):
             print(f"{mutant.name}: does not build\n{errors}")
             return None
-        cases = {name: case for name, case in cases_of(COPY).items() if name.startswith(options.cases)}
+        cases = {name: case for name, case in cases_of(COPY).items() if re.search(options.cases, name)}
         case = catcher(suspects(mutant, mutants, cases), cases_of(ROOT), options.jobs)
     finally:
         file.write_text(text)
@@ -133,12 +134,12 @@ def examine(mutant: Mutant, mutants: Sequence[Mutant], options: argparse.Namespa
 
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--only", default="", metavar="WORDS", help="mutants whose name or file contains this")
+    parser.add_argument("--only", default="", metavar="REGEX", help="mutants whose name or file matches")
     parser.add_argument("--new", action="store_true", help="mutants that no test is known to catch")
     parser.add_argument("--sample", type=int, metavar="N", help="N mutants, chosen by the commit and the files that changed")
-    parser.add_argument("--cases", default="", metavar="START", help="try only the cases whose name begins so")
+    parser.add_argument("--cases", default="", metavar="REGEX", help="try only the cases whose name matches")
     parser.add_argument("--write", action="store_true", help="record the catching cases in caught.tsv")
-    parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits and has a test")
+    parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits the code")
     parser.add_argument("--jobs", type=int, default=1)
     return parser.parse_args()
 
@@ -148,10 +149,11 @@ def main() -> int:
     mutants = list(read_mutants())
     if options.check:
         diagnostics = list(stale(mutants))
-        print("\n".join(diagnostics) or f"mutants: all {len(mutants)} fit the code and have a test")
+        caught = len(read_catchers())
+        print("\n".join(diagnostics) or f"mutants: all {len(mutants)} fit the code; a test is known to catch {caught} of them")
         return 1 if diagnostics else 0
     known = read_catchers() if options.new else {}
-    chosen = [m for m in mutants if (options.only in m.name or options.only in m.file) and m.name not in known]
+    chosen = [m for m in mutants if re.search(options.only, f"{m.name}\n{m.file}") and m.name not in known]
     if options.sample:
         chosen = sample(chosen, options.sample)
     update_copy()

@@ -6,8 +6,8 @@
 
 #include "folder.hpp"
 
-namespace heapsum::testing {
-namespace racket_modules_test {
+namespace heapsum::testing::racket_modules_test {
+namespace {
 
 constexpr auto kLamp = R"(#lang racket
 (provide (all-defined-out))
@@ -134,5 +134,5 @@ TEST_F(RacketModules, SplicesThatDoubleAgainAndAgainAreRefused) {
   EXPECT_TRUE(ends(run(module), 2, "splices repeat more than 1000000 words and lists"));
 }
 
-}  // namespace racket_modules_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::racket_modules_test

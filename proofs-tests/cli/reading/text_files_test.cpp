@@ -7,8 +7,8 @@
 
 #include "folder.hpp"
 
-namespace heapsum::testing {
-namespace text_files_test {
+namespace heapsum::testing::text_files_test {
+namespace {
 
 struct Saved {
   std::string filter;  // a shell command from the clean file to the saved one
@@ -172,5 +172,5 @@ TEST(TextFiles, ASpecificationFileMayHaveAByteOrderMarkAndAnExtensionInCapitals)
                    "postcondition failure"));
 }
 
-}  // namespace text_files_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::text_files_test

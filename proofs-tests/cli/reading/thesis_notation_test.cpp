@@ -2,12 +2,13 @@
 // The notation of the thesis, and programs that rely on its model having no types.
 #include <string>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "folder.hpp"
 
-namespace heapsum::testing {
-namespace thesis_notation_test {
+namespace heapsum::testing::thesis_notation_test {
+namespace {
 
 ToolRun on(const std::string& program, const std::string& command) {
   const InputFolder folder;
@@ -190,9 +191,9 @@ TEST(UntypedPrograms, AnAccessToWhatIsNotAnObjectEndsThePath) {
 TEST(UntypedPrograms, AVariableAfterItsScopeEndsOnlyThePathsThatReachIt) {
   const std::string ended = "(begin (var Cat c := null in c)\n(if ";
   EXPECT_TRUE(ends(concretely(ended + "false (c == null) else true))"), 0, "returned true"));
-  for (const std::string use : {"c", "(c := null)", "(c $ fed := true)"})
-    EXPECT_TRUE(
-        ends(concretely(ended + "true " + use + " else true))"), 0, "null dereference at 7:10"))
+  for (const char* use : {"c", "(c := null)", "(c $ fed := true)"})
+    EXPECT_TRUE(ends(concretely(fmt::format("{}true {} else true))", ended, use)), 0,
+                     "null dereference at 7:10"))
         << use;
   EXPECT_TRUE(ends(concretely(ended + "true d else true))"), 2, "no variable 'd'"));
 }
@@ -232,5 +233,5 @@ TEST(BareMethodNames, OneThatSeveralClassesHaveOrNoneIsRefused) {
   EXPECT_TRUE(ends(on(kTwoClasses, "run --assume-method none"), 2, "no method none to assume"));
 }
 
-}  // namespace thesis_notation_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::thesis_notation_test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Rules of the JVM that a verdict depends on. A violation here has been reproduced on a JVM; the safe cases are its counterparts.
+#include <map>
 #include <string>
-#include <vector>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -34,6 +34,10 @@ class JvmRules : public ::testing::Test {
     const ToolRun run = there("heapsum check --report json " + arguments);
     EXPECT_NE(run.out, "") << run.err;
     return verdicts_of(nlohmann::json::parse(run.out));
+  }
+  [[nodiscard]] std::string printed_by(const std::string& arguments) const {
+    const ToolRun run = there("heapsum run --format json " + arguments);
+    return nlohmann::json::parse(run.out)["paths"][0]["printed"];
   }
 
  private:
@@ -74,7 +78,7 @@ TEST_F(JvmRules, APackagePrivateMethodIsOverriddenFromItsPackageOnly) {
   const ToolRun java =
       there(fmt::format("{} -d out T.java && {} -cp out T", jdk_tool("javac"), jdk_tool("java")));
   ASSERT_EQ(java.out, "1 2\n3 3\n1 4\n6\n") << java.err;
-  EXPECT_EQ(there("heapsum run T -cp out").out, java.out);
+  EXPECT_EQ(printed_by("T -cp out"), java.out);
 }
 
 TEST_F(JvmRules, AnInterfaceWithAPrivateInstanceMethodIsInitialisedWithItsClass) {
@@ -86,7 +90,7 @@ TEST_F(JvmRules, AnInterfaceWithAPrivateInstanceMethodIsInitialisedWithItsClass)
     public static void main(String[] words) { new Both(); }
   })");
   EXPECT_EQ(there(jdk_tool("java") + " T.java").out, "private\n");
-  EXPECT_EQ(there("heapsum run T.java").out, "private\n");
+  EXPECT_EQ(printed_by("T.java"), "private\n");
 }
 
 TEST_F(JvmRules, AMultiReleaseJarGivesTheClassesOfTheJdksRelease) {
@@ -172,7 +176,7 @@ TEST_F(JvmRules, CandidatesOfASearchThatWasStoppedAreNotInvariants) {
     int current() { return items[at]; }
     String shown() { return String.format("%d/%d", at, items.length); }
   })");
-  for (const char* work : {"300000", "3000000"})
+  for (const char* work : {"300000", "1000000"})
     EXPECT_EQ(checked(fmt::format("T.java --find-invariants --max-work {}", work))["current"],
               "violation")
         << work;

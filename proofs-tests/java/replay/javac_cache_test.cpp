@@ -12,8 +12,8 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
-namespace javac_cache_test {
+namespace heapsum::testing::javac_cache_test {
+namespace {
 
 namespace fs = std::filesystem;
 
@@ -211,5 +211,5 @@ TEST_F(JavacCache, AFolderNamedJavaOnPathIsNotTakenForTheJdk) {
   EXPECT_TRUE(says(run, "division by zero")) << run.err;
 }
 
-}  // namespace javac_cache_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::javac_cache_test

@@ -11,8 +11,8 @@
 
 #include "java/java_tests.hpp"
 
-namespace heapsum::testing {
-namespace replay_helper_test {
+namespace heapsum::testing::replay_helper_test {
+namespace {
 
 namespace fs = std::filesystem;
 
@@ -115,5 +115,5 @@ TEST_F(ReplayHelper, AReplayedProgramCanWriteNeitherToTheCacheNorToTheHelper) {
   EXPECT_FALSE(fs::exists(cache + "/heapsum/planted"));
 }
 
-}  // namespace replay_helper_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::replay_helper_test

@@ -7,8 +7,8 @@
 #include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
-namespace heapsum::testing {
-namespace shipped_java_test {
+namespace heapsum::testing::shipped_java_test {
+namespace {
 
 TEST(ShippedJava, JavacLintFindsNothing) {
   HS_NEEDS_JDK();
@@ -28,5 +28,5 @@ TEST(ShippedJava, JavacLintFindsNothing) {
     EXPECT_FALSE(bytes_of_file(classes.path(name)).empty()) << name;
 }
 
-}  // namespace shipped_java_test
-}  // namespace heapsum::testing
+}  // namespace
+}  // namespace heapsum::testing::shipped_java_test

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/apps/effects/effects.hpp>
 
+#include <set>
+#include <string>
 #include <utility>
 
+#include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/task/desk.hpp>
@@ -21,6 +24,17 @@ report::HeapPicture at_start(const Config& ended, task::Desk& desk) {
   return desk.describe(start).heap;
 }
 
+/// Desk::describe removes the cases that the path rules out, and with them the mark of references that were only read.
+void mark_unwritten(report::HeapPicture& settled, const report::HeapPicture& unsettled) {
+  std::set<std::pair<std::string, std::string>> unwritten;
+  for (const report::ObjectPicture& object : unsettled.objects)
+    for (const report::FieldPicture& field : object.fields)
+      if (field.of_input) unwritten.emplace(object.name, field.name);
+  for (report::ObjectPicture& object : settled.objects)
+    for (report::FieldPicture& field : object.fields)
+      field.of_input = unwritten.contains({object.name, field.name});
+}
+
 }  // namespace
 
 report::EffectsFindings found(programs::Target target, const Settings& settings,
@@ -34,6 +48,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
       .paths = {},
       .tail = {}};
   std::uint64_t number = 0;
+  report::DescribedPlaces places(task.program());
   task::Hooks hooks;
   hooks.on_progress = on_progress;
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {
@@ -41,6 +56,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
     if (ended.outcome().kind == semantics::OutcomeKind::excluded) return;
     report::PathFinding path = desk.describe(ended);
     path.number = number;
+    mark_unwritten(path.heap, report::describe(places, desk.terms(), number, ended).heap);
     made.paths.push_back(report::effects(at_start(ended, desk), std::move(path)));
   };
   made.tail = task::explored(task, {}, hooks);
