@@ -1,0 +1,132 @@
+(* SPDX-License-Identifier: Apache-2.0 *)
+(** Invariants of the lazy policy. *)
+From Heapsum Require Export Representation Formulas Runs.
+
+Section LazyStores.
+  Context (sat : guard -> bool) (Hsat : decides sat) (p : program) (limits : bounds).
+  Notation lazy := (lazy sat p limits).
+
+  Lemma sat_symbols_decides f : sat_symbols sat f = true <-> exists v, eval (bit v) f = true.
+  Proof.
+    unfold sat_symbols; rewrite (Hsat _); unfold holds.
+    split; intros [v H]; exists v; rewrite <- H; [symmetry|]; now apply eval_substitute.
+  Qed.
+
+  (** Initialising (l, f) may pick t, and then discovers [new]. *)
+  Definition offers (s : lazy_store) l f (t : location) (new : list location) :=
+    (t = Null /\ new = []) \/ (In t (discovered s) /\ has_type f t = true /\ new = []) \/
+    (t = Input l f /\ has_room limits l f = true /\ new = [t]).
+
+  Lemma in_initialise s l f x : In x (lazy_initialise limits s l f) <-> exists t new, offers s l f t new /\ x = choose s (l, f) t new.
+  Proof.
+    unfold lazy_initialise, lazy_initialise_null, lazy_initialise_alias, lazy_initialise_new, offers.
+    fold (has_room limits l f); rewrite !in_app_iff, in_map_iff; split.
+    - intros [[<- | []] | [(t & <- & I) | I]].
+      + exists Null, []; auto.
+      + apply filter_In in I; exists t, []; tauto.
+      + destruct (has_room limits l f); [destruct I as [<- | []] | easy]. exists (Input l f), [Input l f]; tauto.
+    - intros (t & new & [[-> ->] | [(? & ? & ->) | (-> & -> & ->)]] & ->); simpl; auto.
+      right; left; exists t; rewrite filter_In; auto.
+  Qed.
+
+  Lemma lazy_keeps (I : lazy_store -> Prop) :
+    (forall s b c x, I s -> In (c, x) (sides (sat_symbols sat) (condition s) b) -> I (with_condition s c)) ->
+    (forall s l f t new, I s -> fields s (l, f) = None -> I (fst (choose s (l, f) t new))) ->
+    (forall s l f v, I s -> I (lazy_write s l f v)) -> keeps lazy I.
+  Proof.
+    intros Hd Hc Hw; split; [|split]; simpl; auto.
+    - intros s b x Hs H; apply in_map_iff in H as ([c y] & <- & H); simpl; eauto.
+    - intros s l f x Hs; unfold lazy_read; destruct (field_class f), (fields s (l, f)) eqn:E; try (now intros [<- | []]).
+      intros H; apply in_map_iff in H as (y & <- & H); apply in_initialise in H as (t & new & _ & ->); now apply Hc.
+  Qed.
+
+  (** A later store says all that an earlier one says. *)
+  Definition refines (s t : lazy_store) :=
+    incl (discovered s) (discovered t) /\ incl (choices s) (choices t) /\
+    forall b, eval b (condition t) = true -> eval b (condition s) = true.
+
+  Lemma refines_refl s : refines s s.
+  Proof. repeat split; auto using incl_refl. Qed.
+
+  Lemma keeps_refines s0 : keeps lazy (refines s0).
+  Proof.
+    apply lazy_keeps; unfold refines; simpl.
+    - intros s b c x (? & ? & ?) I; repeat split; eauto using sides_stronger.
+    - intros s l f t new (? & ? & ?) _; auto using incl_appl, incl_tl.
+    - now intros s l f [].
+  Qed.
+
+  Lemma refines_there s t l : refines s t -> there s l -> there t l.
+  Proof. intros [H _] [|]; [left | right]; auto. Qed.
+  Lemma refines_holds s t v : refines s t -> lazy_holds v t -> lazy_holds v s.
+  Proof. intros (_ & ? & ?) []; split; auto. Qed.
+
+  (** A choice is made once, so no lazy path is contradictory. *)
+  Definition consistent (s : lazy_store) := (exists v, lazy_holds v s) /\ forall u l, In (u, l) (choices s) -> fields s u <> None.
+
+  Lemma keeps_consistent : keeps lazy consistent.
+  Proof.
+    apply lazy_keeps; unfold consistent, lazy_holds; simpl.
+    - intros s b c x [(v & H & C) F] I; split; auto.
+      destruct (sides_satisfiable _ bit sat_symbols_decides _ _ _ _ I) as [w W]; eauto.
+      now exists (Valuation (pick v) (bit w)).
+    - intros s l f t new [(v & H & C) F] N; split.
+      + exists (Valuation (put (pick v) (l, f) t) (bit v)); split; auto; simpl.
+        intros u m [[= <- <-] | I]; [apply put_same|]. rewrite put_other; auto. intros ->; now apply F in I.
+      + intros u m I; unfold put; destruct (place_eq u (l, f)); [easy|]. destruct I; [congruence | eauto].
+    - intros s l f [t | b] [? F]; split; auto; simpl. intros u m I; unfold put; destruct (place_eq u (l, f)); [easy | eauto].
+  Qed.
+
+  Lemma reachable_consistent a : reachable lazy p limits a -> consistent (store a).
+  Proof.
+    apply leads_keeps; [apply keeps_consistent|]. split; [|easy]. now exists (Valuation (fun _ => Null) (fun _ => false)).
+  Qed.
+
+  Lemma there_proper s l : closed s -> there s l -> l <> Uninitialised.
+  Proof. intros C [H | H] ->; [easy | now apply C in H]. Qed.
+
+  Lemma there_choose s u t new l : there (fst (choose s u t new)) l <-> there s l \/ In l new.
+  Proof. unfold there; simpl; rewrite in_app_iff; tauto. Qed.
+
+  Lemma offered_there s l f t new : offers s l f t new -> there (fst (choose s (l, f) t new)) t.
+  Proof. intros H; apply there_choose; unfold there; destruct H as [[-> _] | [[? _] | (_ & _ & ->)]]; simpl; auto. Qed.
+
+  Lemma offered_new s l f t new x : offers s l f t new -> In x new -> x = Input l f /\ t = x /\ has_room limits l f = true.
+  Proof. intros [[_ ->] | [(_ & _ & ->) | (-> & ? & ->)]]; simpl; intuition congruence. Qed.
+
+  Lemma undiscovered s l f : closed s -> fields s (l, f) = None -> ~ there s (Input l f).
+  Proof. intros C N [H | H]; [easy | now apply C in H]. Qed.
+
+  Lemma absent_fields s l f : closed s -> ~ there s l -> fields s (l, f) = None.
+  Proof. intros C N; destruct (fields s (l, f)) eqn:E; auto. destruct N; apply (closed_holders _ C l f); congruence. Qed.
+
+  Lemma closed_choose s l f t new : closed s -> there s l -> offers s l f t new -> closed (fst (choose s (l, f) t new)).
+  Proof.
+    intros [C1 C2 C3 C4] T O; split.
+    - intros u m H; simpl in H; unfold put in H; destruct (place_eq u (l, f)).
+      + injection H as <-; now apply offered_there.
+      + apply there_choose; eauto.
+    - intros m g H; apply there_choose; left; simpl in H; unfold put in H.
+      destruct (place_eq (m, g) (l, f)) as [[= -> ->] |]; eauto.
+    - intros m g H; simpl in *; unfold put; destruct (place_eq (m, g) (l, f)); [easy|].
+      apply in_app_or in H as [H | H]; auto. destruct (offered_new _ _ _ _ _ _ O H); congruence.
+    - intros H; apply in_app_or in H as [H | H]; auto. now destruct (offered_new _ _ _ _ _ _ O H).
+  Qed.
+
+  Lemma closed_write s l f t : closed s -> there s l -> there s t -> closed (lazy_write s l f (Ref t)).
+  Proof.
+    intros [C1 C2 C3 C4] L T; split; unfold there in *; simpl; auto; unfold put.
+    - intros u m; destruct (place_eq u (l, f)); [now intros [= <-] | eauto].
+    - intros m g; destruct (place_eq (m, g) (l, f)) as [[= -> ->] |]; eauto.
+    - intros m g; destruct (place_eq (m, g) (l, f)); [easy | auto].
+  Qed.
+
+  Lemma closed_initial : closed (initial lazy).
+  Proof.
+    split; unfold there; simpl.
+    - intros u l; destruct (is_allocated (fst u)); [intros [= <-]; auto | easy].
+    - intros l f; destruct l; simpl; tauto.
+    - now intros l f [|].
+    - now intros [|].
+  Qed.
+End LazyStores.
