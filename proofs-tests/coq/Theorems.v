@@ -2,7 +2,7 @@
 (** The theorems. They hold for every program, well-typed or not, all bounds, and any number of steps.
     Every term in a statement is defined in model/; the relations are in model/Representation.v. *)
 From Heapsum Require Import Representation Solver Programs.
-From Heapsum Require Solving Bisimulation Examples.
+From Heapsum Require Solving Bisimulation Exactness Examples.
 
 Section Theorems.
   Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
@@ -47,6 +47,22 @@ Section Theorems.
   (** Corollary 12: each control flow has exactly one final summary state. *)
   Theorem one_final_state_per_flow : forall d, has_flow lazy p limits d -> exists! b, final summary p limits b /\ decisions b = d.
   Proof. exact (Bisimulation.one_final_state sat sat_is_right p limits). Qed.
+
+  (** Exactness: a well-typed input within the bound k, on which the concrete run ends, satisfies a final summary path. *)
+  Theorem exactness_some_path : forall input c,
+    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    exists b, final summary p limits b /\ satisfies input b.
+  Proof. exact (Exactness.exact_complete sat sat_is_right p limits). Qed.
+
+  (** No input satisfies two final summary paths. *)
+  Theorem exactness_one_path : forall input a b,
+    final summary p limits a -> final summary p limits b -> satisfies input a -> satisfies input b -> a = b.
+  Proof. exact (Exactness.exact_unique sat sat_is_right p limits). Qed.
+
+  (** The concrete run of an input has the decisions, the outcome, the value and the final heap of the path that it satisfies. *)
+  Theorem exactness_same_result : forall input b v, final summary p limits b -> satisfies_by input v (store b) ->
+    exists c, final (concrete input) p limits c /\ same_result input v b c.
+  Proof. exact (Exactness.exact_sound sat sat_is_right p limits). Qed.
 End Theorems.
 
 (** The procedure [solve] meets the specification of a solver. *)
@@ -61,3 +77,8 @@ Proof. exact Examples.published_has_another_flow. Qed.
 (** Figure 1 has 4 flows at k = 1 and 10 at k = 2, not counting the paths that --unwind cuts. *)
 Theorem figure_1_flows : complete_paths (summary solve figure_1) 1 = Some 4 /\ complete_paths (summary solve figure_1) 2 = Some 10.
 Proof. exact Examples.figure_1_counts. Qed.
+
+(** A list of one node meets the hypotheses of exactness at k = 1. *)
+Theorem one_node_is_an_input :
+  well_typed one_node /\ within one_node 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
+Proof. exact Examples.one_node_is_admitted. Qed.

@@ -1,6 +1,6 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
 (** The programs of the examples in Theorems.v. *)
-From Heapsum Require Export Machine.
+From Heapsum Require Export Concrete.
 
 (** Figure 1 of the paper with two calls of contains, as in proofs-tests/papers/ehs_linked_list_test.cpp.
     The classes are Data (0), LLNode (1) and LinkedList (2). *)
@@ -16,6 +16,9 @@ Definition figure_1 : program :=
   let call i := Invoke (Var 0) 0 [ReadField (Var 0) head; ReadField (Var 0) (data i)] in
   let run := If (call 0) (If (call 1) (BoolLiteral true) (BoolLiteral false)) (BoolLiteral false) in
   Program [contains; run] 1 2 [].
+
+(** An input of figure 1: this.head is a node, and every other reference is null. *)
+Definition one_node : heap := Heap (put (fun _ => Null) (Given 2 0, Field 2 (Some 1)) (Given 1 1)) (fun _ => false).
 
 (** The number of paths of figure 1 that are not cut, with --k and --unwind both k. *)
 Definition complete_paths {R B S} (P : bounds -> policy R B S) (k : nat) : option nat :=

@@ -1,0 +1,205 @@
+(* SPDX-License-Identifier: Apache-2.0 *)
+(** The lazy policy against the concrete one. With the bisimulation this gives exactness. *)
+From Heapsum Require Export Bisimulation.
+
+Section Exactness.
+  Context (sat : guard -> bool) (Hsat : decides sat) (p : program) (limits : bounds) (input : heap).
+  Notation lazy := (lazy sat p limits).
+  Notation summary := (summary sat p limits).
+  Notation at_ := (object_at input).
+  Notation h0 := (initial (concrete input)).
+
+  Definition fits (s : lazy_store) :=
+    eval (bit_at input) (condition s) = true /\ (forall l f t, In ((l, f), t) (choices s) -> at_ t = at_ (Input l f)) /\
+    forall a b, there s a -> there s b -> at_ a = at_ b -> a = b.
+  Definition admitted := well_typed input /\ within input (bound_k limits).
+
+  Record heaps_match (s : lazy_store) (h : heap) : Prop := {
+    h_closed : closed s;
+    h_fits : fits s;
+    h_routes : forall l, there s l -> l <> Null -> NoDup (Null :: map at_ (route l)) /\ forall x, In x (route l) -> there s x;
+    h_fields : forall l f, there s l -> references h (at_ l, f) = at_ (match fields s (l, f) with Some t => t | None => Input l f end);
+    h_terms : forall l f, there s l -> eval (bit_at input) (terms s (l, f)) = booleans h (at_ l, f);
+    h_absent : forall l f, ~ there s l -> terms s (l, f) = Atom (l, f);
+    h_rest : forall o f, (forall l, there s l -> at_ l <> o) -> references h (o, f) = references h0 (o, f) /\ booleans h (o, f) = booleans h0 (o, f)
+  }.
+
+  Lemma fits_earlier s t : refines s t -> fits t -> fits s.
+  Proof. intros L (A & B & C); pose proof L as (_ & ? & ?); split; [|split]; auto. intros; apply C; auto; now apply (refines_there s). Qed.
+
+  Lemma choose_refines s u t new : refines s (fst (choose s u t new)).
+  Proof. repeat split; simpl; auto using incl_appl, incl_tl, incl_refl. Qed.
+
+  Lemma choose_matches s h l f t new : heaps_match s h -> there s l -> l <> Null -> fields s (l, f) = None ->
+    offers limits s l f t new -> fits (fst (choose s (l, f) t new)) -> heaps_match (fst (choose s (l, f) t new)) h.
+  Proof.
+    intros M T N E O F; assert (C := h_closed _ _ M); assert (Up := fun x => refines_there _ _ x (choose_refines s (l, f) t new)).
+    assert (Cases : forall x, there (fst (choose s (l, f) t new)) x ->
+              there s x \/ (x = Input l f /\ ~ there s x /\ forall y, there s y -> at_ y <> at_ x)).
+    { intros x X; destruct (proj1 (there_choose _ _ _ _ _) X) as [| I]; auto; right.
+      destruct (offered_new _ _ _ _ _ _ _ O I) as [-> _]; assert (U := undiscovered s l f C E); repeat split; auto.
+      intros y Y Eq; apply F in Eq; auto. now subst. }
+    split; auto.
+    - now apply (closed_choose limits).
+    - intros x X Nx; destruct (Cases x X) as [Old | (-> & _ & New)]; [destruct (h_routes _ _ M x Old Nx); auto|].
+      destruct (h_routes _ _ M l T N) as [D All]; split; [|intros y [<- | Y]; auto].
+      change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
+      + intros [Z | Z]; auto. apply (New Null); auto. now left.
+      + intros Z; apply in_map_iff in Z as (y & Y & I); apply (New y); auto.
+    - intros x g X; cbn [choose fst fields]; unfold put; destruct (place_eq (x, g) (l, f)) as [[= -> ->] | _].
+      + rewrite (h_fields _ _ M l f T), E; symmetry; apply (proj1 (proj2 F)); now left.
+      + destruct (Cases x X) as [Old | (_ & U & New)]; [now apply (h_fields _ _ M)|]. rewrite (absent_fields s x g C U); apply (h_rest _ _ M _ g New).
+    - intros x g X; destruct (Cases x X) as [Old | (_ & U & New)]; [now apply (h_terms _ _ M)|].
+      cbn [choose fst terms]; rewrite (h_absent _ _ M x g U); symmetry; apply (h_rest _ _ M _ g New).
+    - intros x g X; apply (h_absent _ _ M); auto.
+    - intros o g X; apply (h_rest _ _ M); auto.
+  Qed.
+
+  Lemma typed_content l f : well_typed input ->
+    at_ (Input l f) = Null \/ exists c n, field_class f = Some c /\ at_ (Input l f) = Given c n.
+  Proof. intros W; simpl; destruct (is_allocated _); auto. Qed.
+
+  Lemma some_offer s h l f : admitted -> heaps_match s h -> there s l -> l <> Null ->
+    exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
+  Proof.
+    intros [W K] M T N; destruct (h_fits _ _ M) as (A & B & C).
+    assert (Fit : forall t new, at_ t = at_ (Input l f) ->
+              (forall x, In x new -> x = t /\ forall y, there s y -> at_ y <> at_ t) -> fits (fst (choose s (l, f) t new))).
+    { intros t new E New; split; [|split]; auto; [intros m g x [[= <- <- <-] | ?]; auto|].
+      intros a b X Y Eq; apply there_choose in X as [X | X], Y as [Y | Y]; auto;
+        try apply New in X as [-> X]; try apply New in Y as [-> Y]; auto; [now destruct (Y a) | now destruct (X b)]. }
+    destruct (typed_content l f W) as [E | (c & n & Cl & E)].
+    { exists Null, []; split; [now left | apply Fit; [auto | easy]]. }
+    destruct (in_dec location_eq (Given c n) (map at_ (discovered s))) as [I | I].
+    - apply in_map_iff in I as (a & Ea & I); exists a, []; split; [|apply Fit; [congruence | easy]].
+      right; left; repeat split; auto; unfold has_type; destruct (class_eq _ _) as [| []]; auto. rewrite Cl.
+      destruct a as [| | | | |m g]; try (simpl in *; congruence).
+      destruct (typed_content m g W) as [| (? & ? & ? & ?)]; cbn [input_class]; congruence.
+    - assert (New : forall y, there s y -> at_ y <> at_ (Input l f)).
+      { rewrite E; intros y [Y | Y] Eq; [now destruct y | apply I; rewrite <- Eq; now apply in_map]. }
+      exists (Input l f), [Input l f]; split; [|apply Fit; [auto | intros x [<- | []]; auto]].
+      right; right; repeat split; apply Nat.leb_le, K; destruct (h_routes _ _ M l T N) as [D All].
+      change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
+      + intros [Z | Z]; [congruence | auto].
+      + intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.
+  Qed.
+
+  Lemma put_at {A} s h (m : place -> A) l f x g y : heaps_match s h -> there s l -> there s x ->
+    put m (at_ l, f) y (at_ x, g) = if place_eq (x, g) (l, f) then y else m (at_ x, g).
+  Proof.
+    intros M L X; unfold put; destruct (place_eq (at_ x, g) _) as [[= E ->] |], (place_eq (x, _) _); try congruence.
+    apply (h_fits _ _ M) in E; auto; congruence.
+  Qed.
+
+  Lemma concrete_operations :
+    operations_match sat p limits (concrete input) (bit_at input) (fun l o => at_ l = o) (fun b => b) heaps_match fits (fun _ => admitted).
+  Proof.
+    assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (bit_at input)).
+    split; auto.
+    - now intros [].
+    - intros s h a b r q M A B <- <-; apply eq_true_iff_eq; simpl; rewrite !same_location_true.
+      split; [now apply (h_fits _ _ M) | congruence].
+    - intros s h b c M <-.
+      assert (Both : forall g, eval (bit_at input) g = true -> heaps_match (with_condition s g) h).
+      { intros g G; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
+      split.
+      + intros z I O; apply in_map_iff in I as ([g side] & <- & I); destruct O as [O _].
+        apply (sides_sound _ bit SS _ _ _ _ v) in I; auto. eexists; split; [now left | simpl; auto].
+      + intros z [<- | []] _; destruct (sides_complete _ bit SS (condition s) b v) as (g & J & G); [apply M|].
+        eexists; split; [apply in_map, J | simpl; auto].
+    - intros s h l r f M T <- N; cbn [read Lazy.lazy concrete]; unfold lazy_read, concrete_read.
+      destruct (field_class f); [|apply paired_one; split; auto; constructor; now apply (h_terms _ _ M)].
+      rewrite (h_fields _ _ M l f T); destruct (fields s (l, f)) eqn:E.
+      { apply paired_one; split; auto; constructor; split; auto. apply (closed_targets _ (h_closed _ _ M) _ _ E). }
+      split.
+      + intros z I F; apply in_map_iff in I as (y & <- & I); apply in_initialise in I as (t & new & O & ->).
+        eexists; split; [now left|]; split; [now apply choose_matches|].
+        constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
+      + intros z [<- | []] Ad; destruct (some_offer s h l f Ad M T N) as (t & new & O & F).
+        eexists; split; [apply in_map, in_initialise; eauto|]; split; [now apply choose_matches|].
+        constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
+    - intros s h l r f x y M T <- N [t o [Tt <-] | b c <-]; split; try (destruct M; assumption);
+        cbn [write Lazy.lazy concrete lazy_write concrete_write references booleans fields terms].
+      + apply closed_write; auto; apply M.
+      + intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
+      + intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
+      + destruct (h_closed _ _ M); now split.
+      + intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
+      + intros m g X; rewrite put_other; [now destruct M; auto|]. now intros [= -> ->].
+      + intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
+    - exact fits_earlier.
+    - intros s; split; [|split]; auto.
+  Qed.
+
+  Lemma initial_heaps : heaps_match (initial lazy) h0.
+  Proof.
+    assert (Root : forall l, there (initial lazy) l -> at_ l = l /\ route l = [l]) by (intros l [H | [<- | []]]; [now destruct l | easy]).
+    split; auto using closed_initial.
+    - split; [|split]; try easy. intros a b A B; now rewrite (proj1 (Root a A)), (proj1 (Root b B)).
+    - intros l T N; destruct (Root l T) as [E ->]; cbn [map]; rewrite E; split; [|now intros x [<- | []]].
+      repeat constructor; simpl; tauto.
+    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; simpl; now rewrite E, A.
+    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; unfold bit_at; simpl; now rewrite E, A.
+    - intros l f T; destruct l; auto. destruct T; now left.
+  Qed.
+
+  Lemma exact_sound b v : final summary p limits b -> satisfies_by input v (store b) ->
+    exists c, final (concrete input) p limits c /\ same_result input v b c.
+  Proof.
+    intros [Rb Eb] (D & H & Inj); destruct (summary_represents sat Hsat p limits b v Rb H) as (a & Ra & [_ Rep] & Ha).
+    destruct (Rep v Ha) as (M & Db & Regs); assert (Obj := same_objects _ _ _ M).
+    assert (Bits : forall g, eval (bit v) g = eval (bit_at input) g) by (intros g; apply eval_ext; intros []; apply D).
+    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl a Ra) as (c & Rc & W & Dc & Regc).
+    { destruct Ha as [A B]; split; [now rewrite <- Bits | split].
+      - intros l f t I; rewrite <- (B _ _ I); apply D.
+      - intros x y X Y; apply Inj; now apply Obj. }
+    exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
+    split; [congruence | | |].
+    - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.
+      destruct C as [| ? ? V | ? ? V |]; inversion C' as [| ? ? V' | ? ? V' |]; constructor;
+        (destruct V as [l ? [_ ?] |]; inversion V' as [? ? [_ ?] |]; constructor; [now exists l | congruence]).
+    - intros l f T; apply Obj in T; split; [rewrite <- (same_bits _ _ _ M), Bits; now apply (h_terms _ _ W)|].
+      exists (content (fields (store a) (l, f))); split; [now apply M|]. rewrite (h_fields _ _ W l f T); f_equal.
+      destruct (fields (store a) (l, f)) eqn:F; auto; cbn [content]. destruct (location_eq _ _) as [E |]; auto.
+      now destruct (there_proper _ _ (h_closed _ _ W) (closed_targets _ (h_closed _ _ W) _ _ F)).
+    - intros o f X; destruct (h_rest _ _ W o f) as [-> ->]; [intros l T; now apply X, Obj|].
+      destruct o; auto. destruct (X (Allocated n)); auto. apply Obj; now left.
+  Qed.
+
+  Lemma concrete_step a x y : In x (step (concrete input) p limits a) -> In y (step (concrete input) p limits a) -> x = y.
+  Proof.
+    unfold step; destruct (rule _ _ _ _) as [e|]; [|easy]. generalize (store a), (decisions a).
+    induction e; intros s d; simpl; try (intros [<- | []] [<- | []]; reflexivity). rewrite app_nil_r; destruct b; eauto.
+  Qed.
+
+  Lemma concrete_final x y : final (concrete input) p limits x -> final (concrete input) p limits y -> x = y.
+  Proof.
+    intros [X Ex] [Y Ey]; assert (L : leads (concrete input) p limits x y).
+    { clear Ex; induction X as [|t u _ IH I]; auto. apply leads_first in IH as [-> | (b & J & L)]; [now rewrite ended_stops in I|].
+      now rewrite (concrete_step _ _ _ I J). }
+    apply leads_first in L as [| (b & I & _)]; auto. now rewrite ended_stops in I.
+  Qed.
+
+  Lemma exact_unique a b : final summary p limits a -> final summary p limits b -> satisfies input a -> satisfies input b -> a = b.
+  Proof.
+    intros A B [v V] [w W]; destruct (exact_sound a v A V) as (c & C & [Dc _ _ _]), (exact_sound b w B W) as (d & D & [Dd _ _ _]).
+    apply (final_unique summary p limits (summary_forks sat p limits)); auto. now rewrite Dc, Dd, (concrete_final c d).
+  Qed.
+
+  Lemma exact_complete c : well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    exists b, final summary p limits b /\ satisfies input b.
+  Proof.
+    intros Ty K [Rc Ec].
+    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regc).
+    destruct (lazy_is_represented sat Hsat p limits a Ra) as (b & Rb & Rep), (h_fits _ _ W) as (A & B & Inj).
+    exists b; split; [split; auto; now rewrite <- (proj2 (represented_alike _ _ Rep)), (match_ended _ _ _ _ Regc)|].
+    destruct (reachable_consistent sat Hsat p limits a Ra) as [(w & _ & Once) _].
+    destruct (proj2 Rep (valuation_of input (store a))) as [M _].
+    { split; auto; intros u t I; simpl; destruct (find _ _) as [[x y] |] eqn:F.
+      - apply find_some in F as [J F]; simpl in *; destruct (place_eq x u) as [-> |]; [|easy]. now rewrite <- (Once _ _ I), (Once _ _ J).
+      - apply (find_none _ _ F) in I; simpl in I; now destruct (place_eq u u). }
+    exists (valuation_of input (store a)); split; [|split; [apply M | intros x y X Y; apply Inj; now apply M]].
+    intros l f; split; auto; cbn [pick valuation_of]; destruct (find _ _) as [[x y] |] eqn:F; auto.
+    apply find_some in F as [J F]; cbn [fst snd] in *; destruct (place_eq x (l, f)) as [-> |]; [auto | easy].
+  Qed.
+End Exactness.
