@@ -11,6 +11,8 @@ endif()
 set(in_process unit rules laws theorems papers)
 set(end_to_end cli java)
 set(folders_of_cli browser install fuzz)
+set(folders_of_theorems coq)
+add_subdirectory(coq)
 
 add_library(test_headers INTERFACE)
 target_include_directories(test_headers INTERFACE support rules ${PROJECT_SOURCE_DIR}/include)
@@ -101,12 +103,13 @@ function(add_tests target variant binary)
     # Some cases are made from files, so the list is written at every build.
     add_custom_target(${name}_cases
       COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/testing/list_cases.py $<TARGET_FILE:${name}>
-              --label ${label} --binary $<TARGET_FILE:${binary}> --cache ${PROJECT_BINARY_DIR}/user-cache
+              --label ${label} --binary $<TARGET_FILE:${binary}> --build ${PROJECT_BINARY_DIR}
       DEPENDS ${binary})
     list(APPEND targets ${name}_cases)
     string(APPEND lists "include(${kind}.cmake OPTIONAL)\n")
   endforeach()
   add_dependencies(cli_${variant}_cases heapsum_library)
+  add_dependencies(theorems_${variant}_cases coq_model)
   add_custom_target(${target})
   add_dependencies(${target} ${targets})
   file(CONFIGURE OUTPUT ${folder}/CTestTestfile.cmake CONTENT "${lists}")

@@ -40,10 +40,11 @@ def main() -> None:
     parser.add_argument("executable", type=Path)
     parser.add_argument("--label", required=True)
     parser.add_argument("--binary", required=True, help="the heapsum that the cases start")
-    parser.add_argument("--cache", required=True, help="stands in for the user's cache folder")
+    parser.add_argument("--build", required=True, help="has the extracted Coq model, and a stand-in for the user's cache")
     options = parser.parse_args()
     costs = read_costs()
-    environment = f"{SEED};HEAPSUM_BINARY={options.binary};XDG_CACHE_HOME={options.cache}"
+    environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
+                            f"XDG_CACHE_HOME={options.build}/user-cache"])
     lines = []
     for file, case in cases_of(options.executable):
         name = f"{file.stem}:{case}"
