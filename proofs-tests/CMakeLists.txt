@@ -100,10 +100,15 @@ function(add_tests target variant binary)
     set_target_properties(${name} PROPERTIES OUTPUT_NAME ${kind} RUNTIME_OUTPUT_DIRECTORY ${folder} LINKER_LANGUAGE CXX)
     target_link_libraries(${name} PRIVATE heapsum_cli heapsum_api heapsum_counting test_headers GTest::gtest_main)
     target_link_options(${name} PRIVATE ${HEAPSUM_${variant}_LINK})
+    # A sanitized process takes longer to start than most cases take to run.
+    set(joined "")
+    if(label STREQUAL "in-process" AND variant STREQUAL "sanitized")
+      set(joined --join-quick)
+    endif()
     # Some cases are made from files, so the list is written at every build.
     add_custom_target(${name}_cases
       COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/testing/list_cases.py $<TARGET_FILE:${name}>
-              --label ${label} --binary $<TARGET_FILE:${binary}> --build ${PROJECT_BINARY_DIR}
+              --label ${label} --binary $<TARGET_FILE:${binary}> --build ${PROJECT_BINARY_DIR} ${joined}
       DEPENDS ${binary})
     list(APPEND targets ${name}_cases)
     string(APPEND lists "include(${kind}.cmake OPTIONAL)\n")

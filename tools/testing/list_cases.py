@@ -10,12 +10,12 @@ import json
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from pathlib import Path
 
 COSTS = Path(__file__).resolve().parents[2] / "proofs-tests/costs.txt"
 SEED = "RC_PARAMS=seed=20160117"
-TIMEOUT_SECONDS = 1200
+TIMEOUT_SECONDS = 3600
 
 
 def read_costs() -> dict[str, float]:
@@ -35,24 +35,37 @@ def cases_of(executable: Path) -> Iterator[tuple[Path, str]]:
             yield Path(case["file"].rpartition("proofs-tests/")[2]), f"{suite['name']}.{case['name']}"
 
 
+def ctest_tests(executable: Path, long_cases: Container[str] | None) -> Iterator[tuple[Path, str, list[str]]]:
+    """Yields the file, the name and the cases of each test. Given the long cases, the others of a file are one test."""
+    quick: dict[Path, list[str]] = {}
+    for file, case in cases_of(executable):
+        name = f"{file.stem}:{case}"
+        if long_cases is None or name in long_cases:
+            yield file, name, [case]
+        else:
+            quick.setdefault(file, []).append(case)
+    for file, cases in quick.items():
+        yield file, f"{file.stem}:quick", cases
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("executable", type=Path)
     parser.add_argument("--label", required=True)
     parser.add_argument("--binary", required=True, help="the heapsum that the cases start")
     parser.add_argument("--build", required=True, help="has the extracted Coq model, and a stand-in for the user's cache")
+    parser.add_argument("--join-quick", action="store_true", help="one test, FILE:quick, for a file's cases without a cost")
     options = parser.parse_args()
     costs = read_costs()
     environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
                             f"XDG_CACHE_HOME={options.build}/user-cache"])
     lines = []
-    for file, case in cases_of(options.executable):
-        name = f"{file.stem}:{case}"
-        labels = ";".join([*file.parent.parts, options.label])
-        lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={case}]])")
+    for file, name, cases in ctest_tests(options.executable, costs if options.join_quick else None):
+        labels = ";".join([*file.parent.parts, options.label, *(["quick"] if name.endswith(":quick") else [])])
+        lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={':'.join(cases)}]])")
         lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{labels}]]"
                      f" COST {costs.get(name, 0)} TIMEOUT {TIMEOUT_SECONDS} ENVIRONMENT [[{environment}]]"
-                     r" SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=])")
+                     + (r" SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=])" if len(cases) == 1 else ")"))
     if not lines:
         sys.exit(f"{options.executable}: error: no test cases")
     options.executable.with_suffix(".cmake").write_text("\n".join(lines) + "\n")
