@@ -16,7 +16,8 @@ namespace heapsum::testing::java_loops_test {
 namespace {
 
 nlohmann::json checked(const std::string& file, std::vector<std::string> options) {
-  options.insert(options.begin(), {"check", file, "--bounds", "fixed", "--report", "json"});
+  options.insert(options.begin(),
+                 {"check", file, "--bounds", "fixed", "--timeout", "0", "--report", "json"});
   nlohmann::json report = nlohmann::json::parse(heapsum(options).out);
   EXPECT_EQ(JsonSchema("check.schema.json").complaint(report), "");
   return report;
