@@ -5,6 +5,7 @@
 The cases are tried in this order: the one that caught the mutant before, those that catch other mutants of its file, those
 of its folder, and then all. A case that runs into its time limit catches nothing, and nor does one that also fails on the
 unchanged tree, whose tests must be built. The copy stays in build/mutants, so that the next run builds only what changed.
+--in-place saves the first build of the copy: it changes and restores the tree itself, whose tests must just have passed.
 """
 import argparse
 import json
@@ -83,8 +84,8 @@ def update_copy() -> None:
     subprocess.run(["cmake", "--preset", "test"], cwd=COPY, capture_output=True, check=True)
 
 
-def build_errors(jobs: int) -> str:
-    built = subprocess.run(["ninja", "-C", COPY / BUILD, f"-j{jobs}", "tests"], capture_output=True, text=True)
+def build_errors(tree: Path, jobs: int) -> str:
+    built = subprocess.run(["ninja", "-C", tree / BUILD, f"-j{jobs}", "tests"], capture_output=True, text=True)
     return built.stdout if built.returncode else ""
 
 
@@ -105,7 +106,7 @@ def catcher(groups: Iterator[list[Case]], unchanged: dict[str, Case], jobs: int)
     for group in groups:
         with ThreadPoolExecutor(jobs) as pool:
             for case, fails in zip(group, pool.map(Case.fails, group)):
-                if fails and not unchanged[case.name].fails():
+                if fails and not (case.name in unchanged and unchanged[case.name].fails()):
                     pool.shutdown(cancel_futures=True)
                     return case.name
     return None
@@ -113,7 +114,8 @@ def catcher(groups: Iterator[list[Case]], unchanged: dict[str, Case], jobs: int)
 
 def examine(mutant: Mutant, mutants: Sequence[Mutant], options: argparse.Namespace) -> str | None:
     """Returns the case that catches the mutant, and prints the result."""
-    file = COPY / mutant.file
+    tree = ROOT if options.in_place else COPY
+    file = tree / mutant.file
     text = file.read_text()
     changed = mutant.applied_to(text)
     if changed is None:
@@ -121,11 +123,11 @@ def examine(mutant: Mutant, mutants: Sequence[Mutant], options: argparse.Namespa
         return None
     file.write_text(changed)
     try:
-        if errors := build_errors(options.jobs):
+        if errors := build_errors(tree, options.jobs):
             print(f"{mutant.name}: does not build\n{errors}")
             return None
-        cases = {name: case for name, case in cases_of(COPY).items() if re.search(options.cases, name)}
-        case = catcher(suspects(mutant, mutants, cases), cases_of(ROOT), options.jobs)
+        cases = {name: case for name, case in cases_of(tree).items() if re.search(options.cases, name)}
+        case = catcher(suspects(mutant, mutants, cases), {} if options.in_place else cases_of(ROOT), options.jobs)
     finally:
         file.write_text(text)
     print(f"{mutant.name}: " + (f"caught by {case}" if case else "SURVIVES"), flush=True)
@@ -139,6 +141,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--sample", type=int, metavar="N", help="N mutants, chosen by the commit and the files that changed")
     parser.add_argument("--cases", default="", metavar="REGEX", help="try only the cases whose name matches")
     parser.add_argument("--write", action="store_true", help="record the catching cases in caught.tsv")
+    parser.add_argument("--in-place", action="store_true", help="change and restore this tree, not a copy (for CI)")
     parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits the code")
     parser.add_argument("--jobs", type=int, default=1)
     return parser.parse_args()
@@ -156,7 +159,8 @@ def main() -> int:
     chosen = [m for m in mutants if re.search(options.only, f"{m.name}\n{m.file}") and m.name not in known]
     if options.sample:
         chosen = sample(chosen, options.sample)
-    update_copy()
+    if not options.in_place:
+        update_copy()
     caught = 0
     # Mutants of one module follow each other, so that no other module is built again between them.
     for mutant in sorted(chosen, key=lambda m: m.file):
@@ -164,6 +168,8 @@ def main() -> int:
         caught += case is not None
         if case and options.write:
             write_catchers(read_catchers() | {mutant.name: case})
+    if options.in_place and (errors := build_errors(ROOT, options.jobs)):
+        sys.exit(errors)
     print(f"mutants: {caught} of {len(chosen)} caught")
     return 0 if caught == len(chosen) else 1
 
