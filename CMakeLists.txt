@@ -22,6 +22,8 @@ if(HEAPSUM_CCACHE)
                                   CCACHE_SLOPPINESS=pch_defines,time_macros ${HEAPSUM_CCACHE})
 endif()
 
+# Unity files include their sources by absolute path. Without this, __FILE__ would tie each object to its checkout.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow)
 if(HEAPSUM_WERROR)
   add_compile_options(-Werror)

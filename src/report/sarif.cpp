@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "grounds/grounds.hpp"
 #include "json/json_parts.hpp"
 
 namespace heapsum::report {
@@ -50,6 +51,7 @@ class Log {
     json run = {{"tool", {{"driver", driver}}},
                 {"columnKind", "unicodeCodePoints"},
                 {"results", results},
+                {"properties", {{"assumptions", to_json(f_.grounds)}}},
                 {"invocations", json::array({invocation()})}};
     return {{"$schema",
              "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/"

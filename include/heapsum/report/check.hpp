@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <heapsum/report/findings.hpp>
+#include <heapsum/report/grounds.hpp>
 
 namespace heapsum::report {
 
@@ -92,8 +93,7 @@ struct CheckFindings {
   std::string file;
   Verdict verdict = Verdict::safe;
   std::vector<FoundInvariants> invariants{};  // that methods assume; empty: nobody asked for them
-  // By class: conditions in Java on its private and final fields, which its code is seen to keep. No input is otherwise.
-  std::map<std::string, std::set<std::string>> kept{};
+  Grounds grounds{};
   std::vector<MethodCheck> methods;
   std::vector<Property> properties;  // by place and kind
   std::vector<Defect> defects;       // confirmed; one for each kind and place

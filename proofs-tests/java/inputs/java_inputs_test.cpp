@@ -17,7 +17,7 @@ bool has(const std::string& text, const std::string& words) {
 TEST(JavaInputs, WhatIsAssumedIsSaid) {
   HS_NEEDS_JDK();
   const std::string said = heapsum({"check", "examples/invariants/Ring.java", "-v"}).out;
-  EXPECT_TRUE(has(said, "The code of Ring keeps this true") &&
+  EXPECT_TRUE(has(said, "Proved from the code of Ring") &&
               has(said, "\n  size <= items.length\n"))
       << said;
 }

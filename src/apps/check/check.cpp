@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "grounds.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 
@@ -159,9 +160,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
     if (!are_safe(checked)) again(next, for_one_round(settings), java.get(), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
-  for (const programs::Target& t : targets.methods)
-    if (t.java)
-      for (const auto& [of, all] : t.java->kept) f.kept[of].insert(all.begin(), all.end());
+  f.grounds = grounds_of(targets, f.methods);
   tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();

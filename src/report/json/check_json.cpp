@@ -4,6 +4,7 @@
 
 #include <heapsum/report/writers.hpp>
 
+#include "grounds/grounds.hpp"
 #include "json_parts.hpp"
 
 namespace heapsum::report {
@@ -78,7 +79,9 @@ void write_json(const CheckFindings& f, std::ostream& out) {
               {"defects", json_of(f.defects)},
               {"unconfirmed", json_of(f.unconfirmed)},
               {"seconds", f.seconds}};
-  for (const auto& [of, conditions] : f.kept) all["kept"][of] = conditions;
+  all["assumptions"] = to_json(f.grounds);
+  for (const ProvedFact& fact : f.grounds.proved)
+    if (fact.predicate == "invariant") all["kept"][fact.of].push_back(fact.condition);
   for (const FoundInvariants& i : f.invariants) all["invariants"].push_back(json_of(i));
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
   for (const Property& p : f.properties)

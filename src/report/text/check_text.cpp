@@ -20,6 +20,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 
+#include "grounds/grounds.hpp"
 #include "text_layout.hpp"
 
 namespace heapsum::report {
@@ -34,9 +35,10 @@ class CheckText {
   void write() {
     for (const Defect& d : f_.defects) defect(d, ink_.bad("error"));
     for (const Defect& d : f_.unconfirmed) defect(d, ink_.warning("warning") + ": unconfirmed");
-    if (style_.verbose) kept();
+    if (style_.verbose) write_proved(f_.grounds, out_);
     for (const FoundInvariants& i : f_.invariants) found(i);
     methods();
+    write_trusted(f_, out_);
     if (style_.verbose) each_property();
     properties();
     fmt::print(out_, "{}\n", in_color(f_.verdict));
@@ -151,12 +153,6 @@ class CheckText {
   static std::string counted_paths(const MethodCheck& m) {
     if (m.verdict == Verdict::safe && m.complete == 0) return "nothing in it can fail";
     return counted(m.complete, "complete path");
-  }
-
-  void kept() {
-    for (const auto& [of, conditions] : f_.kept)
-      fmt::print(out_, "The code of {} keeps this true, so that no input is otherwise:\n  {}\n\n",
-                 of, fmt::join(conditions, "\n  "));
   }
 
   void found(const FoundInvariants& of) {
