@@ -16,10 +16,7 @@ option(HEAPSUM_BENCH "Build the microbenchmarks" OFF)
 
 find_program(HEAPSUM_CCACHE ccache)
 if(HEAPSUM_CCACHE)
-  # What one checkout compiled is good for another: paths below the root count as relative ones. Of precompiled headers
-  # the content counts, not what they were made with.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-                                  CCACHE_SLOPPINESS=pch_defines,time_macros ${HEAPSUM_CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/cmake/cached.sh ${PROJECT_SOURCE_DIR} ${HEAPSUM_CCACHE})
 endif()
 
 # Unity files include their sources by absolute path. Without this, __FILE__ would tie each object to its checkout.
