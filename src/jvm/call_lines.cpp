@@ -92,7 +92,11 @@ class Writer {
       for (std::size_t e = 1; e < o.fields.size(); ++e)
         if (!is_default(o.fields[e])) line("field {} {}", e - 1, text(o.fields[e]));
     } else {
-      line("object {} {}", i, *of);
+      if (const auto l = names_.lambda_classes.find(*of); l != names_.lambda_classes.end())
+        line("function {} {} {} {} {}", i, l->second.site, l->second.method.owner,
+             l->second.method.name, l->second.descriptor);
+      else
+        line("object {} {}", i, *of);
       const auto other = stood_for(program_, names_, o);
       if (!other || other->name.empty()) fields("field", o);
       if (other) line("is {} {}", other->owner, other->name.empty() ? "-" : other->name);

@@ -73,10 +73,10 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
   initialises_ = parts_.initialisers.started(of, "");
   parts_.initialisers.begins_with(of);
   program.entry_class = parts_.classes.reach(of).as.name;
-  if (!place.method->flags.is_static()) parts_.enums.constant_for(of, "");
+  if (!place.method->flags.is_static()) parts_.shared.constant_for(of);
   for (const classfile::FieldType& type : place.method->type->parameters)
     if (type.is_reference()) {
-      parts_.enums.constant_for(name_of(type), "");
+      parts_.shared.constant_for(name_of(type));
       parts_.stubs.may_be_given(std::string(type.class_name));
     }
   place_ = place;
@@ -134,7 +134,7 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
     body += fmt::format("({} $ {} := {}) ", e.owner, e.name, e.value);
   const std::string on = made.kind == syntax::Method::Kind::of_class
                              ? program.entry_class
-                             : parts_.enums.constant_or(program.entry_class, "this");
+                             : parts_.shared.constant_or(program.entry_class, "this");
   if (is_main_ && !gives_no_words())
     body += fmt::format("(assume ({} != null)) ", made.parameters[0].name);
   body += fmt::format("{} ({} @ {}", initialises_, on, program.entry_method);
@@ -143,7 +143,7 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
     made.parameters.clear();
   }
   for (const syntax::Parameter& p : made.parameters)
-    body += " " + parts_.enums.constant_or(p.type.name, p.name);
+    body += " " + parts_.shared.constant_or(p.type.name, p.name);
   return fmt::format("(begin {}))", body);
 }
 

@@ -21,7 +21,7 @@ class Entry {
     Fields& fields;
     Methods& methods;
     Initialisers& initialisers;
-    Enums& enums;
+    SharedObjects& shared;
     Stubs& stubs;
     Kept& kept;
     Implementations& implementations;

@@ -122,13 +122,14 @@ std::optional<std::string> apply(syntax::Program& program) {
 /// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
 bool begins_between_calls(const Start& start, const classfile::Method& entry) {
   return start.makes_stubs && !start.is_main && start.unknown.empty() &&
-         start.by_contract.empty() && !entry.flags.is_private();
+         start.by_contract.empty() && (!entry.flags.is_private() || entry.flags.is_synthetic());
 }
 
 /// With the bodies that methods have, until the deadline, or with none.
 std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classes,
                                                     const Start& start, Bodies bodies) {
-  World world(classes, start.makes_stubs, !start.is_main, is_main(parts(start.entry)));
+  World world(classes, *start.facts, start.makes_stubs, !start.is_main,
+              is_main(parts(start.entry)));
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
@@ -146,11 +147,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   const std::string of = needs_object ? world.stubs.with_objects(named) : named;
   if (of.empty() || (of != named && entry.value().method->name == "<init>"))
     return Failure{without_object(named)};
-  for (const std::string& name : start.beside) {
-    world.classes.may_be_input(name);
-    world.code.add(name);
-  }
-  world.code.add(entry.value().owner->name);
+  for (const std::string& name : start.beside) world.classes.may_be_input(name);
   world.entry.enter(world.program, entry.value(), of);
   std::vector<std::string> assumed;
   for (const std::string& invariant : start.assumed) {
@@ -189,10 +186,20 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
 
 bool has_objects(classfile::ClassPath& classes, const std::string& internal_name,
                  bool makes_stubs) {
-  return !World(classes, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
+  assumptions::Facts none(classes, {}, {});
+  return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
 }
 
 Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
+  if (start.facts == nullptr) {
+    std::vector<std::string> seeds{parts(start.entry).of};
+    for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
+    seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
+    assumptions::Facts facts(classes, seeds, parts(start.entry).method);
+    Start with_facts = start;
+    with_facts.facts = &facts;
+    return lower(classes, with_facts);
+  }
   auto whole = lowered(classes, start, Bodies::own);
   return whole ? *std::move(whole) : *lowered(classes, start, Bodies::left_out);
 }

@@ -5,49 +5,58 @@
 #include <set>
 #include <string>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "java/left_out.hpp"
+
 namespace heapsum::lower {
 
 namespace {
 
-// A boolean of models/texts/identity.txt, and the classes that have it.
+// A boolean of models/texts/identity.txt, which the pooled classes have.
 constexpr std::string_view kIsShared = "is-shared";
-constexpr std::string_view kShared[] = {
-    "java/lang/String", "java/lang/Integer",   "java/lang/Long",   "java/lang/Short",
-    "java/lang/Byte",   "java/lang/Character", "java/lang/Boolean"};
+// In bytes: what a default stack of 1 MB leaves for frames, and the fixed part of an interpreted frame.
+constexpr unsigned kStackRoom = 920'000, kFrameHeader = 88;
 
 }  // namespace
 
-World::World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool is_first)
-    : hierarchy(path),
+World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool makes_stubs,
+             bool has_input, bool is_first)
+    : hierarchy(path, language_super),
       generics(hierarchy),
-      code(hierarchy),
+      assumed(facts_of_code),
       places(hierarchy),
       classes(hierarchy),
-      fields(hierarchy, code, classes, is_first),
+      fields(hierarchy, assumed, classes, is_first),
       methods(hierarchy, classes, places, program),
       arrays(hierarchy, classes, methods),
-      first_values(hierarchy, code, classes, fields),
-      kept({hierarchy, code, classes, fields, methods, arrays, first_values}, has_input),
+      first_values(assumed, classes, fields, remarks),
+      kept({hierarchy, assumed, classes, fields, methods, arrays, first_values, remarks},
+           has_input),
       constants(classes, fields, methods),
       fitting(classes, fields, methods),
-      earlier_calls(code, hierarchy, classes, fields, methods, is_first),
+      earlier_calls({assumed, hierarchy, classes, fields, methods, arrays, kept, remarks},
+                    is_first),
       initialisers(hierarchy, classes, fields, methods, earlier_calls),
-      static_objects(code, hierarchy, classes, fields, initialisers),
-      enums(hierarchy, classes, fields, methods, initialisers, static_objects, has_input),
+      shared({assumed, hierarchy, classes, fields, methods, constants, initialisers}, has_input),
       object_methods(hierarchy, classes, methods, constants),
       facts({hierarchy, classes, fields, methods, constants, initialisers, object_methods}),
       models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts,
               has_input}),
       keys({hierarchy, classes, methods, kept, models}),
       instantiations({hierarchy, generics, classes, fields, methods, fitting}),
-      stubs(hierarchy, classes, fields, enums, makes_stubs),
-      answers({hierarchy, classes, fields, enums, stubs}),
+      stubs(hierarchy, classes, fields, shared, makes_stubs),
+      answers({hierarchy, classes, fields, shared, stubs}),
       implementations(hierarchy, classes, fields, stubs),
+      lambda_inputs({assumed, hierarchy, classes, fields, kept, stubs}),
       mentioned(hierarchy, classes, implementations),
       calls(hierarchy, classes, methods, object_methods, models, answers),
-      entry({classes, fields, methods, initialisers, enums, stubs, kept, implementations, mentioned,
-             generics, instantiations},
-            has_input) {}
+      entry({classes, fields, methods, initialisers, shared, stubs, kept, implementations,
+             mentioned, generics, instantiations},
+            has_input),
+      is_judged_(makes_stubs && has_input),
+      is_first_(is_first) {}
 
 /// Classes that may be below what is reached.
 void World::reach_candidates() {
@@ -73,14 +82,37 @@ std::optional<Job> World::next() {
     keys.settle();
     methods.settle_calls();
     const bool names_more = object_methods.settle_classes(), tells_more = facts.settle();
-    const bool more = names_more || tells_more || classes.order().size() > before;
+    const bool more =
+        shared.settle() || names_more || tells_more || classes.order().size() > before;
     methods.add_texts();
-    if (!more && !methods.has_job() && !implementations.add() && !stubs.add()) return {};
+    if (!more && !methods.has_job() && !implementations.add() && !stubs.add() &&
+        !(is_judged_ && lambda_inputs.add()))
+      return {};
   }
-  return methods.next_job();
+  const Job job = methods.next_job();
+  note(job.place);
+  return job;
+}
+
+void World::note(const MethodPlace& place) {
+  const classfile::Method& m = *place.method;
+  if (classfile::is_of_the_runtime(place.owner->name) && m.name != "<init>")
+    remarks.trust(assumptions::Trust::jdk_models);
+  if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
+  reached_.insert(&m);
+  const unsigned pending =
+      m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
+  if (assumed.is_recursive(m))
+    stack_ = std::min(stack_, kStackRoom / (kFrameHeader + 8 * (m.code->max_locals + pending)));
+  if (!is_first_ && std::ranges::count(m.code->handlers, "java/lang/ExceptionInInitializerError",
+                                       &classfile::ExceptionHandler::catch_type) > 0)
+    remarks.doubts.insert(fmt::format(
+        "{} catches the failure of an initializer, which may have failed in an earlier call",
+        java_name(place)));
 }
 
 void World::finish() {
+  shared.finish();
   arrays.finish();
   object_methods.add_array_like();
   object_methods.add_class_of_array();
@@ -92,6 +124,7 @@ void World::finish() {
   stubs.stand_for_lambdas();
   program.lengths = kept.lengths();
   program.lengths.insert(first_values.lengths().begin(), first_values.lengths().end());
+  program.lengths.insert(earlier_calls.lengths().begin(), earlier_calls.lengths().end());
   classes.move_into(program);
 }
 
@@ -106,15 +139,26 @@ JavaNames World::java_names() {
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
   names.lambdas = kept.lambdas();
   names.are_collections_built = kept.are_collections_built();
-  names.kept = first_values.assumed();
-  names.stands_for = static_objects.hidden();
-  for (const std::string_view of : kShared)
+  names.lambda_classes = lambda_inputs.classes();
+  names.reached = reached_;
+  names.stack = stack_;
+  remarks.trust(assumptions::Trust::jvm);
+  const auto simple = [](const std::string& name) {
+    return name.substr(name.find_last_of("/$") + 1);
+  };
+  for (auto [type, all] : names.implementations) {
+    std::ranges::transform(all, all.begin(), simple);
+    remarks.trust(assumptions::Trust::jdk_classes,
+                  fmt::format("{} is {}", simple(type), fmt::join(all, " or ")));
+  }
+  names.grounds = remarks.used;
+  names.stands_for = shared.hidden();
+  for (const std::string_view of : kPooled)
     if (fields.has_added(std::string(of), std::string(kIsShared)))
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
-  if (entry.has_input()) names.assumed = static_objects.assumed();
+  if (entry.has_input()) names.assumed.assign(remarks.doubts.begin(), remarks.doubts.end());
   std::ranges::move(fields.not_initialised(), std::back_inserter(names.assumed));
-  std::ranges::move(first_values.doubts(), std::back_inserter(names.assumed));
   return names;
 }
 

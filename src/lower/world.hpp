@@ -13,20 +13,22 @@
 #include "generics/generics.hpp"
 #include "generics/instantiations.hpp"
 #include "generics/key_types.hpp"
+#include "java/remarks.hpp"
 #include "made/stubs.hpp"
 #include "models/model_text.hpp"
 #include "program/array_classes.hpp"
 #include "program/fitting.hpp"
 #include "program/kept.hpp"
-#include "program/remarks.hpp"
 #include "unknown/answers.hpp"
+#include "unknown/lambda_inputs.hpp"
 #include "unknown/mentioned.hpp"
 
 namespace heapsum::lower {
 
 struct World {
   /// `is_first`: no call came before the entry's.
-  World(classfile::ClassPath& path, bool makes_stubs, bool has_input, bool is_first);
+  World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool makes_stubs,
+        bool has_input, bool is_first);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
@@ -41,21 +43,20 @@ struct World {
   syntax::Program program{};
   Hierarchy hierarchy;
   Generics generics;
-  OwnCode code;
+  assumptions::Facts& assumed;
   Places places;
   Remarks remarks{};
   Classes classes;
   Fields fields;
   Methods methods;
   ArrayClasses arrays;
-  held::FirstValues first_values;
+  FirstValues first_values;
   Kept kept;
   Constants constants;
   Fitting fitting;
   EarlierCalls earlier_calls;
   Initialisers initialisers;
-  StaticObjects static_objects;
-  Enums enums;
+  SharedObjects shared;
   ObjectMethods object_methods;
   ClassFacts facts;
   ModelText models;
@@ -64,6 +65,7 @@ struct World {
   Stubs stubs;
   Answers answers;
   Implementations implementations;
+  LambdaInputs lambda_inputs;
   Mentioned mentioned;
   Calls calls;
   Entry entry;
@@ -77,6 +79,11 @@ struct World {
 
  private:
   void reach_candidates();
+  void note(const MethodPlace& place);
+
+  bool is_judged_, is_first_;
+  std::set<const classfile::Method*> reached_{};
+  std::uint32_t stack_ = JavaNames().stack;
 };
 
 }  // namespace heapsum::lower

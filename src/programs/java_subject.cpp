@@ -71,14 +71,14 @@ bool may_fail(const classfile::ClassFile& c, const classfile::Method& m) {
   });
 }
 
-/// A constructor that `new` calls with arguments. That of an inner class is given the outer object, which is never null.
+/// A constructor that `new` calls and that may fail. That of an inner class is given the outer object, which is never null.
 bool takes_input(const classfile::ClassFile& c, const classfile::Method& m) {
   const bool is_inner =
       std::ranges::any_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
         return nested.inner == c.name && !nested.flags.is_static();
       });
-  return m.name == "<init>" && !m.type->parameters.empty() && !c.flags.is_abstract() && !is_inner &&
-         may_fail(c, m);
+  return m.name == "<init>" && !c.flags.is_abstract() && !is_inner && may_fail(c, m) &&
+         can_fail(c, m);
 }
 
 std::string no_such_class(const Wanted& wanted, const JavaPlace& place) {
@@ -169,6 +169,7 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
                      deadline};
   start.implementations = wanted_.implementations;
   start.is_library_raw = wanted_.is_library_raw;
+  if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed) start.assumed.push_back(whole_entry(m, in));
   for (const Contracted& file : contracted_)
     if (method != nullptr && file.is_specification() && &file != contracts_of(owner))

@@ -56,6 +56,14 @@ std::vector<EntryOf> entries_of(Targets& targets, bool all_classes) {
     if (other != classes.front()) add_entries(all, targets);
   }
   java.turn_to_class(classes.front());
+  for (const JavaSubject::Hidden& m : java.hidden_methods())
+    if (m.has_captures)
+      targets.left_out.push_back({fmt::format("{}.{}", classfile::java_name(m.owner),
+                                              m.entry.substr(0, m.entry.find('('))),
+                                  "callers reach it through a returned object, and the local "
+                                  "variables that it captures are not known"});
+    else
+      all.push_back({m.owner, m.entry});
   return all;
 }
 

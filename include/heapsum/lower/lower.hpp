@@ -16,11 +16,16 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/assumptions/ground.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/lower/callee.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/syntax/parse.hpp>
+
+namespace heapsum::assumptions {
+class Facts;
+}
 
 namespace heapsum::lower {
 
@@ -40,8 +45,11 @@ struct Printing {
 /// What things of the program are in Java; what lowering made has no name there. Names of classes are internal
 /// ones: "p/Outer$Inner".
 struct JavaNames {
+  /// The name of a static field may go on with instance fields, as in "INSTANCE.left". "class" names the Class object.
   struct Member {
     std::string owner, name;
+    const classfile::Field* last = nullptr;  // of such a path
+    auto operator<=>(const Member&) const = default;
   };
   /// How a stub answers calls of a method.
   struct Answer {
@@ -76,8 +84,7 @@ struct JavaNames {
   // Hidden booleans of a class: the object stands for the one that this static field holds; of a string or a box, where the
   // name of the field is empty, for the one of its value that the runtime shares.
   std::map<std::pair<std::string, std::string>, Member> stands_for{};
-  std::vector<std::string>
-      assumed{};  // of what initialisers made: a sentence each. Other inputs are left out
+  std::vector<std::string> assumed{};  // inputs that are left out without a ground: a sentence each
   /// A final field that holds a lambda in every object. An input has null there, which stands for it.
   struct Lambda {
     Member field, method;  // that it calls
@@ -87,8 +94,16 @@ struct JavaNames {
   std::vector<Lambda> lambdas{};
   bool are_collections_built =
       false;  // those of the input are meant to be as add and put make them
-  // What the code of a class, "p.C", keeps true of the fields that the program reads, in Java. No input is otherwise.
-  std::map<std::string, std::vector<std::string>> kept{};
+  /// The class of a lambda that an input may hold. Its fields are the captured values.
+  struct LambdaClass {
+    Member method;  // that it calls
+    std::string descriptor;
+    std::string site;  // a descriptor, from the captured values to the interface
+  };
+  std::map<std::string, LambdaClass> lambda_classes{};  // by internal name
+  assumptions::Used grounds{};
+  std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
+  std::uint32_t stack = 10'000;                  // calls that a JVM's stack surely has room for
 };
 
 struct Lowered {
@@ -114,7 +129,8 @@ struct Start {
   std::vector<CalleeContract> by_contract{};  // methods of which calls do what their contracts say
   // What unknowns of abstract types of the runtime are, instead of the usual, as people write it: "List", "java.util.Map$Entry".
   std::map<std::string, std::vector<std::string>> implementations{};
-  bool is_library_raw = false;  // nothing is assumed of the runtime's objects in the input
+  bool is_library_raw = false;          // nothing is assumed of the runtime's objects in the input
+  assumptions::Facts* facts = nullptr;  // shared by several entries; null: derived for this one
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.

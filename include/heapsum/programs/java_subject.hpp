@@ -59,6 +59,17 @@ class JavaSubject {
   /// constructors that do something with arguments. Where the code asks
   /// for unknown values, main alone.
   std::vector<Method> methods();
+  /// A private method, or one of a private or anonymous class, that callers reach through a returned object.
+  struct Hidden {
+    std::string owner, entry;
+    bool has_captures;  // it uses local variables of the method that made the object
+  };
+  /// Returns those of its file that can fail.
+  std::vector<Hidden> hidden_methods();
+  /// Returns the other methods of its file that can fail, as "p.C.m". Empty unless the whole file is wanted.
+  std::vector<std::string> methods_beyond(const std::set<const classfile::Method*>& reached);
+  /// Returns the facts about its classes, which are derived once.
+  assumptions::Facts& facts();
   /// It has a main and asks for unknown values.
   bool is_symbolic_main();
   /// What of the contract of the method that was lowered is not checked.
@@ -86,6 +97,7 @@ class JavaSubject {
   /// Null: the class has none.
   [[nodiscard]] const Contracted* contracts_of(const std::string& internal_name) const;
   bool asks_unknowns();
+  bool is_of_file(const std::string& name);
 
   Wanted wanted_;
   JavaPlace place_;
@@ -94,6 +106,10 @@ class JavaSubject {
   std::vector<std::string> beside_;  // the classes of the same source or folder, by internal name
   classfile::ClassPath classes_;
   std::vector<Contracted> contracted_;  // the files whose contracts are checked
+  std::shared_ptr<assumptions::Facts> facts_{};
 };
+
+/// A quick test of a method with code. False means that it surely cannot fail.
+bool can_fail(const classfile::ClassFile& c, const classfile::Method& m);
 
 }  // namespace heapsum::programs

@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "grounds.hpp"
+#include "grounds/grounds.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 

@@ -70,9 +70,38 @@ final class Reflection {
     return (T) ask("allocateInstance", new Class<?>[] {Class.class}, type);
   }
 
-  /** Sets a field that class `owner` declares, a private or final one too; the object of a static one is null. */
+  /** The object that has the last field of a path such as "INSTANCE.left", which begins with a static field. */
+  private static Object holder(Class<?> owner, String path) {
+    return get(null, owner, path.substring(0, path.lastIndexOf('.')));
+  }
+
+  private static String lastOf(String path) {
+    return path.substring(path.lastIndexOf('.') + 1);
+  }
+
+  private static Class<?> declaring(Object holder, String name) {
+    for (Class<?> type = holder == null ? null : holder.getClass(); type != null; type = type.getSuperclass())
+      for (java.lang.reflect.Field field : type.getDeclaredFields())
+        if (field.getName().equals(name)) return type;
+    return null;
+  }
+
+  /** The type of a field, or of a path's last field; null where the path ends early. */
+  static Class<?> typeOf(Class<?> owner, String name) {
+    Class<?> in = name.contains(".") ? declaring(holder(owner, name), lastOf(name)) : owner;
+    return in == null ? null : field(in, lastOf(name)).getType();
+  }
+
+  /** Sets a field that class `owner` declares, a private or final one too, or a path; the object of a static one is null. */
   static void set(Object object, Class<?> owner, String name, Object value) {
+    if (name.contains(".")) {
+      Object holder = holder(owner, name);
+      Class<?> in = declaring(holder, lastOf(name));
+      if (in != null) set(holder, in, lastOf(name), value);
+      return;
+    }
     java.lang.reflect.Field field = field(owner, name);
+    if (object == null && java.lang.reflect.Modifier.isFinal(field.getModifiers())) STATICS.putIfAbsent(field, get(null, owner, name));
     Class<?> type = field.getType().isPrimitive() ? field.getType() : Object.class;
     ask("put" + kind(type), new Class<?>[] {Object.class, long.class, type}, base(field, object), offset(field), value);
   }
@@ -80,38 +109,52 @@ final class Reflection {
   /** Gives the field what a constructor would: a lambda that calls a method of class `in`, perhaps with the object before its own arguments. */
   static void setLambda(Object object, Class<?> owner, String name, Class<?> in, String method, String descriptor, boolean withObject)
       throws ReflectiveOperationException {
+    Object[] captured = withObject ? new Object[] {object} : new Object[0];
+    set(object, owner, name, function(field(owner, name).getType(), in, method, descriptor, () -> captured));
+  }
+
+  /** An object of the interface that calls a method of class `in`, with the captured values before its own arguments. */
+  static Object function(Class<?> of, Class<?> in, String method, String descriptor, java.util.concurrent.Callable<Object[]> captured)
+      throws ReflectiveOperationException {
     java.lang.invoke.MethodHandles.Lookup all = get(null, java.lang.invoke.MethodHandles.Lookup.class, "IMPL_LOOKUP");
-    java.lang.invoke.MethodType type = java.lang.invoke.MethodType.fromMethodDescriptorString(descriptor, owner.getClassLoader());
+    ClassLoader loader = in.getClassLoader() != null ? in.getClassLoader() : of.getClassLoader();
+    java.lang.invoke.MethodType type = java.lang.invoke.MethodType.fromMethodDescriptorString(descriptor, loader);
     java.lang.invoke.MethodHandle found;
     try {
       found = method.equals("<init>") ? all.findConstructor(in, type) : all.findStatic(in, method, type);
     } catch (ReflectiveOperationException notStatic) {
       found = all.findVirtual(in, method, type);
     }
-    java.lang.invoke.MethodHandle target = withObject ? found.bindTo(object) : found.asFixedArity();
-    Class<?>[] of = {field(owner, name).getType()};
-    set(object, owner, name, java.lang.reflect.Proxy.newProxyInstance(owner.getClassLoader(), of, (lambda, called, given) -> {
+    java.lang.invoke.MethodHandle target = found.asFixedArity();
+    return java.lang.reflect.Proxy.newProxyInstance(loader, new Class<?>[] {of}, (lambda, called, given) -> {
       boolean isAbstract = java.lang.reflect.Modifier.isAbstract(called.getModifiers());
-      java.lang.invoke.MethodHandle body = isAbstract ? target : all.unreflectSpecial(called, called.getDeclaringClass()).bindTo(lambda);
+      java.lang.invoke.MethodHandle body = isAbstract ? java.lang.invoke.MethodHandles.insertArguments(target, 0, captured.call())
+          : all.unreflectSpecial(called, called.getDeclaringClass()).bindTo(lambda);
       return body.asType(body.type().changeReturnType(called.getReturnType())).invokeWithArguments(given);
-    }));
+    });
   }
 
   /** What such a field holds. */
   @SuppressWarnings("unchecked")
   static <T> T get(Object object, Class<?> owner, String name) {
+    if (name.equals("class")) return (T) owner;
+    if (name.contains(".")) {
+      Object holder = holder(owner, name);
+      Class<?> in = declaring(holder, lastOf(name));
+      return in == null ? null : get(holder, in, lastOf(name));
+    }
     java.lang.reflect.Field field = field(owner, name);
     return (T) ask("get" + kind(field.getType()), new Class<?>[] {Object.class, long.class}, base(field, object), offset(field));
   }
 
   private static final java.util.Map<java.lang.reflect.Field, Object> STATICS = new java.util.LinkedHashMap<>();
 
-  /** Gives static fields of the classes that are not final what they had when this was called first. */
+  /** Gives static fields of the classes what they had when this was called first, or before a test replaced a final one. */
   static void restore(Class<?>... classes) {
     for (Class<?> type : classes)
       for (java.lang.reflect.Field field : type.getDeclaredFields()) {
         int modifiers = field.getModifiers();
-        if (!java.lang.reflect.Modifier.isStatic(modifiers) || java.lang.reflect.Modifier.isFinal(modifiers)) continue;
+        if (!java.lang.reflect.Modifier.isStatic(modifiers) || (java.lang.reflect.Modifier.isFinal(modifiers) && !STATICS.containsKey(field))) continue;
         if (!STATICS.containsKey(field)) STATICS.put(field, get(null, type, field.getName()));
         set(null, type, field.getName(), STATICS.get(field));
       }

@@ -42,6 +42,7 @@ final class Replay {
     final Class<?> of;
     final List<String[]> fields = new ArrayList<>();
     String[] is;
+    boolean isFunction;
     Object object;
 
     Made(Class<?> of) {
@@ -153,6 +154,9 @@ final class Replay {
           made.put(Integer.valueOf(line[1]), last = new Made(named(line[2])));
           if (line.length > 3) last.object = Array.newInstance(last.of.getComponentType(), Integer.parseInt(line[3]));
           break;
+        case "function":
+          made.put(Integer.valueOf(line[1]), last = function(line));
+          break;
         case "field": last.fields.add(line); break;
         case "is": last.is = line; break;
         case "static": statics.add(line); break;
@@ -200,6 +204,23 @@ final class Replay {
         Reflection.setLambda(m.object, owner, line[2], named(line[3]), line[4], line[5], line[6].equals("true"));
   }
 
+  /** A lambda of the program. It looks up what it captures when it is called, since that may refer back to it. */
+  private Made function(String[] line) throws ReflectiveOperationException {
+    MethodType site = MethodType.fromMethodDescriptorString(line[2], loader);
+    Made m = new Made(site.returnType());
+    m.isFunction = true;
+    m.object = Reflection.function(m.of, named(line[3]), line[4], line[5], () -> {
+      Object[] captured = new Object[site.parameterCount()];
+      for (int i = 0; i < captured.length; ++i) {
+        captured[i] = Array.get(Array.newInstance(site.parameterType(i), 1), 0);
+        for (String[] field : m.fields)
+          if (field[2].equals("captured" + i)) captured[i] = value(field[3], site.parameterType(i));
+      }
+      return captured;
+    });
+    return m;
+  }
+
   private Object object(Made m) throws ReflectiveOperationException {
     if (m.is != null && !isShared(m)) {
       Object held = Reflection.get(null, named(m.is[1]), m.is[2]);
@@ -212,7 +233,7 @@ final class Replay {
   private void fill(Made m) throws ReflectiveOperationException {
     for (String[] field : m.fields)
       if (m.of.isArray()) Array.set(m.object, Integer.parseInt(field[1]), value(field[2], m.of.getComponentType()));
-      else if (!m.of.isRecord() && !isEnum(m.of)) set(m.object, field);
+      else if (!m.of.isRecord() && !isEnum(m.of) && !m.isFunction) set(m.object, field);
   }
 
   private static boolean isShared(Made m) {
@@ -263,8 +284,8 @@ final class Replay {
 
   private void set(Object object, String[] line) throws ReflectiveOperationException {
     Class<?> owner = named(line[1]);
-    Class<?> type = owner.getDeclaredField(line[2]).getType();
-    Reflection.set(object, owner, line[2], value(line[3], type));
+    Class<?> type = Reflection.typeOf(owner, line[2]);
+    if (type != null) Reflection.set(object, owner, line[2], value(line[3], type));
   }
 
   private Object value(String text, Class<?> type) throws ReflectiveOperationException {

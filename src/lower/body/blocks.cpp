@@ -149,18 +149,4 @@ class Builder {
 
 Blocks blocks_of(const classfile::Method& method) { return Builder(method).run(); }
 
-std::vector<Pc> targets(const Instruction& i) {
-  if (const auto* branch = std::get_if<classfile::Branch>(&i.operand)) return {branch->target};
-  std::vector<Pc> all;
-  if (const auto* s = std::get_if<classfile::Switch>(&i.operand)) {
-    for (const auto& one : s->cases) all.push_back(one.target);
-    all.push_back(s->otherwise);
-  }
-  return all;
-}
-
-bool goes_on(const Instruction& i) {
-  return !classfile::ends_a_path(i.opcode) && family(i.opcode) != Opcode::jsr;
-}
-
 }  // namespace heapsum::lower

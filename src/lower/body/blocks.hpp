@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include <heapsum/classfile/class_file.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::lower {
 
@@ -32,10 +32,5 @@ struct Blocks {
 
 /// The method has code.
 Blocks blocks_of(const classfile::Method& method);
-
-/// Where an instruction may go, by pc, but for the next one and for handlers.
-std::vector<classfile::Pc> targets(const classfile::Instruction& i);
-/// The next instruction may follow it.
-bool goes_on(const classfile::Instruction& i);
 
 }  // namespace heapsum::lower

@@ -6,44 +6,52 @@
 
 #include "type_arguments.hpp"
 
+#include <fmt/format.h>
+
+#include "java/left_out.hpp"
+
 namespace heapsum::lower {
 
 Value References::constant_for(const Value& v) {
   if (v.type.kind != Type::Kind::object) return v;
-  const auto method = method_.world.enums.constant_for(v.type.of, method_.owner().name);
+  const auto method = method_.world.shared.constant_for(v.type.of);
   if (!method) return v;
   expr_.may_throw();
   const syntax::ExprId owner = expr_.add(syntax::Variable{method->owner}), given = expr_.use(v);
   return expr_.made(v.type, Value::How::effect, syntax::Invoke{owner, method->name, {given}}, {&v});
 }
 
-namespace {
-
-// Equal ones may be one object.
-constexpr auto kValues = std::to_array<std::string_view>(
-    {"java/lang/String", "java/lang/Integer", "java/lang/Long", "java/lang/Short", "java/lang/Byte",
-     "java/lang/Character", "java/lang/Boolean"});
-
-}  // namespace
-
-std::optional<Value> References::same_value(const Value& a, const Value& b) {
+std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
   World& world = method_.world;
-  if (!world.entry.has_input() || classfile::is_of_the_runtime(method_.owner().name)) return {};
-  if (a.type.kind != Type::Kind::object || b.type.kind != Type::Kind::object) return {};
-  const auto is_of = [&](std::string_view c) { return a.type.of == c || b.type.of == c; };
-  const auto of = std::ranges::find_if(kValues, is_of);
-  if (of == kValues.end()) return {};
-  const std::string name(*of);
-  if (!world.hierarchy.is_below(name, a.type.of) || !world.hierarchy.is_below(name, b.type.of))
+  if (!world.entry.has_input() || a.type.kind != Type::Kind::object ||
+      b.type.kind != Type::Kind::object)
     return {};
-  const std::string owner = world.classes.home(name).name;
-  const std::string by =
-      world.models.called(name, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z");
+  const auto is_resolved = [&](const std::string& of) {
+    return of.starts_with('[') || world.shared.constant_for(of) ||
+           (!classfile::is_of_the_runtime(of) && !world.hierarchy.find(of).is_interface());
+  };
+  if (is_resolved(a.type.of) && is_resolved(b.type.of)) return {};
+  std::set<std::string> classes =
+      world.assumed.shared_at(method_.owner().name, method_.declared(), pc);
+  for (const std::string& of : {a.type.of, b.type.of})
+    if (is_pooled(of) && !classfile::is_of_the_runtime(method_.owner().name)) classes.insert(of);
+  std::erase_if(classes, [&](const std::string& of) {
+    return of.starts_with('[') || !world.hierarchy.is_below(of, a.type.of) ||
+           !world.hierarchy.is_below(of, b.type.of);
+  });
+  if (classes.empty()) return {};
+  std::string pooled;
+  for (const std::string& of : classes)
+    if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)
+      pooled += world.models.resolved(fmt::format(
+          "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
+          of));
+  const Member by = world.shared.same(classes, pooled);
   expr_.may_throw();
-  const syntax::ExprId on = expr_.add(syntax::Variable{owner}), left = expr_.use(a),
+  const syntax::ExprId on = expr_.add(syntax::Variable{by.owner}), left = expr_.use(a),
                        right = expr_.use(b);
   return expr_.made({Type::Kind::boolean}, Value::How::effect,
-                    syntax::Invoke{on, by, {left, right}}, {&a, &b});
+                    syntax::Invoke{on, by.name, {left, right}}, {&a, &b});
 }
 
 void References::start(const std::string& owner) {
@@ -100,6 +108,17 @@ Value References::taken(const Value& v) {
 Value References::stored(const Value& v) {
   if (!TypeArguments(method_).is_generic(v)) return v;
   return passed_through(method_.world.instantiations.sparing(v.type.of), v);
+}
+
+Value References::receiver_for(const Value& v, const classfile::MethodRef& ref) {
+  const auto by =
+      v.type.kind == Type::Kind::object ? method_.world.shared.receiver_for(ref) : std::nullopt;
+  if (!by) return v;
+  expr_.may_throw();
+  Value resolved = passed_through(*by, expr_.coerced(v, object(std::string(ref.owner.name))));
+  resolved.type = object(std::string(ref.owner.name));
+  resolved.generic = v.generic;
+  return resolved;
 }
 
 Value References::passed_through(const Member& by, const Value& v) {

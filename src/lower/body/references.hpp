@@ -24,9 +24,10 @@ class References {
 
   /// The value, or the constant of an enum in its place.
   Value constant_for(const Value& v);
-  /// Whether both are one object, where they are strings or boxes, of which a caller may pass those that the program has
-  /// or makes; nothing where they are something else, or the runtime's own code asks.
-  std::optional<Value> same_value(const Value& a, const Value& b);
+  /// The receiver of a virtual call, or the shared object that it stands for.
+  Value receiver_for(const Value& v, const classfile::MethodRef& ref);
+  /// Whether both are one object, where one may stand for a shared object; nothing where a plain comparison tells.
+  std::optional<Value> same_value(const Value& a, const Value& b, classfile::Pc pc);
   /// What a field or method of `type` is asked of; null has no class of its own.
   Value received(const Value& v, const Type& type);
   /// The name of a variable that has the entry so far below the top, of this type.

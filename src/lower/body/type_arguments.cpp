@@ -95,8 +95,15 @@ std::vector<std::string> TypeArguments::excluded(const Value& v) const {
   std::vector<std::string> all;
   if (!is_followed() || !v.generic || v.generic->arguments.empty() || v.generic->dimensions > 0)
     return all;
-  for (const Klass* k : method_.world.code.classes())
-    if (method_.world.generics.excludes(*v.generic, *k)) all.push_back(k->name);
+  World& world = method_.world;
+  std::set<std::string> names = world.classes.candidates();
+  names.insert(world.classes.order().begin(), world.classes.order().end());
+  for (const std::string& name : names) {
+    if (classfile::is_of_the_runtime(name)) continue;
+    const Klass& k = world.hierarchy.find(name);
+    if (k.file != nullptr && !k.is_made() && world.generics.excludes(*v.generic, k))
+      all.push_back(name);
+  }
   return all;
 }
 

@@ -195,7 +195,11 @@ Generic Generics::field(const Generic& holder, const FieldPlace& place) {
 /// What the argument says of the variables of the method.
 void Generics::infer(Variables& all, const Method& m, const GenericType& wanted,
                      const GenericType& given) {
-  if (given.is_open) return;
+  if (given.is_open) {  // it says nothing, so the other arguments do not tell either
+    if (wanted.is_variable && m.bounds.contains(wanted.name)) all[wanted.name] = open();
+    for (const GenericType& argument : wanted.arguments) infer(all, m, argument, given);
+    return;
+  }
   if (wanted.is_variable) {
     if (!m.bounds.contains(wanted.name) || given.dimensions < wanted.dimensions) return;
     GenericType is = given;
@@ -209,8 +213,8 @@ void Generics::infer(Variables& all, const Method& m, const GenericType& wanted,
   const Variables known = seen_from(given, wanted.name);
   const Declared& is = declared(hierarchy_.find(wanted.name));
   for (std::size_t i = 0; i < wanted.arguments.size() && i < is.variables.size(); ++i)
-    if (const auto at = known.find(is.variables[i]); at != known.end())
-      infer(all, m, wanted.arguments[i], at->second);
+    infer(all, m, wanted.arguments[i],
+          known.contains(is.variables[i]) ? known.at(is.variables[i]) : open());
 }
 
 Generic Generics::result(const Generic& on, const std::vector<Generic>& given,

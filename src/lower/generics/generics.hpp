@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "java/hierarchy.hpp"
+#include "java/java.hpp"
 
 namespace heapsum::lower {
 

@@ -38,6 +38,8 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
   const auto& ref = method_.named<MethodRef>(i);
   if (frames_.instruction(i, ref)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
+  note_stores(i, ref);
+  make_message(ref);
   if (called_instead(ref, of_class) || copied_by_type(ref) || made_an_array(i, ref)) return true;
   of_class ? refs_.start(ref) : assume_comparable(ref);
   std::vector<Value> values = arguments(ref.type->parameters);
@@ -51,6 +53,7 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
                                                                         : CallKind::on_object);
   if (const auto own = own_body(ref)) m = *own;
   if (!m.wrong.empty()) return no_call(m.wrong, values), true;
+  if (!of_class && i.opcode != Opcode::invokespecial) dispatch(ref);
   if (m.takes_receiver) values.insert(values.begin(), stack_.pop());
   Value on = expr_.constant({}, syntax::Variable{m.owner});
   if (!of_class && !m.takes_receiver) {

@@ -46,6 +46,11 @@ class CallInstructions {
   void construct(const classfile::MethodRef& ref, const std::vector<Value>& values);
 
  private:
+  // library_calls.cpp
+  void note_stores(const classfile::Instruction& i, const classfile::MethodRef& ref);
+  void make_message(const classfile::MethodRef& ref);
+  void dispatch(const classfile::MethodRef& ref);
+
   /// A static method that only models have.
   struct ModelName {
     std::string owner, name, descriptor;

@@ -8,6 +8,8 @@
 
 #include "java/lambdas.hpp"
 
+#include "java/lambda_types.hpp"
+
 namespace heapsum::lower {
 
 namespace {
@@ -130,7 +132,7 @@ bool DynamicInstructions::instruction(const classfile::Instruction& i) {
   const auto* called = std::get_if<classfile::MethodRef>(&in.pool[handle.reference]);
   if (called == nullptr) return stack_.unsupported("invokedynamic by a field"), true;
   const classfile::MethodRef& bootstrap = *called;
-  if (bootstrap.owner.name == kLambdas) return lambda(i, site), true;
+  if (bootstrap.owner.name == kLambdas) return lambda(i), true;
   if (bootstrap.owner.name == kConcatenation && bootstrap.name == "makeConcatWithConstants")
     return concatenation(site), true;
   const std::uint16_t line = method_.code().line_of(i.pc).value_or(0);
@@ -159,20 +161,13 @@ void DynamicInstructions::call_made(const LambdaSite& at, Maker make, std::strin
 }
 
 /// A new object of the call site's own class.
-void DynamicInstructions::lambda(const classfile::Instruction& i,
-                                 const classfile::InvokeDynamic& site) {
-  const classfile::ClassFile& in = method_.file();
-  const std::string name = fmt::format("{}$$Lambda${}${}", in.name, method_.job.id.index(), i.pc);
-  const Klass* k = method_.world.hierarchy.made(name);
-  if (k == nullptr) {
-    auto made_class = lambda_class({in, site, name, method_.code().line_of(i.pc).value_or(0)});
-    if (const auto* wrong = std::get_if<std::string>(&made_class))
-      return stack_.unsupported(*wrong);
-    k = &method_.world.hierarchy.add(std::get<std::unique_ptr<MadeClass>>(std::move(made_class)));
-  }
+void DynamicInstructions::lambda(const classfile::Instruction& i) {
+  const LambdaSite site = lambda_site(method_.file(), method_.declared(), i);
+  const Klass* k = lambda_klass(method_.world.hierarchy, site);
+  if (k == nullptr) return stack_.unsupported(std::get<std::string>(lambda_types(site)));
   const classfile::MethodRef ref = first_method(*k);
   const std::vector<Value> values = calls_.arguments(ref.type->parameters);
-  stack_.push({{Type::Kind::fresh, name, i.pc}});
+  stack_.push({{Type::Kind::fresh, k->name, i.pc}});
   stack_.push(Value(stack_.below_top(0)));
   calls_.construct(ref, values);
 }

@@ -31,7 +31,7 @@ class DynamicInstructions {
   void concatenation(const classfile::InvokeDynamic& site);
   using Maker = std::unique_ptr<MadeClass> (*)(const LambdaSite&);
   void call_made(const LambdaSite& at, Maker make, std::string_view what);
-  void lambda(const classfile::Instruction& i, const classfile::InvokeDynamic& site);
+  void lambda(const classfile::Instruction& i);
 
   const MethodCode& method_;
   Expressions& expr_;

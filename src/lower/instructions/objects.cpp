@@ -77,8 +77,8 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
     const classfile::ConstantPool& pool = place->owner->file->pool;
     return constants_.pool_constant(pool[*place->field->constant_value]);
   }
+  if (!method_.job.is_initialiser) method_.world.fields.is_read(*place);
   if (of_class) {
-    if (!method_.job.is_initialiser) method_.world.fields.is_read(*place);
     refs_.start(place->owner->name);
     const syntax::ExprId owner = expr_.add(syntax::Variable{member.owner});
     Value v = expr_.made(type_of(place->field->type), Value::How::effect,
@@ -129,6 +129,7 @@ void ObjectInstructions::mark_assigned(const FieldPlace& place, const std::strin
 
 /// The value, of which the types of the source promise that it is of the type.
 Value ObjectInstructions::promised(const Value& v, const Type& type) {
+  method_.world.remarks.trust(assumptions::Trust::type_arguments);
   const Member by = method_.world.fitting.promised(type.of);
   const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
   Value kept = expr_.made(object(std::string(kObject)), Value::How::effect,
@@ -147,7 +148,8 @@ void ObjectInstructions::put_field(const classfile::Instruction& i, bool of_clas
   expr_.may_throw();
   if (of_class) {
     refs_.start(place->owner->name);
-    if (method_.job.is_initialiser) method_.world.fields.starts_empty(member, place->field->type);
+    if (method_.job.is_initialiser && place->owner == &method_.owner())
+      method_.world.fields.starts_empty(member, place->field->type);
     const Value v = refs_.stored(stack_.pop());
     stack_.emit(
         expr_.add(syntax::WriteField{member.owner, {}, member.name, expr_.fitted(v, type)}));

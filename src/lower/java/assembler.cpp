@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "hierarchy.hpp"
+#include "java.hpp"
 #include "types.hpp"
 
 namespace heapsum::lower {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "assembler.hpp"
-#include "hierarchy.hpp"
+#include "java.hpp"
 #include "lambda_types.hpp"
 #include "types.hpp"
 
@@ -151,10 +151,18 @@ std::string descriptor_of(const FieldType& type) {
   return "L" + name + ";";
 }
 
-std::variant<std::unique_ptr<MadeClass>, std::string> lambda_class(const LambdaSite& at) {
+LambdaSite lambda_site(const classfile::ClassFile& file, const classfile::Method& method,
+                       const classfile::Instruction& i) {
+  return {file, classfile::constant_of<classfile::InvokeDynamic>(file, i),
+          fmt::format("{}$$Lambda${}${}", file.name, &method - file.methods.data(), i.pc),
+          method.code->line_of(i.pc).value_or(0)};
+}
+
+const Klass* lambda_klass(Hierarchy& hierarchy, const LambdaSite& at) {
+  if (const Klass* known = hierarchy.made(at.name)) return known;
   const auto types = lambda_types(at);
-  if (const auto* wrong = std::get_if<std::string>(&types)) return *wrong;
-  return Maker(at, std::get<LambdaTypes>(types)).run();
+  const auto* right = std::get_if<LambdaTypes>(&types);
+  return right == nullptr ? nullptr : &hierarchy.add(Maker(at, *right).run());
 }
 
 }  // namespace heapsum::lower

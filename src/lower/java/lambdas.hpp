@@ -10,13 +10,9 @@
 
 #include <heapsum/classfile/class_file.hpp>
 
-namespace heapsum::lower {
+#include "java.hpp"
 
-/// A class file and the texts that it is made of.
-struct MadeClass {
-  classfile::ClassFile file{};
-  std::vector<std::unique_ptr<std::string>> texts{};
-};
+namespace heapsum::lower {
 
 struct LambdaSite {
   const classfile::ClassFile& in;
@@ -35,7 +31,10 @@ std::unique_ptr<MadeClass> switch_method(const LambdaSite& at);  // switches.cpp
 /// As a descriptor has it.
 std::string descriptor_of(const classfile::FieldType& type);
 
-/// The class of what the call site gives: its constructor takes what is captured. Or why there is none.
-std::variant<std::unique_ptr<MadeClass>, std::string> lambda_class(const LambdaSite& at);
+/// Returns the site of an invokedynamic instruction, with a class name that depends only on the class file.
+LambdaSite lambda_site(const classfile::ClassFile& file, const classfile::Method& method,
+                       const classfile::Instruction& i);
+/// Returns the site's class, which is added to the hierarchy once; null if the site describes no lambda.
+const Klass* lambda_klass(Hierarchy& hierarchy, const LambdaSite& at);
 
 }  // namespace heapsum::lower

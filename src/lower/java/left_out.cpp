@@ -108,27 +108,6 @@ bool is_left_out(Hierarchy& hierarchy, const Klass& k) {
   return is_of_runtime && !hierarchy.is_below(k.name, std::string(kThrowable));
 }
 
-/// Something that can be seen: it stores, calls, or throws.
-bool does_something(const classfile::ClassFile& c, const classfile::Instruction& i) {
-  using classfile::Opcode;
-  const auto* at = std::get_if<classfile::PoolOperand>(&i.operand);
-  if (i.opcode == Opcode::putstatic)
-    return c.pool.get<classfile::FieldRef>(at->constant).name != kAssertionsOff;
-  if (i.opcode == Opcode::invokevirtual)
-    return c.pool.get<classfile::MethodRef>(at->constant).name != "desiredAssertionStatus";
-  const bool calls = i.opcode > Opcode::invokevirtual && i.opcode <= Opcode::invokedynamic;
-  const bool stores = i.opcode >= Opcode::iastore && i.opcode <= Opcode::sastore;
-  const bool divides = i.opcode >= Opcode::idiv && i.opcode <= Opcode::lrem;
-  return calls || stores || divides || i.opcode == Opcode::getstatic ||
-         i.opcode == Opcode::putfield || i.opcode == Opcode::athrow;
-}
-
-bool has_initialiser(const classfile::ClassFile& c) {
-  for (const classfile::Method& m : c.methods)
-    if (m.name == "<clinit>" && m.code)
-      return std::ranges::any_of(m.code->instructions,
-                                 [&](const auto& i) { return does_something(c, i); });
-  return false;
-}
+bool is_pooled(std::string_view name) { return std::ranges::count(kPooled, name) > 0; }
 
 }  // namespace heapsum::lower

@@ -2,14 +2,12 @@
 // What of classes is not lowered, however well it could be.
 #pragma once
 
+#include <array>
 #include <string_view>
 
-#include "hierarchy.hpp"
+#include "java.hpp"
 
 namespace heapsum::lower {
-
-/// What javac calls the field that says whether assertions are off: they are on.
-inline constexpr std::string_view kAssertionsOff = "$assertionsDisabled";
 
 /// A class of the runtime whose members are not lowered.
 bool is_left_out(Hierarchy& hierarchy, const Klass& k);
@@ -22,7 +20,10 @@ bool is_modelled(const MethodPlace& place);
 bool has_body(const MethodPlace& place);
 /// The initialiser of the class is not run, whatever it does.
 bool is_not_initialised(const Klass& k);
-/// The class has an initialiser that does more than to ask whether assertions are on.
-bool has_initialiser(const classfile::ClassFile& c);
+/// The JDK shares equal objects of the class: strings and cached boxes.
+bool is_pooled(std::string_view name);
+inline constexpr auto kPooled = std::to_array<std::string_view>(
+    {"java/lang/String", "java/lang/Integer", "java/lang/Long", "java/lang/Short", "java/lang/Byte",
+     "java/lang/Character", "java/lang/Boolean"});
 
 }  // namespace heapsum::lower

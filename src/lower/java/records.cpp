@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "assembler.hpp"
-#include "hierarchy.hpp"
+#include "java.hpp"
 #include "lambdas.hpp"
 
 namespace heapsum::lower {

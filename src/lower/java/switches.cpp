@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "assembler.hpp"
-#include "hierarchy.hpp"
+#include "java.hpp"
 #include "lambdas.hpp"
 
 namespace heapsum::lower {

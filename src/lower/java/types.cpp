@@ -1,20 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "types.hpp"
 
-#include <heapsum/base/check.hpp>
+#include <algorithm>
+
+#include <heapsum/syntax/standard.hpp>
 
 namespace heapsum::lower {
 
 using classfile::FieldType;
 using classfile::TypeKind;
 
-std::string name_of(const FieldType& type) {
-  if (!type.is_array()) return std::string(type.class_name);
-  constexpr std::string_view kLetters = "ZCFDBSIJL";  // by TypeKind
-  std::string name(type.dimensions, '[');
-  name += kLetters[static_cast<std::size_t>(type.kind)];
-  if (type.kind == TypeKind::reference) name += std::string(type.class_name) + ";";
-  return name;
+constexpr std::string_view kPackage = "java/lang/";
+
+std::optional<std::string_view> language_class(std::string_view name) {
+  if (!name.starts_with(kPackage)) return {};
+  name.remove_prefix(kPackage.size());
+  const bool standard = std::ranges::any_of(
+      syntax::kStandardClasses, [&](const syntax::StandardClass& c) { return c.name == name; });
+  if (standard || name == syntax::kObject || name == syntax::kString) return name;
+  return {};
+}
+
+std::optional<std::string> language_super(std::string_view name) {
+  const auto standard = language_class(name);
+  if (!standard) return {};
+  for (const syntax::StandardClass& c : syntax::kStandardClasses)
+    if (c.name == standard && !c.super.empty()) return std::string(kPackage) + std::string(c.super);
+  return std::string(kObject);
 }
 
 Type type_of(const FieldType& type) {
@@ -31,12 +43,6 @@ Type type_of(const FieldType& type) {
     case TypeKind::reference: break;
   }
   return {};
-}
-
-FieldType element_of(const std::string& array) {
-  const auto element = classfile::parse_field_descriptor(std::string_view(array).substr(1));
-  HS_CHECK(element.has_value());
-  return *element;
 }
 
 Type stored(Type type) {

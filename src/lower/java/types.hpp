@@ -7,6 +7,8 @@
 
 #include <heapsum/classfile/class_file.hpp>
 
+#include "java.hpp"
+
 namespace heapsum::lower {
 
 struct Type {
@@ -41,12 +43,8 @@ struct Type {
 
 inline Type object(std::string name) { return {Type::Kind::object, std::move(name)}; }
 
-/// "[I", "java/lang/String"
-std::string name_of(const classfile::FieldType& type);
 /// The type of a value that is declared so.
 Type type_of(const classfile::FieldType& type);
-/// What an array of this name has as elements; it must be one.
-classfile::FieldType element_of(const std::string& array);
 /// In a variable: ints of all sizes are one.
 Type stored(Type type);
 

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "enums.hpp"
+#include "shared_objects.hpp"
 
 namespace heapsum::lower {
 

@@ -2,76 +2,134 @@
 #include "earlier_calls.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
-#include "own_code/computed.hpp"
-#include "own_code/values_seen.hpp"
-
 namespace heapsum::lower {
 
-namespace {
-
-/// Its initialiser calls code of the program, which may assign any of its fields.
-bool calls_at_start(const Klass& k) {
-  const auto m = std::ranges::find(k.file->methods, "<clinit>", &classfile::Method::name);
-  if (m == k.file->methods.end() || !m->code) return false;
-  return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
-    using classfile::Opcode;
-    return i.opcode == Opcode::invokedynamic ||
-           (is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface) &&
-            !classfile::is_of_the_runtime(called(*k.file, i).owner.name));
-  });
-}
-
-bool is_assigned_later(OwnCode& code, const Klass& k, const classfile::Field& f) {
-  if (!f.flags.is_static() || f.flags.is_final() || f.flags.is_synthetic()) return false;
-  const OwnCode::Assigned how = code.assigned({&k, &f});
-  return how.later && (how.by_initialiser || calls_at_start(k));
-}
-
-std::string name_of_method(const std::string& of) { return "left-by-earlier-calls " + of; }
-
-}  // namespace
+using assumptions::Cell;
 
 std::string EarlierCalls::after_initialiser(const std::string& of) {
-  const Klass& k = hierarchy_.find(of);
+  const Klass& k = parts_.hierarchy.find(of);
   if (is_first_ || k.file == nullptr) return {};
-  code_.add(of);
-  if (std::ranges::none_of(k.file->fields,
-                           [&](const auto& f) { return is_assigned_later(code_, k, f); }))
+  std::string& method = methods_[of];
+  if (std::ranges::all_of(k.file->fields, [&](const classfile::Field& f) {
+        return !f.flags.is_static() || parts_.facts.state_of({of, &f}).cells.empty();
+      }))
     return {};
-  asked_.insert(of);
-  const std::string in = classes_.home(of).name;
-  return fmt::format("({} @ {})", in,
-                     methods_.name(name_of_method(of), {"left-by-earlier-calls-" + in}));
+  const std::string in = parts_.classes.home(of).name;
+  method = parts_.methods.name("left-by-earlier-calls " + of, {"left-by-earlier-calls-" + in});
+  return fmt::format("({} @ {})", in, method);
+}
+
+std::vector<Cell> EarlierCalls::cells_read() {
+  std::map<JavaNames::Member, Cell> found;
+  for (const assumptions::FieldName& root : parts_.fields.statics_read())
+    for (const Cell& cell : parts_.facts.state_of(root).cells)
+      if (parts_.fields.reads(cell.path.back().field) && parts_.fields.has_all(cell.path))
+        found.emplace(member_of(cell.path), cell);
+  std::vector<Cell> all;
+  for (auto& [name, cell] : found) all.push_back(std::move(cell));
+  return all;
+}
+
+void EarlierCalls::note_doubts() {
+  const auto is_read = [&](const classfile::Field* f) {
+    return f == nullptr || parts_.fields.reads(f);
+  };
+  for (const assumptions::FieldName& root : parts_.fields.statics_read()) {
+    const assumptions::StaticState& state = parts_.facts.state_of(root);
+    const std::string of = classfile::java_name(root.owner), name(root.field->name);
+    if (root.field->flags.is_synthetic()) continue;
+    for (const auto& [field, doubt] : state.doubts)
+      if (is_read(field)) parts_.remarks.doubts.insert(doubt);
+    if (state.ground == assumptions::Ground::trusted)
+      parts_.remarks.trust(assumptions::Trust::direct_writes,
+                           root.field->flags.is_enum() ? of : fmt::format("{}.{}", of, name));
+    else if (state.is_immutable && !root.field->flags.is_enum())
+      parts_.remarks.used.proved.insert({of, "immutable", name});
+  }
+  for (const auto& [of, method] : methods_)
+    for (const assumptions::InitialiserDoubt& doubt : parts_.facts.doubts_of_initialiser(of))
+      if (std::ranges::any_of(doubt.fields, is_read)) parts_.remarks.doubts.insert(doubt.sentence);
 }
 
 void EarlierCalls::add_bodies() {
-  for (const std::string& of : asked_) {
-    const std::string in = classes_.home(of).name;
-    methods_.add_static(of, methods_.name(name_of_method(of), {"left-by-earlier-calls-" + in}),
-                        std::make_shared<classfile::MethodDescriptor>(), "bool",
-                        body(hierarchy_.find(of)));
-  }
-  methods_.add_texts();
+  if (is_first_) return parts_.remarks.trust(assumptions::Trust::first_call);
+  note_doubts();
+  const std::vector<Cell> cells = cells_read();
+  for (const auto& [of, method] : methods_)
+    if (!method.empty())
+      parts_.methods.add_static(of, method, std::make_shared<classfile::MethodDescriptor>(), "bool",
+                                body(of, cells));
+  parts_.methods.add_texts();
 }
 
-std::string EarlierCalls::body(const Klass& k) {
-  const std::string in = classes_.home(k.name).name;
-  std::string all;
-  for (const classfile::Field& f : k.file->fields) {
-    const std::string field = fields_.known(k.name, std::string(f.name));
-    if (!fields_.read().contains({&k, &f}) || !is_assigned_later(code_, k, f)) continue;
-    const std::string left = fields_.left_by_earlier_calls({&k, &f});
-    fields_.starts_empty({in, field, {}}, f.type);
-    const OwnCode::Assigned how = code_.assigned({&k, &f});
-    if (f.type.is_reference() && how.begins_as_object && !how.may_be_null)
-      all += fmt::format("(assume (({} $ {}) != null)) ", in, left);
-    all += fmt::format("({0} $ {1} := ({0} $ {2})) ", in, field, left);
+/// The facts about the holder's class apply to it from here on, as they do to an object of the input.
+std::string EarlierCalls::assigned(const assumptions::Path& path, const std::string& value) {
+  const FieldPlace place = parts_.fields.place_of(path.back());
+  const Member field = parts_.fields.field(place);
+  if (path.size() == 1) return fmt::format("({} $ {} := {}) ", field.owner, field.name, value);
+  return fmt::format(
+      "(var Object holder := {0} in (if (holder instanceof {1}) (var {1} it := (cast {1} holder) "
+      "in "
+      "(begin (it $ {2} := {3}) {4}true)) else true)) ",
+      parts_.fields.value_at({path.begin(), path.end() - 1}), field.owner, field.name, value,
+      parts_.kept.as_input(*place.owner));
+}
+
+std::string EarlierCalls::replaced(const Cell& cell, const std::string& input) {
+  const bool is_array = cell.of.starts_with('[');
+  const std::string type = parts_.classes.type_name(object(cell.of));
+  const auto fits = [&](const char* it) {
+    if (cell.of == kObject)
+      return fmt::format("(({0} != null) and (not ({0} instanceof {1})))", it,
+                         parts_.classes.class_of_objects());
+    return is_array && cell.of.size() > 2
+               ? fmt::format("({} {})", parts_.arrays.is_exactly(cell.of), it)
+               : fmt::format("({} instanceof {})", it, type);
+  };
+  if (cell.length > 0 && cell.length <= assumptions::kLongestInputArray)
+    lengths_.insert(static_cast<std::uint32_t>(cell.length));
+  const std::string length =
+      is_array
+          ? fmt::format("(assume (((cast {0} now) $ length) = ((cast {0} first) $ length))) ", type)
+          : "";
+  return fmt::format(
+      "(var Object first := {} in (var Object now := {} in (if {} (begin (assume {}) {}{}true) "
+      "else true))) ",
+      parts_.fields.value_at(cell.path), input, fits("first"), fits("now"), length,
+      assigned(cell.path, input));
+}
+
+/// The initial objects may be larger than any input within the bounds, so they remain a case of their own: the one in
+/// which the first replacement is null.
+std::string EarlierCalls::body(const std::string& of, const std::vector<Cell>& cells) {
+  std::string values, objects;
+  std::vector<std::pair<const Cell*, std::string>> inputs;
+  for (const Cell& cell : cells) {
+    const bool is_value = cell.changed == Cell::Changed::value;
+    if (cell.path[0].owner != of || !(is_value || cell.of.starts_with('[') || cell.of == kObject ||
+                                      parts_.classes.has(cell.of)))
+      continue;
+    const std::string input = parts_.fields.left_by_earlier_calls(cell);
+    if (is_value) {
+      values += (cell.may_be_null ? "" : fmt::format("(assume ({} != null)) ", input)) +
+                assigned(cell.path, input);
+      continue;
+    }
+    objects += replaced(cell, input);
+    for (const auto& [other, theirs] : inputs)
+      if (other->of == cell.of &&
+          std::ranges::find_first_of(cell.sites, other->sites) == cell.sites.end())
+        objects +=
+            fmt::format("(var Object other := {} in (assume ((other = null) or (other != {})))) ",
+                        theirs, input);
+    inputs.emplace_back(&cell, input);
   }
-  return fmt::format("(begin {}true)", all);
+  if (!inputs.empty())
+    values += fmt::format("(if ({} = null) true else (begin {}true)) ", inputs[0].second, objects);
+  return fmt::format("(begin {}true)", values);
 }
 
 }  // namespace heapsum::lower

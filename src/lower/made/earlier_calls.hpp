@@ -1,45 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
-// Nobody promises that a call is the first: a static field that something assigns after its class was initialised holds what
-// earlier calls left there. For each such field the program has another one, of its input, from which it takes its value once the
-// initialiser has run.
+// The state that earlier calls left behind. Once a class is initialised, each of its cells (assumptions/facts.hpp) takes
+// its value from a static field of the input.
 #pragma once
 
-#include <set>
-#include <string>
-
-#include "own_code/own_code.hpp"
-#include "program/classes.hpp"
-#include "program/fields.hpp"
-#include "program/methods.hpp"
+#include "program/kept.hpp"
 
 namespace heapsum::lower {
 
 class EarlierCalls {
  public:
-  EarlierCalls(OwnCode& code, Hierarchy& hierarchy, Classes& classes, Fields& fields,
-               Methods& methods, bool is_first)
-      : code_(code),
-        hierarchy_(hierarchy),
-        classes_(classes),
-        fields_(fields),
-        methods_(methods),
-        is_first_(is_first) {}
+  struct Below {
+    assumptions::Facts& facts;
+    Hierarchy& hierarchy;
+    Classes& classes;
+    Fields& fields;
+    Methods& methods;
+    ArrayClasses& arrays;
+    Kept& kept;
+    Remarks& remarks;
+  };
 
-  /// What follows the initialiser of the class, in Javalite; empty where nothing does.
+  /// `is_first`: no call came before the entry's.
+  EarlierCalls(const Below& parts, bool is_first) : parts_(parts), is_first_(is_first) {}
+
+  /// Returns the Javalite code that follows the class's initialiser; empty if there is none.
   std::string after_initialiser(const std::string& of);
-  /// Once all fields of the program are known: the methods that after_initialiser calls have their bodies.
+  /// Adds the methods that this code calls, once it is known which fields the program reads.
   void add_bodies();
+  [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
 
  private:
-  std::string body(const Klass& k);
+  std::vector<assumptions::Cell> cells_read();
+  void note_doubts();
+  std::string body(const std::string& of, const std::vector<assumptions::Cell>& cells);
+  std::string assigned(const assumptions::Path& path, const std::string& value);
+  std::string replaced(const assumptions::Cell& cell, const std::string& input);
 
-  OwnCode& code_;
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Fields& fields_;
-  Methods& methods_;
+  Below parts_;
   bool is_first_;
-  std::set<std::string> asked_{};  // classes
+  std::map<std::string, std::string> methods_{};  // by initialised class; empty if it has no cells
+  std::set<std::uint32_t> lengths_{};
 };
 
 }  // namespace heapsum::lower

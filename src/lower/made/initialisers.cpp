@@ -2,6 +2,7 @@
 #include "initialisers.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -76,7 +77,9 @@ std::string Initialisers::started_above(const Klass& k, const std::string& in) {
 
 std::string Initialisers::before_initialiser(const Klass& k) {
   const std::string& flag = started_.at(k.name);
+  const std::string first = std::exchange(first_, {});  // this code is what starts its superclasses
   const std::string above = k.is_interface() ? "" : started_above(k, "");
+  first_ = first;
   return fmt::format("(begin ({} $ {} := true) {})", classes_.made(kInitialised).name, flag, above);
 }
 

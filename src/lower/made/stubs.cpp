@@ -197,9 +197,8 @@ std::optional<std::string> Stubs::text(const MethodPlace& place) {
   };
   if (answer->field.empty()) return mocked("");
   const FieldType& type = *place.method->type->returns;
-  const auto constant = type.is_reference() && !type.is_array()
-                            ? enums_.constant_for(name_of(type), stub->name)
-                            : std::nullopt;
+  const auto constant =
+      type.is_reference() && !type.is_array() ? shared_.constant_for(name_of(type)) : std::nullopt;
   const std::string list =
       fmt::format("(this $ {{field {} {} L{};}})", stub->name, answer->field, answer->list);
   return fmt::format(

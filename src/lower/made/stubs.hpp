@@ -9,14 +9,14 @@
 #include <string>
 #include <vector>
 
-#include "enums.hpp"
+#include "shared_objects.hpp"
 
 namespace heapsum::lower {
 
 class Stubs {
  public:
-  Stubs(Hierarchy& hierarchy, Classes& classes, Fields& fields, Enums& enums, bool is_on)
-      : hierarchy_(hierarchy), classes_(classes), fields_(fields), enums_(enums), is_on_(is_on) {}
+  Stubs(Hierarchy& hierarchy, Classes& classes, Fields& fields, SharedObjects& shared, bool is_on)
+      : hierarchy_(hierarchy), classes_(classes), fields_(fields), shared_(shared), is_on_(is_on) {}
 
   /// The class, or a stub in the place of an abstract one; empty: there can be no object.
   std::string with_objects(const std::string& name);
@@ -47,7 +47,7 @@ class Stubs {
   Hierarchy& hierarchy_;
   Classes& classes_;
   Fields& fields_;
-  Enums& enums_;
+  SharedObjects& shared_;
   bool is_on_, is_about_runtime_ = false;
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names
   std::vector<JavaNames::Stub> stubs_{};

@@ -100,7 +100,8 @@ std::optional<std::string_view> silent_model(std::string_view owner, std::string
   const bool prints = owner == "java/io/PrintStream" && (name == "print" || name == "println");
   if (prints && std::ranges::find(kSilent, descriptor) != std::end(kSilent)) return "true";
   if (owner == "java/lang/Throwable" && name == "printStackTrace" && descriptor == "()V")
-    return "true";
+    return "(begin (if ((this $ {field java/lang/Throwable depth I}) = 1) "
+           "(this @ {call java/lang/Throwable toString ()Ljava/lang/String;}) else null) true)";
   return model(owner, name, descriptor);
 }
 

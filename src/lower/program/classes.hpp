@@ -11,7 +11,7 @@
 
 #include <heapsum/syntax/ast.hpp>
 
-#include "java/hierarchy.hpp"
+#include "java/java.hpp"
 #include "java/types.hpp"
 #include "names.hpp"
 

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "java/lambda_types.hpp"
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
-#include "own_code/field_lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -67,10 +67,7 @@ bool Fields::has_first_value(const FieldPlace& place) {
   // ecj computes the table of a switch on an enum at its first use, always with the same result.
   if (place.field->flags.is_synthetic() && place.field->name.starts_with("$SWITCH_TABLE$"))
     return true;
-  if (!place.field->flags.is_private() || place.field->constant_value) return false;
-  code_.add(owner);
-  const OwnCode::Assigned how = code_.assigned(place);
-  return !how.by_initialiser && !how.later;
+  return facts_.state_of({owner, place.field}).starts_empty;
 }
 
 std::string Fields::name(const FieldPlace& place) {
@@ -96,17 +93,53 @@ std::string Fields::name(const FieldPlace& place) {
   return wish;
 }
 
-std::string Fields::left_by_earlier_calls(const FieldPlace& place) {
-  const std::string& owner = place.owner->name;
-  std::string& left = left_[{owner, std::string(place.field->name)}];
-  if (!left.empty()) return left;
-  std::string wish = member_name(place.field->name) + "-before";
-  while (is_taken(owner, wish)) wish += "-";
-  syntax::Class& in =
-      place.owner->is_interface() ? classes_.constants_of(owner) : classes_.reach(owner).as;
-  in.of_class.push_back({{classes_.type_name(place.field->type), {}}, wish, {}});
-  added_.emplace(owner, wish);
-  return left = wish;
+JavaNames::Member member_of(const assumptions::Path& path) {
+  std::string name;
+  for (const assumptions::FieldName& step : path) name += fmt::format(".{}", step.field->name);
+  return {path[0].owner, name.substr(1), path.size() > 1 ? path.back().field : nullptr};
+}
+
+void Fields::is_read(const FieldPlace& place) {
+  if (read_.insert(place.field).second && place.field->flags.is_static())
+    statics_read_.push_back({place.owner->name, place.field});
+}
+
+bool Fields::has_all(const assumptions::Path& path) const {
+  return std::ranges::none_of(path, [&](const auto& step) {
+    return known(step.owner, std::string(step.field->name)).empty();
+  });
+}
+
+std::string Fields::value_at(const assumptions::Path& path) {
+  const Member last = field(place_of(path.back()));
+  if (path.size() == 1) return fmt::format("({} $ {})", last.owner, last.name);
+  return fmt::format(
+      "(var Object step{0} := {1} in (if (step{0} instanceof {2}) ((cast {2} step{0}) $ {3}) else "
+      "null))",
+      path.size(), value_at({path.begin(), path.end() - 1}), last.owner, last.name);
+}
+
+std::string Fields::left_by_earlier_calls(const assumptions::Cell& cell) {
+  const JavaNames::Member java = member_of(cell.path);
+  std::string wish = member_name(java.name) + "-before";
+  while (is_taken(java.owner, wish)) wish += "-";
+  syntax::Class& in = hierarchy_.find(java.owner).is_interface() ? classes_.constants_of(java.owner)
+                                                                 : classes_.reach(java.owner).as;
+  in.of_class.push_back({{classes_.type_name(cell.path.back().field->type), {}}, wish, {}});
+  added_.emplace(java.owner, wish);
+  left_[{in.name, wish}] = java;
+  if (cell.changed == assumptions::Cell::Changed::value) always_left_.emplace(in.name, wish);
+  return fmt::format("({} $ {})", in.name, wish);
+}
+
+std::optional<LambdaSite> Fields::lambda_in(const FieldPlace& place) {
+  for (const assumptions::Fact& fact : facts_.of({place.owner->name, place.field}).facts)
+    if (const auto* holds = std::get_if<assumptions::HoldsLambda>(&fact.predicate)) {
+      const LambdaSite site =
+          lambda_site(*holds->lambda.file, *holds->lambda.method, *holds->lambda.instruction);
+      if (std::holds_alternative<LambdaTypes>(lambda_types(site))) return site;
+    }
+  return {};
 }
 
 const std::vector<PassedOver>& Fields::passed_over_in(const Klass& of) {
@@ -217,15 +250,7 @@ std::map<std::pair<std::string, std::string>, JavaNames::Member> Fields::java_na
     if (const syntax::Class* constants = classes_.known_constants_of(owner))
       all.emplace(std::pair(constants->name, written), JavaNames::Member{owner, java_name});
   }
-  for (const auto& [place, written] : left_)
-    all.emplace(std::pair(classes_.home(place.first).name, written),
-                JavaNames::Member{place.first, place.second});
-  return all;
-}
-
-std::set<std::pair<std::string, std::string>> Fields::all_left_by_earlier_calls() {
-  std::set<std::pair<std::string, std::string>> all;
-  for (const auto& [place, written] : left_) all.emplace(classes_.home(place.first).name, written);
+  all.insert(left_.begin(), left_.end());
   return all;
 }
 

@@ -11,17 +11,21 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/assumptions/facts.hpp>
 #include <heapsum/lower/lower.hpp>
 
 #include "classes.hpp"
+#include "java/lambdas.hpp"
+#include "java/passed_over.hpp"
 #include "member.hpp"
-#include "own_code/own_code.hpp"
-#include "own_code/passed_over.hpp"
 
 namespace heapsum::lower {
 
 /// What a variable of the type holds that nobody has written to, in Javalite.
 std::string empty_value(const classfile::FieldType& type);
+
+/// Returns "C" and "INSTANCE.left".
+JavaNames::Member member_of(const assumptions::Path& path);
 
 class Fields {
  public:
@@ -32,8 +36,8 @@ class Fields {
   };
 
   /// `is_first`: static fields are at the start as Java has them.
-  Fields(Hierarchy& hierarchy, OwnCode& code, Classes& classes, bool is_first)
-      : hierarchy_(hierarchy), code_(code), classes_(classes), is_first_(is_first) {}
+  Fields(Hierarchy& hierarchy, assumptions::Facts& facts, Classes& classes, bool is_first)
+      : hierarchy_(hierarchy), facts_(facts), classes_(classes), is_first_(is_first) {}
 
   Member field(const FieldPlace& place);
   /// From now on initialisers pass over what they cannot execute.
@@ -41,13 +45,23 @@ class Fields {
   const std::vector<PassedOver>& passed_over_in(const Klass& of);
   /// A sentence for each such field.
   [[nodiscard]] std::vector<std::string> not_initialised() const;
-  /// Code that is no initialiser reads the static field.
-  void is_read(const FieldPlace& place) { read_.emplace(place.owner, place.field); }
-  [[nodiscard]] const std::set<std::pair<const Klass*, const classfile::Field*>>& read() const {
-    return read_;
+  /// Notes a read by code other than an initialiser.
+  void is_read(const FieldPlace& place);
+  [[nodiscard]] bool reads(const classfile::Field* field) const { return read_.contains(field); }
+  [[nodiscard]] const std::vector<assumptions::FieldName>& statics_read() const {
+    return statics_read_;
   }
-  /// A static field of the input, which is the same field in Java: what calls before this one left there.
-  std::string left_by_earlier_calls(const FieldPlace& place);
+  FieldPlace place_of(const assumptions::FieldName& name) {
+    return {&hierarchy_.find(name.owner), name.field};
+  }
+  /// The program has each field of the path.
+  [[nodiscard]] bool has_all(const assumptions::Path& path) const;
+  /// Returns a Javalite expression for the reference at the path's end, or null where the path ends early.
+  std::string value_at(const assumptions::Path& path);
+  /// Returns a Javalite expression for the static field of the input from which the cell takes its value.
+  std::string left_by_earlier_calls(const assumptions::Cell& cell);
+  /// Returns the lambda that the field holds in every object.
+  std::optional<LambdaSite> lambda_in(const FieldPlace& place);
   /// A field of this name and descriptor; it is added if the class has none.
   std::string added(const std::string& in, const std::string& name, const std::string& descriptor,
                     bool of_class);
@@ -73,8 +87,8 @@ class Fields {
   void is_kept(const FieldPlace& place) { own_types_.emplace(place.field->type.class_name); }
   /// By the class that declares it, and Javalite's name.
   std::map<std::pair<std::string, std::string>, JavaNames::Member> java_names();
-  /// Of these, those of left_by_earlier_calls.
-  std::set<std::pair<std::string, std::string>> all_left_by_earlier_calls();
+  /// Of these, the cells that take their value from the input even if it is null, false or 0.
+  [[nodiscard]] const auto& all_left_by_earlier_calls() const { return always_left_; }
 
  private:
   using Key = std::pair<std::string, std::string>;  // owner, name
@@ -85,13 +99,15 @@ class Fields {
   bool is_taken(const std::string& owner, const std::string& wish);
 
   Hierarchy& hierarchy_;
-  OwnCode& code_;
+  assumptions::Facts& facts_;
   Classes& classes_;
   std::map<Key, std::string> names_{};  // by Java's name
   std::set<Key> added_{};
-  std::map<Key, std::string> left_{};  // by earlier calls, by Java's name
+  std::map<Key, JavaNames::Member> left_{};  // by earlier calls, by Javalite's names
+  std::set<Key> always_left_{};
   std::set<Empty> empty_{};
-  std::set<std::pair<const Klass*, const classfile::Field*>> read_{};  // static fields
+  std::set<const classfile::Field*> read_{};
+  std::vector<assumptions::FieldName> statics_read_{};
   std::set<std::string> types_{}, own_types_{};
   std::map<std::string, std::vector<PassedOver>> passed_over_{};  // by class
   bool is_first_, passes_over_ = false;

@@ -11,7 +11,6 @@
 #include "models/braces.hpp"
 #include "models/models.hpp"
 #include "names.hpp"
-#include "own_code/field_lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -49,43 +48,53 @@ std::string Kept::condition(const FieldPlace& field) {
                                                          : own_condition(field);
 }
 
+const std::vector<assumptions::Fact>& Kept::facts(const FieldPlace& field) {
+  return parts_.facts.of({field.owner->name, field.field}).facts;
+}
+
 std::string Kept::own_condition(const FieldPlace& field) {
-  parts_.code.add(field.owner->name);
-  std::string all;
+  using namespace assumptions;
+  std::string all = captured_.contains(field.field) ? "(p0 != null)" : "";
   const auto add = [&](std::string one) {
     if (!one.empty()) all = all.empty() ? std::move(one) : fmt::format("({} and {})", all, one);
   };
-  if (parts_.code.is_never_null(field)) add("(p0 != null)");
-  add(held(field));
-  add(length(field));
-  add(apart(field));
-  add(accepted(field));
+  for (const Fact& fact : facts(field)) {
+    std::string one = std::visit(
+        match{[](NotNull) -> std::string { return "(p0 != null)"; },
+              [&](const ClassAmong& among) { return held(among.classes); },
+              [&](const LengthAmong& among) { return length(among.lengths); },
+              [&](Apart apart) {
+                return fmt::format("((p0 = null) or (p0 != (p1 $ {})))",
+                                   seen({field.owner, apart.other}));
+              },
+              [&](const Constructed& checked) { return accepted(*field.owner, checked.condition); },
+              [](const HoldsLambda&) { return std::string(); },
+              [](const Invariant&) { return std::string(); },
+              [](WithoutNull) { return std::string(); }},
+        fact.predicate);
+    if (!one.empty()) parts_.remarks.assume(fact);
+    add(std::move(one));
+  }
   add(parts_.first.condition(field));
   return all;
 }
 
-/// It is none of the objects that fields were seen to hold which never hold the same one.
-std::string Kept::apart(const FieldPlace& field) {
-  std::string all;
-  for (const FieldPlace& other : parts_.code.held_apart(field)) {
-    const std::string one = fmt::format("(p0 != (p1 $ {}))", seen(other));
-    all = all.empty() ? one : fmt::format("({} and {})", all, one);
-  }
-  return all.empty() ? all : fmt::format("((p0 = null) or {})", all);
-}
-
-const Constructed& Kept::constructed(const Klass& of) {
-  const auto at = constructed_.find(&of);
-  if (at != constructed_.end()) return at->second;
-  return constructed_.emplace(&of, lower::constructed(parts_.hierarchy, parts_.code, of))
-      .first->second;
+/// An input may hold whatever the program stores in the field.
+void Kept::note_held(const FieldPlace& field) {
+  const assumptions::FieldName name{field.owner->name, field.field};
+  const assumptions::FieldFacts& known = parts_.facts.of(name);
+  if (field.field->flags.is_static() ? parts_.facts.state_of(name).is_immutable
+                                     : field.owner->file->flags.is_enum())
+    return;
+  for (const std::string& of : known.classes) parts_.classes.type_name(object(of));
+  if (known.is_unmodelled)
+    parts_.remarks.doubts.insert(
+        fmt::format("{}.{} may hold a view or an immutable collection, and no input had one",
+                    classfile::java_name(name.owner), field.field->name));
 }
 
 /// What constructors make sure of together. It is assumed once of an object: it is about fields that never change.
-std::string Kept::accepted(const FieldPlace& field) {
-  const Klass& of = *field.owner;
-  const Constructed& made = constructed(of);
-  if (!made.fields.contains(std::string(field.field->name))) return {};
+std::string Kept::accepted(const Klass& of, const std::string& condition) {
   const std::string in = parts_.classes.home(of.name).name;
   const std::string key = fmt::format("accepted {}", of.name);
   const std::string written = parts_.methods.name(key, {fmt::format("accepted-in-{}", in)});
@@ -97,7 +106,7 @@ std::string Kept::accepted(const FieldPlace& field) {
     parts_.methods.add_static(
         of.name, written, type, "bool",
         fmt::format("(if (p0 $ {0}) true else (begin (p0 $ {0} := true) {1}))", seen,
-                    resolved(made.condition)));
+                    resolved(condition)));
   }
   return fmt::format("({} @ {} p1)", in, written);
 }
@@ -109,11 +118,9 @@ std::string Kept::seen(const FieldPlace& field) {
                              std::string(field.field->descriptor), false);
 }
 
-std::string Kept::held(const FieldPlace& field) {
-  const std::set<std::string> made = parts_.code.held_by(field);
-  if (made.empty() || std::ranges::any_of(made, [&](const std::string& name) {
-        return !parts_.classes.wrong_class(name).empty();
-      }))
+std::string Kept::held(const std::set<std::string>& made) {
+  if (std::ranges::any_of(
+          made, [&](const std::string& name) { return !parts_.classes.wrong_class(name).empty(); }))
     return {};
   std::string all = "(p0 = null)";
   for (const std::string& name : made) {
@@ -126,9 +133,8 @@ std::string Kept::held(const FieldPlace& field) {
   return all;
 }
 
-std::string Kept::length(const FieldPlace& field) {
-  const std::set<std::int32_t> lengths = parts_.code.lengths_of(field);
-  if (lengths.empty() || *lengths.begin() < 0 || *lengths.rbegin() > held::kLongest) return {};
+std::string Kept::length(const std::set<std::int32_t>& lengths) {
+  if (*lengths.rbegin() > assumptions::kLongestInputArray) return {};
   lengths_.insert(lengths.begin(), lengths.end());
   std::string all;
   for (const std::int32_t n : lengths)
@@ -147,7 +153,7 @@ void Kept::note_part(const std::optional<FieldPlace>& field) {
     }
 }
 
-/// A text of models/texts/kept.txt, or of own_code/constructed.hpp.
+/// A text of models/texts/kept.txt, or of an assumptions::Constructed.
 std::string Kept::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) {
     if (words[0] == "field" && !words[1].starts_with('#'))
@@ -206,6 +212,8 @@ std::string Kept::library_condition(const FieldPlace& field) {
                        classfile::java_name(field.owner->name));
   const auto text = kept_model(field);
   if (!text) return {};
+  parts_.remarks.trust(assumptions::Trust::jdk_objects,
+                       field.owner->name.substr(field.owner->name.rfind('/') + 1));
   const bool is_always_null = text->substr(text->find_first_not_of(" \n")).starts_with(kIsNull);
   if (field.field->type.is_reference() && !is_always_null) parts_.fields.is_kept(field);
   note_part(field);
@@ -222,15 +230,17 @@ std::string Kept::checked(const FieldPlace& field) {
   const std::string kept = condition(field);
   if (kept.empty()) return {};
   if (field.field->flags.is_static()) return fmt::format("(begin (assume {}) p0)", kept);
-  const std::string remembered =
-      parts_.code.held_apart(field).empty() ? "" : fmt::format("(p1 $ {} := p0) ", seen(field));
+  const bool is_apart = std::ranges::any_of(facts(field), [](const assumptions::Fact& fact) {
+    return std::holds_alternative<assumptions::Apart>(fact.predicate);
+  });
+  const std::string remembered = is_apart ? fmt::format("(p1 $ {} := p0) ", seen(field)) : "";
   return fmt::format("(begin (assume ((p1 $ {}) or {})) {}p0)", made_here(*field.owner), kept,
                      remembered);
 }
 
 /// Of an object of the input, the lambda is made where it is read first.
 std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
-  const Klass& k = parts_.hierarchy.add(std::get<std::unique_ptr<MadeClass>>(lambda_class(site)));
+  const Klass& k = *lambda_klass(parts_.hierarchy, site);
   const classfile::MethodRef& target = *std::get<LambdaTypes>(lambda_types(site)).target;
   const bool has_object = !site.site.type->parameters.empty();
   lambdas_.push_back({{field.owner->name, std::string(field.field->name)},
@@ -248,13 +258,14 @@ std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
 
 std::optional<Member> Kept::read(const FieldPlace& field) {
   const bool is_static = field.field->flags.is_static();
+  if (has_input_) note_held(field);
   if (!has_input_ || (is_static && !parts_.first.knows(field))) return {};
   const std::string& of = field.owner->name;
   const std::string key = fmt::format("kept {}.{}", of, field.field->name);
   const std::string in = parts_.classes.home(of).name;
   const std::string wish = fmt::format("kept-in-{}-{}", in, member_name(field.field->name));
   if (asked_.contains(key)) return Member{in, parts_.methods.name(key, {wish}), {}};
-  const auto site = lambda_in(field);
+  const auto site = parts_.fields.lambda_in(field);
   const std::string body = site ? with_lambda(field, *site) : checked(field);
   if (body.empty()) return {};
   asked_.insert(key);
@@ -277,16 +288,24 @@ std::string Kept::begun(const Klass& of) {
   const bool is_string = of.name == kString;
   if (!has_input_ && !is_string) return {};
   const bool is_of_runtime = classfile::is_of_the_runtime(of.name);
-  if (!is_of_runtime) parts_.code.add(of.name);
   const bool keeps = is_string || std::ranges::any_of(of.file->fields, [&](const auto& f) {
                        const FieldPlace field{&of, &f};
                        return is_of_runtime
                                   ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
-                                  : parts_.code.is_never_null(field) || parts_.first.knows(field) ||
-                                        lambda_in(field) || !parts_.code.held_by(field).empty() ||
-                                        constructed(of).fields.contains(std::string(f.name));
+                                  : !facts(field).empty() || parts_.first.knows(field);
                      });
   return keeps ? fmt::format("(this $ {} := true)", made_here(of)) : std::string{};
+}
+
+std::string Kept::as_input(const Klass& of) {
+  std::string all;
+  for (const classfile::Field& f : of.file->fields) {
+    if (parts_.fields.lambda_in({&of, &f})) return {};  // an input has null there
+    if (const std::string mark = f.flags.is_static() ? "" : parts_.first.mark({&of, &f});
+        !mark.empty())
+      all += fmt::format("(it $ {} := false) ", mark);
+  }
+  return begun(of).empty() ? all : fmt::format("{}(it $ {} := false) ", all, made_here(of));
 }
 
 }  // namespace heapsum::lower

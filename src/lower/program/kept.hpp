@@ -13,11 +13,9 @@
 #include "array_classes.hpp"
 #include "classes.hpp"
 #include "fields.hpp"
-#include "held/first_values.hpp"
+#include "first_values.hpp"
 #include "member.hpp"
 #include "methods.hpp"
-#include "own_code/constructed.hpp"
-#include "own_code/own_code.hpp"
 
 namespace heapsum::lower {
 
@@ -25,12 +23,13 @@ class Kept {
  public:
   struct Below {
     Hierarchy& hierarchy;
-    OwnCode& code;
+    assumptions::Facts& facts;
     Classes& classes;
     Fields& fields;
     Methods& methods;
     ArrayClasses& arrays;
-    held::FirstValues& first;
+    FirstValues& first;
+    Remarks& remarks;
   };
 
   Kept(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
@@ -51,17 +50,21 @@ class Kept {
   [[nodiscard]] const std::vector<JavaNames::Lambda>& lambdas() const { return lambdas_; }
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
   std::string begun(const Klass& of);
+  /// Returns Javalite code after which the class's facts are assumed of the object `it`, as if it were of the input.
+  std::string as_input(const Klass& of);
+  void never_captures_null(const classfile::Field& of_lambda) { captured_.insert(&of_lambda); }
 
  private:
   std::string made_here(const Klass& of);
   std::string checked(const FieldPlace& field);
   std::string with_lambda(const FieldPlace& field, const LambdaSite& site);
   std::string condition(const FieldPlace& field);
-  std::string held(const FieldPlace& field);
-  std::string length(const FieldPlace& field);
+  std::string held(const std::set<std::string>& made);
+  std::string length(const std::set<std::int32_t>& lengths);
   std::string own_condition(const FieldPlace& field);
-  std::string apart(const FieldPlace& field);
-  std::string accepted(const FieldPlace& field);
+  std::string accepted(const Klass& of, const std::string& condition);
+  const std::vector<assumptions::Fact>& facts(const FieldPlace& field);
+  void note_held(const FieldPlace& field);
   std::string seen(const FieldPlace& field);
   std::string library_condition(const FieldPlace& field);
   void note_part(const std::optional<FieldPlace>& field);
@@ -69,15 +72,13 @@ class Kept {
   std::string are_rows(const std::string& descriptor);
   std::string helper(const std::string& of, const std::string& name, const std::string& descriptor);
 
-  const Constructed& constructed(const Klass& of);
-
   Below parts_;
   bool has_input_, is_library_raw_ = false, are_built_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};
   std::set<std::uint32_t> lengths_{};
-  std::map<const Klass*, Constructed> constructed_{};
+  std::set<const classfile::Field*> captured_{};
 };
 
 }  // namespace heapsum::lower

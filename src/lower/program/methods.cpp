@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/overriding.hpp>
 #include "java/left_out.hpp"
-#include "java/overriding.hpp"
 #include "made/graft.hpp"
 
 namespace heapsum::lower {

@@ -10,7 +10,7 @@
 
 #include <heapsum/base/source.hpp>
 
-#include "java/hierarchy.hpp"
+#include "java/java.hpp"
 
 namespace heapsum::lower {
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "java/hierarchy.hpp"
+#include "java/java.hpp"
 
 namespace heapsum::lower {
 

@@ -100,7 +100,7 @@ std::string Answers::next(const MethodPlace& place) {
   const std::string& list = list_of(place);
   const std::string& owner = place.owner->name;
   const auto constant = type.is_reference() && !type.is_array()
-                            ? parts_.enums.constant_for(name_of(type), list)
+                            ? parts_.shared.constant_for(name_of(type))
                             : std::nullopt;
   const std::string name =
       member_name(list.substr(owner.size() + 1, list.size() - owner.size() - 2));

@@ -19,7 +19,7 @@ class Answers {
     Hierarchy& hierarchy;
     Classes& classes;
     Fields& fields;
-    Enums& enums;
+    SharedObjects& shared;
     Stubs& stubs;
   };
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "java/hierarchy.hpp"
+#include "java/java.hpp"
 
 namespace heapsum::lower {
 

@@ -31,8 +31,10 @@ bool claims_safety(const MethodCheck& method) {
 void write_proved(const Grounds& grounds, std::ostream& out) {
   std::map<std::string, std::vector<std::string>> by_class;
   for (const ProvedFact& fact : grounds.proved)
-    by_class[fact.of].push_back(fact.condition +
-                                (fact.predicate == "immutable" ? " is immutable" : ""));
+    by_class[fact.of].push_back(fact.condition + (fact.predicate == "immutable" ? " is immutable"
+                                                  : fact.predicate == "constructed"
+                                                      ? " has passed the checks of a constructor"
+                                                      : ""));
   for (const auto& [of, conditions] : by_class)
     out << fmt::format("Proved from the code of {}:\n  {}\n\n", of, fmt::join(conditions, "\n  "));
 }
@@ -46,7 +48,7 @@ void write_trusted(const CheckFindings& findings, std::ostream& out) {
     write_item(fmt::format("{}: {}", fact.name, fact.sentence), out);
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const UncheckedMethod& one : grounds.unchecked) by_reason[one.reason].push_back(one.method);
-  if (!by_reason.empty()) out << "These methods were not checked on their own:\n";
+  if (!by_reason.empty()) out << "These methods were not checked:\n";
   for (const auto& [reason, methods] : by_reason)
     write_item(fmt::format("{} ({})", fmt::join(methods, ", "), reason), out);
 }

@@ -15,7 +15,6 @@ namespace {
 
 using classfile::ClassFile;
 using classfile::Field;
-using classfile::FieldRef;
 using classfile::TypeKind;
 
 bool is_whole_number(const Field& f) {
@@ -24,61 +23,12 @@ bool is_whole_number(const Field& f) {
                                 k == TypeKind::short_ || k == TypeKind::byte);
 }
 
-/// The instruction gives an object of the class, or may.
-bool gives(const ClassFile& file, const classfile::Instruction& i, std::string_view of) {
-  using classfile::Opcode;
-  const auto is_it = [&](const classfile::FieldType& type) { return type.class_name == of; };
-  const auto* operand = std::get_if<classfile::PoolOperand>(&i.operand);
-  if (operand == nullptr) return false;
-  switch (i.opcode) {
-    case Opcode::getfield:
-    case Opcode::getstatic: return is_it(file.pool.get<FieldRef>(operand->constant).type);
-    case Opcode::new_:
-    case Opcode::checkcast:
-      return is_it(file.pool.get<classfile::ClassConstant>(operand->constant).type);
-    case Opcode::invokevirtual:
-    case Opcode::invokespecial:
-    case Opcode::invokestatic:
-    case Opcode::invokeinterface: {
-      const auto& returns = file.pool.get<classfile::MethodRef>(operand->constant).type->returns;
-      return returns && is_it(*returns);
-    }
-    default: return false;
-  }
-}
-
-/// There is another object of the class at hand than the method's own.
-bool has_another(const ClassFile& file, const classfile::Method& m, std::string_view of) {
-  return file.name != of || m.flags.is_static() ||
-         std::ranges::any_of(m.type->parameters,
-                             [&](const auto& type) { return type.class_name == of; }) ||
-         std::ranges::any_of(m.code->instructions,
-                             [&](const auto& i) { return gives(file, i, of); });
-}
-
-/// Fields of objects of the class that code of `file` may write from outside of them.
-void add_written(const ClassFile& file, std::string_view of, std::set<std::string_view>& fields) {
-  for (const classfile::Method& m : file.methods) {
-    if (!m.code || !has_another(file, m, of)) continue;
-    for (const classfile::Instruction& i : m.code->instructions) {
-      if (i.opcode != classfile::Opcode::putfield) continue;
-      const auto& field =
-          file.pool.get<FieldRef>(std::get<classfile::PoolOperand>(i.operand).constant);
-      if (field.owner.name == of) fields.insert(field.name);
-    }
-  }
-}
-
 class Maker {
  public:
-  Maker(const ClassFile& of, classfile::ClassPath& classes, const std::vector<std::string>& beside)
+  Maker(const ClassFile& of, classfile::ClassPath& classes, const std::set<std::string>& written)
       : of_(of), classes_(classes) {
-    std::set<std::string_view> written;
-    for (const std::string& name : beside)
-      if (const auto file = classes.find(name); file && file.value())
-        add_written(*file.value(), of.name, written);
     for (const Field& f : of.fields)
-      if (!f.flags.is_static() && !f.flags.is_synthetic() && !written.contains(f.name))
+      if (!f.flags.is_static() && !f.flags.is_synthetic() && !written.contains(std::string(f.name)))
         add_field(f);
   }
 
@@ -195,8 +145,8 @@ std::string Candidate::text() const {
 }
 
 std::vector<Candidate> candidates(const ClassFile& of, classfile::ClassPath& classes,
-                                  const std::vector<std::string>& beside) {
-  return Maker(of, classes, beside).make();
+                                  const std::set<std::string>& written) {
+  return Maker(of, classes, written).make();
 }
 
 }  // namespace heapsum::check

@@ -2,6 +2,7 @@
 // What is usual to be so of the fields of a class, as conditions of Java that can always be evaluated.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,9 +21,8 @@ struct Candidate {
   [[nodiscard]] std::string text() const;
 };
 
-/// Of fields that are seen to be written by an object of the class in itself alone: by none of the other classes, which are given by
-/// internal name, and by no method that has another object of its class at hand.
+/// Returns candidates on all fields but `written`, which code may assign outside the checked methods of their object.
 std::vector<Candidate> candidates(const classfile::ClassFile& of, classfile::ClassPath& classes,
-                                  const std::vector<std::string>& beside);
+                                  const std::set<std::string>& written);
 
 }  // namespace heapsum::check

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/invariants.hpp>
+#include <heapsum/assumptions/facts.hpp>
 #include <heapsum/programs/java_subject.hpp>
 
 #include "candidates.hpp"
@@ -55,7 +56,7 @@ Result<Subject, std::string> subject_of(const programs::Wanted& wanted,
         : file.flags.is_interface() ? "an interface"
                                     : "an abstract class")};
   return Subject{classfile::java_name(java.name()), java.name().substr(java.name().rfind('/') + 1),
-                 candidates(file, java.classes(), java.beside())};
+                 candidates(file, java.classes(), java.facts().assigned_from_outside(java.name()))};
 }
 
 /// What some method may end without, among what check was asked about.

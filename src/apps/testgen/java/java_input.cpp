@@ -330,7 +330,7 @@ void JavaInput::set_statics() {
     const bool is_left = jvm::is_left_by_earlier_calls(scene_.program, scene_.names, statics.of,
                                                        syntax::FieldSlot(f));
     if (!m || (is_default(statics.fields[f]) && !is_left)) continue;
-    const classfile::Field* field = scene_.view.field(*m);
+    const classfile::Field* field = m->last != nullptr ? m->last : scene_.view.field(*m);
     if (field == nullptr) continue;
     const std::string written = expression(statics.fields[f], field->type);
     if (scene_.view.can_write(*m)) {

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// Facts about the inputs that a Java program can have, derived from its class files [S18].
+//
+// Each fact has a subject, a predicate and a ground. Code that the analysis does not understand is taken to read, write
+// and keep all that it can reach, which drops the facts about it. Results are computed on demand and remembered.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <variant>
+#include <vector>
+
+#include <heapsum/assumptions/ground.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
+
+namespace heapsum::assumptions {
+
+/// No longer array is demanded of an input: every input array would get room for that many elements.
+inline constexpr std::int32_t kLongestInputArray = 8;
+
+/// A field, independent of any Hierarchy.
+struct FieldName {
+  std::string owner;  // internal name
+  const classfile::Field* field;
+  auto operator<=>(const FieldName&) const = default;
+};
+
+/// An expression that creates a lambda or a method reference.
+struct Lambda {
+  const classfile::ClassFile* file;
+  const classfile::Method* method;
+  const classfile::Instruction* instruction;
+  std::vector<bool> may_capture_null;  // by captured value
+};
+
+// Predicates on the value of a field, in every object whose constructor has returned.
+struct NotNull {};
+struct ClassAmong {
+  std::set<std::string> classes;  // or null
+};
+struct LengthAmong {
+  std::set<std::int32_t> lengths;  // or null
+};
+struct Apart {
+  const classfile::Field* other;  // never holds the same object
+};
+/// The lambda captures nothing, or the object itself.
+struct HoldsLambda {
+  Lambda lambda;
+};
+/// The constructors checked this, and nothing changes the fields afterwards.
+struct Constructed {
+  std::string condition;  // in Javalite, on the object p0
+};
+/// It holds between calls. A method may break it for a moment.
+struct Invariant {
+  const classfile::Field *first, *second;  // `second` may be null
+  std::string condition;                   // in Javalite, on {0} and {1}
+  std::uint32_t length;                    // that an array must have, or 0
+};
+/// Between calls, the collection has no null among its elements or keys (bit 0), or among its values (bit 1).
+struct WithoutNull {
+  unsigned parts;
+};
+
+struct Fact {
+  FieldName subject;
+  std::variant<NotNull, ClassAmong, LengthAmong, Apart, HoldsLambda, Constructed, Invariant,
+               WithoutNull>
+      predicate;
+  Ground ground;
+  std::string java;  // the condition for people; may be empty
+};
+
+struct FieldFacts {
+  std::vector<Fact> facts{};
+  std::set<std::string> classes{};  // of the objects that the program itself stores there
+  bool is_unmodelled = false;       // it may hold a JDK collection that no input can be
+};
+
+/// A static field, and the instance fields that lead on from it.
+using Path = std::vector<FieldName>;
+
+/// A location that earlier calls may have changed.
+struct Cell {
+  /// `value`: the location may have been assigned. `contents`: it has its first object, which an input must stand for.
+  enum class Changed : std::uint8_t { value, contents };
+  Path path;
+  Changed changed;
+  bool may_be_null = true;
+  std::string of{};                 // contents: the object's class
+  std::set<std::uint32_t> sites{};  // contents: cells with disjoint sites have different objects
+  std::int32_t length = 0;          // contents: of an array, if it is a constant
+};
+
+/// An object that an initialiser allocated and that an input may refer to.
+struct SharedObject {
+  Path path;
+  std::string of;
+};
+
+/// The state that a static field reaches. All but the cells is as the initialiser left it.
+struct StaticState {
+  std::vector<Cell> cells{};
+  std::vector<SharedObject> shared{};
+  std::map<const classfile::Field*, std::string>
+      doubts{};                    // on state with neither a fact nor a cell, by its field
+  Ground ground = Ground::proved;  // trusted: callers could write to it directly
+  bool starts_empty = false;       // the field's value before initialisation matters
+  bool is_immutable = false;
+};
+
+/// A reason to distrust a program that runs an initialiser and reads one of these fields.
+struct InitialiserDoubt {
+  std::set<const classfile::Field*> fields;
+  std::string sentence;
+};
+
+/// A private method, or one of a private or anonymous class, that callers reach through a returned object.
+struct HiddenEntry {
+  std::string owner;
+  const classfile::Method* method;
+  bool has_captures;  // it uses local variables of the method that made the object
+};
+
+class Facts {
+ public:
+  /// Analyses `seeds` and the classes that they refer to, the JDK aside. Callers may call private methods named `entry`.
+  Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds,
+        const std::string& entry);
+  Facts(const Facts&) = delete;
+  Facts& operator=(const Facts&) = delete;
+  ~Facts();
+
+  /// Returns the facts that hold at any time.
+  const FieldFacts& of(const FieldName& field);
+  /// Returns further facts, which hold between calls: Invariant and WithoutNull.
+  const std::vector<Fact>& between_calls(const FieldName& field);
+  const StaticState& state_of(const FieldName& field);
+  std::vector<InitialiserDoubt> doubts_of_initialiser(const std::string& of);
+  /// Returns the classes of the program's enums and shared objects.
+  const std::set<std::string>& shared_classes();
+  /// Returns the classes of the objects at a reference comparison that an input may be as well.
+  std::set<std::string> shared_at(const std::string& owner, const classfile::Method& method,
+                                  classfile::Pc pc);
+  /// Word `n` of the instruction's operands may come from the input.
+  bool may_be_input(const classfile::Method& method, classfile::Pc pc, std::size_t n);
+  /// Returns the lambdas that may outlive the call that creates them.
+  std::vector<Lambda> lasting_lambdas();
+  std::vector<HiddenEntry> hidden_entries();
+  /// Returns the fields of a class that code may assign outside a non-private method of the same object.
+  std::set<std::string> assigned_from_outside(const std::string& of);
+  bool is_recursive(const classfile::Method& method);
+
+ private:
+  struct Parts;
+  std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace heapsum::assumptions

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Small queries about instructions and type names, for the code that walks bytecode.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <heapsum/classfile/class_file.hpp>
+
+namespace heapsum::classfile {
+
+/// The field in which javac records whether assertions are off.
+inline constexpr std::string_view kAssertionsOff = "$assertionsDisabled";
+
+inline bool is_within(Opcode op, Opcode first, Opcode last) { return op >= first && op <= last; }
+
+template <typename Kind>
+const Kind& constant_of(const ClassFile& file, const Instruction& i) {
+  return file.pool.get<Kind>(std::get<PoolOperand>(i.operand).constant);
+}
+inline const FieldRef& field_of(const ClassFile& file, const Instruction& i) {
+  return constant_of<FieldRef>(file, i);
+}
+inline const MethodRef& called(const ClassFile& file, const Instruction& i) {
+  return constant_of<MethodRef>(file, i);
+}
+
+/// Returns the targets of a jump or switch.
+std::vector<Pc> targets(const Instruction& i);
+/// The next instruction may follow it.
+bool goes_on(const Instruction& i);
+/// The class has an initialiser that does more than ask whether assertions are on.
+bool has_initialiser(const ClassFile& c);
+
+/// Returns "[I" or "java/lang/String".
+std::string name_of(const FieldType& type);
+/// Returns the element type of an array type. The result points into `array`.
+FieldType element_of(const std::string& array);
+/// Returns "p/Outer" for "p/Outer$Inner".
+std::string top_level(const std::string& name);
+
+}  // namespace heapsum::classfile

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "grounds.hpp"
+
+#include <heapsum/assumptions/ground.hpp>
+
+namespace heapsum::check {
+
+report::Grounds grounds_of(const programs::Targets& targets,
+                           const std::vector<report::MethodCheck>& methods) {
+  report::Grounds grounds;
+  if (!targets.java) return grounds;
+  grounds.is_java = true;
+  std::map<assumptions::Trust, std::set<std::string>> trusted;
+  std::set<const classfile::Method*> reached;
+  for (std::size_t n = 0; n < targets.methods.size(); ++n) {
+    const lower::JavaNames& java = *targets.methods[n].java;
+    reached.insert(java.reached.begin(), java.reached.end());
+    for (const assumptions::Used::Proved& fact : java.grounds.proved)
+      grounds.proved.insert({fact.of, fact.predicate, fact.condition});
+    // A counterexample that was replayed rests on nothing.
+    if (methods[n].verdict == report::Verdict::violation) continue;
+    for (const auto& [what, subjects] : java.grounds.trusted)
+      trusted[what].insert(subjects.begin(), subjects.end());
+  }
+  for (const auto& [what, subjects] : trusted)
+    grounds.trusted.insert({name_of(what), sentence_of(what, subjects)});
+  for (const std::string& method : targets.java->methods_beyond(reached))
+    grounds.unchecked.insert({method, "no checked method calls it"});
+  return grounds;
+}
+
+}  // namespace heapsum::check

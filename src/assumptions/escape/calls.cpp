@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// The constraints of calls. code/library.hpp says what a call into the JDK does.
+#include <algorithm>
+
+#include "constraints.hpp"
+
+namespace heapsum::assumptions {
+
+namespace {
+
+using classfile::Opcode;
+
+/// Returns the type of each operand word of a call; empty for a number.
+std::vector<std::string> word_types(const At& at, const classfile::MethodDescriptor& type) {
+  std::vector<std::string> all;
+  if (at.operands().size() > type.parameter_slots())
+    all.emplace_back(called(at.in->file(), at.instruction()).owner.name);
+  for (const classfile::FieldType& p : type.parameters)
+    all.insert(all.end(), p.slots(), name_of(p));
+  return all;
+}
+
+std::string result_type(const classfile::MethodDescriptor& type) {
+  return type.returns ? name_of(*type.returns) : std::string();
+}
+
+}  // namespace
+
+void Constraints::call(const At& at) {
+  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  if (is_null_check(ref)) return;
+  const Callees& callees = code_.callees(at);
+  const std::vector<std::string> types = word_types(at, *ref.type);
+  for (const OwnMethod* callee : callees.own) {
+    for (std::size_t n = 0; n < types.size(); ++n)
+      if (!types[n].empty()) graph.flow(node_of(at, n), node_of(*callee, parameter(n)));
+    if (!result_type(*ref.type).empty()) graph.flow(returned_by(*callee), result_of(at));
+  }
+  if (callees.is_unknown) unknown_call(at, at.op() == Opcode::invokeinterface ? 1 : 0, *ref.type);
+  if (callees.library.empty()) return;
+  const Use use = use_of(code_.hierarchy(), callees.library, ref);
+  switch (types.empty() && use != Use::wraps && use != Use::looks ? Use::unknown : use) {
+    case Use::unknown: return unknown_call(at, 0, *ref.type);
+    case Use::looks:
+      if (ref.name == "equals" && types.size() == 2)
+        comparisons.push_back({at, node_of(at, 0), node_of(at, 1), true});
+      return ref.name == "<init>" && types.size() == 1 ? void() : looking_call(at, *ref.type);
+    case Use::copies_into: {
+      if (types.size() != 5) return unknown_call(at, 0, *ref.type);
+      const Node elements = graph.node();
+      each(node_of(at, 0), &Site::contents, elements);
+      into(elements, node_of(at, 2));
+      return write(at, 2, nullptr);
+    }
+    case Use::reads:
+    case Use::writes:
+    case Use::freezes:
+    case Use::wraps: return container_call(at, use);
+  }
+}
+
+void Constraints::call_site(const At& at) {
+  const classfile::ClassFile& file = at.in->file();
+  const auto& site = classfile::constant_of<classfile::InvokeDynamic>(file, at.instruction());
+  if (std::ranges::count(code_.lambdas(), &site, &OwnLambda::site) > 0) return;
+  const auto& handle =
+      file.pool.get<classfile::MethodHandle>(file.bootstrap_methods[site.bootstrap_method].method);
+  const auto* by = std::get_if<classfile::MethodRef>(&file.pool[handle.reference]);
+  if (by == nullptr ||
+      !is_among(by->owner.name,
+                "java/lang/invoke/StringConcatFactory "
+                "java/lang/runtime/ObjectMethods java/lang/runtime/SwitchBootstraps"))
+    return unknown_call(at, 0, *site.type);
+  looking_call(at, *site.type);
+  if (!by->owner.name.ends_with("ObjectMethods")) return;
+  for (const classfile::Field& f : file.fields) {
+    if (f.flags.is_static() || !f.type.is_reference()) continue;
+    graph.flow(node_of(&f), seen_);
+    comparisons.push_back({at, node_of(&f), node_of(&f), true});
+  }
+}
+
+/// A lambda that is created for a call which only runs it does not escape.
+void Constraints::let_out(const At& at, std::size_t word) {
+  const bool is_call = is_within(at.op(), Opcode::invokevirtual, Opcode::invokeinterface);
+  if (is_call && calls_at_once(called(at.in->file(), at.instruction())) &&
+      std::ranges::all_of(at.operands()[word].defs, [&](Def def) {
+        return def >= 0 && at.def(def).op() == Opcode::invokedynamic;
+      }))
+    return;
+  graph.flow(node_of(at, word), escaped);
+  comparisons.push_back({at, node_of(at, word), caller_, true});
+}
+
+void Constraints::unknown_call(const At& at, std::size_t first,
+                               const classfile::MethodDescriptor& type) {
+  const std::vector<std::string> types = word_types(at, type);
+  for (std::size_t n = first; n < types.size(); ++n)
+    if (!types[n].empty()) let_out(at, n);
+  const std::string result = result_type(type);
+  if (result.empty()) return;
+  const Node typed = graph.node(result);
+  graph.flow(from_library_, typed);
+  graph.flow(typed, result_of(at));
+  graph.add(escaped, give(at, Site::Kind::library, result));
+}
+
+void Constraints::looking_call(const At& at, const classfile::MethodDescriptor& type) {
+  const std::vector<std::string> types = word_types(at, type);
+  const std::string result = result_type(type);
+  for (std::size_t n = 0; n < types.size(); ++n) {
+    if (types[n].empty()) continue;
+    graph.flow(node_of(at, n), seen_);
+    if (result == kObject) graph.flow(node_of(at, n), result_of(at));
+  }
+  if (result == kObject) graph.flow(from_library_, result_of(at));
+  if (!result.empty()) give(at, Site::Kind::library, result);
+}
+
+void Constraints::container_call(const At& at, Use use) {
+  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const std::vector<std::string> types = word_types(at, *ref.type);
+  const bool has_subject = use != Use::wraps,
+             is_text = ref.owner.name.starts_with("java/lang/String");
+  const Node given = graph.node(), elements = graph.node();
+  if (has_subject) each(node_of(at, 0), &Site::contents, elements);
+  if (has_subject) graph.flow(node_of(at, 0), seen_);
+  graph.flow(given, seen_);
+  for (std::size_t n = has_subject ? 1 : 0; n < types.size(); ++n) {
+    if (types[n].empty()) continue;
+    const Node argument = node_of(at, n);
+    if (is_text) {
+      graph.flow(argument, seen_);
+    } else if (types[n] != kObject && is_container(code_.hierarchy(), types[n]) &&
+               ref.name != "toArray") {
+      each(argument, &Site::contents, given);
+      graph.flow(argument, seen_);
+    } else if (types[n] == kObject || !has_subject) {
+      graph.flow(argument, given);
+    } else {
+      // A function or an array gets the elements, and may give others.
+      let_out(at, n);
+      graph.flow(elements, escaped);
+      if (types[n] != "java/util/Comparator") graph.flow(from_library_, given);
+    }
+  }
+  if (has_subject) comparisons.push_back({at, elements, given, true});
+  if (use == Use::writes) {
+    write(at, 0, nullptr);
+    into(given, node_of(at, 0));
+  }
+  graph.flow(given, elements);
+  container_result(at, use, elements);
+}
+
+void Constraints::container_result(const At& at, Use use, Node elements) {
+  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const std::string type = result_type(*ref.type);
+  if (type.empty()) return;
+  const bool is_clone = ref.name == "clone", is_copy = type.starts_with('[');
+  if (is_clone)  // The copy of an own object shares its site: the graph does not tell their fields apart.
+    graph.watch(node_of(at, 0), [this, to = result_of(at)](SiteId id) {
+      if (is_own(graph[id])) graph.add(to, id);
+    });
+  if (type == kObject && !is_clone) return graph.flow(elements, result_of(at));
+  if (type == "java/lang/StringBuilder") return graph.flow(node_of(at, 0), result_of(at));
+  // The result of toArray and of a copyOf with a class may have another class than its source.
+  const bool keeps_class = is_clone || (is_copy && ref.name.starts_with("copyOf") &&
+                                        !ref.descriptor.ends_with("Class;)[Ljava/lang/Object;"));
+  const bool is_view = use != Use::wraps && !is_copy && !is_clone && !is_value_class(type);
+  const Site::Kind other = is_view ? Site::Kind::view : Site::Kind::library;
+  const SiteId id =
+      give(at, keeps_class ? Site::Kind::copy : other,
+           is_clone ? std::string(ref.owner.name) : type, use == Use::wraps || use == Use::freezes);
+  const Site& made = graph[id];
+  if (is_value_class(type)) return;
+  graph.flow(elements, made.contents);
+  if (keeps_class || is_view) graph.flow(node_of(at, 0), made.source);
+  if (is_view && !made.is_frozen) into(made.added, made.source);
+  if (ref.name == "entrySet") graph.add(made.contents, id);  // an entry is a view too
+  if (ref.name == "toArray" && at.operands().size() > 1) graph.flow(node_of(at, 1), result_of(at));
+}
+
+}  // namespace heapsum::assumptions

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Builds the points-to graph of the program's own code, and records where that code writes and compares objects.
+// The graph has one node for each field, whatever its object, and one for each definition, whatever the caller.
+#pragma once
+
+#include "code/library.hpp"
+#include "points_to.hpp"
+
+namespace heapsum::assumptions {
+
+class Constraints {
+ public:
+  struct Write {
+    At at;
+    Node base;
+    const classfile::Field* field;  // null: the contents
+    bool is_fresh;                  // the object was allocated during this call
+  };
+  struct Comparison {
+    At at;
+    Node left, right;
+    bool is_by_equals;  // only classes without their own `equals` compare identities
+  };
+
+  explicit Constraints(OwnCode& code);
+
+  Node node_of(const At& at, std::size_t word);
+  Node node_of(const classfile::Field* field);
+  /// The object is an instance of an own class, or a lambda.
+  [[nodiscard]] bool is_own(const Site& site) const;
+
+  PointsTo graph;
+  Node escaped = graph.node();   // callers and unknown code may use these as they like
+  Node visible = graph.node();   // callers can read these from a field
+  Node returned = graph.node();  // callers get these as results
+  std::vector<Write> writes{};
+  std::vector<Comparison> comparisons{};
+
+ private:
+  Node node_of(const OwnMethod& m, Def def);
+  Node result_of(const At& at) { return node_of(*at.in, static_cast<Def>(at.index)); }
+  Node returned_by(const OwnMethod& m);
+  SiteId give(const At& at, Site::Kind kind, const std::string& type, bool is_frozen = false);
+  void each(Node node, Node Site::*part, Node to);
+  void into(Node from, Node container);
+  void write(const At& at, std::size_t word, const classfile::Field* field);
+  bool is_fresh(const At& at, const Word& word, unsigned depth);
+
+  void connect_outside();
+  void enter(const OwnMethod& m);
+  void instruction(const At& at);
+  void new_array(const At& at);
+  void constant(const At& at);
+  void field(const At& at);
+  void lambda(const OwnLambda& lambda);
+
+  // calls.cpp
+  void call(const At& at);
+  void call_site(const At& at);
+  void unknown_call(const At& at, std::size_t first, const classfile::MethodDescriptor& type);
+  void let_out(const At& at, std::size_t word);
+  void looking_call(const At& at, const classfile::MethodDescriptor& type);
+  void container_call(const At& at, Use use);
+  void container_result(const At& at, Use use, Node elements);
+
+  OwnCode& code_;
+  Node caller_ = graph.node();        // what callers may pass
+  Node from_library_ = graph.node();  // what unknown code may return
+  Node seen_ = graph.node();          // the JDK reads these, and may call their methods
+  Node callback_ = graph.node();      // what the JDK may pass
+  SiteId literals_ = 0;
+  std::map<std::pair<const OwnMethod*, Def>, Node> defs_{};
+  std::map<const OwnMethod*, Node> returns_{};
+  std::map<const classfile::Field*, Node> fields_{};
+};
+
+}  // namespace heapsum::assumptions

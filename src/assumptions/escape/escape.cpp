@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "escape.hpp"
+
+#include <algorithm>
+
+namespace heapsum::assumptions {
+
+Escape::Escape(OwnCode& code)
+    : code_(code),
+      all_(code),
+      runs_later_(code.methods().size()),
+      may_be_input_(size()),
+      is_compared_(size()),
+      is_touched_(size()) {
+  std::vector<const OwnMethod*> roots;
+  for (const OwnMethod& m : code.methods())
+    if (m.is_root) roots.push_back(&m);
+  for (const OwnLambda& lambda : code.lambdas())
+    for (const SiteId id : sites(all_.escaped))
+      if (site(id).at.in == lambda.at.in && site(id).at.index == lambda.at.index)
+        std::ranges::copy(code.callees(*lambda.target, lambda.call).own, std::back_inserter(roots));
+  for (const OwnMethod* m : code.reached_from(roots)) runs_later_[m->id] = true;
+
+  for (const Constraints::Write& write : all_.writes)
+    for (const SiteId id : sites(write.base)) {
+      is_touched_[id] = is_touched_[id] || write.field == nullptr;
+      if (!write.is_fresh) mark_written(id, write.field, initialiser_of(*write.at.in));
+    }
+  for (const SiteId id : sites(all_.escaped)) mark_written(id, nullptr, nullptr);
+  find_inputs();
+  for (const Constraints::Comparison& comparison : all_.comparisons) {
+    compare(comparison, comparison.left, comparison.right);
+    compare(comparison, comparison.right, comparison.left);
+  }
+}
+
+const Klass* Escape::initialiser_of(const OwnMethod& m) const {
+  return !runs_later_[m.id] && m.initialisers.size() == 1 ? m.initialisers[0] : nullptr;
+}
+
+/// `by` is null for code that may run at any time.
+void Escape::mark_written(SiteId id, const classfile::Field* field, const Klass* by) {
+  if (site(id).is_frozen || site(id).length == 0 || !writers_[{id, field}].insert(by).second)
+    return;
+  if (site(id).kind == Site::Kind::view)
+    for (const SiteId source : sites(site(id).source)) mark_written(source, field, by);
+}
+
+bool Escape::is_changed(SiteId id, const classfile::Field* field, const Klass* initialised) const {
+  const auto at = writers_.find({id, field});
+  return at != writers_.end() && at->second != std::set{initialised};
+}
+
+bool Escape::is_untouched(SiteId id) const {
+  return !is_touched_[id] && !is_visible(id) && !writers_.contains({id, nullptr});
+}
+
+void Escape::find_inputs() {
+  const auto mark = [&](const Sites& all) {
+    for (const SiteId id : all) may_be_input_[id] = true;
+  };
+  mark(sites(all_.escaped));
+  mark(sites(all_.visible));
+  for (SiteId id = 0; id < size(); ++id)
+    if (site(id).kind != Site::Kind::lambda || is_escaped(id)) mark(sites(site(id).contents));
+  for (const Klass* k : code_.classes())
+    for (const classfile::Field& f : k->file->fields)
+      if (f.type.is_reference() &&
+          (!f.flags.is_static() || std::ranges::any_of(code_.stores(&f), [&](const At& at) {
+            return initialiser_of(*at.in) != k;
+          })))
+        mark(held_by(&f));
+}
+
+void Escape::compare(const Constraints::Comparison& comparison, Node one, Node other) {
+  if (!runs_later_[comparison.at.in->id] ||
+      std::ranges::none_of(sites(other), [&](SiteId id) { return may_be_input(id); }))
+    return;
+  for (const SiteId id : sites(one)) {
+    if (id == kOutside) continue;
+    (comparison.is_by_equals ? by_library_ : compared_at_[{comparison.at.in, comparison.at.index}])
+        .insert(id);
+    if (is_compared_[id]) continue;
+    const Site& s = site(id);
+    const auto equals = s.kind == Site::Kind::allocated && !s.type.starts_with('[')
+                            ? code_.hierarchy().method(s.type, "equals", "(Ljava/lang/Object;)Z")
+                            : std::nullopt;
+    is_compared_[id] = !comparison.is_by_equals || (equals && equals->owner->name == kObject &&
+                                                    (is_own(id) || s.type == kObject));
+  }
+}
+
+std::set<SiteId> Escape::compared_at(const At& at) const {
+  const auto found = compared_at_.find({at.in, at.index});
+  return found == compared_at_.end() ? std::set<SiteId>() : found->second;
+}
+
+std::optional<std::set<std::string>> Escape::classes_of(const Sites& sites) const {
+  std::set<std::string> all;
+  std::set<SiteId> seen;
+  for (Sites waiting = sites; !waiting.empty();) {
+    const Site& s = site(waiting.back());
+    const bool is_new = seen.insert(waiting.back()).second;
+    waiting.pop_back();
+    if (s.kind == Site::Kind::allocated)
+      all.insert(s.type);
+    else if (s.kind != Site::Kind::copy)
+      return {};
+    else if (is_new)
+      std::ranges::copy(this->sites(s.source), std::back_inserter(waiting));
+  }
+  return all;
+}
+
+}  // namespace heapsum::assumptions

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// The escape-and-write analysis: which objects callers can get, which change after class initialisation, and which are
+// compared with objects of the input.
+#pragma once
+
+#include "constraints.hpp"
+
+namespace heapsum::assumptions {
+
+class Escape {
+ public:
+  explicit Escape(OwnCode& code);
+
+  [[nodiscard]] const Site& site(SiteId id) const { return all_.graph[id]; }
+  [[nodiscard]] SiteId size() const { return all_.graph.size(); }
+  [[nodiscard]] const Sites& sites(Node node) const { return all_.graph.sites(node); }
+  const Sites& held_by(const classfile::Field* field) { return sites(all_.node_of(field)); }
+  const Sites& operand(const At& at, std::size_t word) { return sites(all_.node_of(at, word)); }
+  /// Returns the exact classes of the objects; nothing if one is not known.
+  [[nodiscard]] std::optional<std::set<std::string>> classes_of(const Sites& sites) const;
+  [[nodiscard]] bool is_own(SiteId id) const { return all_.is_own(site(id)); }
+
+  /// Returns the class whose initialiser is the only code that runs the method, or null.
+  [[nodiscard]] const Klass* initialiser_of(const OwnMethod& m) const;
+  /// Something may write the field (null: the contents) of such an object after the class is initialised.
+  [[nodiscard]] bool is_changed(SiteId id, const classfile::Field* field,
+                                const Klass* initialised) const;
+  /// Nothing at all writes to the contents, and no caller can.
+  [[nodiscard]] bool is_untouched(SiteId id) const;
+
+  [[nodiscard]] bool is_visible(SiteId id) const { return all_.graph.has(all_.visible, id); }
+  [[nodiscard]] bool is_escaped(SiteId id) const { return all_.graph.has(all_.escaped, id); }
+  [[nodiscard]] bool is_returned(SiteId id) const { return all_.graph.has(all_.returned, id); }
+  /// A later call may find such an object in its input.
+  [[nodiscard]] bool may_be_input(SiteId id) const { return may_be_input_[id]; }
+  /// Its identity may be compared with an object of the input.
+  [[nodiscard]] bool is_compared(SiteId id) const { return is_compared_[id]; }
+  /// Returns the sites that a reference comparison may compare with an object of the input.
+  [[nodiscard]] std::set<SiteId> compared_at(const At& at) const;
+  /// Returns the sites that the JDK may compare so.
+  [[nodiscard]] const std::set<SiteId>& compared_by_library() const { return by_library_; }
+
+ private:
+  void mark_written(SiteId id, const classfile::Field* field, const Klass* by);
+  void find_inputs();
+  void compare(const Constraints::Comparison& comparison, Node one, Node other);
+
+  OwnCode& code_;
+  Constraints all_;
+  std::vector<bool> runs_later_{}, may_be_input_{}, is_compared_{}, is_touched_{};
+  std::map<std::pair<SiteId, const classfile::Field*>, std::set<const Klass*>> writers_{};
+  std::map<std::pair<const OwnMethod*, std::size_t>, std::set<SiteId>> compared_at_{};
+  std::set<SiteId> by_library_{};
+};
+
+}  // namespace heapsum::assumptions

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds out whether a constructor lets `this` out. Unlike the points-to graph, this query depends on the order of the
+// constructor's instructions. It follows `this` through calls, and through the new objects that it is stored in.
+#pragma once
+
+#include "code/own_code.hpp"
+
+namespace heapsum::assumptions {
+
+/// Other code may have the object after one of the constructor's instructions that `region` marks.
+bool leaks_this(OwnCode& code, const OwnMethod& constructor, const std::vector<bool>& region);
+
+}  // namespace heapsum::assumptions

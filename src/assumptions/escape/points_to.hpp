@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// An inclusion-based points-to graph [andersen]. A site stands for all objects that one instruction gives.
+#pragma once
+
+#include <deque>
+#include <functional>
+
+#include "code/own_code.hpp"
+
+namespace heapsum::assumptions {
+
+using SiteId = std::uint32_t;
+using Node = std::uint32_t;
+using Sites = std::vector<SiteId>;
+
+/// All objects that callers allocate.
+inline constexpr SiteId kOutside = 0;
+
+struct Site {
+  /// `allocated` and `lambda` have exactly their type. The others come from the JDK and may have a subtype.
+  enum class Kind : std::uint8_t { outside, allocated, lambda, copy, view, library };
+  Kind kind;
+  std::string type;
+  At at{nullptr, 0};
+  bool is_frozen = false;    // nothing can write to it
+  std::int32_t length = -1;  // of an array, if it is a constant
+  Node contents = 0;         // elements, keys, values, or what a lambda captures
+  Node added = 0;            // what is put into it; a view passes this on to its source
+  Node source = 0;           // of a copy or a view
+};
+
+class PointsTo {
+ public:
+  explicit PointsTo(Hierarchy& hierarchy) : hierarchy_(hierarchy) {}
+
+  /// Returns a new node that admits only objects of this type.
+  Node node(std::string type = {});
+  SiteId site(Site site);
+  void add(Node to, SiteId site);
+  void flow(Node from, Node to);
+  /// solve() calls `watcher` with each site of the node.
+  void watch(Node node, std::function<void(SiteId)> watcher);
+  void solve();
+
+  [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
+  [[nodiscard]] bool has(Node node, SiteId site) const;
+  [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
+  [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }
+
+ private:
+  struct Set {
+    std::string type;
+    Sites sites{};
+    std::vector<bool> is_member{};
+    std::vector<Node> next{};
+    std::vector<std::function<void(SiteId)>> watchers{};
+  };
+  bool fits(const Site& site, const std::string& type);
+
+  Hierarchy& hierarchy_;
+  std::deque<Set> nodes_{};
+  std::deque<Site> sites_{};
+  std::vector<std::pair<Node, SiteId>> waiting_{};
+};
+
+}  // namespace heapsum::assumptions

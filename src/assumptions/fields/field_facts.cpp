@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "field_facts.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <range/v3/range/conversion.hpp>
+#include <range/v3/view/transform.hpp>
+
+#include "constructed.hpp"
+#include "escape/leaks.hpp"
+
+namespace heapsum::assumptions {
+
+namespace {
+
+using classfile::Opcode;
+
+/// Every run of the method that returns has assigned the field, and has not let `this` out before.
+bool assigns_first(OwnCode& code, const OwnMethod& m, const FieldPlace& field) {
+  std::vector<bool> before(m.code().size());
+  for (std::vector<std::size_t> waiting{0}; !waiting.empty();) {
+    const At at{&m, waiting.back()};
+    waiting.pop_back();
+    if (before[at.index]) continue;
+    before[at.index] = true;
+    if (at.op() == Opcode::return_) return false;
+    const bool stores =
+        at.op() == Opcode::putstatic || (at.op() == Opcode::putfield && at.is_on_this());
+    if (stores && code.field(at) && code.field(at)->field == field.field) continue;
+    std::ranges::copy(m.flow.successors(at.index), std::back_inserter(waiting));
+  }
+  return m.flow.is_understood() && (field.field->flags.is_static() || !leaks_this(code, m, before));
+}
+
+bool may_be_cloned(OwnCode& code, const Klass& k) {
+  return std::ranges::any_of(code.subtypes(k.name), [&](const Klass* sub) {
+    return code.hierarchy().is_below(sub->name, "java/lang/Cloneable");
+  });
+}
+
+/// Returns the lambda that each assignment gives to a final field, if it captures at most the field's own object.
+const OwnLambda* only_lambda(OwnCode& code, const FieldPlace& field) {
+  const OwnLambda* found = nullptr;
+  for (const At& store : code.stores(field.field)) {
+    const auto lambda = std::ranges::find_if(code.lambdas(), [&](const OwnLambda& l) {
+      return l.at.in == store.in && store.operands()[1].is(static_cast<Def>(l.at.index));
+    });
+    if (lambda == code.lambdas().end() || !store.is_on_this() ||
+        (found != nullptr && found->site != lambda->site))
+      return nullptr;
+    const std::size_t captured = lambda->at.operands().size();
+    // A clone keeps the lambda of the original.
+    if (captured > 1 ||
+        (captured == 1 && (!lambda->at.is_on_this() || may_be_cloned(code, *field.owner))))
+      return nullptr;
+    found = &*lambda;
+  }
+  return found != nullptr && found->site->type->returns == field.field->type ? found : nullptr;
+}
+
+bool is_closed(const classfile::Field& f) { return f.flags.is_private() || f.flags.is_final(); }
+
+class Finder {
+ public:
+  Finder(OwnCode& code, Escape& escape, const FieldPlace& field)
+      : code_(code), escape_(escape), field_(field), name_(field.field->name) {}
+
+  FieldFacts all() {
+    const classfile::Field& f = *field_.field;
+    if (f.type.is_reference()) find_classes();
+    if (f.flags.is_static() || !is_closed(f)) return std::move(all_);
+    if (f.flags.is_synthetic() && f.name.starts_with("this$")) {
+      all_.facts.push_back({{field_.owner->name, &f}, NotNull{}, Ground::language, {}});
+    } else if (f.type.is_reference() && is_never_null(code_, field_)) {
+      const OwnLambda* lambda = f.flags.is_final() ? only_lambda(code_, field_) : nullptr;
+      add(NotNull{}, name_ + " != null");
+      if (lambda != nullptr) add(HoldsLambda{described(*lambda)}, {});
+    }
+    if (const auto classes = exact_classes(f); !classes.empty()) {
+      add_classes(classes);
+      add_lengths();
+      add_apart(classes);
+    }
+    const Checked checked = constructed(code_, escape_, *field_.owner);
+    if (checked.fields.contains(name_)) add(Constructed{checked.condition}, {});
+    return std::move(all_);
+  }
+
+ private:
+  void add(auto predicate, std::string java) {
+    all_.facts.push_back({{field_.owner->name, field_.field},
+                          std::move(predicate),
+                          Ground::proved,
+                          std::move(java)});
+  }
+
+  void find_classes() {
+    const std::string type = name_of(field_.field->type);
+    const bool is_collection = !type.starts_with('[') && classfile::is_of_the_runtime(type) &&
+                               code_.hierarchy().find(type).is_abstract() &&
+                               is_container(code_.hierarchy(), type);
+    for (const SiteId id : escape_.held_by(field_.field)) {
+      const Site& site = escape_.site(id);
+      if (site.kind == Site::Kind::allocated && (code_.is_own(type) || is_collection))
+        all_.classes.insert(site.type);
+      all_.is_unmodelled |=
+          is_collection && (site.kind == Site::Kind::view || site.kind == Site::Kind::library);
+    }
+  }
+
+  std::set<std::string> exact_classes(const classfile::Field& f) {
+    if (f.flags.is_static() || !is_closed(f) || !f.type.is_reference()) return {};
+    return escape_.classes_of(escape_.held_by(&f)).value_or(std::set<std::string>());
+  }
+
+  void add_classes(const std::set<std::string>& classes) {
+    const classfile::FieldType& type = field_.field->type;
+    const bool has_subarrays = type.is_array() && (type.dimensions > 1 || !type.class_name.empty());
+    if (classes == std::set{name_of(type)} && !has_subarrays) return;
+    const auto tests =
+        classes | ranges::views::transform([&](const std::string& of) {
+          return fmt::format(" || {} instanceof {}", name_,
+                             classfile::java_name(*classfile::parse_class_constant(of)));
+        }) |
+        ranges::to<std::vector>;
+    add(ClassAmong{classes}, fmt::format("{} == null{}", name_, fmt::join(tests, "")));
+  }
+
+  void add_lengths() {
+    const auto lengths =
+        escape_.held_by(field_.field) |
+        ranges::views::transform([&](SiteId id) { return escape_.site(id).length; }) |
+        ranges::to<std::set>;
+    if (!field_.field->type.is_array() || *lengths.begin() < 0) return;
+    const std::string test = fmt::format(" || {}.length == ", name_);
+    add(LengthAmong{lengths}, fmt::format("{} == null{}{}", name_, test, fmt::join(lengths, test)));
+  }
+
+  void add_apart(const std::set<std::string>& classes) {
+    const Sites& own = escape_.held_by(field_.field);
+    for (const classfile::Field& other : field_.owner->file->fields) {
+      const bool shares_a_class = std::ranges::any_of(
+          exact_classes(other), [&](const auto& of) { return classes.contains(of); });
+      if (shares_a_class && std::ranges::find_first_of(own, escape_.held_by(&other)) == own.end())
+        add(Apart{&other}, fmt::format("{0} == null || {0} != {1}", name_, other.name));
+    }
+  }
+
+  OwnCode& code_;
+  Escape& escape_;
+  const FieldPlace& field_;
+  const std::string name_;
+  FieldFacts all_{};
+};
+
+}  // namespace
+
+Lambda described(const OwnLambda& lambda) {
+  Lambda made{&lambda.at.in->file(), lambda.at.in->place.method, &lambda.at.instruction(), {}};
+  std::size_t word = 0;
+  for (const classfile::FieldType& type : lambda.site->type->parameters) {
+    // The receiver of a method reference is checked when the reference is evaluated.
+    const bool is_receiver =
+        word == 0 && lambda.call != Opcode::invokestatic && lambda.target->name != "<init>";
+    made.may_capture_null.push_back(!is_receiver && lambda.at.operands()[word].may_be_null);
+    word += type.slots();
+  }
+  return made;
+}
+
+bool is_never_null(OwnCode& code, const FieldPlace& field) {
+  const classfile::Field& f = *field.field;
+  const bool is_skipped =
+      f.flags.is_transient() &&
+      std::ranges::any_of(code.subtypes(field.owner->name), [&](const Klass* k) {
+        return code.hierarchy().is_below(k->name, "java/io/Serializable");
+      });
+  const std::vector<At>& stores = code.stores(&f);
+  if (is_skipped || stores.empty() ||
+      std::ranges::any_of(stores, [](const At& at) { return at.operands().back().may_be_null; }))
+    return false;
+  bool is_assigned = false;
+  for (const classfile::Method& declared : field.owner->file->methods) {
+    const OwnMethod* m = code.method(&declared);
+    if (m == nullptr || declared.name != (f.flags.is_static() ? "<clinit>" : "<init>") ||
+        delegates(*m))
+      continue;
+    if (!assigns_first(code, *m, field)) return false;
+    is_assigned = true;
+  }
+  return is_assigned;
+}
+
+FieldFacts field_facts(OwnCode& code, Escape& escape, const FieldPlace& field) {
+  return Finder(code, escape, field).all();
+}
+
+}  // namespace heapsum::assumptions

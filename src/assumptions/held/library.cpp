@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "code/library.hpp"
+#include "step.hpp"
+
+namespace heapsum::assumptions::held {
+
+namespace {
+
+using classfile::MethodRef;
+
+bool is_of(const MethodRef& ref, std::string_view package, std::string_view classes) {
+  return ref.owner.name.starts_with(package) &&
+         is_among(ref.owner.name.substr(package.size()), classes);
+}
+
+constexpr std::string_view kValueClasses =
+    "String Integer Long Short Byte Character Boolean Float Double";
+constexpr std::string_view kCollections =
+    "ArrayList LinkedList Vector Stack HashMap LinkedHashMap TreeMap HashSet LinkedHashSet TreeSet";
+// Methods of collections that put no null there, and give nothing away by which others could.
+constexpr std::string_view kAddNothing =
+    "size isEmpty empty get getOrDefault getFirst getLast first last firstKey lastKey floorKey "
+    "ceilingKey lowerKey higherKey floor ceiling lower higher "
+    "contains containsKey containsValue indexOf lastIndexOf remove removeFirst removeLast removeIf "
+    "clear peek peekFirst peekLast poll pollFirst pollLast pop element "
+    "iterator keySet values stream forEach sort toArray toString hashCode";
+constexpr std::string_view kAddLast = "add addFirst addLast offer offerFirst offerLast push set";
+constexpr std::string_view kAddKey = "merge compute computeIfAbsent computeIfPresent";
+constexpr std::string_view kAddBoth = "put putIfAbsent";
+
+bool takes_no_object(const classfile::MethodDescriptor& type) {
+  return std::ranges::all_of(type.parameters, [](const classfile::FieldType& p) {
+    return p.kind != classfile::TypeKind::reference || p.class_name == kString;
+  });
+}
+
+/// It runs no code of the program, and keeps nothing that it is given.
+bool is_harmless(const MethodRef& ref, bool is_on_own_object) {
+  if (is_of(ref, "java/lang/", "System Class"))
+    return is_among(ref.name, "arraycopy desiredAssertionStatus");
+  if (!takes_no_object(*ref.type)) return false;
+  if (ref.name != "<init>")
+    return is_of(ref, "java/lang/", kValueClasses) || is_of(ref, "java/lang/", "Math") ||
+           is_of(ref, "java/util/", "Arrays");
+  if (is_of(ref, "java/lang/", "Object Record Enum Number StringBuilder") ||
+      is_of(ref, "java/util/", kCollections) || ref.owner.name.starts_with("java/util/Abstract"))
+    return true;
+  return !is_on_own_object && is_of(ref, "java/util/", "ArrayDeque PriorityQueue Random");
+}
+
+/// It answers an element, or throws.
+bool answers_element(const MethodRef& ref) {
+  return is_among(ref.name, "getFirst getLast removeFirst removeLast pop element") ||
+         (is_among(ref.name, "get remove set") && ref.descriptor.starts_with("(I"));
+}
+
+}  // namespace
+
+void Step::other_call(const MethodRef& ref, Opcode op, const Words& given) {
+  if (const auto result = function(ref, given)) return s_.push(*result);
+  if (op != Opcode::invokestatic && on_collection(ref, given)) return;
+  const bool makes = ref.name == "<init>", is_own = makes && s_.is_hidden(given[0]);
+  const bool is_known = is_harmless(ref, is_own);
+  if (!is_known) {
+    for (const Id id : given) s_.escape(id);
+    other_code();
+  } else if (!makes || !ref.type->parameters.empty()) {
+    may_throw();
+  }
+  if (is_known && makes && !is_own && is_of(ref, "java/util/", kCollections))
+    s_.owned[given[0]] = {};
+  if (!ref.type->returns) return;
+  s_.push(*ref.type->returns);
+  if (is_known && ref.name == "valueOf") s_.values.within(s_.words.back(), kNotNull);
+}
+
+std::optional<Id> Step::function(const MethodRef& ref, const Words& given) {
+  if (is_of(ref, "java/lang/", "Math") && ref.descriptor == "(II)I" &&
+      is_among(ref.name, "min max")) {
+    for (const Id side : given) nest_.note_limits(s_.values.range(side));
+    return (ref.name == "min" ? minimum : maximum)(s_.values, given[0], given[1]);
+  }
+  if (given.empty() || std::ranges::count(given, kNothing) > 0 || !ref.type->returns ||
+      !ref.type->returns->is_reference())
+    return {};
+  if (ref.owner.type.is_array() && ref.name == "clone") return new_array(given[0]);
+  if (is_of(ref, "java/util/", "Arrays") && ref.name == "copyOf" && given.size() == 2) {
+    check_object(given[0]);
+    return new_array(given[1]);
+  }
+  if (is_of(ref, "java/util/", "Objects") && ref.name == "requireNonNull" &&
+      ref.descriptor.find("Supplier") == std::string::npos) {
+    check_object(given[0]);
+    return given[0];
+  }
+  return {};
+}
+
+/// False: the receiver is no field's own, or nothing is known of the method.
+bool Step::on_collection(const MethodRef& ref, const Words& given) {
+  const auto at = s_.owned.find(given[0]);
+  if (at == s_.owned.end() || at->second.by == nullptr || std::ranges::count(given, kNothing) > 0)
+    return false;
+  const Owned owned = at->second;
+  const auto is = [&](std::string_view names) { return is_among(ref.name, names); };
+  const bool gives_entries = is(owned.is_of_entries ? "iterator next" : "entrySet");
+  const bool adds =
+      !owned.is_of_entries && given.size() > 1 && (is(kAddLast) || is(kAddKey) || is(kAddBoth));
+  if (!gives_entries && !adds &&
+      !is(owned.is_of_entries ? "hasNext remove getKey getValue" : kAddNothing))
+    return false;
+  const auto add = [&](Id id, unsigned part) {
+    if (s_.values.range(id).low < 0) nest_.may_hold_null(owned.by, part);
+  };
+  if (adds) add(is(kAddLast) ? given.back() : given[1], kElements);
+  if (is(kAddBoth)) add(given.back(), kMapValues);
+  for (std::size_t i = 1; i < given.size(); ++i) s_.escape(given[i]);
+  other_code();
+  if (!ref.type->returns) return true;
+  s_.push(*ref.type->returns);
+  if (!ref.type->returns->is_reference()) return true;
+  if (gives_entries) s_.owned[s_.words.back()] = {owned.by, true};
+  if (answers_element(ref) && (nest_.without_null(owned.by) & kElements) != 0)
+    s_.values.within(s_.words.back(), kNotNull);
+  return true;
+}
+
+/// A lambda and a concatenation of texts give an object.
+void Step::call_site(const classfile::InvokeDynamic& site) {
+  const classfile::ClassFile& file = *s_.calls.back().place.owner->file;
+  const auto& handle =
+      file.pool.get<classfile::MethodHandle>(file.bootstrap_methods[site.bootstrap_method].method);
+  const auto* by = std::get_if<MethodRef>(&file.pool[handle.reference]);
+  const bool is_lambda = by != nullptr && is_of(*by, "java/lang/invoke/", "LambdaMetafactory");
+  const bool is_text = by != nullptr && is_of(*by, "java/lang/invoke/", "StringConcatFactory");
+  for (const Id id : s_.pop(site.type->parameter_slots())) s_.escape(id);
+  if (!is_lambda && !(is_text && takes_no_object(*site.type))) other_code();
+  if (!site.type->returns) return;
+  s_.push(*site.type->returns);
+  if ((is_lambda || is_text) && site.type->returns->is_reference())
+    s_.values.within(s_.words.back(), kNotNull);
+}
+
+}  // namespace heapsum::assumptions::held

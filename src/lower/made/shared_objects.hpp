@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Objects that exist before the call and that the program allocates itself: enum constants, the objects of static fields,
+// Class objects, pooled strings and cached boxes. An input object may stand for one of them. A stand-in for an enum
+// constant has its ordinal; any other has a hidden boolean.
+//
+// A value whose static type is such a class of the program is never a stand-in: it is resolved where it is read or cast.
+// A value of a wider type is resolved where it receives a call or is compared.
+#pragma once
+
+#include "constants.hpp"
+#include "initialisers.hpp"
+
+namespace heapsum::lower {
+
+/// Returns the array of all constants of an enum, which javac calls $VALUES.
+const classfile::Field* values_of(const Klass& k);
+
+class SharedObjects {
+ public:
+  struct Below {
+    assumptions::Facts& facts;
+    Hierarchy& hierarchy;
+    Classes& classes;
+    Fields& fields;
+    Methods& methods;
+    Constants& constants;
+    Initialisers& initialisers;
+  };
+
+  SharedObjects(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
+
+  /// Returns the method that resolves a value of this class; nothing if no such value is a stand-in.
+  std::optional<Member> constant_for(const std::string& of);
+  /// Returns the method that resolves the receiver of a call through an interface or a class of the JDK.
+  std::optional<Member> receiver_for(const classfile::MethodRef& ref);
+  /// Returns the variable, resolved if constant_for was asked for its type, a class of Javalite.
+  [[nodiscard]] std::string constant_or(const std::string& type, const std::string& variable) const;
+  /// Returns the method that compares two references, of which one may be a shared object of these classes.
+  Member same(const std::set<std::string>& classes, const std::string& pooled);
+
+  /// Brings the methods up to date with what the program reads. Returns whether one has changed.
+  bool settle();
+  void finish();
+  /// Returns the hidden booleans, by class and name, with the object that each stands for.
+  [[nodiscard]] const auto& hidden() const { return hidden_; }
+
+ private:
+  struct Late {
+    Member method;
+    std::string descriptor, result;
+    std::function<std::string()> make;
+    std::string body{};
+  };
+  Member late(const std::string& key, const std::string& wish, Late how);
+  Member resolver(const std::string& of);
+  const Klass* enum_of(const std::string& of);
+  std::string constant_body(const Klass& k);
+  std::string resolver_body(const std::string& of);
+  std::string same_body(const std::set<std::string>& classes, const std::string& pooled);
+  std::vector<assumptions::SharedObject> objects_read();
+  std::string stands_for(const std::string& variable, const std::string& of,
+                         const JavaNames::Member& object);
+
+  Below parts_;
+  bool has_input_;
+  std::map<std::string, Late> late_{};
+  std::map<std::string, Member> resolvers_{};  // by class of Javalite
+  std::map<std::pair<std::string, std::string>, JavaNames::Member> hidden_{};
+};
+
+}  // namespace heapsum::lower

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// The program's lambdas and method references as objects of the input. An interface without a stub stands for all its
+// known implementations, and these are among them even if the entry does not reach the code that creates them.
+#pragma once
+
+#include "made/stubs.hpp"
+#include "program/kept.hpp"
+
+namespace heapsum::lower {
+
+class LambdaInputs {
+ public:
+  struct Below {
+    assumptions::Facts& facts;
+    Hierarchy& hierarchy;
+    Classes& classes;
+    Fields& fields;
+    Kept& kept;
+    Stubs& stubs;
+  };
+
+  explicit LambdaInputs(const Below& parts) : parts_(parts) {}
+
+  /// Reaches the classes of such lambdas. Returns whether there are new ones.
+  bool add();
+  /// Returns what a replay needs to create their objects.
+  [[nodiscard]] const std::map<std::string, JavaNames::LambdaClass>& classes() const {
+    return classes_;
+  }
+
+ private:
+  Below parts_;
+  std::map<std::string, JavaNames::LambdaClass> classes_{};
+};
+
+}  // namespace heapsum::lower

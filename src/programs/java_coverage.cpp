@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// The code of a file that its named methods do not cover: methods behind returned objects, and methods that nothing reaches.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/assumptions/facts.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/java_subject.hpp>
+
+namespace heapsum::programs {
+
+namespace {
+
+using classfile::Opcode;
+
+/// `new ArrayList<>()`, `new int[4]` and stores into `this` cannot fail.
+bool is_harmless(const classfile::ClassFile& c, const classfile::Code& code, std::size_t at) {
+  const classfile::Instruction& i = code.instructions[at];
+  const Opcode op = family(i.opcode);
+  if (op == Opcode::newarray || op == Opcode::anewarray) {
+    const auto* length =
+        at == 0 ? nullptr : std::get_if<classfile::Immediate>(&code.instructions[at - 1].operand);
+    return length != nullptr && length->value >= 0;
+  }
+  if (op == Opcode::new_)
+    return classfile::is_of_the_runtime(
+        classfile::constant_of<classfile::ClassConstant>(c, i).name);
+  if (op == Opcode::invokespecial) {
+    const classfile::MethodRef& ref = called(c, i);
+    return ref.descriptor == "()V" &&
+           (ref.owner.name.starts_with("java/lang/") || ref.owner.name.starts_with("java/util/")) &&
+           ref.name == "<init>" &&
+           (ref.owner.name != c.super_name || ref.owner.name.ends_with("Object") ||
+            ref.owner.name.ends_with("Record"));
+  }
+  if (op == Opcode::putfield)
+    return field_of(c, i).owner.name == c.name &&
+           std::ranges::none_of(code.instructions, [](const auto& other) {
+             return other.opcode == Opcode::aconst_null || family(other.opcode) == Opcode::astore;
+           });
+  return op < Opcode::iaload || (is_within(op, Opcode::istore, Opcode::return_) &&
+                                 !is_within(op, Opcode::iastore, Opcode::sastore) &&
+                                 !is_within(op, Opcode::idiv, Opcode::lrem));
+}
+
+}  // namespace
+
+bool can_fail(const classfile::ClassFile& c, const classfile::Method& m) {
+  const bool has_only_this = m.name == "<init>" && m.type->parameters.empty();
+  for (std::size_t at = 0; at < m.code->instructions.size(); ++at)
+    if (!is_harmless(c, *m.code, at) ||
+        (!has_only_this && m.code->instructions[at].opcode == Opcode::putfield))
+      return true;
+  return false;
+}
+
+assumptions::Facts& JavaSubject::facts() {
+  if (!facts_) {
+    std::vector<std::string> seeds{name_};
+    seeds.insert(seeds.end(), beside_.begin(), beside_.end());
+    facts_ = std::make_shared<assumptions::Facts>(classes_, seeds, "");
+  }
+  return *facts_;
+}
+
+bool JavaSubject::is_of_file(const std::string& name) {
+  const auto own = classes_.find(name_), other = classes_.find(name);
+  if (!own || !other || own.value() == nullptr || other.value() == nullptr ||
+      classfile::is_of_the_runtime(name))
+    return false;
+  const bool is_beside = std::ranges::count(beside_, name) > 0 && other.value()->source_file &&
+                         other.value()->source_file == own.value()->source_file;
+  return is_beside || name == name_ || name.starts_with(name_ + "$");
+}
+
+std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
+  std::vector<Hidden> all;
+  for (const assumptions::HiddenEntry& entry : facts().hidden_entries())
+    if (is_of_file(entry.owner) && contracts_of(entry.owner) == nullptr &&
+        can_fail(*classes_.find(entry.owner).value(), *entry.method))
+      all.push_back({entry.owner, fmt::format("{}{}", entry.method->name, entry.method->descriptor),
+                     entry.has_captures});
+  return all;
+}
+
+std::vector<std::string> JavaSubject::methods_beyond(
+    const std::set<const classfile::Method*>& reached) {
+  std::vector<std::string> all;
+  if (!wanted_.entry.empty() || !wanted_.all_classes || has_contracts()) return all;
+  std::set<std::string> names(beside_.begin(), beside_.end());
+  names.insert(name_);
+  for (const std::string& name : names) {
+    if (!is_of_file(name)) continue;
+    const classfile::ClassFile& file = *classes_.find(name).value();
+    for (const classfile::Method& m : file.methods) {
+      const bool is_generated = m.flags.is_synthetic()
+                                    ? !m.name.starts_with("lambda$")
+                                    : file.flags.is_enum() && m.flags.is_static() &&
+                                          (m.name == "values" || m.name == "valueOf");
+      const bool only_stores =
+          m.code && std::ranges::all_of(m.code->instructions, [&](const classfile::Instruction& i) {
+            return family(i.opcode) < Opcode::iaload || i.opcode == Opcode::putfield ||
+                   i.opcode == Opcode::return_ ||
+                   (i.opcode == Opcode::invokespecial &&
+                    classfile::is_of_the_runtime(called(file, i).owner.name));
+          });
+      const bool is_idle =
+          m.name == "<clinit>" ? !has_initialiser(file) : m.name == "<init>" && only_stores;
+      if (m.code && !is_generated && !is_idle && !reached.contains(&m) && can_fail(file, m))
+        all.push_back(fmt::format("{}.{}", classfile::java_name(name), m.name));
+    }
+  }
+  return all;
+}
+
+}  // namespace heapsum::programs
