@@ -30,6 +30,17 @@ RC_GTEST_PROP(PrinterParser, APrintedProgramReadsBackAsTheSameProgram, ()) {
   RC_ASSERT(outline(again.value()) == outline(program));
 }
 
+RC_GTEST_PROP(PrinterParser, AttributesReadBackInBothNotations, ()) {
+  const Program program =
+      *programs({.depth = 2, .attributes = true, .never_as = true, .independent_iterations = true});
+  for (const Notation notation : {Notation::paper, Notation::thesis}) {
+    const Source source("printed.javalite", print(program, notation));
+    const auto again = load(source);
+    if (!again) RC_FAIL(rendered(again.error(), source));
+    RC_ASSERT(outline(again.value()) == outline(program));
+  }
+}
+
 RC_GTEST_PROP(PrinterParser, PrintingWhatWasReadBackChangesNoByte, ()) {
   const std::string once = print(*programs());
   const auto again = parse(Source("printed.javalite", once));

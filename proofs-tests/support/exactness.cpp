@@ -53,6 +53,20 @@ bool computes_with_floats(const syntax::Program& program) {
   });
 }
 
+/// Counts the runs of the judge that an attribute took part in.
+void count_attributes(const syntax::Program& program, const Judged& judged, Tally& tally) {
+  for (const auto& [at, value] : judged.decided) {
+    const auto* object = std::get_if<semantics::ObjectIndex>(&value);
+    if (object == nullptr || at.first >= judged.heap.objects.size()) continue;
+    const syntax::Field& field =
+        syntax::field(program, judged.heap.objects[at.first].of, syntax::FieldSlot(at.second));
+    if (field.is_part) ++tally["owned objects"];
+    if (field.is_sole) ++tally["unshared objects"];
+    if (program[field.type.resolved.of].is_stream) ++tally["objects of streams"];
+  }
+  if (judged.chosen_cut) ++tally["cuts that a policy may choose"];
+}
+
 /// What the programs do, so that one sees that the theorem is about something.
 void count_deeds(const syntax::Program& program, const Explored& summary, Tally& tally) {
   using semantics::RuleId;
@@ -98,6 +112,29 @@ std::string with_decisions(std::string what, const semantics::Config& path, cons
 /// The bounds left nothing that an unknown could be.
 bool stands_for_no_heap(const semantics::Config& ended) {
   return ended.outcome().bound == semantics::Bound::inputs;
+}
+
+bool is_cut_in_loop(const semantics::Config& ended) {
+  return ended.outcome().bound == semantics::Bound::iterations;
+}
+
+/// The path chose otherwise than this run of the judge, where it had the choice. Another run is compared with it.
+bool chose_otherwise(const semantics::Config& path, const Judged& judged) {
+  const IterationPoint end{path.outcome().where, decisions(path)};
+  if (is_cut_in_loop(path) && std::ranges::count(judged.passed_cuts, end) > 0) return true;
+  if (!judged.chosen_cut || (is_cut_in_loop(path) && end == *judged.chosen_cut)) return false;
+  return end.second.starts_with(judged.chosen_cut->second);
+}
+
+/// The same of the concrete machine.
+bool chose_otherwise(const Verdict& machine, const Judged& judged) {
+  if (judged.chosen_cut && machine.decisions.starts_with(judged.chosen_cut->second)) return true;
+  return machine.outcome == semantics::OutcomeKind::cut &&
+         std::ranges::count(judged.passed_cuts, machine.decisions, &IterationPoint::second) > 0;
+}
+
+semantics::Bounds concrete_bounds(const semantics::Bounds& bounds) {
+  return {.unwind = bounds.unwind, .forced_rounds = bounds.forced_rounds, .scope = {}};
 }
 
 /// Every heap has its path; every path has its heap.
@@ -152,6 +189,7 @@ std::optional<Compared> compared(const syntax::Program& program, const semantics
     };
     if (finished(all.lazy) && finished(all.summary)) {
       count_deeds(program, all.summary, tally);
+      for (const Judged& judged : all.heaps) count_attributes(program, judged, tally);
       if (program.object) ++tally["cases that name Object"];
       if (program.string) ++tally["cases with strings"];
       tally["heaps"] += all.heaps.size();
@@ -173,6 +211,7 @@ Followed path_of(const syntax::Program& program, const Explored& e, const Judged
     if (!model) continue;
     ++followed.count;
     followed.path = i;
+    if (chose_otherwise(c, judged)) continue;
     const semantics::Config whole = resolved_as(program, *e.terms, c, judged.heap);
     const std::string wrong = difference(whole, final_heap(program, *e.terms, whole, model),
                                          judged.verdict, judged.final_heap);
@@ -180,7 +219,8 @@ Followed path_of(const syntax::Program& program, const Explored& e, const Judged
       followed.wrong =
           with_decisions(wrong, c, judged.verdict) + "\n" + shown(program, judged.heap);
   }
-  if (followed.count != 1)
+  // A path that goes on after a chosen cut may read a stream, which ends in the judge's heap.
+  if (followed.count > 1 || (followed.count == 0 && !judged.chosen_cut))
     followed.wrong =
         fmt::format("{} paths for one heap\n  decisions of the heap {}\n{}", followed.count,
                     judged.verdict.decisions, shown(program, judged.heap));
@@ -197,7 +237,10 @@ std::string witness_violation(const syntax::Program& program, const Explored& e,
   if (!model)
     return fmt::format("a witness that does not satisfy its path\n  decisions of the path {}\n{}",
                        decisions(ended), shown(program, heap));
-  const Verdict v = run_concrete(program, heap, {.unwind = bounds.unwind, .scope = {}});
+  const Verdict v = run_concrete(program, heap, concrete_bounds(bounds));
+  // Each value of the concrete machine is a literal, so it may iterate further than the path.
+  const bool may_go_on = is_cut_in_loop(ended) && bounds.forced_rounds > bounds.unwind;
+  if (may_go_on && v.decisions.starts_with(decisions(ended))) return {};
   if (is_cut_by_length(ended)) return went_on(ended, v);
   const semantics::Config whole = resolved_as(program, *e.terms, ended, heap);
   const std::string path_heap = with_nulls(final_heap(program, *e.terms, whole, model));
@@ -212,9 +255,8 @@ std::optional<std::string> exactness_violation(const syntax::Program& program,
   const auto all = compared(program, bounds, tally);
   if (!all) return std::nullopt;
   for (const Judged& judged : all->heaps) {
-    const Verdict machine =
-        run_concrete(program, judged.heap, {.unwind = bounds.unwind, .scope = {}});
-    if (machine != judged.verdict)
+    const Verdict machine = run_concrete(program, judged.heap, concrete_bounds(bounds));
+    if (machine != judged.verdict && !chose_otherwise(machine, judged))
       return fmt::format(
           "the concrete machine and the judge differ\n  judge   {} {}{}\n"
           "  machine {} {}{}\n{}",

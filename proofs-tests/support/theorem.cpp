@@ -48,13 +48,16 @@ bool hold(const RandomPrograms& wanted, const Check& check, std::uint64_t seed, 
     const auto k = *rc::gen::inRange<std::uint32_t>(0, wanted.most_k + 1);
     const auto unwind = *rc::gen::inRange<std::uint32_t>(2, 4);
     syntax::Program made = make_program(choices, wanted.vocabulary);
-    made.source = Source("random.javalite", syntax::print(made));  // what has no text is Java
+    made.source = Source("random.javalite", syntax::print(made));
     auto typed = syntax::check_types(made);
     if (!typed.ok())
       RC_FAIL(fmt::format("the generator makes a program that has no type: {}\n{}",
                           typed.error()[0].message, syntax::print(made)));
-    const semantics::Bounds bounds{
-        .k = k, .unwind = unwind, .scope = {}, .array_length = kArrayLength};
+    const semantics::Bounds bounds{.k = k,
+                                   .unwind = unwind,
+                                   .forced_rounds = made.independent_iterations,
+                                   .scope = {},
+                                   .array_length = kArrayLength};
     ++tally["programs"];
     const auto wrong = check(typed.value(), bounds, tally);
     if (wrong)
@@ -90,6 +93,18 @@ void expect_few_skipped(const Tally& tally) {
 }
 
 }  // namespace
+
+Vocabulary attribute_vocabulary() {
+  Vocabulary vocabulary = heap_vocabulary();
+  vocabulary.attributes = vocabulary.never_as = true;
+  return vocabulary;
+}
+
+Vocabulary iteration_vocabulary() {
+  Vocabulary vocabulary = attribute_vocabulary();
+  vocabulary.independent_iterations = true;
+  return vocabulary;
+}
 
 Tally expect_of_random_programs(const RandomPrograms& programs, const Check& check) {
   Tally tally;

@@ -30,6 +30,11 @@ using Check = std::function<std::optional<std::string>(const syntax::Program&,
 /// In the tally: programs, or bounds of one, that would take too long. They are few, or the test fails.
 inline constexpr const char* kSkipped = "skipped as too large";
 
+/// heap_vocabulary() with the attributes of fields, classes and methods.
+Vocabulary attribute_vocabulary();
+/// The same with :independent-iterations and counting loops.
+Vocabulary iteration_vocabulary();
+
 struct RandomPrograms {
   int count = 0;  // of one seed
   Vocabulary vocabulary = heap_vocabulary();

@@ -177,6 +177,31 @@ TEST(RandomBisimulation, HoldsOnRandomProgramsOfReferencesAndBools) {
   EXPECT_GT(tally.at("pairs of related states"), 10'000U);
 }
 
+TEST(RandomBisimulation, HoldsWithAttributes) {
+  const Tally tally = expect_of_random_programs(
+      {.count = 400, .vocabulary = attribute_vocabulary()}, lazy_and_summary);
+  EXPECT_GT(tally.at("pairs of related states"), 5'000U);
+  EXPECT_EQ(tally.at("states at the edge of the bounds"), 0U);
+}
+
+TEST(RandomBisimulation, HoldsWithIndependentIterations) {
+  const Tally tally = expect_of_random_programs(
+      {.count = 300, .vocabulary = iteration_vocabulary()}, lazy_and_summary);
+  EXPECT_GT(tally.at("pairs of related states"), 5'000U);
+}
+
+// Lazy knows whether a and b are one object, so the limit is a literal there. In a summary it is a term.
+TEST(Bisimulation, AnIterationThatOnlyOnePolicyTakesIsAtTheEdge) {
+  const syntax::Program program = loaded(R"(
+    (((class C ([int n]) ((static bool m [C a] [C b] (var int i := 0 in (begin
+        (a $ n := 5) (b $ n := 6) (while (i < (a $ n)) (i := (i + 1)))))))))
+     (C m :independent-iterations 10)))");
+  const bisim::Result result =
+      bisimulated(program, {.k = 1, .unwind = 2, .forced_rounds = 10, .scope = {}});
+  EXPECT_EQ(bisimulation_violation(result), "");
+  EXPECT_GT(result.at_the_edge, 0U);
+}
+
 class RandomLazierBisimulation : public ::testing::TestWithParam<Policies> {};
 
 /// A state of the lazier policies stands for one of lazy's for each class that an unknown may have:
@@ -217,6 +242,18 @@ TEST_P(RandomLazierBisimulation, HoldsOnRandomProgramsWithoutBounds) {
   const Vocabulary vocabulary = without_objects();
   const Tally tally = expect_of_random_programs(
       {.count = 60, .vocabulary = vocabulary},
+      [](const syntax::Program& program, const Bounds&, Tally& sum) {
+        return random_violation(program, {.unwind = 2, .scope = {}}, sum, GetParam(), kFewSteps);
+      });
+  EXPECT_EQ(tally.at("states at the edge of the bounds"), 0U);
+}
+
+TEST_P(RandomLazierBisimulation, HoldsWithAttributesWithoutBounds) {
+  Vocabulary vocabulary = without_objects();
+  vocabulary.attributes = true;
+  vocabulary.exceptions = false;
+  const Tally tally = expect_of_random_programs(
+      {.count = 100, .vocabulary = vocabulary},
       [](const syntax::Program& program, const Bounds&, Tally& sum) {
         return random_violation(program, {.unwind = 2, .scope = {}}, sum, GetParam(), kFewSteps);
       });

@@ -20,6 +20,33 @@ TEST(RandomExactness, EveryHeapSatisfiesExactlyOnePathAndEveryPathHasAHeap) {
   EXPECT_GT(tally.at("heaps"), 0U);
 }
 
+TEST(RandomExactness, HoldsWithAttributes) {
+  const Tally tally =
+      expect_of_random_programs({.count = 2000, .vocabulary = attribute_vocabulary()},
+                                [](const auto& program, const auto& bounds, Tally& t) {
+                                  return exactness_violation(program, bounds, t);
+                                });
+  for (const char* kind : {"owned objects", "unshared objects", "objects of streams"})
+    EXPECT_GT(tally.at(kind), 100U) << kind;
+}
+
+TEST(RandomExactness, HoldsWithIndependentIterations) {
+  const auto check = [](const syntax::Program& program, semantics::Bounds bounds, Tally& t) {
+    auto wrong = exactness_violation(program, bounds, t);
+    const auto steps = [&] {
+      return explored(program, semantics::PolicyName::summary, bounds, kSmallEffort).result.states;
+    };
+    const auto with = steps();
+    bounds.forced_rounds = 0;
+    if (with > steps()) ++t["programs that go beyond --unwind"];
+    return wrong;
+  };
+  const Tally tally =
+      expect_of_random_programs({.count = 1000, .vocabulary = iteration_vocabulary()}, check);
+  EXPECT_GT(tally.at("programs that go beyond --unwind"), 100U);
+  EXPECT_GT(tally.at("cuts that a policy may choose"), 20U);
+}
+
 class RandomLazierExactness : public ::testing::TestWithParam<semantics::PolicyName> {};
 
 // Where no bound binds, lazier and lazier# are as exact as lazy.
@@ -39,6 +66,15 @@ TEST_P(RandomLazierExactness, NoHeapSatisfiesTwoPathsAtTheBounds) {
         return exactness_violation(program, GetParam(), bounds, t);
       });
   EXPECT_GT(tally.at("heaps"), 10'000U);
+}
+
+TEST_P(RandomLazierExactness, NoHeapSatisfiesTwoPathsWithAttributes) {
+  const Tally tally =
+      expect_of_random_programs({.count = 500, .vocabulary = iteration_vocabulary()},
+                                [](const auto& program, const auto& bounds, Tally& t) {
+                                  return exactness_violation(program, GetParam(), bounds, t);
+                                });
+  EXPECT_GT(tally.at("heaps"), 1'000U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Policies, RandomLazierExactness,

@@ -52,6 +52,33 @@ TEST(RandomInduction, WhatIsShownNotToFailDoesNot) {
   EXPECT_LT(tally.at("given up"), 1500U);
 }
 
+TEST(RandomInduction, IsSoundWithAttributes) {
+  const Tally tally = expect_of_random_programs(
+      {.count = 600, .vocabulary = iteration_vocabulary(), .most_k = 3}, violation);
+  EXPECT_GT(tally.at("failing"), 20U);
+}
+
+/// A loop that calls `set` on the receiver, and then asserts that the field of `this` is as before.
+induction::Proof proof_of_loop(const std::string& role, const std::string& receiver) {
+  return induction::prove(loaded(fmt::format(R"(
+    (((class C ([int v])
+        ((C set {} (begin (this $ v := 1) this))
+         (bool m [int n] (var int before := (this $ v) in (begin
+            (while (n > 0) (begin (if (n = 7) ({} @ set) else null) (n := (n - 1))))
+            (assert ((this $ v) = before))))))))
+     (C m)))",
+                                             role, receiver)),
+                          {.rounds = 1});
+}
+
+TEST(Induction, AConstructorLeavesOlderObjectsAloneOnlyWhereItsReceiverIsNew) {
+  for (const char* fresh : {"(new C)", "(var C x := (new C) in (begin x))"})
+    EXPECT_TRUE(proof_of_loop(":constructor", fresh).open.empty()) << fresh;
+  EXPECT_FALSE(proof_of_loop("", "(new C)").open.empty());
+  for (const char* old : {"this", "(var C x := (new C) in (begin (x := this) x))"})
+    EXPECT_FALSE(proof_of_loop(":constructor", old).open.empty()) << old;
+}
+
 /// Of two arrays, which may be one, and an index.
 std::string random_accesses(std::mt19937& random) {
   const auto any = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };

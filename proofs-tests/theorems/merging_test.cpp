@@ -44,6 +44,15 @@ TEST(RandomMerging, EveryHeapSatisfiesExactlyOneMergedPath) {
   EXPECT_LT(tally.at("merged paths"), tally.at("flows"));
 }
 
+TEST(RandomMerging, HoldsWithAttributes) {
+  const Tally tally =
+      expect_of_random_programs({.count = 1000, .vocabulary = attribute_vocabulary()},
+                                [](const auto& program, const auto& bounds, Tally& t) {
+                                  return merging_violation(program, bounds, Merge::all, t);
+                                });
+  EXPECT_GT(tally.at("joined states"), 50U);
+}
+
 TEST(RandomMerging, InWhatIsAssumedOnly) {
   const Tally tally =
       expect_of_random_programs({.count = 4000, .vocabulary = heap_vocabulary()},

@@ -124,12 +124,12 @@ void read_element(const Step& s, Config& c, const RightOf& k, const Value& index
 void write_element(const Step& s, Config& c, const RightOf& k, const Value& v);
 
 // control/raise.cpp
-/// A number that a run-time error speaks of. It is stored in the int field of this name, if the error's class declares one.
+/// A number that a run-time error speaks of. It is stored in the field that reports it, if the error's class has one.
 struct Told {
-  std::string_view field;
+  syntax::ErrorNumber which;
   NumberTerm number;
 };
-/// False of a model of a Java method: no source has its expressions.
+/// False of generated code, which has no source line.
 bool is_in_source(const Step& s, ExprId at);
 /// What a run-time error of this kind at this place does. Where no source has the place, it is that of the call that led there.
 void raise(const Step& s, Config& c, OutcomeKind kind, ExprId at,

@@ -19,7 +19,7 @@ Formula fewer_than(guard::Terms& terms, std::uint32_t n, const std::vector<Formu
 
 std::vector<Target> targets(const Step& s, Config& c, const Discovery& d, Formula when) {
   std::vector<Target> found = objects(s, c, d, when);
-  if (s.bounds.symbolic_null && !is_list_of_answers(s.program, d.of))
+  if (s.bounds.symbolic_null && !s.program[d.of].is_stream)
     found.insert(found.begin(), {Location::null(), guard::yes()});
   return found;
 }
@@ -69,7 +69,7 @@ void add_handed_over(const Step& s, const Config& c, ClassId of, std::uint32_t c
 }  // namespace
 
 std::vector<Target> objects(const Step& s, Config& c, const Discovery& d, Formula when) {
-  if (is_list_of_answers(s.program, d.of))
+  if (s.program[d.of].is_stream)
     return {{Location::uninitialised(), guard::yes(), d.of, call_of(c, d.unknown)}};
   const std::uint32_t call = call_of(c, d.unknown);
   std::vector<Target> found;
@@ -80,7 +80,7 @@ std::vector<Target> objects(const Step& s, Config& c, const Discovery& d, Formul
   for (std::size_t i = 0; has_aliases && i < c.heap.input_count(); ++i) {
     const Location l = Location::input(i);
     const InputObject& known = c.heap.input(l);
-    if (is_list_of_answers(s.program, c.heap[l].of)) continue;
+    if (s.program[c.heap[l].of].is_stream) continue;
     if (call == 0 && is_alone(known.name)) continue;
     const bool has_regions = call == 0 && !s.program.regions.empty();
     if (has_regions && !in_one_region(s.program, *known.name, *d.unknown.name)) continue;

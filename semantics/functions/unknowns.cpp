@@ -4,7 +4,6 @@
 
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/unknown.hpp>
-#include <heapsum/syntax/origin.hpp>
 
 #include "functions/functions.hpp"
 
@@ -38,21 +37,13 @@ Fields default_fields(const syntax::Class& of) {
   return {std::move(contents), std::move(places)};
 }
 
-Value unknown_content(const syntax::Program& program, const syntax::Field& f) {
-  if (is_for_books(program, f)) return default_value(f.type.resolved);
+Value unknown_content(const syntax::Field& f) {
+  if (f.is_ghost) return default_value(f.type.resolved);
   if (f.type.resolved.is_reference()) return Reference(Location::uninitialised());
   return Unread{};
 }
 
 }  // namespace
-
-bool is_for_books(const syntax::Program& program, const syntax::Field& field) {
-  return field.name.ends_with('!') && syntax::is_lowered(program);
-}
-
-bool is_list_of_answers(const syntax::Program& program, ClassId of) {
-  return program[of].name.ends_with('?') && syntax::is_lowered(program);
-}
 
 Object made_object(const Step& s, ClassId of) {
   std::optional<Object>& blank = s.blanks[of.index()];
@@ -74,7 +65,7 @@ std::uint32_t call_of(const Config& c, const Unknown& u) {
 Discovery discovery(const Step& s, const Config& c, Location holder, FieldSlot f) {
   const ClassId of = field_type(s, c.heap[holder].of, f).of;
   const bool is_part = syntax::field(s.program, c.heap[holder].of, f).is_part;
-  const std::uint32_t step = is_part || is_list_of_answers(s.program, of) ? 0 : 1;
+  const std::uint32_t step = is_part || s.program[of].is_stream ? 0 : 1;
   return {field_of(c, holder, f), of, c.heap.input(holder).chain + step};
 }
 
@@ -83,7 +74,7 @@ Object unknown_object(const syntax::Program& program, ClassId of, std::uint32_t 
   const std::size_t slots =
       syntax::is_array(program, of) ? std::size_t{elements} + 1 : program[of].fields.size();
   for (std::size_t f = 0; f < slots; ++f)
-    object.fields.push_back(unknown_content(program, syntax::field(program, of, FieldSlot(f))));
+    object.fields.push_back(unknown_content(syntax::field(program, of, FieldSlot(f))));
   return object;
 }
 

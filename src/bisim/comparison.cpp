@@ -221,8 +221,7 @@ void Comparison::part(const Spot& spot, const Value& a, const Value& b) {
 }
 
 void Comparison::part_control() {
-  if (!parting_)
-    parting_ = Parting{"what comes next", words_.control(left_), words_.control(right_)};
+  if (!parting_) parting_ = Parting{"the next step", words_.control(left_), words_.control(right_)};
 }
 
 Parting Comparison::parting_at(const Demand& d) const {

@@ -44,13 +44,15 @@ class Deciding {
     if (i == c_.inputs.symbolic.size()) return found_.push_back(decided_);
     const SymbolicReference& s = c_.inputs.symbolic[i];
     if (s.known == SymbolicReference::Known::all) return decide_as(i, s.location);
-    if (s.known == SymbolicReference::Known::nothing && bounds_.symbolic_null)
+    if (s.known == SymbolicReference::Known::nothing && bounds_.symbolic_null &&
+        !program_[s.of].is_stream)
       go_on(i, {.is_null = true});
     const std::size_t known = decided_.objects.size();
     for (std::size_t o = 0; o < known; ++o)
-      if (fits(decided_.objects[o].of, s)) alias(i, o);
+      if (fits(decided_.objects[o].of, s) && !is_unshared(*decided_.objects[o].name)) alias(i, o);
     for (std::size_t l = 0; l < decided_.place_of.size(); ++l)
-      if (!decided_.place_of[l] && fits(c_.heap[Location::input(l)].of, s))
+      if (!decided_.place_of[l] && fits(c_.heap[Location::input(l)].of, s) &&
+          !is_unshared(*c_.heap.input(Location::input(l)).name))
         discover(i, Location::input(l));
     for (const syntax::ClassId of : program_[s.of].concrete) discover(i, Location::null(), of);
   }
@@ -61,8 +63,21 @@ class Deciding {
     discover(i, l);
   }
 
+  /// Whether s may share an object of the class with another reference.
   [[nodiscard]] bool fits(syntax::ClassId of, const SymbolicReference& s) const {
-    return syntax::is_subclass(program_, of, s.of);
+    return syntax::is_subclass(program_, of, s.of) && !program_[of].is_stream &&
+           !is_unshared(*s.name);
+  }
+  [[nodiscard]] bool is_unshared(const semantics::AccessPath& path) const {
+    return path.base && syntax::field(program_, path.owner, path.field).is_sole;
+  }
+  /// The depth of an object that is new at s.
+  [[nodiscard]] std::uint32_t chain_at(const SymbolicReference& s) const {
+    if (s.holder.is_null()) return 1;
+    HS_CHECK(decided_.place_of[s.holder.index()].has_value());
+    const bool is_owned = syntax::field(program_, c_.heap[s.holder].of, s.field).is_part;
+    return decided_.objects[*decided_.place_of[s.holder.index()]].chain +
+           (is_owned || program_[s.of].is_stream ? 0 : 1);
   }
   void discover(std::size_t i, Location l) { discover(i, l, c_.heap[l].of); }
 
@@ -73,15 +88,11 @@ class Deciding {
   /// An object that is new here: the one at l, or, where l is null, one that nobody has looked at.
   void discover(std::size_t i, Location l, syntax::ClassId of) {
     const SymbolicReference& s = c_.inputs.symbolic[i];
-    const bool parameter = s.holder.is_null();
-    if (!parameter) HS_CHECK(decided_.place_of[s.holder.index()].has_value());
-    const std::uint32_t chain =
-        parameter ? 1
-                  : decided_.objects[*decided_.place_of[s.holder.index()]].chain +
-                        (syntax::field(program_, c_.heap[s.holder].of, s.field).is_part ? 0 : 1);
+    const std::uint32_t chain = chain_at(s);
     std::uint32_t of_class = 0;
     for (const KnownObject& o : decided_.objects) of_class += o.of == of ? 1 : 0;
-    if (chain > bounds_.k || of_class >= bounds_.scope_of(of)) return;
+    const bool is_beyond = chain > bounds_.k || of_class >= bounds_.scope_of(of);
+    if (is_beyond && !program_[of].is_stream) return;
     const std::size_t object = decided_.objects.size();
     decided_.objects.push_back({l, of, chain, s.name});
     if (l.is_object()) decided_.place_of[l.index()] = object;

@@ -193,7 +193,7 @@ std::optional<Parting> Homomorphism::compare_classes() const {
                      words_.class_of(right_, (*this)(l))};
   }
   if (left_.heap.made_count() != right_.heap.made_count())
-    return Parting{"objects that the program made", std::to_string(left_.heap.made_count()),
+    return Parting{"the number of allocated objects", std::to_string(left_.heap.made_count()),
                    std::to_string(right_.heap.made_count())};
   for (std::size_t i = 0; i < left_.heap.made_count(); ++i) {
     const Location l = Location::made(i);
@@ -217,7 +217,7 @@ std::vector<Homomorphism::Condition> Homomorphism::conditions() {
     }
   }
   for (const guard::Formula f : told_apart_)
-    all.push_back({in_left_(f), {"which element an index names", "told here", "another one"}});
+    all.push_back({in_left_(f), {"the element that an index selects", "this one", "another one"}});
   return all;
 }
 

@@ -12,6 +12,7 @@
 
 #include "completion.hpp"
 #include "recurrence.hpp"
+#include "successors.hpp"
 #include "wording.hpp"
 
 namespace heapsum::bisim {
@@ -36,29 +37,6 @@ struct Candidate {
   bool is_open = false;  // they are too many, or the solver cannot tell: nothing more is asked
   std::vector<std::unique_ptr<Representer>> representers{};
 };
-
-/// What was decided since the history had so many events.
-std::vector<Event> decisions_since(const Config& c, std::size_t seen) {
-  std::vector<Event> events = c.history.events_after(seen);
-  std::erase_if(events, [](const Event& e) { return !is_decision(e); });
-  return events;
-}
-
-bool same_decisions(const std::vector<Event>& a, const std::vector<Event>& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const Event& x, const Event& y) {
-    return x.kind == y.kind && x.result == y.result && x.where == y.where &&
-           ((x.kind != Event::Kind::dispatch && x.kind != Event::Kind::uncaught) ||
-            x.target == y.target);
-  });
-}
-
-/// Nothing gets here, or nothing within the bounds.
-bool stands_for_nothing(const Config& c) {
-  if (!c.ended()) return false;
-  const semantics::Outcome& o = c.outcome();
-  return o.kind == OutcomeKind::infeasible ||
-         (o.kind == OutcomeKind::cut && o.bound == semantics::Bound::inputs);
-}
 
 /// Of where a pair comes from.
 struct Way {
@@ -199,6 +177,7 @@ class Walk {
   /// Completeness: a right successor with the same decisions represents the left one.
   void place(Config left, std::size_t seen, std::vector<Candidate>& candidates, const Way& way) {
     const std::vector<Event> decisions = decisions_since(left, seen);
+    if (parts_at_unwind(left, decisions, candidates)) return;
     std::optional<Disagreement> disagreement;
     const std::optional<std::vector<Config>> found = completions(left_, left);
     if (!found) return leave_open(left, decisions, candidates);
@@ -232,6 +211,20 @@ class Walk {
     for (Candidate* c : partners) c->pair.left.push_back(left);
   }
 
+  /// A value may be a literal under one policy and a term under another. Only the first then goes on
+  /// beyond --unwind, and the two are not compared further.
+  bool parts_at_unwind(const Config& left, const std::vector<Event>& decisions,
+                       std::vector<Candidate>& candidates) {
+    if (program_.independent_iterations == 0) return false;
+    bool parts = false;
+    for (Candidate& c : candidates)
+      if (is_cut_in_loop(left) != is_cut_in_loop(c.pair.right) &&
+          same_decisions(decisions, c.decisions))
+        parts = c.is_open = true;
+    if (parts) ++result_.at_the_edge;
+    return parts;
+  }
+
   /// One that is not compared may represent what no other one does.
   static Candidate* open_partner(const std::vector<Event>& decisions,
                                  std::vector<Candidate>& candidates) {
@@ -258,7 +251,7 @@ class Walk {
       if (!first) first = std::move(relation);
     }
     if (first) return *std::move(first);
-    return {Relation::Kind::parted, {"what comes next", words_.control(left), "nothing"}};
+    return {Relation::Kind::parted, {"the next step", words_.control(left), "nothing"}};
   }
 
   static std::optional<std::vector<Config>> completions(const Side& side, const Config& c) {
@@ -280,7 +273,7 @@ class Walk {
       disagreement->kind = Disagreement::Kind::left_alone;
       disagreement->steps = left.steps;
       disagreement->right = way.from;
-      disagreement->parting = {"what comes next", words_.control(left), "no such successor"};
+      disagreement->parting = {"the next step", words_.control(left), "no such successor"};
     }
     disagreement->left = left;
     report(*std::move(disagreement));
@@ -290,7 +283,7 @@ class Walk {
   void keep(Pair pair) {
     if (!pair.left.empty()) return waiting_.push_back(std::move(pair));
     if (pair.right.is_unsure() || is_at_an_edge()) return;
-    Parting parting{"what comes next", "no such successor", words_.control(pair.right)};
+    Parting parting{"the next step", "no such successor", words_.control(pair.right)};
     const std::uint64_t steps = pair.right.steps;
     report({Disagreement::Kind::right_alone, steps, {}, std::move(pair.right), std::move(parting)});
   }

@@ -77,7 +77,7 @@ std::string Wording::value(const Config& c, const semantics::Value& v) const {
             return f.is_constant() ? (f.is_true() ? "true" : "false") : "a condition on the input";
           },
           [](guard::NumberTerm t) {
-            return t.is_literal() ? guard::literal_text(t) : std::string("a number of the input");
+            return t.is_literal() ? guard::literal_text(t) : std::string("a symbolic number");
           },
       },
       v);
@@ -95,7 +95,7 @@ std::string Wording::spot(const Config& c, const Spot& s) const {
   switch (s.kind) {
     case Spot::Kind::control: return "the value that is computed";
     case Spot::Kind::outcome: return "the result";
-    case Spot::Kind::operand: return fmt::format("an operand that waits, {} frames down", s.index);
+    case Spot::Kind::operand: return fmt::format("a pending operand, {} frames down", s.index);
     case Spot::Kind::field:
       return fmt::format("field {} of {}", syntax::field_name(program_, c.heap[s.of].of, s.field),
                          location(c, s.of));
@@ -111,9 +111,9 @@ std::string Wording::control(const Config& c) const {
       match{
           [&](const semantics::Eval& e) { return placed(program_, e.expr); },
           [&](const semantics::Return& r) { return "value " + value(c, r.value); },
-          [&](const semantics::Jump& j) { return "on its way from " + placed(program_, j.at); },
+          [&](const semantics::Jump& j) { return "a jump from " + placed(program_, j.at); },
           [&](const semantics::Thrown& x) {
-            return "an exception on its way from " + placed(program_, x.at);
+            return "an exception thrown at " + placed(program_, x.at);
           },
           [&](const semantics::Outcome& o) {
             std::string text(word(o.kind));

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include <heapsum/syntax/children.hpp>
-#include <heapsum/syntax/origin.hpp>
 
 namespace heapsum::induction {
 
@@ -13,11 +12,7 @@ using syntax::MethodId;
 
 namespace {
 
-/// Java's own code calls it on a new object before anything else does, and lowering names it so.
-bool is_constructor(const syntax::Program& program, MethodId m) {
-  return syntax::is_lowered(program) && program[m].kind == syntax::Method::Kind::instance &&
-         program[m].name.starts_with("init-");
-}
+constexpr syntax::LocalSlot kThis{0};
 
 }  // namespace
 
@@ -52,8 +47,29 @@ void WritesOf::written(MethodId in, const syntax::WriteField& e, Of this_is, Own
   if (e.of_class)
     return own.writes.add(field_cells(program_, *program_.statics, e.slot), Writes::How::any);
   const ClassId of = declared_.in(in)[e.object.index()].of;
-  own.writes.add(field_cells(program_, of, e.slot),
-                 e.variable == "this" ? this_is : Writes::How::any);
+  own.writes.add(field_cells(program_, of, e.slot), e.object == kThis ? this_is : Writes::How::any);
+}
+
+/// Recognises (new C), `this` in a constructor of a new object, and (var C x := (new C) in (begin … x)).
+bool WritesOf::is_new(MethodId in, ExprId object, Of this_is) {
+  const syntax::Node& node = program_[object].node;
+  if (const auto* variable = std::get_if<syntax::Variable>(&node))
+    return variable->slot == kThis && this_is == Of::of_new;
+  const auto* let = std::get_if<syntax::Let>(&node);
+  if (let == nullptr) return std::holds_alternative<syntax::New>(node);
+  const auto* steps = std::get_if<syntax::Begin>(&program_[let->body].node);
+  if (steps == nullptr || steps->body.empty()) return false;
+  const auto* result = std::get_if<syntax::Variable>(&program_[steps->body.back()].node);
+  return result != nullptr && result->slot == let->slot && is_new(in, let->value, this_is) &&
+         !own(in, {let->body}, this_is).writes.variables.contains(let->slot);
+}
+
+void WritesOf::called(MethodId in, const syntax::Invoke& e, Of this_is, Own& own) {
+  for (const MethodId m : targets(e)) {
+    const bool constructs =
+        program_[m].role == syntax::Method::Role::constructor && is_new(in, e.object, this_is);
+    own.calls.emplace(m, constructs ? Of::of_new : Of::any);
+  }
 }
 
 void WritesOf::look(MethodId in, ExprId at, Of this_is, Own& own) {
@@ -62,8 +78,7 @@ void WritesOf::look(MethodId in, ExprId at, Of this_is, Own& own) {
   if (const auto* e = std::get_if<syntax::Let>(&node)) own.writes.variables.insert(e->slot);
   if (const auto* e = std::get_if<syntax::Try>(&node))
     for (const syntax::Catch& c : e->handlers) own.writes.variables.insert(c.slot);
-  if (const auto* e = std::get_if<syntax::Invoke>(&node))
-    for (const MethodId m : targets(*e)) own.calls.insert(m);
+  if (const auto* e = std::get_if<syntax::Invoke>(&node)) called(in, *e, this_is, own);
   if (const auto* e = std::get_if<syntax::WriteElement>(&node))
     own.writes.add(element_cells(program_, e->declared), Writes::How::any);
   if (const auto* e = std::get_if<syntax::WriteField>(&node)) written(in, *e, this_is, own);
@@ -80,25 +95,25 @@ WritesOf::Own WritesOf::own(MethodId in, std::vector<ExprId> parts, Of this_is) 
   return all;
 }
 
-const WritesOf::Own& WritesOf::method(MethodId m) {
-  const auto found = methods_.find(m);
+const WritesOf::Own& WritesOf::method(const Call& call) {
+  const auto found = methods_.find(call);
   if (found != methods_.end()) return found->second;
-  if (program_[m].kind == syntax::Method::Kind::abstract) return methods_[m];
-  const Of this_is = is_constructor(program_, m) ? Of::of_new : Of::any;
-  return methods_.emplace(m, own(m, {program_[m].body}, this_is)).first->second;
+  const auto [m, this_is] = call;
+  if (program_[m].kind == syntax::Method::Kind::abstract) return methods_[call];
+  return methods_.emplace(call, own(m, {program_[m].body}, this_is)).first->second;
 }
 
 /// The receiver of the code itself was there before, even if a constructor is at work on it.
 Writes WritesOf::code(MethodId in, const std::vector<ExprId>& parts) {
   Own all = own(in, parts, Of::any);
-  std::set<MethodId> seen = all.calls;
-  std::vector<MethodId> methods(seen.begin(), seen.end());
+  std::set<Call> seen = all.calls;
+  std::vector<Call> methods(seen.begin(), seen.end());
   while (!methods.empty()) {
     const Own& callee = method(methods.back());
     methods.pop_back();
     for (const auto& [name, how] : callee.writes.cells) all.writes.add(name, how);
-    for (const MethodId m : callee.calls)
-      if (seen.insert(m).second) methods.push_back(m);
+    for (const Call& call : callee.calls)
+      if (seen.insert(call).second) methods.push_back(call);
   }
   return all.writes;
 }

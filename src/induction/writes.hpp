@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "declared.hpp"
@@ -44,20 +45,24 @@ class WritesOf {
   std::vector<syntax::MethodId> targets(const syntax::Invoke& call);
 
  private:
+  using Of = Writes::How;
+  /// A method, and whether its receiver is new.
+  using Call = std::pair<syntax::MethodId, Of>;
   struct Own {
     Writes writes;
-    std::set<syntax::MethodId> calls;
+    std::set<Call> calls;
   };
-  using Of = Writes::How;
+  bool is_new(syntax::MethodId in, ExprId object, Of this_is);
+  void called(syntax::MethodId in, const syntax::Invoke& e, Of this_is, Own& own);
   void look(syntax::MethodId in, ExprId at, Of this_is, Own& own);
   void written(syntax::MethodId in, const syntax::WriteField& e, Of this_is, Own& own);
   /// Without what its calls write. `this_is`: whose fields the code's own `this` has.
   Own own(syntax::MethodId in, std::vector<ExprId> parts, Of this_is);
-  const Own& method(syntax::MethodId m);
+  const Own& method(const Call& call);
 
   const syntax::Program& program_;
   Declared& declared_;
-  std::map<syntax::MethodId, Own> methods_{};
+  std::map<Call, Own> methods_{};
 };
 
 }  // namespace heapsum::induction

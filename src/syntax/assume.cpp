@@ -44,8 +44,9 @@ class Assumer {
     if (entry == nullptr) return {};  // check_types says so
     const bool is_static = asked->kind == Method::Kind::of_class;
     if (asked->parameters.empty() == is_static || asked->result.name != "bool")
-      return Refusal{fmt::format("{}.{} is no method that could be assumed", class_, method_),
-                     "its result is boolean, and it has no parameters; a static one has those that "
+      return Refusal{fmt::format("{}.{} cannot be assumed", class_, method_),
+                     "it must return a boolean; an instance method takes no parameters, and a "
+                     "static one takes those that "
                      "it is about"};
     where_ = program_[entry->body].where;
     Method made = *entry;
@@ -89,7 +90,7 @@ class Assumer {
     }
     if (!steps_.empty()) return {};
     return Refusal{
-        fmt::format("no argument of {} is one of class {}", shown_entry(), class_), {}, true};
+        fmt::format("no argument of {} is of class {}", shown_entry(), class_), {}, true};
   }
 
   [[nodiscard]] std::string shown_entry() const {
@@ -138,9 +139,9 @@ class Assumer {
     const std::string asks =
         fmt::format("{}.{} asks for [{} {}]", class_, method_, p.type.name, p.name);
     if (fitting.empty())
-      return {fmt::format("{}, and nothing that is left of receiver and arguments of {} fits", asks,
+      return {fmt::format("{}, but neither the receiver nor a remaining argument of {} fits", asks,
                           shown_entry()),
-              "a parameter of it has the type of the receiver or of an argument, or one above",
+              "each parameter must have the type of the receiver or of an argument, or a supertype",
               true};
     std::vector<std::string> names;
     for (const std::string& name : fitting) names.push_back(shown(name));
@@ -159,7 +160,7 @@ class Assumer {
     if (!program_.after_assuming) program_.after_assuming = steps_.back();
     made.body = add(Begin{steps_});
     if (program_.entry_called.empty()) program_.entry_called = program_.entry_method;
-    ++program_.entry_calls;
+    made.role = Method::Role::wrapper;
     program_.entry_method = made.name;
     program_.methods.push_back(std::move(made));
     const auto in = std::ranges::find(program_.classes, program_.entry_class, &Class::name);

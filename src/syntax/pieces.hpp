@@ -48,6 +48,11 @@ struct Pieces {
 
 Pieces pieces_of(const Unchanged& e);
 Pieces pieces_of(const CallByContract& e);
+/// The attributes of a declaration, each after a space.
+void add_attributes(Pieces& p, const Field& field);
+void add_attributes(Pieces& p, const Program& program, const Class& declared);
+void add_attributes(Pieces& p, const Method& method);
+void add_attributes(Pieces& p, const Program& program);
 /// (requires e) and the like.
 void add_clause(Pieces& p, const Clause& clause);
 /// Its clauses, each after a break.

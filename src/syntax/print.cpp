@@ -217,11 +217,12 @@ std::vector<Mark> unfold(const Program& program, Pieces start, Notation notation
   return marks;
 }
 
-void add_declaration(Pieces& p, std::string_view modifier, const TypeName& type,
-                     const std::string& name) {
+void add_field(Pieces& p, std::string_view modifier, const Field& field) {
   p.put(Open{'[', 1});
   if (!modifier.empty()) p.text(modifier).blank();
-  p.text(type.name).blank().text(name).put(Close{']'});
+  p.text(field.type.name).blank().text(field.name);
+  add_attributes(p, field);
+  p.put(Close{']'});
 }
 
 void add_method(Pieces& p, const Method& method, Notation notation) {
@@ -230,11 +231,12 @@ void add_method(Pieces& p, const Method& method, Notation notation) {
   if (method.kind == Method::Kind::abstract) p.text("abstract").blank();
   if (method.contract.pure) p.text("pure").blank();
   p.text(method.result.name).blank().text(method.name);
+  add_attributes(p, method);
   const bool has_list = notation == Notation::thesis;
   if (has_list) p.put(Fill{}).open(1);
   for (const Parameter& parameter : method.parameters) {
     if (&parameter != method.parameters.data() || !has_list) p.put(Fill{});
-    add_declaration(p, {}, parameter.type, parameter.name);
+    p.put(Open{'[', 1}).text(parameter.type.name).blank().text(parameter.name).put(Close{']'});
   }
   if (has_list) p.close();
   add_contract(p, method.contract);
@@ -248,7 +250,7 @@ void add_fields(Pieces& p, const Class& declared) {
   const auto add = [&](std::string_view modifier, const Field& field) {
     if (!first) p.put(Fill{});
     first = false;
-    add_declaration(p, modifier, field.type, field.name);
+    add_field(p, modifier, field);
   };
   for (const Field& field : declared.of_class) add("static", field);
   for (std::size_t i = declared.inherited; i < declared.fields.size(); ++i)
@@ -270,6 +272,7 @@ void add_head(Pieces& p, const Class& declared) {
 void add_class(Pieces& p, const Program& program, const Class& declared, Notation notation) {
   p.open(2);
   add_head(p, declared);
+  add_attributes(p, program, declared);
   if (declared.kind != Class::Kind::interface) add_fields(p, declared);
   p.put(Break{}).open(1);
   const std::size_t before = p.list.size();
@@ -295,6 +298,7 @@ std::string print(const Program& program, Notation notation) {
     add_class(p, program, program.classes[i], notation);
   }
   p.close().put(Break{}).open(1).text(program.entry_class).blank().text(program.entry_method);
+  add_attributes(p, program);
   p.close().close();
   return laid_out(unfold(program, std::move(p), notation)) + "\n";
 }

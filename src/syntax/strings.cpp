@@ -52,7 +52,7 @@ class Reading {
     if (is_octal(c)) return octal();
     for (const auto& [letter, unit] : kEscapes)
       if (letter == c) return ++at_, units_.push_back(unit);
-    wrong_ = fmt::format("'\\{}' is no escape", shown({&c, 1}));
+    wrong_ = fmt::format("'\\{}' is not an escape sequence", shown({&c, 1}));
   }
 
   /// \u, any number of u's, and four digits.
@@ -61,7 +61,7 @@ class Reading {
     std::uint32_t value = 0;
     for (int i = 0; i < 4; ++i, ++at_) {
       const auto digit = at_ < text_.size() ? hexadecimal(text_[at_]) : std::nullopt;
-      if (!digit) return void(wrong_ = "four hexadecimal digits are wanted behind '\\u'");
+      if (!digit) return void(wrong_ = "expected four hexadecimal digits after '\\u'");
       value = value * 16 + *digit;
     }
     units_.push_back(static_cast<char16_t>(value));

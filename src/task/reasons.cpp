@@ -41,7 +41,8 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
     case explore::Stop::out_of_memory:
       return fmt::format("memory ran out, which stopped the exploration with {}", left);
     case explore::Stop::interrupted: return fmt::format("it was interrupted with {}", left);
-    case explore::Stop::max_steps: return fmt::format("it was given up with {}", left);
+    case explore::Stop::max_steps:
+      return fmt::format("the exploration reached its step limit with {}", left);
     case explore::Stop::finished: break;
   }
   return {};
@@ -94,7 +95,7 @@ bool is_among(const BoundKinds& some, const BoundKinds& all) {
 std::string cut_text(const Task& task, const explore::CutAt& cut, std::uint64_t paths) {
   const semantics::Bounds& bounds = task.bounds;
   if (cut.bound == semantics::Bound::inputs)
-    return fmt::format("{} left {} no heap to go on with", input_bounds(task),
+    return fmt::format("{} left {} without an input heap", input_bounds(task),
                        counted(paths, "path"));
   const report::PlaceInSource at =
       as_written(task.target, report::describe(task.program(), cut.where));
@@ -106,9 +107,10 @@ std::string cut_text(const Task& task, const explore::CutAt& cut, std::uint64_t 
                        shortened(at.text));
   if (cut.bound == semantics::Bound::stack)
     return fmt::format(
-        "{} calls at a time cut {} at {} {}; Java throws a StackOverflowError at about such a "
+        "the stack limit of {} calls cut {} at {} {}; a JVM throws StackOverflowError at about "
+        "this "
         "depth, "
-        "and --unwind can be more",
+        "and a larger --unwind raises the limit",
         bounds.stack, counted(paths, "path"), report::shown(at), shortened(at.text));
   const char* what = cut.bound == semantics::Bound::calls ? "nested calls" : "iterations";
   return fmt::format("--unwind {} cut {} ({}) at {} {}", bounds.unwind, counted(paths, "path"),
@@ -132,20 +134,21 @@ std::vector<std::string> reasons(const Task& task, const explore::Result& result
   for (const auto& [cut, paths] : result.cuts) list.push_back(cut_text(task, cut, paths));
   if (result.unsure > 0)
     list.push_back(fmt::format(
-        "{} on a question that the solver could not answer",
+        "{} on a query that the solver could not decide",
         result.unsure == 1 ? "1 path rests" : fmt::format("{} paths rest", result.unsure)));
   if (const auto paths = result.count(semantics::OutcomeKind::unsupported); paths > 0)
-    list.push_back(fmt::format("{} at what is not supported, and nothing is known of what follows",
-                               paths == 1 ? "1 path ended" : fmt::format("{} paths ended", paths)));
+    list.push_back(
+        fmt::format("{} at an unsupported construct, and the code after it was not explored",
+                    paths == 1 ? "1 path ended" : fmt::format("{} paths ended", paths)));
   if (result.invariant_in_error > 0)
-    list.push_back(fmt::format("the invariant ended in an error on {}, taken as refused",
+    list.push_back(fmt::format("the invariant ended in an error on {}, which counted as invalid",
                                counted(result.invariant_in_error, "candidate")));
   const bool symbolic = is_symbolic(task);
   if (symbolic && !task.settings.limits.symbolic_null)
-    list.emplace_back("--no-symbolic-null left out unknown references that are null");
+    list.emplace_back("--no-symbolic-null left out symbolic references that are null");
   if (symbolic && !task.settings.limits.symbolic_alias)
     list.emplace_back(
-        "--no-symbolic-alias left out unknown references to objects that are known already");
+        "--no-symbolic-alias left out symbolic references that alias earlier objects");
   std::ranges::move(reasons_of_program(task), std::back_inserter(list));
   return list;
 }

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/settings.hpp>
 
 #include <algorithm>
@@ -98,8 +97,6 @@ bool is_finite(const syntax::Program& program, const semantics::Bounds& bounds) 
   return true;
 }
 
-constexpr std::uint32_t kForcedRoundsOfJava = 10'000;
-
 /// As many as there are objects in the largest heap of a scope, and one.
 std::uint32_t one_more_than_objects(const syntax::Program& program,
                                     const semantics::Bounds& bounds) {
@@ -124,7 +121,8 @@ Result<semantics::Bounds, std::string> bounds_of(const Settings& settings,
   const std::uint32_t shortest =
       std::min(bounds.array_length, bounds.text_length.value_or(bounds.array_length));
   bounds.lengths.assign(program.lengths.upper_bound(shortest), program.lengths.end());
-  if (syntax::is_lowered(program)) bounds.forced_rounds = kForcedRoundsOfJava;
+  bounds.forced_rounds = program.independent_iterations;
+  if (program.stack) bounds.stack = std::max(*program.stack, given.unwind.value_or(0));
   auto scope = scope_of(given, program);
   if (!scope) return Failure{scope.error()};
   bounds.scope = std::move(scope).value();
@@ -147,12 +145,9 @@ explore::PathLimits path_limits(const Limits& given, const syntax::Program& prog
   limits.in_a_row = given.branches_in_a_row;
   limits.conditions = given.max_pc.value_or(semantics::kUnbounded);
   if (!given.call_depth) return limits;
-  const auto file_of = [&](const syntax::Method& m) {
-    return syntax::is_lowered(program) ? program.source.file_at(program[m.body].where.begin) : "";
-  };
-  const std::string home = file_of(program[program.entry]);
-  for (const syntax::Method& m : program.methods) limits.counts.push_back(file_of(m) == home);
-  limits.calls = *given.call_depth + program.entry_calls + 1;
+  for (const syntax::Method& m : program.methods)
+    limits.counts.push_back(!m.is_library && m.role != syntax::Method::Role::wrapper);
+  limits.calls = *given.call_depth + 1;
   return limits;
 }
 

@@ -10,10 +10,6 @@ namespace heapsum::task {
 
 namespace {
 
-/// Calls at a time. A thread of a Java virtual machine has room for 7 000 to 40 000, as they are large or small and as
-/// far as they are compiled.
-constexpr std::uint32_t kJavaStack = 10'000;
-
 std::optional<std::uint32_t> bounded(std::uint32_t n) {
   return n == semantics::kUnbounded ? std::nullopt : std::optional(n);
 }
@@ -36,7 +32,6 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   auto bounds = bounds_of(settings, target.program);
   if (!bounds) return Failure{bounds.error()};
   semantics::Bounds all = std::move(bounds).value();
-  if (target.java) all.stack = std::max(kJavaStack, settings.limits.unwind.value_or(0));
   all.forces_closed_rounds = target.purpose == programs::Purpose::judge;
   Task task{target, settings, std::move(all),
             deadline_of(settings.budget.timeout_seconds, Clock::now() - target.took)};

@@ -107,13 +107,19 @@ struct Regions {
   std::uint32_t objects = 0, elements = 0;  // elements: of an array
 };
 
+/// A number that a run-time error reports.
+enum class ErrorNumber : std::uint8_t { index, length, size };
+
 struct Field {
   TypeName type;
   std::string name;
   Span where;  // of the name
   Regions regions{};
-  bool is_part = false;  // its object is a part of the holder: --k does not count the hop
-  bool is_sole = false;  // in the input, no other reference has its object
+  bool is_part = false;   // :owned: its object belongs to the holder, so --k does not count the hop
+  bool is_sole = false;   // :unshared: no other reference of the input has its object
+  bool is_ghost = false;  // :ghost: it is not part of the input, and starts as null, false or 0
+  std::optional<ErrorNumber>
+      reports{};  // resolved: what a run-time error of this class stores here
 
   [[nodiscard]] bool is_gap() const { return name.empty(); }
 };
@@ -127,6 +133,11 @@ struct Parameter {
 
 struct Method {
   enum class Kind : std::uint8_t { instance, abstract, of_class };  // of_class: static
+  enum class Role : std::uint8_t {
+    ordinary,
+    constructor,  // :constructor: it initialises a new receiver
+    wrapper       // :wrapper: it leads from the entry to the method under test
+  };
   TypeName result;
   std::string name;
   Span where;  // of the name
@@ -134,6 +145,8 @@ struct Method {
   ExprId body;  // a stand-in where the method is abstract
   Kind kind = Kind::instance;
   Contract contract{};
+  Role role = Role::ordinary;
+  bool is_library = false;  // :library: --call-depth does not count its calls
   // resolved
   ClassId owner{};
   std::uint32_t selector = 0;              // methods of one name have one selector
@@ -175,9 +188,11 @@ struct Class {
     return kind == Kind::statics || kind == Kind::family || kind == Kind::array;
   }
   bool built_in = false;  // a class of the language: standard.hpp
-  // Types above it, by name, of which no unknown is one: it is there for run-time errors, or made by lowering, or an
-  // object of the runtime that nobody hands in.
+  // :never-as: supertypes, by name. A symbolic reference of one is never a new object of this class.
   std::vector<std::string> never_as{};
+  // :stream: its objects hold the results of successive calls. A symbolic reference of this type is always a new
+  // object, at the depth of its holder, and no other symbolic reference is one of its objects.
+  bool is_stream = false;
 };
 
 /// A string that the text has as "text"; equal ones are one.
@@ -187,6 +202,7 @@ struct Constant {
 };
 
 struct Program {
+  enum class Origin : std::uint8_t { text, class_files };
   Source source;
   std::vector<Class> classes;   // by ClassId
   std::vector<Method> methods;  // by MethodId
@@ -205,8 +221,7 @@ struct Program {
   std::optional<ClassId> object{};     // where it is above everything: Object
   std::optional<ClassId> string{};     // where it is the class of strings: String
   std::vector<Constant> constants{};   // resolved; in the order in which they are read
-  std::string entry_called{};     // the method that people asked for, where another one leads to it
-  std::uint32_t entry_calls = 0;  // how many calls lead from the entry to that one
+  std::string entry_called{};  // :shown-as: the method under test, where the entry is a wrapper
   std::vector<std::size_t>
       unfit{};  // which of the invariants to be assumed say nothing of the entry
   std::vector<ExprId> assumptions{};       // of the others: each (assume e) before the entry
@@ -218,12 +233,20 @@ struct Program {
   std::set<FieldSlot> unwatched_statics{};  // but never of these
   std::vector<std::string> by_contract{};   // "C.m": methods that are run by their contract
   std::vector<std::string> regions{};       // named parts of the input: no object is in two
-  std::set<std::uint32_t> lengths{};        // of arrays that fields of the input are known to hold
   std::vector<Diagnostic> warnings{};       // of the parser, in order of location
+  std::set<std::uint32_t>
+      lengths{};  // :array-lengths: input arrays may have these beyond the bound
+  std::uint32_t independent_iterations =
+      0;                                 // :independent-iterations: their bound, beyond --unwind
+  std::optional<std::uint32_t> stack{};  // :stack: the most activations of all methods together
+  std::set<std::string> temporaries{};   // :temporaries: generated variables, which proofs omit
+  Origin origin = Origin::text;          // for reports only; it never changes a path
 
   [[nodiscard]] const Expr& operator[](ExprId id) const { return exprs[id.index()]; }
   [[nodiscard]] const Class& operator[](ClassId id) const { return classes[id.index()]; }
   [[nodiscard]] const Method& operator[](MethodId id) const { return methods[id.index()]; }
+  /// Its source locations are lines of Java files, and it has no text of its own.
+  [[nodiscard]] bool is_from_class_files() const { return origin == Origin::class_files; }
   [[nodiscard]] bool has_this() const { return (*this)[entry].kind != Method::Kind::of_class; }
 };
 

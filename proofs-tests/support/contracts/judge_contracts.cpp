@@ -18,6 +18,7 @@ std::vector<JudgedPlace> JudgedHeap::changed() const {
   for (std::size_t i = 0; i < input_.objects.size(); ++i) {
     if (objects_[i].of == program_.string) continue;
     for (std::size_t slot = 0; slot < objects_[i].fields.size(); ++slot) {
+      if (syntax::field(program_, objects_[i].of, syntax::FieldSlot(slot)).is_ghost) continue;
       const auto& now = objects_[i].fields[slot];
       if (now && *now != input({i, slot}, classes_.type_of(objects_[i].of, slot)))
         all.emplace_back(i, slot);

@@ -18,6 +18,10 @@ ExprId ExpressionMaker::body(const Class& owner, MethodId method) {
   for (const Parameter& parameter : program_[method].parameters)
     scope_.push_back({parameter.name, parameter.type.name});
   const Wanted w{program_[method].result.name, Want::value, vocabulary_.depth};
+  if (vocabulary_.independent_iterations && choices_.below(2) == 1) {
+    const ExprId first = counting_loop({"bool", Want::value, 2});
+    return add(Begin{{first, make(w)}});
+  }
   return vocabulary_.heaps ? busy(w) : make(w);
 }
 
@@ -83,6 +87,7 @@ std::vector<ExpressionMaker::Maker> ExpressionMaker::makers(const Wanted& w) con
   offer(is_bool && vocabulary_.connectives, &M::connective);
   offer(is_bool && vocabulary_.integers, &M::compare);
   offer(is_bool && vocabulary_.loops, &M::loop);
+  offer(is_bool && vocabulary_.independent_iterations, &M::counting_loop);
   offer(is_bool && vocabulary_.assertions, &M::assertion);
   offer(w.type == "int" && !vocabulary_.array_types.empty(), &M::length);
   offer(w.type == "int" && vocabulary_.strings, &M::length);

@@ -51,6 +51,11 @@ std::vector<std::string> throwables_below(std::string_view of);
 std::string any_type_of(const syntax::Program& program, Choices& choices,
                         const Vocabulary& vocabulary);
 
+/// Gives attributes to some fields, classes and methods, and to the program.
+void add_attributes(syntax::Program& program, Choices& choices);
+/// Keeps some classes out of the input under the type of their superclass, or of Object.
+void add_never_as(syntax::Program& program, Choices& choices);
+
 class ExpressionMaker {
  public:
   ExpressionMaker(syntax::Program& program, Choices& choices, const Vocabulary& vocabulary)
@@ -102,6 +107,8 @@ class ExpressionMaker {
   syntax::ExprId blocks(const Wanted& w);
   syntax::ExprId leave(const Wanted& w);
   syntax::ExprId jump();
+  /// A bool: a while loop or a loop of blocks that counts from 0 to a literal.
+  syntax::ExprId counting_loop(const Wanted& w);
   syntax::ExprId attempt(const Wanted& w);
   syntax::ExprId raise(const Wanted& w);
   syntax::ExprId thrown(std::uint32_t fuel);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Blocks, and what leaves loops and blocks: on one side of a condition, so that the other goes on.
+#include <algorithm>
+
 #include "expression_maker.hpp"
 
 namespace heapsum::testing {
@@ -17,6 +19,23 @@ ExprId ExpressionMaker::blocks(const Wanted& w) {
   for (Block& block : all.blocks) block.body = leave(w);
   labels_.resize(around);
   return add(std::move(all));
+}
+
+/// The counter and the labels are hidden from the body, so that nothing else changes them.
+ExprId ExpressionMaker::counting_loop(const Wanted& w) {
+  const auto counter = [&] { return add(Variable{"n"}); };
+  const auto with_counter = [&](ExprId loop) {
+    return add(Let{{"int", {}}, "n", add(Integer{0}), loop});
+  };
+  const ExprId limit = add(Integer{6 - std::int64_t{choices_.below(5)}});
+  const ExprId test = add(Compare{CompareOp::less, counter(), limit});
+  const ExprId next = add(Arithmetic{ArithmeticOp::add, counter(), add(Integer{1})});
+  Begin step{{add(Assign{"n", next})}};
+  step.body.push_back(make(any_type(), std::min(w.fuel, 2U)));
+  if (choices_.below(2) == 0) return with_counter(add(While{test, add(std::move(step))}));
+  step.body.push_back(add(Goto{"head"}));
+  const ExprId head = add(If{test, add(Goto{"step"}), add(Boolean{false})});
+  return with_counter(add(Blocks{{{"head", head}, {"step", add(std::move(step))}}}));
 }
 
 ExprId ExpressionMaker::leave(const Wanted& w) {

@@ -29,6 +29,9 @@ class ProgramMaker {
     vocabulary_.floats &= vocabulary_.numbers && choices_.below(6) == 5;
     if (vocabulary_.arrays && vocabulary_.integers && choices_.below(4) == 3) choose_arrays();
     for (Class& declared : program_.classes) declare_members(declared);
+    if (vocabulary_.attributes) add_attributes(program_, choices_);
+    if (vocabulary_.never_as) add_never_as(program_, choices_);
+    if (vocabulary_.independent_iterations) program_.independent_iterations = 5 - choices_.below(2);
     program_.entry_class = program_.classes[0].name;
     program_.entry_method = program_.methods[0].name;
     for (const Class& declared : program_.classes)

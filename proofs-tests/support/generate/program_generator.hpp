@@ -34,7 +34,10 @@ struct Vocabulary {
   std::vector<std::string> array_types{};  // those that a program has: the generator's own
   bool objects = true;                     // Object, in some programs that have a hierarchy
   bool strings = true;                     // in some programs, with integers
-  bool heaps = false;  // most programs look at the input heap, and write to it through aliases
+  bool heaps = false;       // most programs look at the input heap, and write to it through aliases
+  bool attributes = false;  // ghost, owned and unshared fields, streams, roles of methods
+  bool never_as = false;  // it depends on the order of discovery, which the lazier policies change
+  bool independent_iterations = false;  // the attribute, and loops that a counter decides
 };
 
 /// What the theorems are about: small programs that do much to their input heap.

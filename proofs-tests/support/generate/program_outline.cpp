@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/match.hpp>
 
@@ -179,24 +180,32 @@ void add_expression(std::string& out, const Program& program, ExprId root) {
   }
 }
 
+std::string described(const Field& field) {
+  return fmt::format("{} {} {} {} {}", field.type.name, field.name, field.is_ghost, field.is_part,
+                     field.is_sole);
+}
+
 }  // namespace
 
 std::string outline(const Program& program) {
-  std::string out = fmt::format("entry {} {}\n", program.entry_class, program.entry_method);
+  std::string out = fmt::format("entry {} {} {}\n", program.entry_class, program.entry_method,
+                                program.independent_iterations);
   for (const Class& declared : program.classes) {
     if (declared.is_made() || declared.built_in) continue;
-    out += fmt::format("class {} {}\n", declared.name, static_cast<int>(declared.kind));
+    out += fmt::format("class {} {} {} {}\n", declared.name, static_cast<int>(declared.kind),
+                       declared.is_stream, fmt::join(declared.never_as, " "));
     if (declared.extends) out += fmt::format("  extends {}\n", declared.extends->name);
     for (const Super& super : declared.interfaces)
       out += fmt::format("  interface {}\n", super.name);
     for (const Field& field : declared.of_class)
-      out += fmt::format("  static field {} {}\n", field.type.name, field.name);
+      out += fmt::format("  static field {}\n", described(field));
     for (std::size_t i = declared.inherited; i < declared.fields.size(); ++i)
-      out += fmt::format("  field {} {}\n", declared.fields[i].type.name, declared.fields[i].name);
+      out += fmt::format("  field {}\n", described(declared.fields[i]));
     for (const MethodId id : declared.methods) {
       const Method& method = program[id];
-      out += fmt::format("  method {} {} {}\n", static_cast<int>(method.kind), method.result.name,
-                         method.name);
+      out += fmt::format("  method {} {} {} {} {}\n", static_cast<int>(method.kind),
+                         method.result.name, method.name, static_cast<int>(method.role),
+                         method.is_library);
       for (const Parameter& parameter : method.parameters)
         out += fmt::format("    parameter {} {}\n", parameter.type.name, parameter.name);
       add_expression(out, program, method.body);

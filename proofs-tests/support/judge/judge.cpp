@@ -42,7 +42,12 @@ class Enumerator {
         if (found_.size() > domain_.most) return std::nullopt;
         Partial heap = std::move(waiting.back());
         waiting.pop_back();
-        if (const auto need = judge(heap)) extend(heap, *need, waiting);
+        if (const auto need = judge(heap)) {
+          extend(heap, *need, waiting);
+        } else if (found_.back().chosen_cut) {
+          ++heap.cuts_to_pass;
+          waiting.push_back(std::move(heap));
+        }
       }
     } catch (const TooLong&) {
       return std::nullopt;
@@ -59,7 +64,8 @@ class Enumerator {
         if (!heap.decided.contains({kArguments, i}))
           return Undecided{{kArguments, i}, parameters[i].type.resolved};
       const Ran ran = interpret(program_, heap, domain_, steps_);
-      found_.push_back({complete(heap), heap.decided, ran.verdict, ran.final_heap});
+      found_.push_back({complete(heap), heap.decided, ran.verdict, ran.final_heap, ran.passed_cuts,
+                        ran.chosen_cut});
     } catch (const Undecided& need) {
       return need;
     }
@@ -106,22 +112,35 @@ class Enumerator {
   void extend_reference(const Partial& heap, const Undecided& need,
                         const std::function<Partial(InputValue)>& with,
                         std::vector<Partial>& waiting) const {
+    const auto [holder, slot] = need.key;
+    const Field declared =
+        holder == kArguments ? Field{} : field(program_, heap.objects[holder], FieldSlot(slot));
+    const bool is_stream = program_[need.type.of].is_stream;
+    const std::uint32_t hop = declared.is_part || is_stream ? 0 : 1;
+    const std::uint32_t chain = holder == kArguments ? 1 : heap.chain[holder] + hop;
+    const auto add_new = [&](ClassId of) {
+      Partial more = with(ObjectIndex(heap.objects.size()));
+      if (declared.is_sole) more.unshared.insert(heap.objects.size());
+      more.objects.push_back(of);
+      more.chain.push_back(chain);
+      waiting.push_back(std::move(more));
+    };
+    if (is_stream) return add_new(need.type.of);
     if (domain_.bounds.symbolic_null) waiting.push_back(with(NullValue{}));
-    for (std::size_t i = 0; i < heap.objects.size(); ++i)
-      if (domain_.bounds.symbolic_alias && classes_.below(heap.objects[i], need.type.of))
+    for (std::size_t i = 0; i < heap.objects.size(); ++i) {
+      const bool may_share =
+          !declared.is_sole && !heap.unshared.contains(i) && !program_[heap.objects[i]].is_stream;
+      if (domain_.bounds.symbolic_alias && may_share &&
+          classes_.below(heap.objects[i], need.type.of))
         waiting.push_back(with(ObjectIndex(i)));
-    const std::uint32_t chain = need.key.first == kArguments ? 1 : heap.chain[need.key.first] + 1;
+    }
     for (std::size_t c = 0; c < program_.classes.size(); ++c) {
       const ClassId of(c);
       const auto there = std::count(heap.objects.begin(), heap.objects.end(), of);
       const Class::Kind kind = program_[of].kind;
       const bool has_objects = kind == Class::Kind::concrete || kind == Class::Kind::array;
       const bool is_one = has_objects && classes_.may_be_new(of, need.type.of);
-      if (!is_one || chain > domain_.bounds.k || there >= domain_.bounds.scope_of(of)) continue;
-      Partial more = with(ObjectIndex(heap.objects.size()));
-      more.objects.push_back(of);
-      more.chain.push_back(chain);
-      waiting.push_back(std::move(more));
+      if (is_one && chain <= domain_.bounds.k && there < domain_.bounds.scope_of(of)) add_new(of);
     }
   }
 

@@ -31,12 +31,19 @@ struct Verdict {
   bool operator==(const Verdict&) const = default;
 };
 
+/// A loop or a goto, and the decisions before it is reached.
+using IterationPoint = std::pair<syntax::ExprId, std::string>;
+
 struct Judged {
   semantics::InputHeap heap;  // what the run did not look at is null, false or 0
   /// The decided fields: object (or, past the last object, parameter) and slot.
   std::map<std::pair<std::size_t, std::size_t>, semantics::InputValue> decided;
   Verdict verdict;
   std::string final_heap;  // as in the verdict, but "?" where the run did not look at a reference
+  /// Between --unwind and :independent-iterations, a policy must go on where a counter decides the
+  /// iteration, and may cut or go on elsewhere. The judge makes one run for each of these choices.
+  std::vector<IterationPoint> passed_cuts{};   // this run went on there
+  std::optional<IterationPoint> chosen_cut{};  // this run was cut there
 };
 
 struct Domain {

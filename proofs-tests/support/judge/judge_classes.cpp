@@ -31,7 +31,9 @@ bool JudgedClasses::is_declared(const std::string& type) const {
 bool JudgedClasses::may_be_new(ClassId c, ClassId declared) const {
   if (!below(c, declared)) return false;
   const Class& of = program_[c];
-  if (!is_object(declared) || !of.built_in || is_object(c) || of.name == "String") return true;
+  if (!of.built_in)
+    return !of.is_stream && std::ranges::count(of.never_as, program_[declared].name) == 0;
+  if (!is_object(declared) || is_object(c) || of.name == "String") return true;
   for (const char before : {' ', '[', '('})
     for (const char after : {' ', ')', '\n'})
       if (text_.find(before + of.name + after) != std::string::npos) return true;

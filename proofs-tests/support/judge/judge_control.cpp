@@ -2,6 +2,8 @@
 // Calls, exceptions, loops and jumps.
 #include <algorithm>
 
+#include <heapsum/syntax/children.hpp>
+
 #include "judge_run.hpp"
 
 namespace heapsum::testing {
@@ -21,6 +23,41 @@ class Active {
  private:
   std::uint32_t& count_;
 };
+
+std::vector<ExprId> all_in(const Program& program, ExprId root) {
+  std::vector<ExprId> all{root};
+  for (std::size_t i = 0; i < all.size(); ++i)
+    for (const ExprId child : children(program[all[i]].node)) all.push_back(child);
+  return all;
+}
+
+/// An int literal, the variable, or arithmetic on these.
+bool is_counted_from(const Program& program, ExprId at, LocalSlot counter) {
+  const Node& node = program[at].node;
+  if (const auto* variable = std::get_if<Variable>(&node)) return variable->slot == counter;
+  const auto* sum = std::get_if<Arithmetic>(&node);
+  if (sum == nullptr) return std::holds_alternative<Integer>(node);
+  return sum->op == ArithmeticOp::add && is_counted_from(program, sum->left, counter) &&
+         is_counted_from(program, sum->right, counter);
+}
+
+/// The condition compares only literals and one variable that never holds anything from elsewhere.
+bool is_decided_by_counter(const Program& program, ExprId condition) {
+  const auto* order = std::get_if<Compare>(&program[condition].node);
+  if (order == nullptr) return false;
+  return std::ranges::any_of(program.exprs, [&](const Expr& e) {
+    const auto* let = std::get_if<Let>(&e.node);
+    if (let == nullptr || !std::holds_alternative<Integer>(program[let->value].node)) return false;
+    const auto counts = [&](ExprId at) { return is_counted_from(program, at, let->slot); };
+    const auto keeps_counting = [&](ExprId at) {
+      const auto* write = std::get_if<Assign>(&program[at].node);
+      return write == nullptr || write->slot != let->slot || counts(write->value);
+    };
+    const std::vector<ExprId> scope = all_in(program, let->body);
+    return std::ranges::count(scope, condition) > 0 && counts(order->left) &&
+           counts(order->right) && std::ranges::all_of(scope, keeps_counting);
+  });
+}
 
 }  // namespace
 
@@ -92,9 +129,20 @@ MethodId Interpreter::lookup(ClassId of, MethodId declared) {
   return runs;
 }
 
-InputValue Interpreter::loop(const While& e, Locals& x) {
+void Interpreter::bound_iterations(ExprId at, std::uint32_t done, ExprId test) {
+  if (done < unwind_) return;
+  if (done >= independent_iterations_) throw Over{OutcomeKind::cut};
+  if (is_decided_by_counter(program_, test)) return;
+  if (passed_cuts_.size() == cuts_to_pass_) {
+    chosen_cut_.emplace(at, decisions_);
+    throw Over{OutcomeKind::cut};
+  }
+  passed_cuts_.emplace_back(at, decisions_);
+}
+
+InputValue Interpreter::loop(ExprId at, const While& e, Locals& x) {
   for (std::uint32_t done = 0; decide(truth(eval(e.condition, x))); ++done) {
-    if (done >= unwind_) throw Over{OutcomeKind::cut};
+    bound_iterations(at, done, e.condition);
     try {
       eval(e.body, x);
     } catch (const Continued&) {
@@ -114,7 +162,10 @@ InputValue Interpreter::blocks(const Blocks& e, Locals& x) {
       const auto next = std::find_if(e.blocks.begin(), e.blocks.end(),
                                      [&](const Block& b) { return b.label == went.label; });
       if (next == e.blocks.end()) throw;
-      if (next <= now && ++back_edges[went.label] > unwind_) throw Over{OutcomeKind::cut};
+      const auto* choice = std::get_if<If>(&program_[next->body].node);
+      if (next <= now)
+        bound_iterations(went.at, back_edges[went.label]++,
+                         choice != nullptr ? choice->condition : went.at);
       now = next;
     }
   }

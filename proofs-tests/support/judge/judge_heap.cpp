@@ -13,6 +13,10 @@ JudgedHeap::JudgedHeap(const Program& program, const JudgedClasses& classes, con
     : program_(program), classes_(classes), input_(input) {
   for (const ClassId of : input.objects) objects_.push_back({of, {}});
   for (std::size_t i = 0; i < objects_.size(); ++i) objects_[i].fields.resize(slots(i));
+  for (Instance& object : objects_)
+    for (std::size_t f = 0; f < object.fields.size(); ++f)
+      if (const Field& declared = field(program, object.of, FieldSlot(f)); declared.is_ghost)
+        object.fields[f] = semantics::default_input(declared.type.resolved);
   for (std::size_t i = 0; i < program.constants.size(); ++i)
     objects_[first_text() + i].fields[0] = std::int64_t{program.constants[i].length};
 }

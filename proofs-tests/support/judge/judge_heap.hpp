@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -27,6 +28,8 @@ struct Partial {
   std::vector<syntax::ClassId> objects;
   std::vector<std::uint32_t> chain;
   std::map<JudgedPlace, semantics::InputValue> decided;
+  std::set<std::size_t> unshared{};  // objects that no second reference may have
+  std::size_t cuts_to_pass = 0;      // see Judged::passed_cuts
 };
 
 /// Thrown: the run needs this field.

@@ -68,7 +68,7 @@ InputValue Interpreter::eval(ExprId at, Locals& x) {
           [&](const Or& e) -> InputValue {
             return decide(truth(eval(e.left, x))) || truth(eval(e.right, x));
           },
-          [&](const While& e) { return loop(e, x); },
+          [&](const While& e) { return loop(at, e, x); },
           [&](const Assert& e) { return check(e.condition, semantics::failure_of(e.duty), x); },
           [&](const Assume& e) { return check(e.condition, OutcomeKind::excluded, x); },
           [&](const InstanceOf& e) -> InputValue {
@@ -78,7 +78,9 @@ InputValue Interpreter::eval(ExprId at, Locals& x) {
           [&](const BreakLoop&) -> InputValue { throw Broke{}; },
           [&](const ContinueLoop&) -> InputValue { throw Continued{}; },
           [&](const Blocks& e) { return blocks(e, x); },
-          [&](const Goto& e) -> InputValue { throw Went{e.label}; },
+          [&](const Goto& e) -> InputValue {
+            throw Went{e.label, at};
+          },
           [&](const Throw& e) { return raise(e, x); },
           [&](const NewArray& e) { return create_array(e, x); },
           [&](const ReadElement& e) { return read_element(e, x); },
@@ -102,7 +104,7 @@ Ran interpret(const Program& program, const Partial& heap, const Domain& domain,
               std::size_t& steps) {
   Interpreter interpreter(program, heap, domain, steps);
   const Verdict v = interpreter.run();
-  return {v, interpreter.final_heap()};
+  return {v, interpreter.final_heap(), interpreter.passed_cuts(), interpreter.chosen_cut()};
 }
 
 }  // namespace heapsum::testing

@@ -14,6 +14,8 @@ struct TooLong {};
 struct Ran {
   Verdict verdict;
   std::string final_heap;  // "?" where the run did not look at a reference
+  std::vector<IterationPoint> passed_cuts;
+  std::optional<IterationPoint> chosen_cut;
 };
 
 /// `steps` counts the expressions of all runs.

@@ -26,6 +26,7 @@ struct Broke {};
 struct Continued {};
 struct Went {
   const std::string& label;
+  syntax::ExprId at;
 };
 
 /// Thrown: an exception, or a run-time error, which is an object once it is caught.
@@ -43,6 +44,8 @@ class Interpreter {
         classes_(program),
         heap_(program, classes_, heap),
         unwind_(domain.bounds.unwind),
+        independent_iterations_(domain.bounds.forced_rounds),
+        cuts_to_pass_(heap.cuts_to_pass),
         most_length_(domain.bounds.array_length),
         steps_(steps),
         most_steps_(domain.most_steps) {}
@@ -50,6 +53,8 @@ class Interpreter {
   Verdict run();
   /// "?" where the run did not look at a reference.
   [[nodiscard]] std::string final_heap() const { return heap_.final_heap(roots_); }
+  [[nodiscard]] const std::vector<IterationPoint>& passed_cuts() const { return passed_cuts_; }
+  [[nodiscard]] const std::optional<IterationPoint>& chosen_cut() const { return chosen_cut_; }
 
  private:
   using Locals = std::vector<InputValue>;
@@ -104,7 +109,9 @@ class Interpreter {
   std::string uncaught(const Raised& raised);
   /// A call is a decision where some other method may run.
   syntax::MethodId lookup(syntax::ClassId of, syntax::MethodId declared);
-  InputValue loop(const syntax::While& e, Locals& x);
+  /// Cuts the run where `done` iterations are too many. `test` is the condition that the next one has.
+  void bound_iterations(syntax::ExprId at, std::uint32_t done, syntax::ExprId test);
+  InputValue loop(syntax::ExprId at, const syntax::While& e, Locals& x);
   InputValue blocks(const syntax::Blocks& e, Locals& x);
   InputValue sequence(const syntax::Begin& e, Locals& x);
   InputValue check(syntax::ExprId condition, OutcomeKind failure, Locals& x);
@@ -112,13 +119,16 @@ class Interpreter {
   const syntax::Program& program_;
   JudgedClasses classes_;
   JudgedHeap heap_;
-  std::uint32_t unwind_;
+  std::uint32_t unwind_, independent_iterations_;
+  std::size_t cuts_to_pass_;
   std::uint32_t most_length_;  // of an array that is not made with a literal
   std::size_t& steps_;         // of all runs so far
   std::size_t most_steps_;
   std::vector<InputValue> roots_;  // this, the arguments, the result
   std::map<syntax::MethodId, std::uint32_t> active_;
   std::string decisions_;
+  std::vector<IterationPoint> passed_cuts_;
+  std::optional<IterationPoint> chosen_cut_;
 };
 
 }  // namespace heapsum::testing

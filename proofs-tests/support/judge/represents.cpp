@@ -21,6 +21,11 @@ using semantics::InputValue;
 using semantics::Location;
 using semantics::ObjectIndex;
 
+/// The receiver, the statics or a constant. An owned object or a stream may have depth 0 too.
+bool is_given(const semantics::InputObject& object) {
+  return object.chain == 0 && !(object.name && object.name->base);
+}
+
 class Reading {
  public:
   Reading(const guard::Terms& terms, const Config& c, const InputHeap& heap)
@@ -43,8 +48,8 @@ class Reading {
   /// Null where the heap does not satisfy the path condition.
   ModelPtr model() {
     for (std::size_t i = 0; i < c_.heap.input_count(); ++i)
-      if (const Location l = Location::input(i); c_.heap.input(l).chain == 0)
-        object_of_[l] = ObjectIndex(i);  // given
+      if (const Location l = Location::input(i); is_given(c_.heap.input(l)))
+        object_of_[l] = ObjectIndex(i);
     // Which element of an array an unknown is may depend on numbers.
     read_symbols();
     for (std::size_t i = 0; i < c_.inputs.references.size(); ++i) {

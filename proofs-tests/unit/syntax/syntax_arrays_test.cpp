@@ -98,7 +98,7 @@ TEST(Arrays, WhatIsWrongIsSaid) {
        "2:19 the length is of type int, but this is of type bool"},
       {"((new (array Q) 1) $ length)", "2:7 no class 'Q' (did you mean 'C'?)"},
       {"((new (array) 1) $ length)",
-       "2:7 a type is wanted here (a type is bool, int, a class, or (array T))"},
+       "2:7 expected a type (a type is bool, int, a class, or (array T))"},
       {"(x at 0)",
        "2:2 only an array has elements, but this is of type C (a field of an object is (e $ f))"},
       {"(i at 0)", "2:2 only an array has elements, but this is of type int"},
@@ -112,10 +112,11 @@ TEST(Arrays, WhatIsWrongIsSaid) {
       {with_array("(array int)", "(a at 0 := true)"),
        "2:42 the element is of type int, but this is of type bool"},
       {with_array("(array int)", "(a $ length := 1)"),
-       "2:36 the length of an array cannot be written (make another array: (new (array T) e))"},
+       "2:36 the length of an array cannot be written (allocate another array: (new (array T) e))"},
       {with_array("(array int)", "(a $ size)"),
        "2:36 no field 'size' in class (array int) (an array has a length, and elements: (e at e))"},
-      {with_array("array", "0"), "2:6 an array of what? (the type is written (array T))"},
+      {with_array("array", "0"),
+       "2:6 an array type needs an element type (the type is written (array T))"},
   };
   for (const auto& [body, complaint] : all)
     EXPECT_EQ(complaints(with_body("int", body)), complaint + "\n") << body;

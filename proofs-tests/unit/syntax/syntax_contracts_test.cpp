@@ -62,13 +62,15 @@ TEST(Contracts, AClauseChangesNothing) {
 }
 
 TEST(Contracts, OldAndResultBelongIntoWhatIsPromised) {
-  EXPECT_NE(wrong("(requires (old (x = null)))").find("'old' is of the state at entry"),
+  EXPECT_NE(wrong("(requires (old (x = null)))").find("'old' refers to the state at entry"),
             std::string::npos);
   EXPECT_NE(wrong("(requires (result = 1))").find("result"), std::string::npos);
   EXPECT_NE(wrong("(ensures (old (result = 1)))").find("there is no 'result' yet"),
             std::string::npos);
-  EXPECT_NE(wrong("(requires (fresh x))").find("'fresh' says what was made since entry"),
-            std::string::npos);
+  EXPECT_NE(
+      wrong("(requires (fresh x))")
+          .find("'fresh' tests for allocation since entry, and is only allowed in a postcondition"),
+      std::string::npos);
 }
 
 TEST(Contracts, WhatMayBeModifiedIsAPartOfTheHeap) {

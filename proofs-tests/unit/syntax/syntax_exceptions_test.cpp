@@ -81,7 +81,7 @@ TEST(Exceptions, AProgramMayHaveItsOwnClassesInThePlacesOfTheLanguages) {
   EXPECT_EQ(two[standard_class(two, Standard::null_pointer)].fields.size(), 2U);
   EXPECT_EQ(second_check(two), "");
   EXPECT_EQ(complaints(program("(class Exception () ())")),
-            "1:67 'Exception' is a class of the language, with objects, below Throwable\n"
+            "1:67 'Exception' is a built-in class: it must be concrete and a subtype of Throwable\n"
             "1:141 only a Throwable can be caught, but this is of type Exception\n");
 }
 
@@ -137,14 +137,14 @@ TEST(Exceptions, WhatIsWrongIsSaid) {
             "at the end of the try)\n"},
            {"(throw)", "2:1 this expression has the wrong parts (its form is (throw e))\n"},
            {"(catch Error e x)",
-            "2:1 'catch' outside of a try (its place is (try e (catch C x e) ... (finally e)), "
+            "2:1 'catch' outside of a try (it belongs in (try e (catch C x e) ... (finally e)), "
             "with a catch or a finally)\n"}})
     EXPECT_EQ(complaints(with_body("C", body)), complaint) << body;
 }
 
 TEST(Exceptions, ANameOfTheLanguageIsTakenWhereItIsNeeded) {
   EXPECT_EQ(complaints("(((class Error () ((bool m (throw null))))) (Error m))"),
-            "1:10 'Error' is a class of the language (a program that throws, catches or names one "
+            "1:10 'Error' is a built-in class (a program that throws, catches or names one "
             "has them all, unless it declares Throwable itself)\n");
 }
 

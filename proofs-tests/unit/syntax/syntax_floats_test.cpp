@@ -59,7 +59,8 @@ TEST(Floats, WhatIsNoLiteralIsRefused) {
       "long; floats are like 1.5f, doubles like 1.5 or 1e10";
   for (const std::string_view word : {"1.", "1.5g", "1e", "1.5.5", "1e5L", "1e+", "1-f"}) {
     const std::string wrong = complaints(with_body("double", word));
-    EXPECT_EQ(wrong, "2:1 '" + std::string(word) + "' is no number (" + std::string(kForm) + ")\n");
+    EXPECT_EQ(wrong,
+              "2:1 '" + std::string(word) + "' is not a number (" + std::string(kForm) + ")\n");
   }
   EXPECT_EQ(complaints(with_body("double", "1e400")),
             "2:1 '1e400' does not fit a double (a double is from 5e-324 to "

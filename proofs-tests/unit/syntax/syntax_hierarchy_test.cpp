@@ -98,10 +98,11 @@ struct Wrong {
 TEST(Hierarchy, WhatIsWrongIsSaid) {
   for (const auto& [classes, message] : std::initializer_list<Wrong>{
            {"(class A extends B () ()) (class B extends A () ())",
-            "'A' is its own supertype, or below one that is"},
-           {"(class A extends A () ())", "'A' is its own supertype, or below one that is"},
+            "'A' is its own supertype, or a subtype of a class that is"},
+           {"(class A extends A () ())",
+            "'A' is its own supertype, or a subtype of a class that is"},
            {"(class A extends Q () ())", "no class 'Q'"},
-           {"(class A implements C () ())", "'C' is no interface"},
+           {"(class A implements C () ())", "'C' is not an interface"},
            {"(interface I ()) (class A extends I () ())", "'I' is an interface"},
            {"(class A extends C ([int x]) ())", "there is a field 'x' already"},
            {"(class A extends C () ((int get 1) (int get 2)))", "there is a method 'get' already"},

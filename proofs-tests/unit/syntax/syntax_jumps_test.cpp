@@ -95,14 +95,14 @@ struct Refusal {
 
 TEST(Jumps, WhatIsWrongIsSaid) {
   for (const auto& [body, complaint] : std::initializer_list<Refusal>{
-           {"(break)", "2:1 (break) outside of a loop (it belongs into the body of (while e e))\n"},
+           {"(break)", "2:1 (break) outside of a loop (it belongs in the body of (while e e))\n"},
            {"(while (continue) b)",
-            "2:8 (continue) outside of a loop (it belongs into the body of (while e e))\n"},
-           {"(goto a)", "2:7 no block 'a' around here (a goto belongs into (blocks (l e) ...))\n"},
+            "2:8 (continue) outside of a loop (it belongs in the body of (while e e))\n"},
+           {"(goto a)", "2:7 no block 'a' around here (a goto belongs in (blocks (l e) ...))\n"},
            {"(blocks (start b) (next (goto strat)))",
             "2:31 no block 'strat' around here (did you mean 'start'?)\n"},
            {"(begin (blocks (a b)) (goto a))",
-            "2:29 no block 'a' around here (a goto belongs into (blocks (l e) ...))\n"},
+            "2:29 no block 'a' around here (a goto belongs in (blocks (l e) ...))\n"},
            {"(blocks (a b) (a b))", "2:16 there is a block 'a' already\n"},
            {"(blocks (a b) (c 1))",
             "2:1 blocks are of type bool and int, which have nothing in common (end those whose "
@@ -129,7 +129,7 @@ TEST(Jumps, WhatIsWrongIsSaid) {
 TEST(Jumps, AMethodsJumpsStayInIt) {
   EXPECT_EQ(
       complaints("(((class C () ((bool m (while true (this @ n))) (bool n (break))))) (C m))"),
-      "1:57 (break) outside of a loop (it belongs into the body of (while e e))\n");
+      "1:57 (break) outside of a loop (it belongs in the body of (while e e))\n");
 }
 
 }  // namespace

@@ -106,7 +106,7 @@ struct Refusal {
 
 TEST(Parser, AnExpressionOfWrongShapeIsRefusedWithTheRightOne) {
   for (const auto& [body, complaint] : std::initializer_list<Refusal>{
-           {"()", "2:1 an empty list is no expression ((begin) does nothing)\n"},
+           {"()", "2:1 an empty list is not an expression ((begin) does nothing)\n"},
            {"(if b x)", "2:1 this expression has the wrong parts (its form is (if e e else e))\n"},
            {"(var C y x in y)",
             "2:1 this expression has the wrong parts (its form is (var T x := e in e))\n"},
@@ -120,20 +120,19 @@ TEST(Parser, AnExpressionOfWrongShapeIsRefusedWithTheRightOne) {
             "2:1 this expression has the wrong parts (its form is (and e e ...) or (e and e))\n"},
            {"(~ i i)", "2:1 this expression has the wrong parts (its form is (~ e))\n"},
            {"i>>1",
-            "2:1 'i>>1' is no expression (blanks belong around operators, as in (e $ f))\n"},
+            "2:1 'i>>1' is not an expression (put spaces around operators, as in (e $ f))\n"},
            {"(long i i)", "2:1 this expression has the wrong parts (its form is (long e))\n"},
-           {"(m x)", "2:1 'm' begins no expression (a call is written (this @ m e ...))\n"},
-           {"(x == null)", "2:1 '==' is no operator (equality is written (e = e))\n"},
+           {"(m x)", "2:1 'm' does not begin an expression (a call is written (this @ m e ...))\n"},
+           {"(x == null)", "2:1 '==' is not an operator (equality is written (e = e))\n"},
            {"x$next",
-            "2:1 'x$next' is no expression (blanks belong around operators, as in (e $ f))\n"},
+            "2:1 'x$next' is not an expression (put spaces around operators, as in (e $ f))\n"},
            {"((x $ next) $ next := x)",
             "2:2 only a variable's field can be written (bind the object first: (var C x := ... in "
             "(x $ f := e)))\n"},
            {"((x $ next) := x)",
             "2:2 only a variable or a variable's field is assigned (the forms are (x := e) and (x "
             "$ f := e))\n"},
-           {"else",
-            "2:1 'else' is a reserved word (it cannot stand where an expression is wanted)\n"},
+           {"else", "2:1 'else' is a reserved word (it cannot be used as an expression)\n"},
            {"(var C while := x in x)",
             "2:8 'while' is a reserved word and cannot name a variable\n"},
            {"(x $ 1)",
@@ -155,7 +154,7 @@ TEST(Parser, NumbersThatAreNoIntsAreRefused) {
     EXPECT_EQ(
         complaints(with_body("int", number)),
         "2:1 '" + number +
-            "' is no number (a number is decimal digits, with a '-' before them if negative "
+            "' is not a number (a number is decimal digits, with a '-' before them if negative "
             "and an 'L' behind them if long; floats are like 1.5f, doubles like 1.5 or 1e10)\n");
 }
 
@@ -163,15 +162,16 @@ TEST(Parser, DeclarationsOfWrongShapeAreRefusedWithTheRightOne) {
   EXPECT_EQ(complaints("((class C () ()) (C m))"),
             "1:2 the classes go into a list of their own (its form is ((CL ...) (C m)))\n");
   EXPECT_EQ(complaints("(((class C ())) (C m))"),
-            "1:3 this is no class (its form is (class C ([T f] ...) (M ...)))\n");
+            "1:3 this is not a class declaration (its form is (class C ([T f] ...) (M ...)))\n");
   EXPECT_EQ(complaints("(((class C ([C f g]) ())) (C m))"),
-            "1:13 this is no field (its form is [T f])\n");
+            "1:13 this is not a field declaration (its form is [T f])\n");
   EXPECT_EQ(complaints("(((class C () ((bool m)))) (C m))"),
-            "1:16 this is no method (its form is (T m [T x] ... e))\n");
+            "1:16 this is not a method declaration (its form is (T m [T x] ... e))\n");
   EXPECT_EQ(complaints("(((class C () ((bool m (b := true) true)))) (C m))"),
-            "1:24 this is no parameter (its form is [T x]; a longer body goes into (begin e "
+            "1:24 this is not a parameter declaration (its form is [T x]; a longer body goes into "
+            "(begin e "
             "...))\n");
-  EXPECT_EQ(complaints("(() C.m)"), "1:5 (C m) is wanted here (its form is (C m))\n");
+  EXPECT_EQ(complaints("(() C.m)"), "1:5 (C m) is expected here (its form is (C m))\n");
   EXPECT_EQ(complaints("(((class if () ())) (C m))"),
             "1:10 'if' is a reserved word and cannot name a class\n");
 }

@@ -33,14 +33,14 @@ TEST(Reader, RoundAndSquareBracketsAreReadAlike) {
 
 TEST(Reader, ABracketClosedByTheOtherKindIsRefusedAndNamesTheOpeningOne) {
   EXPECT_EQ(complaints("((\n  (class C () ()]) (C m))"),
-            "2:17 ']' cannot close the '(' of 2:3 (')' is wanted here)\n");
+            "2:17 ']' cannot close the '(' of 2:3 (')' is expected here)\n");
 }
 
 TEST(Reader, ABracketLeftOpenIsRefusedWhereItOpened) {
   EXPECT_EQ(complaints("((\n  (class C () [)"),
-            "2:16 ')' cannot close the '[' of 2:15 (']' is wanted here)\n");
+            "2:16 ')' cannot close the '[' of 2:15 (']' is expected here)\n");
   EXPECT_EQ(complaints("(\n (class"),
-            "2:2 '(' is never closed (the text ends where a ')' is wanted; 2 brackets are left "
+            "2:2 '(' is never closed (the text ends where a ')' is expected; 2 brackets are left "
             "open)\n");
 }
 
@@ -85,7 +85,7 @@ TEST(Reader, BytesThatAreNoTextAreShownEscaped) {
   std::string body = "(begin \xff";
   body += '\0';
   body += "\xc3 b)";
-  EXPECT_EQ(complaints(with_body("bool", body)), "2:8 '\\xff\\x00\\xc3' is no expression\n");
+  EXPECT_EQ(complaints(with_body("bool", body)), "2:8 '\\xff\\x00\\xc3' is not an expression\n");
 }
 
 TEST(Reader, TextOver64MebibytesIsRefused) {

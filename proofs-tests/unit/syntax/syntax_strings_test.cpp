@@ -79,9 +79,10 @@ TEST(Strings, WhatIsWrongIsSaid) {
       {R"((var String s := "a" in (s $ length := 1)))",
        "2:30 the length of a string cannot be written (a string never changes)"},
       {"((new String) $ length)",
-       "2:7 a string is not made with new (it is written \"text\", or comes from the input)"},
-      {R"("\q")", "2:1 '\\q' is no escape" + escapes},
-      {R"("\u12g4")", "2:1 four hexadecimal digits are wanted behind '\\u'" + escapes},
+       "2:7 a string cannot be allocated with new (it is written \"text\", or comes from the "
+       "input)"},
+      {R"("\q")", "2:1 '\\q' is not an escape sequence" + escapes},
+      {R"("\u12g4")", "2:1 expected four hexadecimal digits after '\\u'" + escapes},
       {"\"\xff\"", "2:1 the string is not UTF-8" + escapes}};
   for (const auto& [body, complaint] : all)
     EXPECT_EQ(complaints(with_body("int", body)), complaint + "\n") << body;

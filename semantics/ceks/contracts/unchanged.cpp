@@ -82,7 +82,7 @@ class ContractFrame {
     for (std::size_t f = is_array(s_, c_, l) ? 1 : 0; f < object.fields.size(); ++f) {
       const Value& now = object.fields[f];
       if (is_unwritten(now) || !syntax::has_slot(s_.program, object.of, FieldSlot(f))) continue;
-      if (is_for_books(s_.program, syntax::field(s_.program, object.of, FieldSlot(f)))) continue;
+      if (syntax::field(s_.program, object.of, FieldSlot(f)).is_ghost) continue;
       // A write looks first. Where it found nothing, the path contradicts that it is a write of this object.
       const std::optional<Value> before = at_entry.content(l, FieldSlot(f));
       if (before && !is_as_it_was(c_, *before, now))

@@ -53,8 +53,8 @@ bool is_last_round(const Step& s, const Config& c, std::uint32_t rounds, ExprId 
 // RULE   ceks/goto                                           ours
 //   from   ⟨L R φ η ⇑(goto l) (blocks … (l e) … → k)⟩
 //   when   it is no back edge, or fewer than --unwind led to l so far; also where e begins with a comparison of numbers that
-//          the program has made, and fewer than the forced rounds led to l: 10 000 in Java, else none; likewise where
-//          closed rounds are forced, and no input was consulted since l was last begun
+//          the program has made, and fewer than its :independent-iterations led to l; under `check` also where
+//          no input was consulted since l was last begun
 //   to     ⟨L R φ η e (blocks … (l *) … → k)⟩      a back edge is counted
 // RULE   ceks/goto-cut                                       ours, design S11
 //   when   it is a back edge, and ceks/goto does not fire

@@ -26,7 +26,7 @@ void loop_eval(const Step& s, Config& c, ExprId at, const syntax::While& e) {
 // RULE   ceks/loop-enter                                     ours
 //   from   ⟨L R φ η v (while * e1 → k)⟩
 //   when   φ′ = φ ∧ v   may hold, fewer than --unwind iterations so far; also where v is true as it stands, and fewer
-//          than the forced rounds: 10 000 in Java, else none
+//          than the program's :independent-iterations
 //   to     ⟨L R φ′ η e1 (while e0 * → k)⟩
 // RULE   ceks/loop-cut                                       ours
 //   when   φ′ = φ ∧ v   may hold, and ceks/loop-enter does not fire

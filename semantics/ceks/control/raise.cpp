@@ -17,8 +17,8 @@ Reference telling(const Step& s, Config& c, ClassId of, std::initializer_list<To
   Object object = made_object(s, of);
   bool has_fields = false;
   for (std::size_t i = 0; i < fields.size(); ++i)
-    for (const auto& [field, number] : told)
-      if (fields[i].name == field && fields[i].type.resolved.kind == syntax::Type::Kind::integer) {
+    for (const auto& [which, number] : told)
+      if (fields[i].reports == which) {
         object.fields[i] = number;
         has_fields = true;
       }

@@ -79,7 +79,7 @@ void create_array(const Step& s, Config& c, ExprId at, NumberTerm length) {
   };
   s.decide(c, s.terms.less_equal(NumberTerm{}, length), event, [&](Config& side, bool is_size) {
     if (!is_size) {
-      raise(s, side, OutcomeKind::negative_size, at, {{"bad-size", length}});
+      raise(s, side, OutcomeKind::negative_size, at, {{syntax::ErrorNumber::size, length}});
       return s.fired(RuleId::ceks_new_array_negative, side);
     }
     const Room all = room(s, of, length);

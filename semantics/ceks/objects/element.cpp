@@ -65,7 +65,8 @@ void within_bounds(const Step& s, Config& c, ExprId at, const Reference& r, Numb
     const Event event{.kind = Event::Kind::bounds, .where = at, .left = array};
     s.decide(side, within, event, [&](Config& one, bool is_within) {
       if (is_within) return within_room(s, one, at, array, t, then);
-      raise(s, one, OutcomeKind::index_out_of_bounds, at, {{"bad-index", t}, {"bad-length", n}});
+      using enum syntax::ErrorNumber;
+      raise(s, one, OutcomeKind::index_out_of_bounds, at, {{index, t}, {length, n}});
       s.fired(RuleId::ceks_element_out_of_bounds, one);
     });
   });

@@ -50,7 +50,7 @@ void initialise(const Step& s, Config& c, const Discovery& d,
                 const std::function<void(Config&, Location)>& then) {
   using Known = SymbolicReference::Known;
   const Location l = add_symbolic(c, d);
-  if (!s.bounds.symbolic_null || is_list_of_answers(s.program, d.of)) {
+  if (!s.bounds.symbolic_null || s.program[d.of].is_stream) {
     learn(c, l, Known::not_null);
     s.fired(RuleId::lazier_initialise_location, c);
     return then(c, l);

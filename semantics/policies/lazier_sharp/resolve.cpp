@@ -31,7 +31,7 @@ void learn_null(const Step& s, Config& side, Location l, bool is_null) {
 
 bool may_be_null(const Step& s, const Config& c, Location l) {
   return symbolic(c, l).known == Known::nothing && s.bounds.symbolic_null &&
-         !is_list_of_answers(s.program, symbolic(c, l).of);
+         !s.program[symbolic(c, l).of].is_stream;
 }
 
 void decide_null(const Step& s, Config& c, Location l, const Event& event,

@@ -84,7 +84,7 @@ void exists_also(const Step& s, Config& c, Location l, Formula more) {
     LocationSet open;
     for (const auto& [guard, target] : r->set())
       open.add(s.terms, s.terms.both(before, guard), target);
-    const bool is_book = is_for_books(s.program, s.program[c.heap[l].of].fields[f]);
+    const bool is_book = s.program[c.heap[l].of].fields[f].is_ghost;
     open.add(s.terms, !before, is_book ? Location::null() : Location::uninitialised());
     c.heap.put(l, FieldSlot(f), Reference(std::move(open), r->origin(), r->of_input()));
   }

@@ -130,11 +130,9 @@ void unread(Config& c, const semantics::Heap& input, auto& unknowns, std::size_t
 
 /// A new object of its class would do instead of it, wherever a reference may point to it.
 bool is_as_new(const syntax::Program& program, const semantics::Object& object) {
-  if (!program[object.of].never_as.empty()) return false;
+  if (!program[object.of].never_as.empty() || program[object.of].is_stream) return false;
   for (std::size_t f = 0; f < object.fields.size(); ++f) {
-    const auto is_book = [&] {
-      return semantics::is_for_books(program, program[object.of].fields[f]);
-    };
+    const auto is_book = [&] { return program[object.of].fields[f].is_ghost; };
     const bool is_blank = std::visit(
         match{[](semantics::Unread) { return true; },
               [&](const Reference& r) {

@@ -72,6 +72,7 @@ Classes::Reached& Classes::reach(const std::string& name) {
           .first->second;
   if (k.file == nullptr) return made;
   order_.push_back(name);
+  made.as.is_stream = k.is_made() && is_stream_name(name);
   if (is_of_contracts(name) || std::ranges::any_of(k.interfaces, is_of_contracts))
     made.as.never_as.emplace_back(syntax::kObject);
   if (k.super != kObject && !hierarchy_.find(k.super).missing && !k.is_interface())
@@ -182,6 +183,9 @@ void Classes::move_into(syntax::Program& program) {
   for (const std::string& name : order_) program.classes.push_back(std::move(reached_.at(name).as));
   for (auto& [name, made] : made_) program.classes.push_back(std::move(made));
   for (auto& [interface, fields] : constants_) program.classes.push_back(std::move(fields));
+  for (syntax::Class& c : program.classes)
+    for (auto* fields : {&c.fields, &c.of_class})
+      for (syntax::Field& f : *fields) f.is_ghost = is_ghost_name(f.name);
 }
 
 }  // namespace heapsum::lower

@@ -11,18 +11,6 @@
 
 namespace heapsum::lower {
 
-namespace {
-
-/// Induction and the reports know a constructor by "init-" at the start of its name, so no other method may get such a name.
-std::vector<std::string> unlike_constructors(std::vector<std::string> wishes) {
-  for (std::string& wish : wishes)
-    if (wish.starts_with("init-")) wish.insert(0, "j-");
-  if (wishes.back() == "init") wishes.emplace_back("j-init");  // the last wish may get a number
-  return wishes;
-}
-
-}  // namespace
-
 void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_constructor) {
   const classfile::Method& method = *place.method;
   const auto& returns = method.type->returns;
@@ -31,6 +19,7 @@ void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_const
                                  : "bool";
   for (const classfile::FieldType& type : method.type->parameters)
     m.parameters.push_back({{classes_.type_name(type), {}}, {}, {}});
+  if (is_constructor) m.role = syntax::Method::Role::constructor;
   if (method.flags.is_static())
     m.kind = syntax::Method::Kind::of_class;
   else if (method.flags.is_abstract())
@@ -39,8 +28,7 @@ void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_const
 
 Member Methods::request(const MethodPlace& place, const Request& how) {
   const std::string owner = classes_.home(place.owner->name).name;
-  const std::string written =
-      names_.of(how.key, how.is_constructor ? how.wishes : unlike_constructors(how.wishes));
+  const std::string written = names_.of(how.key, how.wishes);
   if (!requested_.emplace(place.owner, how.key).second) return {owner, written, {}};
   syntax::Method m{};
   m.name = written;

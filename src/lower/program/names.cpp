@@ -44,8 +44,14 @@ const std::string& Names::of(const std::string& key, const std::vector<std::stri
   }
 }
 
+bool is_ghost_name(std::string_view name) { return name.ends_with('!'); }
+
+bool is_temporary_name(std::string_view name) { return name.find('!') != std::string_view::npos; }
+
+bool is_stream_name(std::string_view internal_name) { return internal_name.ends_with('?'); }
+
 std::vector<std::string> class_wishes(std::string_view internal_name) {
-  if (internal_name.ends_with('?')) {  // a list of answers: semantics/unknown.hpp
+  if (is_stream_name(internal_name)) {
     std::vector<std::string> wishes =
         class_wishes(internal_name.substr(0, internal_name.size() - 1));
     for (std::string& wish : wishes) wish += '?';

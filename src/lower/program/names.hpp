@@ -30,4 +30,13 @@ std::vector<std::string> class_wishes(std::string_view internal_name);
 std::string member_name(std::string_view java_name);
 std::string variable_name(std::string_view java_name);
 
+// Lowering and its models mark what they generate with a character that no name from Java keeps.
+// The marks become attributes of the program, and mean nothing outside this module.
+/// A field that ends in '!'.
+bool is_ghost_name(std::string_view name);
+/// A variable that contains '!'.
+bool is_temporary_name(std::string_view name);
+/// A generated class that ends in '?'.
+bool is_stream_name(std::string_view internal_name);
+
 }  // namespace heapsum::lower

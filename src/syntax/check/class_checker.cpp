@@ -15,7 +15,7 @@ Typing ExpressionChecker::of(New& e, Span) {
   e.of = type->of;
   const Class::Kind kind = program_[e.of].kind;
   if (e.of == program_.string)
-    complaints_.add(e.class_at, "a string is not made with new",
+    complaints_.add(e.class_at, "a string cannot be allocated with new",
                     "it is written \"text\", or comes from the input");
   if (kind != Class::Kind::concrete)
     complaints_.add(e.class_at,

@@ -31,7 +31,8 @@ void ExpressionChecker::check_contract(Method& method) {
     given_ = scope_.slots().size();
     if (clause.kind == Clause::Kind::postcondition) {
       if (scope_.find(kResult) != nullptr)
-        complaints_.add(clause.where, "a parameter is called 'result', as is what the method gives",
+        complaints_.add(clause.where,
+                        "a parameter is called 'result', which also names the method's result",
                         "give the parameter another name");
       scope_.enter(kResult, declared(method.result));
     }
@@ -143,7 +144,7 @@ void ExpressionChecker::want_given(const Variable& e, Span where) {
 Typing ExpressionChecker::of(Old& e, Span where) {
   if (!clause_ || !is_promise(*clause_))
     complaints_.add(where,
-                    "'old' is of the state at entry, and its place is in what a method promises",
+                    "'old' refers to the state at entry, and is only allowed in a postcondition",
                     "that is (ensures e) or (signals C e)");
   if (in_old_) complaints_.add(where, "'old' in 'old' says nothing more");
   const bool outer = std::exchange(in_old_, true);
@@ -154,8 +155,9 @@ Typing ExpressionChecker::of(Old& e, Span where) {
 
 Typing ExpressionChecker::of(Fresh& e, Span where) {
   if (clause_ && !is_promise(*clause_))
-    complaints_.add(where, "'fresh' says what was made since entry",
-                    "its place is in what a method promises: (ensures e) or (signals C e)");
+    complaints_.add(
+        where, "'fresh' tests for allocation since entry, and is only allowed in a postcondition",
+        "it belongs in (ensures e) or (signals C e)");
   const Typing object = check(e.object);
   if (object && !object->is_reference())
     complaints_.add(

@@ -111,7 +111,7 @@ Typing ExpressionChecker::of(WriteField& e, Span) {
   e.slot = *slot;
   if (is_array(program_, *in))
     complaints_.add(e.field_at, "the length of an array cannot be written",
-                    "make another array: (new (array T) e)");
+                    "allocate another array: (new (array T) e)");
   if (*in == program_.string)
     complaints_.add(e.field_at, "the length of a string cannot be written",
                     "a string never changes");

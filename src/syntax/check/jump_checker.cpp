@@ -13,7 +13,7 @@ std::optional<ExprId> ExpressionChecker::loop_around(std::string_view word, Span
   for (auto around = around_.rbegin(); around != around_.rend(); ++around)
     if (around->is_loop) return around->at;
   complaints_.add(where, fmt::format("({}) outside of a loop", word),
-                  "it belongs into the body of (while e e)");
+                  "it belongs in the body of (while e e)");
   return {};
 }
 
@@ -74,7 +74,7 @@ Typing ExpressionChecker::of(Goto& e, Span) {
   if (complaints_.full()) return kNever;
   complaints_.add(
       e.label_at, fmt::format("no block {} around here", quoted(e.label)),
-      labels.empty() ? "a goto belongs into (blocks (l e) ...)" : did_you_mean(e.label, labels));
+      labels.empty() ? "a goto belongs in (blocks (l e) ...)" : did_you_mean(e.label, labels));
   return kNever;
 }
 

@@ -42,7 +42,8 @@ Typing resolve(TypeName& type, const ClassTable& table, Complaints& complaints) 
     return type.resolved = Type{number->kind, {}};
   if (complaints.full()) return {};
   if (type.name == "array")
-    complaints.add(type.where, "an array of what?", "the type is written (array T)");
+    complaints.add(type.where, "an array type needs an element type",
+                   "the type is written (array T)");
   else
     complaints.add(type.where, fmt::format("no class {}", quoted(type.name)),
                    did_you_mean(type.name, table.class_names()));

@@ -33,6 +33,24 @@ Program with_standard_classes(Program program) {
   return program;
 }
 
+/// The language gives int fields of these names the numbers of a run-time error.
+std::optional<ErrorNumber> reported_in(const Field& field) {
+  if (field.type.resolved.kind != Type::Kind::integer) return {};
+  if (field.name == "bad-index") return ErrorNumber::index;
+  if (field.name == "bad-length") return ErrorNumber::length;
+  if (field.name == "bad-size") return ErrorNumber::size;
+  return {};
+}
+
+void resolve_field(Field& field, const ClassTable& names, Complaints& complaints) {
+  resolve(field.type, names, complaints);
+  field.reports = reported_in(field);
+  if ((field.is_part || field.is_sole) && !field.type.resolved.is_reference())
+    complaints.add(field.where,
+                   fmt::format("only a reference can be owned or unshared, but {} is of type {}",
+                               quoted(field.name), field.type.name));
+}
+
 class ProgramChecker {
  public:
   explicit ProgramChecker(Program program) : program_(with_standard_classes(std::move(program))) {}
@@ -94,8 +112,8 @@ bool ProgramChecker::declare() {
       Complaints unheard;
       Complaints& heard = c.kind == Class::Kind::array ? unheard : complaints_;
       for (std::size_t f = c.inherited; f < c.fields.size(); ++f)
-        resolve(c.fields[f].type, names, heard);
-      for (Field& field : c.of_class) resolve(field.type, names, complaints_);
+        resolve_field(c.fields[f], names, heard);
+      for (Field& field : c.of_class) resolve_field(field, names, complaints_);
       for (const MethodId id : c.methods) {
         Method& method = program_.methods[id.index()];
         method.owner = ClassId(i);
@@ -123,11 +141,11 @@ void ProgramChecker::check_standard_classes() {
         is_subclass(program_, id,
                     ClassId(static_cast<std::size_t>(found - program_.classes.begin())));
     if (!fits || program_[id].kind != Class::Kind::concrete)
-      complaints_.add(
-          program_[id].where,
-          fmt::format(
-              "{} is a class of the language, with objects, {}", quoted(program_[id].name),
-              above.empty() ? "and above all that is thrown" : fmt::format("below {}", above)));
+      complaints_.add(program_[id].where,
+                      fmt::format("{} is a built-in class: it must be concrete and {}",
+                                  quoted(program_[id].name),
+                                  above.empty() ? "a supertype of all exceptions"
+                                                : fmt::format("a subtype of {}", above)));
   }
 }
 
@@ -161,8 +179,7 @@ void ProgramChecker::check_parameters(const Method& method) {
 }
 
 void ProgramChecker::taken(const Class& declared) {
-  complaints_.add(declared.where,
-                  fmt::format("{} is a class of the language", quoted(declared.name)),
+  complaints_.add(declared.where, fmt::format("{} is a built-in class", quoted(declared.name)),
                   "a program that throws, catches or names one has them all, unless it declares "
                   "Throwable itself");
 }
@@ -195,7 +212,7 @@ void ProgramChecker::check_entry(const ClassTable& table) {
       complaints_.add(
           program_.entry_at,
           fmt::format("there are no objects of {} to start with", quoted(program_.entry_class)),
-          "name a class below it that is not abstract");
+          "name a subclass that is not abstract");
     return;
   }
   std::string message;
@@ -236,6 +253,7 @@ std::optional<Refusal> set_entry(Program& program, const std::string& entry) {
   const std::size_t dot = whole[0].rfind('.');
   if (dot == std::string::npos)
     return Refusal{fmt::format("no class has a method {}", quoted(entry)), known_methods(program)};
+  if (whole[0] != program.entry_class + "." + program.entry_method) program.entry_called.clear();
   program.entry_class = whole[0].substr(0, dot);
   program.entry_method = whole[0].substr(dot + 1);
   return {};

@@ -65,15 +65,18 @@ class Hierarchy {
     if (*found == program_.string)
       return complaints_.add(super.where, "'String' cannot be extended",
                              "keep a string in a field: (class C ([String text]) ...)");
+    if (program_[*found].is_stream)
+      return complaints_.add(super.where,
+                             fmt::format("the stream {} cannot be extended", quoted(super.name)));
     const bool is_interface = program_[*found].kind == Class::Kind::interface;
     if (is_interface == interface) return;
     const bool of_interface = c.kind == Class::Kind::interface;
-    complaints_.add(
-        super.where,
-        fmt::format("{} is {}", quoted(super.name), is_interface ? "an interface" : "no interface"),
-        is_interface   ? "a class implements it: (class C implements I ...)"
-        : of_interface ? "an interface extends interfaces only"
-                       : "a class is extended: (class C extends D ...)");
+    complaints_.add(super.where,
+                    fmt::format("{} is {}", quoted(super.name),
+                                is_interface ? "an interface" : "not an interface"),
+                    is_interface   ? "a class implements it: (class C implements I ...)"
+                    : of_interface ? "an interface extends interfaces only"
+                                   : "a class is extended: (class C extends D ...)");
   }
 
   void number_methods() {
@@ -102,7 +105,7 @@ class Hierarchy {
     for (std::size_t i = 0; i < open.size(); ++i)
       if (open[i] > 0 && !complaints_.full())
         complaints_.add(program_.classes[i].where,
-                        fmt::format("{} is its own supertype, or below one that is",
+                        fmt::format("{} is its own supertype, or a subtype of a class that is",
                                     quoted(program_.classes[i].name)));
   }
 
@@ -266,6 +269,7 @@ class Hierarchy {
   void list_as_concrete(ClassId id) {
     const Class::Kind kind = program_[id].kind;
     if (kind != Class::Kind::concrete && kind != Class::Kind::array) return;
+    if (program_[id].is_stream) return program_.classes[id.index()].concrete.push_back(id);
     const std::vector<std::string>& never_as = program_[id].never_as;
     for (const ClassId super : program_[id].is_a)
       if (std::ranges::find(never_as, program_[super].name) == never_as.end())

@@ -102,7 +102,10 @@ class Callee {
       case HeapPart::field: all.push_back(any_field(part, part.field)); break;
       case HeapPart::fields:
         for (const Field& f : checked_[class_of(part)].fields)
-          if (!f.is_gap()) all.push_back(any_field(part, f.name));
+          if (!f.is_gap()) {
+            all.push_back(any_field(part, f.name));
+            answers_.fields.back().is_ghost = f.is_ghost;  // it starts afresh, as in an input
+          }
         break;
       case HeapPart::element: all.push_back(any_element(part)); break;
       case HeapPart::elements: all.push_back(any_elements(part)); break;

@@ -72,6 +72,7 @@ std::string Copies::fresh_name(const std::string& what) {
   std::string name;
   do name = fmt::format("{}-{}!", what, ++names_);
   while (is_variable(build_.program(), name));
+  build_.program().temporaries.insert(name);
   return name;
 }
 

@@ -138,7 +138,7 @@ void weave_entry(Program& program, const Program& checked, const Bound& of,
   made.name = free_method_name(program, program.entry_method + "-by-its-contract");
   made.body = Entry(program, checked, of, called).body();
   if (program.entry_called.empty()) program.entry_called = program.entry_method;
-  ++program.entry_calls;
+  made.role = Method::Role::wrapper;
   program.entry_method = made.name;
   const auto in = std::ranges::find(program.classes, program.entry_class, &Class::name);
   in->methods.emplace_back(program.methods.size());

@@ -105,7 +105,8 @@ std::optional<Diagnostic> Terms::find_visible_files() {
     for (const RacketModule::Required& one : modules_[file].required) {
       const auto found = by_key.find(file_key(one.file));
       if (found == by_key.end())
-        return Diagnostic{one.where, "a text that is not a file cannot require files", {}};
+        return Diagnostic{
+            one.where, "a program that is not read from a file cannot require files", {}};
       required[file].push_back(found->second);
     }
   for (std::size_t file = 0; file < modules_.size(); ++file) {

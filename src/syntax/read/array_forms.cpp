@@ -16,7 +16,7 @@ TypeName ExpressionParser::array_type(DatumId at) {
   for (; is_list(element); ++dimensions) {
     const Items items = tree_.items(element);
     if (items.size() != 2 || !is_word(items[0], "array")) {
-      complaints_.add(where(element), "a type is wanted here",
+      complaints_.add(where(element), "expected a type",
                       "a type is bool, int, a class, or (array T)");
       return {"bool", where(at)};
     }

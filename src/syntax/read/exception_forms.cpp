@@ -46,7 +46,7 @@ Catch ExpressionParser::handler(const Items& parts) {
 
 ExprId ExpressionParser::clause_form(Span span, const Items& items) {
   return not_an_expression(span, fmt::format("{} outside of a try", quoted(word_at(items[0]))),
-                           fmt::format("its place is {}", kTryShape));
+                           fmt::format("it belongs in {}", kTryShape));
 }
 
 }  // namespace heapsum::syntax

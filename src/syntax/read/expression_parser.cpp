@@ -16,7 +16,7 @@ namespace heapsum::syntax {
 
 namespace {
 
-constexpr std::string_view kBlanksHint = "blanks belong around operators, as in (e $ f)";
+constexpr std::string_view kBlanksHint = "put spaces around operators, as in (e $ f)";
 
 /// Whether the word looks like a form written without blanks, such as `x$f`.
 bool lacks_blanks(std::string_view word) {
@@ -69,7 +69,7 @@ ExprId ExpressionParser::list(DatumId at) {
   const Items items = tree_.items(at);
   const Span span = where(at);
   if (items.empty())
-    return not_an_expression(span, "an empty list is no expression", "(begin) does nothing");
+    return not_an_expression(span, "an empty list is not an expression", "(begin) does nothing");
   if (depth_ >= kMaxNesting)
     return not_an_expression(span, fmt::format("expressions nested deeper than {}", kMaxNesting),
                              "give the inner part a method of its own");
@@ -102,23 +102,23 @@ ExprId ExpressionParser::form(Span span, const Items& items) {
 ExprId ExpressionParser::unknown_form(Span span, const Items& items) {
   const std::string_view head = word_at(items[0]);
   if (is_of_contracts(head))
-    return not_an_expression(span, fmt::format("{} begins no expression", quoted(head)),
+    return not_an_expression(span, fmt::format("{} does not begin an expression", quoted(head)),
                              head == "invariant"
                                  ? "an invariant stands among the methods of its class"
                                  : "a clause of a contract stands between the parameters of a "
                                    "method and its body");
   const std::string_view second = items.size() > 1 ? word_at(items[1]) : std::string_view{};
   if (second == kThesisEqual)
-    return not_an_expression(span, "'==' is no operator", "equality is written (e = e)");
+    return not_an_expression(span, "'==' is not an operator", "equality is written (e = e)");
   for (const std::string_view word : {head, second})
     if (lacks_blanks(word))
       return not_an_expression(span, fmt::format("{} is one word", quoted(word)),
                                std::string(kBlanksHint));
   if (is_name(head) && !is_reserved(head))
-    return not_an_expression(span, fmt::format("{} begins no expression", quoted(head)),
+    return not_an_expression(span, fmt::format("{} does not begin an expression", quoted(head)),
                              fmt::format("a call is written (this @ {} {})", shown(head),
                                          notation_ == Notation::thesis ? "(e ...)" : "e ..."));
-  return not_an_expression(span, "this list is no expression",
+  return not_an_expression(span, "this list is not an expression",
                            "an expression is like (e $ f), (e @ m e), (e = e) or (if e e else e)");
 }
 
@@ -133,8 +133,8 @@ ExprId ExpressionParser::atom(DatumId at) {
     return add(Variable{std::string(word)}, where(at));
   if (is_reserved(word))
     return not_an_expression(where(at), fmt::format("{} is a reserved word", quoted(word)),
-                             "it cannot stand where an expression is wanted");
-  return not_an_expression(where(at), fmt::format("{} is no expression", quoted(word)),
+                             "it cannot be used as an expression");
+  return not_an_expression(where(at), fmt::format("{} is not an expression", quoted(word)),
                            lacks_blanks(word) ? std::string(kBlanksHint) : std::string{});
 }
 
@@ -146,7 +146,7 @@ ExprId ExpressionParser::number(DatumId at) {
   std::int64_t value = 0;
   const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
   if (end != digits.data() + digits.size())
-    return not_an_expression(where(at), fmt::format("{} is no number", quoted(word)),
+    return not_an_expression(where(at), fmt::format("{} is not a number", quoted(word)),
                              "a number is decimal digits, with a '-' before them if negative and "
                              "an 'L' behind them if long; floats are like 1.5f, doubles like 1.5 "
                              "or 1e10");
@@ -193,7 +193,7 @@ ExprId ExpressionParser::unsupported_form(Span span, const Items& items) {
 std::string ExpressionParser::name(DatumId at, std::string_view what) {
   const std::string_view word = word_at(at);
   if (is_list(at)) {
-    complaints_.add(where(at), fmt::format("the name of {} is wanted here", what));
+    complaints_.add(where(at), fmt::format("the name of {} is expected here", what));
   } else if (is_reserved(word)) {
     complaints_.add(where(at),
                     fmt::format("{} is a reserved word and cannot name {}", quoted(word), what));

@@ -8,6 +8,7 @@
 
 #include <heapsum/syntax/racket.hpp>
 
+#include "attribute_parser.hpp"
 #include "check/complaints.hpp"
 #include "contract_parser.hpp"
 #include "expression_parser.hpp"
@@ -53,6 +54,7 @@ class ProgramParser {
   Notations notations_;
   ExpressionParser expressions_{tree_, program_, complaints_};
   ContractParser contracts_{tree_, expressions_, complaints_};
+  AttributeParser attributes_{tree_, expressions_, complaints_};
 };
 
 Result<Program, Diagnostics> ProgramParser::run() {
@@ -74,6 +76,7 @@ Result<Program, Diagnostics> ProgramParser::run_without_entry() {
 }
 
 Result<Program, Diagnostics> ProgramParser::finish() {
+  attributes_.check_named_classes(program_);
   if (!complaints_.empty()) return Failure{std::move(complaints_).in_order()};
   if (notations_.has_thesis()) elaborate(program_);
   return std::move(program_);
@@ -81,7 +84,7 @@ Result<Program, Diagnostics> ProgramParser::finish() {
 
 void ProgramParser::class_list(DatumId at) {
   if (!expressions_.is_list(at))
-    return wrong(at, "the list of classes is wanted here", "((CL ...) (C m))");
+    return wrong(at, "expected the list of classes", "((CL ...) (C m))");
   const Items classes = tree_.items(at);
   if (!classes.empty() && expressions_.is_word(classes[0], "class"))
     return wrong(at, "the classes go into a list of their own", "((CL ...) (C m))");
@@ -101,11 +104,11 @@ void ProgramParser::class_declaration(DatumId at) {
   if (!is_class && next == 0 && word(items, next, "interface"))
     declared.kind = Class::Kind::interface;
   if ((!is_class && declared.kind != Class::Kind::interface) || next >= items.size())
-    return wrong(at, "this is no class", shape);
+    return wrong(at, "this is not a class declaration", shape);
   declared.where = expressions_.where(items[next]);
   declared.name = expressions_.name(items[next++], "a class");
   supers(items, next, declared);
-  members(at, items, next, declared);
+  members(at, items, attributes_.read(items, next, declared), declared);
   program_.classes.push_back(std::move(declared));
 }
 
@@ -119,7 +122,7 @@ bool ProgramParser::word(const Items& items, std::size_t& next, std::string_view
 /// The word `pure` comes before the type and the name; it may be the type itself.
 bool ProgramParser::is_pure(const Items& items, std::size_t next, bool has_body) {
   return items.size() - next > (has_body ? 3 : 2) && expressions_.is_word(items[next], "pure") &&
-         !expressions_.is_list(items[next + 2]);
+         !expressions_.is_list(items[next + 2]) && !attributes_.is_attribute(items[next + 2]);
 }
 
 /// extends D implements I J; an interface extends several.
@@ -131,7 +134,8 @@ void ProgramParser::supers(const Items& items, std::size_t& next, Class& declare
   };
   const auto list = [&] {
     while (next < items.size() && !expressions_.is_list(items[next]) &&
-           !expressions_.is_word(items[next], "implements"))
+           !expressions_.is_word(items[next], "implements") &&
+           !attributes_.is_attribute(items[next]))
       declared.interfaces.push_back(one());
   };
   if (word(items, next, "extends")) {
@@ -151,14 +155,15 @@ void ProgramParser::members(DatumId at, const Items& items, std::size_t next, Cl
                                      ? "(class C extends D implements I ... ([T f] ...) (M ...))"
                                      : "(class C ([T f] ...) (M ...))";
   if (items.size() - next != (is_interface ? 1 : 2))
-    return wrong(at, is_interface ? "this is no interface" : "this is no class", shape);
+    return wrong(
+        at,
+        is_interface ? "this is not an interface declaration" : "this is not a class declaration",
+        shape);
   if (!is_interface) {
-    if (!expressions_.is_list(items[next]))
-      wrong(items[next], "a list of fields is wanted here", shape);
+    if (!expressions_.is_list(items[next])) wrong(items[next], "expected a list of fields", shape);
     for (const DatumId item : tree_.items(items[next++])) field(item, declared);
   }
-  if (!expressions_.is_list(items[next]))
-    wrong(items[next], "a list of methods is wanted here", shape);
+  if (!expressions_.is_list(items[next])) wrong(items[next], "expected a list of methods", shape);
   for (const DatumId item : tree_.items(items[next])) {
     expressions_.use(notations_.of(program_.source, expressions_.where(item)));
     if (!contracts_.invariant(item, declared)) method(item, declared);
@@ -170,12 +175,13 @@ void ProgramParser::field(DatumId at, Class& owner) {
   if (items.empty()) return;
   std::size_t next = 0;
   const bool of_class = word(items, next, "static");
-  if (items.size() - next != 2)
-    return wrong(at, "this is no field", of_class ? "[static T f]" : "[T f]");
-  TypeName type = expressions_.type(items[next]);
-  const DatumId name = items[next + 1];
-  (of_class ? owner.of_class : owner.fields)
-      .push_back({std::move(type), expressions_.member(name, "a field"), expressions_.where(name)});
+  Field declared{};
+  if (attributes_.read(items, next + 2, declared) != items.size())
+    return wrong(at, "this is not a field declaration", of_class ? "[static T f]" : "[T f]");
+  declared.type = expressions_.type(items[next]);
+  declared.name = expressions_.member(items[next + 1], "a field");
+  declared.where = expressions_.where(items[next + 1]);
+  (of_class ? owner.of_class : owner.fields).push_back(std::move(declared));
 }
 
 void ProgramParser::method(DatumId at, Class& owner) {
@@ -193,12 +199,14 @@ void ProgramParser::method(DatumId at, Class& owner) {
                                  : declared.kind == Method::Kind::of_class
                                      ? "(static T m [T x] ... e)"
                                      : "(T m [T x] ... e)";
-  if (items.size() - next < (has_body ? 3 : 2)) return wrong(at, "this is no method", shape);
+  if (items.size() - next < (has_body ? 3 : 2))
+    return wrong(at, "this is not a method declaration", shape);
   declared.result = expressions_.type(items[next]);
   declared.name = expressions_.member(items[next + 1], "a method");
   declared.where = expressions_.where(items[next + 1]);
   const std::size_t end = has_body ? items.size() - 1 : items.size();
-  next += 2;
+  next = attributes_.read(items, next + 2, declared);
+  if (next > end) return wrong(at, "this method has no body", shape);
   const bool has_list = next < end && is_parameter_list(tree_, items[next]);
   if (auto mixed = notations_.misfit(program_.source, declared.where,
                                      has_list ? Notation::thesis : Notation::paper))
@@ -223,7 +231,8 @@ Parameter ProgramParser::parameter(DatumId at) {
   const Items items = list_of(at, "[T x]");
   if (items.empty()) return {};
   if (items.size() != 2)
-    return wrong(at, "this is no parameter", "[T x]; a longer body goes into (begin e ...)"),
+    return wrong(at, "this is not a parameter declaration",
+                 "[T x]; a longer body goes into (begin e ...)"),
            Parameter{};
   TypeName type = expressions_.type(items[0]);
   return {std::move(type), expressions_.name(items[1], "a parameter"),
@@ -233,7 +242,8 @@ Parameter ProgramParser::parameter(DatumId at) {
 void ProgramParser::entry(DatumId at) {
   const Items items = list_of(at, "(C m)");
   if (items.empty()) return;
-  if (items.size() != 2) return wrong(at, "this is no entry point", "(C m)");
+  if (attributes_.read(items, 2, program_) != items.size())
+    return wrong(at, "this is not an entry point", "(C m)");
   program_.entry_class = expressions_.name(items[0], "a class");
   program_.entry_method = expressions_.name(items[1], "a method");
   program_.entry_at = expressions_.where(at);
@@ -242,7 +252,7 @@ void ProgramParser::entry(DatumId at) {
 /// The items of a list that must not be empty; none if that was complained about.
 ProgramParser::Items ProgramParser::list_of(DatumId at, std::string_view shape) {
   Items items = tree_.items(at);
-  if (items.empty()) wrong(at, fmt::format("{} is wanted here", shape), shape);
+  if (items.empty()) wrong(at, fmt::format("{} is expected here", shape), shape);
   return items;
 }
 

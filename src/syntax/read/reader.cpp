@@ -127,7 +127,7 @@ Reader::Wrong Reader::wrong_end() const {
   const std::size_t left = open_.size() - (is_racket_ ? 1 : 0);
   return Diagnostic{
       open.where, fmt::format("'{}' is never closed", bracket),
-      fmt::format("the text ends where a '{}' is wanted; {} left open", closing_of(bracket),
+      fmt::format("the text ends where a '{}' is expected; {} left open", closing_of(bracket),
                   left == 1 ? "1 bracket is" : fmt::format("{} brackets are", left))};
 }
 
@@ -192,7 +192,7 @@ Reader::Wrong Reader::close() {
     return Diagnostic{here(1),
                       fmt::format("'{}' cannot close the '{}' of {}:{}", text_[at_], opening,
                                   place.line, place.column),
-                      fmt::format("'{}' is wanted here", closing_of(opening))};
+                      fmt::format("'{}' is expected here", closing_of(opening))};
   }
   list.where.end = ++at_;
   open_.pop_back();

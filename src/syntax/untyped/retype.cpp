@@ -85,7 +85,7 @@ class Retyping {
     warnings_.add(type.where,
                   fmt::format("{} is declared as {}, but {} {}", quoted(d.name), shown(type.name),
                               is_result ? "returns" : "may hold", found),
-                  is_input ? fmt::format("as a part of the input it is any {} too", found) : "");
+                  is_input ? fmt::format("in the input it may be any {} too", found) : "");
   }
 
   void fail_at(ExprId use, const std::string& variable) {
