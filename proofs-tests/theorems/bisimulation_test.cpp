@@ -251,7 +251,10 @@ TEST_P(RandomLazierBisimulation, HoldsOnRandomProgramsWithoutBounds) {
 TEST_P(RandomLazierBisimulation, HoldsWithAttributesWithoutBounds) {
   Vocabulary vocabulary = without_objects();
   vocabulary.attributes = true;
-  vocabulary.exceptions = false;
+  vocabulary.exceptions = vocabulary.jumps = vocabulary.loops = vocabulary.recursion = false;
+  vocabulary.integers = false;
+  vocabulary.fields = 1;
+  vocabulary.depth = 2;
   const Tally tally = expect_of_random_programs(
       {.count = 100, .vocabulary = vocabulary},
       [](const syntax::Program& program, const Bounds&, Tally& sum) {

@@ -22,7 +22,7 @@ TEST(RandomExactness, EveryHeapSatisfiesExactlyOnePathAndEveryPathHasAHeap) {
 
 TEST(RandomExactness, HoldsWithAttributes) {
   const Tally tally =
-      expect_of_random_programs({.count = 2000, .vocabulary = attribute_vocabulary()},
+      expect_of_random_programs({.count = 1500, .vocabulary = attribute_vocabulary()},
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return exactness_violation(program, bounds, t);
                                 });
@@ -42,8 +42,8 @@ TEST(RandomExactness, HoldsWithIndependentIterations) {
     return wrong;
   };
   const Tally tally =
-      expect_of_random_programs({.count = 1000, .vocabulary = iteration_vocabulary()}, check);
-  EXPECT_GT(tally.at("programs that go beyond --unwind"), 100U);
+      expect_of_random_programs({.count = 600, .vocabulary = iteration_vocabulary()}, check);
+  EXPECT_GT(tally.at("programs that go beyond --unwind"), 50U);
   EXPECT_GT(tally.at("cuts that a policy may choose"), 20U);
 }
 

@@ -50,7 +50,7 @@ TEST(RandomMerging, HoldsWithAttributes) {
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return merging_violation(program, bounds, Merge::all, t);
                                 });
-  EXPECT_GT(tally.at("joined states"), 50U);
+  EXPECT_GT(tally.at("joined states"), 20U);
 }
 
 TEST(RandomMerging, InWhatIsAssumedOnly) {

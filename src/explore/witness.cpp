@@ -4,6 +4,7 @@
 #include <heapsum/explore/witness.hpp>
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include <heapsum/semantics/breadth_first.hpp>
@@ -54,6 +55,8 @@ class Reader {
       references_.emplace(key_of(in.references[i]), i);
     for (std::size_t i = 0; i < in.bools.size(); ++i) symbols_.emplace(key_of(in.bools[i]), i);
     for (std::size_t i = 0; i < in.ints.size(); ++i) symbols_.emplace(key_of(in.ints[i]), i);
+    for (std::size_t i = 0; i < in.symbolic.size(); ++i)
+      if (program_[in.symbolic[i].of].is_stream) streams_.insert(key_of(in.symbolic[i]));
   }
 
   InputValue visit(Location l) {
@@ -102,7 +105,7 @@ class Reader {
   /// What the unknown picks that stands for the field in this heap; null where nothing read it, or
   /// nothing decided it.
   InputValue reference(const Key& key, semantics::ClassId of) {
-    bool some_object = false;
+    bool some_object = streams_.contains(key);
     const auto [first, last] = references_.equal_range(key);
     for (auto at = first; at != last; ++at) {
       const semantics::InputReference& r = config_.inputs.references[at->second];
@@ -127,6 +130,7 @@ class Reader {
   guard::Evaluator evaluator_;
   std::multimap<Key, std::size_t> references_;
   std::map<Key, std::size_t> symbols_;
+  std::set<Key> streams_;  // read by a lazier policy; no choice says that they are not null
   semantics::BreadthFirst<Location> objects_;
   std::vector<ObjectIndex> places_;  // by the number of the object; others are between them
   InputHeap heap_;

@@ -46,30 +46,44 @@ Paths paths_of(const syntax::Program& program) {
   return all;
 }
 
+/// The search takes the targets of a call in the order of their numbers, and the parser numbers
+/// methods class by class. With the same numbers, the first paths of both programs are the same ones.
+syntax::Program numbered_by_class(syntax::Program program) {
+  std::vector<syntax::Method> methods;
+  for (syntax::Class& c : program.classes)
+    for (syntax::MethodId& id : c.methods) {
+      methods.push_back(program[id]);
+      id = syntax::MethodId(methods.size() - 1);
+    }
+  program.methods = std::move(methods);
+  return syntax::check_types(std::move(program)).value();
+}
+
 /// Returns the number of paths that were compared.
 std::size_t expect_same_paths(const programs::Target& java) {
   const auto printed = programs::read_text(syntax::print(java.program), wanted("printed"));
   EXPECT_TRUE(printed.ok()) << printed.error();
   if (!printed.ok()) return 0;
-  const Paths paths = paths_of(java.program);
+  const Paths paths = paths_of(numbered_by_class(java.program));
   EXPECT_EQ(paths_of(printed.value().program), paths) << syntax::entry_name(java.program);
   return paths.size();
 }
 
 class PrintedProgram : public ::testing::TestWithParam<const char*> {};
 
+// One run of javac for each group. Two groups of one folder have classes of the same name.
 INSTANTIATE_TEST_SUITE_P(Examples, PrintedProgram,
-                         ::testing::Values("contracts", "invariants", "java", "java/artemis",
-                                           "probability", "specifications"));
+                         ::testing::Values("contracts/*", "invariants/[!T]*", "invariants/T*",
+                                           "java/*", "{java/artemis/*,probability/[!S]*}",
+                                           "{specifications/*,probability/S*}"));
 
 TEST_P(PrintedProgram, HasThePathsOfEachMethod) {
   HS_NEEDS_JDK();
-  const Compiled classes(fmt::format("examples/{}/*.java", GetParam()));
+  const Compiled classes(fmt::format("examples/{}.java", GetParam()));
   std::size_t methods = 0, paths = 0;
   for (const auto& file : std::filesystem::recursive_directory_iterator(classes.path())) {
-    if (file.path().extension() != ".class" ||
-        file.path().stem().string().find('$') != std::string::npos)
-      continue;
+    const bool is_nested = file.path().stem().string().find('$') != std::string::npos;
+    if (file.path().extension() != ".class" || is_nested) continue;  // all_classes has nested ones
     const auto targets = programs::targets_of(wanted(file.path()), {}, 0);
     ASSERT_TRUE(targets.ok()) << targets.error();
     methods += targets.value().methods.size();

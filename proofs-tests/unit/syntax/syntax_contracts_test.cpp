@@ -80,7 +80,7 @@ TEST(Contracts, WhatMayBeModifiedIsAPartOfTheHeap) {
 }
 
 TEST(Contracts, AClauseHasItsPlace) {
-  EXPECT_NE(complaints(with_body("int", "(requires x)")).find("begins no expression"),
+  EXPECT_NE(complaints(with_body("int", "(requires x)")).find("does not begin an expression"),
             std::string::npos);
 }
 
