@@ -26,8 +26,7 @@ Outcomes Engine::of(State s, ExprId at, const syntax::NewArray& e) {
 
 /// A length is one of its own, whatever the class of the array.
 CellName Engine::cells_of(ClassId of, syntax::FieldSlot slot) const {
-  const bool is_length = slot == syntax::kLength && syntax::has_length(program_, of) &&
-                         program_[of].fields[slot.index()].name == "length";
+  const bool is_length = slot == syntax::kLength && syntax::has_length(program_, of);
   return is_length ? length_cells() : field_cells(program_, of, slot);
 }
 

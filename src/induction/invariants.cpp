@@ -68,8 +68,8 @@ void Invariants::drop(const LoopName& loop, const Candidate& c) {
 
 bool Invariants::is_of_source(const Loop& loop, const Candidate& c) const {
   const std::vector<std::string>& names = program_[loop.in].local_names;
-  return names[c.x.index()].find('!') == std::string::npos &&
-         names[c.y.index()].find('!') == std::string::npos;
+  return !program_.temporaries.contains(names[c.x.index()]) &&
+         !program_.temporaries.contains(names[c.y.index()]);
 }
 
 std::string text(const std::vector<std::string>& names, const Candidate& c,

@@ -68,7 +68,7 @@ bool Store::starts_with_default(const Cells& known, const CellName& name, Number
       (object.value() == 0 || Objects::is_made_after(object, known.new_from)))
     return true;
   if (name.kind != CellName::Kind::field || !known.is_of_input) return false;
-  return semantics::is_for_books(program_, program_[name.of].fields[name.slot]);
+  return program_[name.of].fields[name.slot].is_ghost;
 }
 
 Value Store::before(State& s, const CellName& name, NumberTerm object, NumberTerm index,

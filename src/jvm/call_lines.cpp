@@ -51,7 +51,7 @@ class Writer {
 
   /// A list of answers that is no mock's.
   [[nodiscard]] bool is_of_unknown_method(syntax::ClassId of) const {
-    if (!semantics::is_list_of_answers(program_, of)) return false;
+    if (!program_[of].is_stream) return false;
     const auto name = names_.classes.find(program_[of].name);
     return name == names_.classes.end() ||
            std::ranges::none_of(names_.stubs, [&](const JavaNames::Stub& s) {

@@ -53,7 +53,7 @@ void become_entry(syntax::Program& program, syntax::Method made, const std::stri
   made.body = graft(program, body, program[made.body].where);
   const auto in = std::ranges::find(program.classes, program.entry_class, &syntax::Class::name);
   in->methods.emplace_back(program.methods.size());
-  ++program.entry_calls;
+  made.role = syntax::Method::Role::wrapper;
   program.entry_method = made.name;
   program.methods.push_back(std::move(made));
 }

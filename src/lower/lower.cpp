@@ -10,6 +10,7 @@
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
+#include "attributes.hpp"
 #include "contracts/initialised.hpp"
 #include "jobs.hpp"
 #include "world.hpp"
@@ -178,8 +179,8 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   const Source source = program.source;
   auto checked = syntax::check_types(std::move(program));
   if (!checked) return Failure{no_javalite(checked.error(), source)};
-  return Lowered{std::move(checked).value(), world.remarks.take_unsupported(), printing,
-                 std::move(names)};
+  return Lowered{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
+                 printing, std::move(names)};
 }
 
 }  // namespace

@@ -112,6 +112,7 @@ void World::note(const MethodPlace& place) {
 }
 
 void World::finish() {
+  program.stack = stack_;
   shared.finish();
   arrays.finish();
   object_methods.add_array_like();
@@ -141,7 +142,6 @@ JavaNames World::java_names() {
   names.are_collections_built = kept.are_collections_built();
   names.lambda_classes = lambda_inputs.classes();
   names.reached = reached_;
-  names.stack = stack_;
   remarks.trust(assumptions::Trust::jvm);
   const auto simple = [](const std::string& name) {
     return name.substr(name.find_last_of("/$") + 1);

@@ -83,7 +83,7 @@ struct World {
 
   bool is_judged_, is_first_;
   std::set<const classfile::Method*> reached_{};
-  std::uint32_t stack_ = JavaNames().stack;
+  std::uint32_t stack_ = 10'000;  // calls that a JVM's stack surely has room for
 };
 
 }  // namespace heapsum::lower

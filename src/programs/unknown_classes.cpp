@@ -37,7 +37,7 @@ std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
   for (const syntax::Parameter& p : program[program.entry].parameters) add(p.type);
   for (const syntax::Class& c : program.classes) {
     const bool is_receiver = program.has_this() && c.name == program.entry_class;
-    if (is_receiver || !program.by_contract.empty() || c.name.ends_with('?')) add_below(c);
+    if (is_receiver || !program.by_contract.empty() || c.is_stream) add_below(c);
     for (const syntax::Field& f : c.of_class)
       if (const auto member = names.fields.find({c.name, f.name});
           member != names.fields.end() && !classfile::is_of_the_runtime(member->second.owner))
@@ -45,7 +45,7 @@ std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
   }
   for (std::size_t i = 0; i < waiting.size(); ++i)
     for (const syntax::Field& f : waiting[i]->fields)
-      if (!f.name.ends_with('!')) add(f.type);
+      if (!f.is_ghost) add(f.type);
   return all;
 }
 

@@ -32,7 +32,6 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   auto bounds = bounds_of(settings, target.program);
   if (!bounds) return Failure{bounds.error()};
   semantics::Bounds all = std::move(bounds).value();
-  if (target.java) all.stack = std::max(target.java->stack, settings.limits.unwind.value_or(0));
   all.forces_closed_rounds = target.purpose == programs::Purpose::judge;
   Task task{target, settings, std::move(all),
             deadline_of(settings.budget.timeout_seconds, Clock::now() - target.took)};

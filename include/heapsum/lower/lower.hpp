@@ -103,7 +103,6 @@ struct JavaNames {
   std::map<std::string, LambdaClass> lambda_classes{};  // by internal name
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
-  std::uint32_t stack = 10'000;                  // calls that a JVM's stack surely has room for
 };
 
 struct Lowered {

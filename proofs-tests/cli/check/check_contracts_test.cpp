@@ -159,7 +159,7 @@ TEST(Contracts, WhatIsWrongWithThemIsSaidAtItsPlace) {
       {"(ensures (m2 = 1))", ":4:11: error: "},
       {"(ensures ((this @ m x) = x))", ":4:19: error: 'm' may change something"},
       {"(promises true)", ":4:"},
-      {"(requires (old (x = null)))", ":4:11: error: 'old' is of the state at entry"},
+      {"(requires (old (x = null)))", ":4:11: error: 'old' refers to the state at entry"},
   };
   for (const auto& [contract, says] : kWrong) {
     const ScratchFile file(with(contract, "x"));

@@ -81,12 +81,12 @@ TEST(AssumeStatic, ComplaintsSayWhatIsWrong) {
       << unclear;
   EXPECT_NE(unclear.find("hint: call the parameter self or a or b"), std::string::npos) << unclear;
   const std::string none = complaint("Says.about-double");
-  EXPECT_NE(none.find("asks for [double d], and nothing that is left of receiver and arguments of "
+  EXPECT_NE(none.find("asks for [double d], but neither the receiver nor a remaining argument of "
                       "Node.seen fits"),
             std::string::npos)
       << none;
   for (const char* method : {"Says.about-nothing", "Says.about-number"})
-    EXPECT_NE(complaint(method).find("is no method that could be assumed"), std::string::npos);
+    EXPECT_NE(complaint(method).find("cannot be assumed"), std::string::npos);
 }
 
 TEST(AssumeStatic, WhatIsBelowFitsAndJustTheTypeIsNearer) {

@@ -115,7 +115,8 @@ TEST(StackOfJava, IsAsDeepAsThatOfAVirtualMachine) {
   EXPECT_EQ(ends.out.rfind("9000\n", 0), 0U) << ends.out << ends.err;
   const ToolRun endless = run("return f(n + 1) + 1;");
   EXPECT_EQ(endless.exit_code, 0) << endless.err;
-  EXPECT_NE(endless.out.find("10000 calls at a time cut 1 path"), std::string::npos) << endless.out;
+  EXPECT_NE(endless.out.find("the stack limit of 10000 calls cut 1 path"), std::string::npos)
+      << endless.out;
   EXPECT_NE(endless.out.find("StackOverflowError"), std::string::npos) << endless.out;
 }
 

@@ -63,8 +63,7 @@ semantics::InputHeap as_input(const syntax::Program& program, semantics::InputHe
   for (auto& object : heap.objects)
     for (std::size_t f = 0; f < object.fields.size(); ++f) {
       const syntax::Field& field = syntax::field(program, object.of, syntax::FieldSlot(f));
-      if (semantics::is_for_books(program, field))
-        object.fields[f] = semantics::default_input(field.type.resolved);
+      if (field.is_ghost) object.fields[f] = semantics::default_input(field.type.resolved);
     }
   return heap;
 }

@@ -6,7 +6,6 @@
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/operators.hpp>
-#include <heapsum/syntax/origin.hpp>
 
 #include "recursion.hpp"
 
@@ -133,7 +132,7 @@ bool is_allowed(const syntax::Program& program, ExprId at) {
 }
 
 bool can_fail(const syntax::Program& program) {
-  return !sites(program).empty() || (syntax::is_lowered(program) && recurses(program)) ||
+  return !sites(program).empty() || (program.is_from_class_files() && recurses(program)) ||
          std::ranges::any_of(program.exprs, [](const syntax::Expr& e) {
            return std::holds_alternative<syntax::Assume>(e.node) ||
                   std::holds_alternative<syntax::Unsupported>(e.node);

@@ -65,7 +65,7 @@ class Reading {
       const FieldSlot slot(f);
       if (!syntax::has_slot(program_, before.of, slot)) continue;
       if (!syntax::is_array(program_, before.of) &&
-          semantics::is_for_books(program_, syntax::field(program_, before.of, slot)))
+          syntax::field(program_, before.of, slot).is_ghost)
         continue;
       if (is_same(before.fields[f], after.fields[f]) || is_of_the_runtime(before.of, slot))
         continue;

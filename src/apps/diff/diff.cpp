@@ -88,7 +88,7 @@ class Diff {
     std::vector<std::string> list = task::reasons(left_task_, as_run);
     if (result.at_the_edge > 0)
       list.push_back(fmt::format(
-          "where a bound binds, {} of a lazier policy had no partner to compare with",
+          "{} could not be compared, because the policies differ at a bound",
           result.at_the_edge == 1 ? "1 state" : fmt::format("{} states", result.at_the_edge)));
     if (result.too_many > 0)
       list.push_back(fmt::format(
@@ -96,7 +96,7 @@ class Diff {
           result.too_many == 1 ? "1 state" : fmt::format("{} states", result.too_many)));
     if (result.open > 0)
       list.push_back(fmt::format(
-          "{} rest on a question that the solver could not answer",
+          "{} rest on a query that the solver could not decide",
           result.open == 1 ? "1 pair of states" : fmt::format("{} pairs of states", result.open)));
     return list;
   }

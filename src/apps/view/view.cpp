@@ -11,7 +11,6 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
-#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "lines.hpp"
@@ -83,7 +82,7 @@ std::vector<report::PageSource> sources(const programs::Target& target) {
   const syntax::Program& program = target.program;
   const std::uint32_t begin = program[program[program.entry].body].where.begin;
   const std::string at = program.source.file_at(begin);
-  if (!syntax::is_lowered(program)) {
+  if (!program.is_from_class_files()) {
     const Span home = program.source.files()[program.source.file_index(begin)].where;
     return {{at.empty() ? target.file : at, at, std::string(program.source.text_of(home))}};
   }

@@ -102,7 +102,7 @@ const std::string& Stubs::make_stub(const Klass& k) {
     if (!m->type->returns) continue;
     const auto overloads = std::ranges::count(stub.answers, a.method, &JavaNames::Answer::method);
     a.field = overloads == 1 ? a.method : fmt::format("{}{}", a.method, overloads);
-    // Clauses ask a mock many times: its list is one that no bound cuts (semantics/unknown.hpp).
+    // Clauses ask a mock many times: its list is a stream, which no bound cuts.
     a.list = fmt::format("{}-{}{}", stub.name, a.field, a.mock.empty() ? "" : "?");
     hierarchy_.add(answer_list(*k.file, a.list, *m->type->returns));
     classes_.reach(a.list).as.never_as.emplace_back(syntax::kObject);

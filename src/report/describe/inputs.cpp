@@ -4,7 +4,6 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/unknown.hpp>
-#include <heapsum/syntax/origin.hpp>
 
 #include <algorithm>
 #include <cmath>
@@ -249,16 +248,15 @@ HeapLiteral describe(const syntax::Program& program, const InputHeap& input) {
     const syntax::Class& of = program[object.of];
     HeapLiteral::Object named{.of = of.name, .fields = {}};
     for (std::size_t f = 0; f < object.fields.size(); ++f)
-      if (const syntax::FieldSlot slot(f);
-          syntax::has_slot(program, object.of, slot) &&
-          !semantics::is_for_books(program, syntax::field(program, object.of, slot)))
+      if (const syntax::FieldSlot slot(f); syntax::has_slot(program, object.of, slot) &&
+                                           !syntax::field(program, object.of, slot).is_ghost)
         named.fields.emplace_back(
             syntax::field_name(program, object.of, slot),
             to_literal(program, object.fields[f],
                        syntax::field(program, object.of, slot).type.resolved));
     if (of.kind == syntax::Class::Kind::statics) {
       // Of a lowered program they are many, and those that are not named are as these.
-      if (syntax::is_lowered(program)) std::erase_if(named.fields, is_default);
+      if (program.is_from_class_files()) std::erase_if(named.fields, is_default);
       literal.statics = std::move(named.fields);
     } else {
       literal.objects.push_back(std::move(named));

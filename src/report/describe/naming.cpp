@@ -97,8 +97,8 @@ std::string Naming::path(const AccessPathPtr& p) const {
 /// A call of a method that answers anything, from which a list of such answers is made.
 std::optional<Naming::PathText> Naming::call(const semantics::AccessPath& p) const {
   const syntax::Type type = syntax::field(program_, p.owner, p.field).type.resolved;
-  const bool is_call = type.is_reference() && semantics::is_list_of_answers(program_, type.of);
-  const bool is_answer = semantics::is_list_of_answers(program_, p.owner);
+  const bool is_call = type.is_reference() && program_[type.of].is_stream;
+  const bool is_answer = program_[p.owner].is_stream;
   if (!is_call && !is_answer) return {};
   if (p.base->statics)
     return PathText{method_of_answers(syntax::field_name(program_, p.owner, p.field)),

@@ -8,7 +8,6 @@
 #include <heapsum/semantics/breadth_first.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/unknown.hpp>
-#include <heapsum/syntax/origin.hpp>
 #include <heapsum/syntax/print.hpp>
 
 namespace heapsum::report {
@@ -64,7 +63,8 @@ class Painter {
     for (std::size_t f = 0; f < declared.size(); ++f) {
       picture_.statics.push_back(
           field(declared[f].name, shape(declared[f].type), holder.fields[f]));
-      picture_.statics.back().is_blank = syntax::is_lowered(program_) && is_blank(holder.fields[f]);
+      picture_.statics.back().is_blank =
+          program_.is_from_class_files() && is_blank(holder.fields[f]);
     }
   }
 
@@ -95,8 +95,7 @@ class Painter {
   /// One of the classes that the object may be of has the field, and it is not for the machine's own books.
   [[nodiscard]] bool has_field(Location l, std::size_t f) const {
     const semantics::FieldSlot slot(f);
-    if (semantics::is_for_books(program_, syntax::field(program_, config_.heap[l].of, slot)))
-      return false;
+    if (syntax::field(program_, config_.heap[l].of, slot).is_ghost) return false;
     return std::ranges::any_of(naming_.classes(l), [&](syntax::ClassId of) {
       return syntax::has_slot(program_, of, semantics::FieldSlot(f));
     });

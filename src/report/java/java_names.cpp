@@ -40,7 +40,6 @@ bool is_temporary(std::string_view variable) {
 }
 
 JavaCall kind_of_call(std::string_view method) {
-  if (method.starts_with("init-")) return JavaCall::constructor;
   if (method.starts_with("initialise-")) return JavaCall::initialiser;
   if (method.starts_with("constant-for-")) return JavaCall::of_enum;
   if (method.starts_with("kept-in-") || method.starts_with("promised-to-be-"))

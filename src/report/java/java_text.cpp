@@ -11,7 +11,6 @@
 #include <heapsum/base/float_text.hpp>
 #include <heapsum/report/java_operators.hpp>
 #include <heapsum/syntax/operators.hpp>
-#include <heapsum/syntax/origin.hpp>
 
 #include "java_constant.hpp"
 #include "java_flow.hpp"
@@ -211,7 +210,8 @@ class JavaText {
     put(e.body.back(), least);
   }
   void node(ExprId, const Invoke& e, Level least) {
-    switch (kind_of_call(e.method)) {
+    const bool constructs = program_[e.target].role == syntax::Method::Role::constructor;
+    switch (constructs ? JavaCall::constructor : kind_of_call(e.method)) {
       case JavaCall::constructor: return constructor(e);
       case JavaCall::initialiser: return void(put("static { ... } of ").put(e.object, Level::any));
       case JavaCall::of_super: put("super"); break;
@@ -327,7 +327,7 @@ class JavaText {
 }  // namespace
 
 bool is_of_java(const Program& program, ExprId at) {
-  return syntax::is_lowered(program) && !program.source.file_at(program[at].where.begin).empty();
+  return program.is_from_class_files() && !program.source.file_at(program[at].where.begin).empty();
 }
 
 std::string java_text(const Program& program, ExprId at, std::size_t longest) {
