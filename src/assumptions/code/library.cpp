@@ -52,6 +52,10 @@ bool only_looks(const std::string& owner, const classfile::MethodRef& ref) {
   if (owner == classfile::kString)
     return !is_among(ref.name, "getChars transform describeConstable") &&
            ref.descriptor != "(II[BI)V";
+  const bool takes_values = std::ranges::all_of(ref.type->parameters, [](const auto& type) {
+    return !type.is_array() && (type.class_name.empty() || is_value_class(type.class_name));
+  });
+  if (is_value_class(owner) && owner != "java/lang/Class" && takes_values) return true;
   return is_in(owner, "java/lang/", "Object Enum Comparable CharSequence") ||
          (owner == "java/io/PrintStream" && ref.name.starts_with("print")) ||
          (owner == "java/lang/System" && ref.name == "identityHashCode") ||

@@ -111,7 +111,7 @@ void Constraints::looking_call(const At& at, const classfile::MethodDescriptor& 
   for (std::size_t n = 0; n < types.size(); ++n) {
     if (types[n].empty()) continue;
     graph.flow(node_of(at, n), seen_);
-    if (result == kObject) graph.flow(node_of(at, n), result_of(at));
+    if (result == kObject || result == types[n]) graph.flow(node_of(at, n), result_of(at));
   }
   if (result == kObject) graph.flow(from_library_, result_of(at));
   if (!result.empty()) give(at, Site::Kind::library, result);
