@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The client of driver/Driver.java: one JVM that compiles and runs many programs."""
+import re
+import shutil
+import subprocess
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from monitor import monitored
+from source import APP, Lines, Program, depth_of
+
+
+class JudgeError(Exception):
+    """The judge cannot do its work. This says nothing about heapsum."""
+
+
+@dataclass(frozen=True)
+class Fact:
+    owner: str
+    predicate: str
+    condition: str
+
+    def __str__(self) -> str:
+        return f"{self.predicate} of {self.owner}: {self.condition}"
+
+
+@dataclass(frozen=True)
+class Failure:
+    """An exception or a false clause that ended a call."""
+
+    owner: str  # the class and the method that were entered first, as the JVM names them
+    method: str
+    overloads: int  # how many non-private methods of the class have this name
+    thrown: str
+    origin: str  # program, library, initialiser or clause
+    lines: tuple[int, ...]  # in the checked file: the innermost line of the program, or the false clauses
+
+    def name(self) -> str:
+        """Returns the method's name without the numbers that javac gives to lambdas and anonymous classes."""
+        return re.sub(r"\$\d+", "$", f"{self.owner}.{self.method}")
+
+
+@dataclass
+class Observed:
+    """The failures and the broken facts of some sequences, each with the number of a sequence that shows it."""
+
+    failures: dict[Failure, int] = field(default_factory=dict)
+    broken: dict[Fact, int] = field(default_factory=dict)
+    unevaluated: set[Fact] = field(default_factory=set)
+    calls: int = 0
+
+
+def build_driver(classes: Path) -> None:
+    sources = sorted((Path(__file__).parent / "driver").glob("*.java"))
+    done = subprocess.run(["javac", "-J-XX:TieredStopAtLevel=1", "-Xlint:all", "-Werror", "-d", classes, *sources],
+                          capture_output=True, text=True)
+    if done.returncode != 0:
+        raise JudgeError(f"the driver does not compile:\n{done.stderr}")
+
+
+def write_sources(folder: Path, files: dict[str, Lines]) -> list[Path]:
+    for name, lines in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text("\n".join(lines) + "\n")
+    return [folder / name for name in files]
+
+
+def is_in_try(source: Lines, line: int) -> bool:
+    """Tells whether a handler may throw an exception of this line again. heapsum then reports the line of the handler."""
+    depth = depth_of(source[line - 1]) + 1
+    for text in reversed(source[:line]):
+        if depth_of(text) < depth:
+            depth = depth_of(text)
+            if re.match(r" *(try |synchronized \(.*\{$)", text):
+                return True
+    return False
+
+
+class Jvm:
+    """Works on one program at a time, in its own folder."""
+
+    def __init__(self, driver: Path, folder: Path) -> None:
+        self.folder = folder
+        self.classes = folder / "classes"
+        self._source: Lines = []
+        self._process = subprocess.Popen(
+            ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-OmitStackTraceInFastThrow", "-Xmx512m", "-Xss512k",
+             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", driver, "driver.Driver"],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+
+    def close(self) -> None:
+        self._process.kill()
+        self._process.communicate()
+
+    def _ask(self, command: str, *fields: object) -> list[list[str]]:
+        assert self._process.stdin and self._process.stdout
+        print(command, self.classes, *fields, sep="\t", file=self._process.stdin, flush=True)
+        replies = []
+        while (line := self._process.stdout.readline()) != "end\n":
+            if not line:
+                raise JudgeError(f"the driver ended during '{command}'")
+            replies.append(line.rstrip("\n").split("\t"))
+        return replies
+
+    def compile(self, program: Program) -> str:
+        """Makes the program the current one, and returns javac's errors."""
+        self._source = program.files[APP]
+        shutil.rmtree(self.folder, ignore_errors=True)
+        self.classes.mkdir(parents=True)
+        sources = write_sources(self.folder / "source", program.files)
+        if program.has_contracts:
+            sources = write_sources(self.folder / "monitored", {**program.files, APP: monitored(program.files[APP])})
+        return "\n".join(reply[1] for reply in self._ask("compile", program.release, *sources))
+
+    def subject(self, program: Program) -> Path:
+        """Returns the file that heapsum checks."""
+        return self.folder / "source" / APP if program.has_contracts else self.classes / APP.replace(".java", ".class")
+
+    def _observe(self, command: str, numbers: Sequence[int], facts: Sequence[Fact]) -> Observed:
+        seen = Observed()
+        for kind, *fields in self._ask(command, *numbers, *flattened(facts)):
+            if kind == "failure":
+                owner, method, overloads, thrown, origin, lines, sequence = fields
+                where = tuple(map(int, filter(None, lines.split(","))))
+                if origin != "clause":
+                    where = () if any(is_in_try(self._source, line) for line in where) else where[:1]
+                seen.failures.setdefault(Failure(owner, method, int(overloads), thrown, origin, where), int(sequence))
+            elif kind == "broken":
+                seen.broken[Fact(*fields[:3])] = int(fields[3])
+            elif kind == "unevaluated":
+                seen.unevaluated.add(Fact(*fields[:3]))
+            else:
+                seen.calls = int(fields[0])
+        return seen
+
+    def search(self, seed: int, sequences: int, facts: Sequence[Fact]) -> Observed:
+        return self._observe("search", [seed, sequences], facts)
+
+    def replay(self, sequence: int, facts: Sequence[Fact]) -> Observed:
+        return self._observe("replay", [sequence], facts)
+
+    def minimise(self, sequence: int, facts: Sequence[Fact]) -> Lines:
+        return [reply[1] for reply in self._ask("minimise", sequence, *flattened(facts))]
+
+    def confirm(self) -> str:
+        """Runs p.Replay of the current program, and returns what it throws."""
+        return "".join(reply[1] for reply in self._ask("confirm"))
+
+
+def flattened(facts: Sequence[Fact]) -> list[str]:
+    return [part for fact in facts for part in (fact.owner, fact.predicate, fact.condition)]
