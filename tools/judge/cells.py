@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from holders import random_shape, value
-from leaves import Shape
+from holders import array, random_shape, value
+from leaves import PRIMITIVES, Shape
 from owners import Owner
 from routes import Scope, Value, route
 from source import Builder, Lines, block
@@ -97,7 +97,14 @@ def write(scope: Scope, root: Root, receiver: str, is_good: bool) -> Lines:
     return visit(scope, root, receiver, b.pick(places), b.chance(0.5), at) if places else []
 
 
+def touch(scope: Scope, shape: Shape, e: str) -> Lines:
+    """Reads or dereferences a value without asking more of it, which tests the facts about the holders above it."""
+    return [scope.b.fill(f"{shape.type} #n = #e;" if shape.is_primitive() else "#e.getClass();", e=e)]
+
+
 def observe(scope: Scope, root: Root, receiver: str, is_guarded: bool) -> Lines:
+    if not is_guarded and root.shape.inner and scope.b.chance(0.45 if root.base else 0.1):
+        return visit(scope, root, receiver, scope.b.pick(root.shape.chain()), False, touch)
     return visit(scope, root, receiver, root.shape.chain()[-1], is_guarded, lambda inner, leaf, e: failing_use(inner.b, leaf, e))
 
 
@@ -106,10 +113,15 @@ class Cell:
 
     def __init__(self, owner: Owner) -> None:
         self.owner, self.b = owner, owner.b
-        self.is_static = self.b.chance(0.45)
+        self.is_static = self.b.chance(0.4)
         self.shape = random_shape(self.b, 0.12)
+        if not self.is_static and self.b.chance(0.5):
+            # heapsum proves most about numbers and arrays that a field holds itself.
+            self.shape = self.b.pick(PRIMITIVES)
+            for _ in range(self.b.pick([0, 0, 1, 2])):
+                self.shape = array(self.b, self.shape)
         self.roots = [self._static_field() if self.is_static else self._instance_field()]
-        if self.b.chance(0.25):
+        if self.b.chance(0.3):
             self.roots.append(self._second_name())
 
     def _static_field(self) -> Root:
@@ -125,7 +137,7 @@ class Cell:
             cls.add(*block(f"private static {of} {name}()", [f"if ({name} == null) {name} = {initial};", f"return {name};"]))
             return Root(self.shape, f"{cls.name}.{name}()", is_private=True)
         home = b.declare("Holder", "private class", inside=cls) if kind == "holder" else cls
-        access, is_final = b.pick(["private ", "private ", "private ", "", "public "]), b.chance(0.55)
+        access, is_final = b.pick(["private ", "private ", "private ", "", "public "]), b.chance(0.7)
         declaration = f"{access}static {'final ' if is_final else ''}{of} {name}"
         if kind == "block":
             home.add(f"{declaration};")
@@ -233,7 +245,7 @@ class Cell:
         owner.offer("look", lambda scope, receiver: look(scope.direct(), receiver), self.is_static, 0)
         for _ in range(b.pick([0, 1, 1, 2])):
             owner.offer("see", self.observer, self.is_static, 0.04)
-        for kind in b.pick(["", "g", "b", "b", "b", "e", "e", "gb", "ge"]):
+        for kind in b.pick(["", "g", "b", "b", "b", "e", "e", "gb", "ge"] + ["", "", "g"] * (not self.is_static)):
             if kind == "e":
                 self.add_escape()
             else:

@@ -54,14 +54,14 @@ class Claims:
             return [Fact(one["class"], one["predicate"], one["condition"]) for one in self.report["assumptions"]["proved"]]
         return [Fact(owner, "invariant", one) for owner, conditions in self.report.get("kept", {}).items() for one in conditions]
 
-    def _verdicts(self, failure: Failure) -> list[str]:
-        """Returns the verdicts of the entries for the failing method. An entry has the simple name of a class."""
+    def _entries(self, failure: Failure) -> list[dict[str, Any]]:
+        """Returns the entries for the failing method. An entry has the simple name of a class."""
         owner = re.split(r"[.$]", failure.owner)[-1]
         name = owner if failure.method == "<init>" else failure.method
-        entries = [(one["entry"].split(".")[-2:], one["verdict"]) for one in self.methods()]
-        own = [verdict for entry, verdict in entries if entry in ([owner, name], [owner + "Stub", name])]
+        entries = [(one["entry"].split(".")[-2:], one) for one in self.methods()]
+        own = [one for entry, one in entries if entry in ([owner, name], [owner + "Stub", name])]
         # A method of an abstract class may be listed under a subclass. Generated names with a number are not reused.
-        inherited = [verdict for entry, verdict in entries if entry[-1] == name and name[-1].isdigit()]
+        inherited = [one for entry, one in entries if entry[-1] == name and name[-1].isdigit()]
         return own or (inherited if owner.startswith(("Front", "Source", "Base")) else [])
 
     def _is_listed(self, failure: Failure) -> bool:
@@ -79,12 +79,19 @@ class Claims:
             here = [one for one in here if one["kind"] in CLAUSE_KINDS[failure.thrown]]
         elif failure.origin == "program":
             here = [one for one in here if one["kind"] in (KINDS.get(failure.thrown), "uncaught exception")]
+        if failure.origin != "clause" and any(one["reasons"] for one in self._entries(failure)):
+            # heapsum lists no property for code that it did not get to, so the line must have this very one.
+            exact = (one["kind"] == KINDS.get(failure.thrown) and not one["where"]["text"].startswith("new ") for one in here)
+            if failure.origin == "library" or not any(exact):
+                return False
         return bool(here) and all(one["standing"] in ("pass", "not reached") for one in here)
 
     def _contradiction(self, failure: Failure) -> tuple[str, str] | None:
         if not re.match(r"p\.(?!Peer)", failure.owner):
             return None  # The method is in another file than the checked one.
-        verdicts = self._verdicts(failure)
+        if failure.method == "values":
+            return None  # javac wrote it. It fails only if the enum's initialiser does, and then all its methods do.
+        verdicts = [one["verdict"] for one in self._entries(failure)]
         is_checked = bool(verdicts) and len(verdicts) >= failure.overloads
         if not is_checked and self._is_listed(failure):
             return None

@@ -125,7 +125,7 @@ class Owner:
         if has_superclass:
             self._superclass()
         body = self.assignments
-        if has_state and b.chance(0.15):
+        if has_state and b.chance(0.2):
             body = self._early_exposure() + body if b.chance(0.7) else body + self._early_exposure()
         if body or self.parameters:
             self.cls.add(*block(f"{name}({signature(self.parameters)})", body))
@@ -136,12 +136,12 @@ class Owner:
             return
         if body and b.chance(0.6 if has_superclass else 0.2):
             self._other_constructor(has_superclass)
-        if b.chance(0.2):
+        if b.chance(0.3):
             self.cls.head += " implements Cloneable"
             after = self._act(self.writers, "twin") if self.writers and b.chance(0.3) else []
             self.cls.add(*block(f"{name} {b.fresh('copy')}() throws CloneNotSupportedException",
                                 [f"{name} twin = ({name}) super.clone();", *after, "return twin;"]))
-        if b.chance(0.2):
+        if b.chance(0.3):
             self._singleton()
         if self.writers and b.chance(0.1):
             child = b.declare("Special", "class", f" extends {name}", self.cls)

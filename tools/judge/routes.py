@@ -72,8 +72,9 @@ def conduit(scope: Scope, value: Value) -> str:
 def in_place(scope: Scope, body: Body) -> Lines:
     """Runs the body in a statement or a nested function that sees the same variables."""
     b = scope.b
-    kind = b.pick(["lambda", "anonymous", "callback", "finally", "catch", "swallow", "monitor", "loop", "switch", "resource", "later"])
-    name, lines = b.fresh("x"), body(scope)
+    kind = b.pick(["lambda", "anonymous", "callback", "finally", "catch", "swallow", "monitor", "loop", "loop",
+                   "switch", "resource", "later"])
+    name, lines = b.fresh("x"), body(replace(scope, detours=0.7) if kind == "loop" else scope)
     if kind == "lambda":
         return [*block(f"Runnable {name} = () ->", lines, "};"), f"{name}.run();"]
     if kind == "anonymous":
