@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A cell is one piece of state: a home, a chain of holders and a leaf, with methods that write it, let it escape and observe it."""
+"""A cell is one piece of state: a home, a chain of holders and a leaf, with methods that write, leak and observe it."""
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 

@@ -118,8 +118,8 @@ class Claims:
 
 
 class Heapsum:
-    def __init__(self, binary: Path) -> None:
-        self._command = [str(binary), "check", "--replay", "off", "-j", "1", "--report", "json"]
+    def __init__(self, binary: str) -> None:
+        self._command = [binary, "check", "--replay", "off", "-j", "1", "--report", "json"]
         # The first release cannot count work, so its results on a program that reaches the limit depend on the clock.
         counts_work = "--max-work" in subprocess.run([binary, "check", "--help"], capture_output=True, text=True).stdout
         self._command += ["--max-work", str(WORK)] if counts_work else ["--timeout", str(SECONDS_WITHOUT_COUNTED_WORK)]

@@ -72,11 +72,13 @@ def container(b: Builder, inner: Shape) -> Shape:
     one = 'Collections.<String, #T>singletonMap("a", #v)'
     mapping = Shape(
         "Map<String, #T>", bad=["new HashMap<String, #T>()"], present='#e.containsKey("a")',
-        makes=[b.pick([f"new HashMap<String, #T>({one})", f"new TreeMap<String, #T>({one})", 'Map.<String, #T>of("a", #v)', one])],
+        makes=[b.pick([f"new HashMap<String, #T>({one})", f"new TreeMap<String, #T>({one})",
+                       'Map.<String, #T>of("a", #v)', one])],
         reads=['#e.get("a")', "#e.values().iterator().next()"], damages=["#e.clear();", "#e.keySet().clear();"],
         stores=['#e.put("a", #v);', "#e.entrySet().iterator().next().setValue(#v);", '#e.replace("a", #v);'],
         copies=["new HashMap<String, #T>(#e)", "Collections.<String, #T>unmodifiableMap(#e)"],
-        views=[("Collection<#T>", "#e.values()"), ("Set<String>", "#e.keySet()"), ("Set<Map.Entry<String, #T>>", "#e.entrySet()")])
+        views=[("Collection<#T>", "#e.values()"), ("Set<String>", "#e.keySet()"),
+               ("Set<Map.Entry<String, #T>>", "#e.entrySet()")])
     optional = Shape("Optional<#T>", bad=["Optional.<#T>empty()"], makes=["Optional.<#T>ofNullable(#v)"],
                      present="#e.isPresent()", reads=["#e.get()", "#e.orElse(null)"])
     return typed(b.pick([
@@ -88,7 +90,8 @@ def container(b: Builder, inner: Shape) -> Shape:
         Shape("Deque<#T>", makes=[b.pick(["new ArrayDeque", "new LinkedList"]) + "<#T>(Collections.<#T>singletonList(#v))"],
               present="!#e.isEmpty()", reads=["#e.peek()", "#e.getFirst()", "#e.pop()"], stores=["#e.push(#v);"],
               damages=["#e.poll();"], views=[("Iterator<#T>", "#e.descendingIterator()")]),
-        Shape("Iterator<#T>", makes=["Collections.<#T>singletonList(#v).iterator()"], present="#e.hasNext()", reads=["#e.next()"]),
+        Shape("Iterator<#T>", makes=["Collections.<#T>singletonList(#v).iterator()"], present="#e.hasNext()",
+              reads=["#e.next()"]),
     ]), inner.boxed())
 
 

@@ -63,7 +63,8 @@ class Campaign:
             if not path.endswith("Replay.java"):
                 text += [f"-- {path}", *(f"{i:4} {line}" for i, line in enumerate(lines, 1) if not line.startswith("import "))]
         subject = APP if case.program.has_contracts else f"p/App.class (javac -source {case.program.release})"
-        text += [f"-- heapsum check {' '.join([*case.program.options, subject])}", "-- calls", *(f"     {one}" for one in case.calls)]
+        text += [f"-- heapsum check {' '.join([*case.program.options, subject])}", "-- calls",
+                 *(f"     {one}" for one in case.calls)]
         with self._lock:
             print(*text, sep="\n", flush=True)
         if self.options.keep:
@@ -107,7 +108,7 @@ def positive(text: str) -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--binary", type=Path, required=True, help="the heapsum to judge")
+    parser.add_argument("--binary", required=True, help="the heapsum to judge")
     parser.add_argument("--seed", type=int, default=1, help="the seed of the first program (1)")
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")

@@ -46,7 +46,8 @@ class Owner:
         if kind == "lambda":
             self.method(scope, "Runnable", stem, block("return () ->", lines, "};"), is_static)
         elif kind == "anonymous":
-            self.method(scope, "Runnable", stem, block("return new Runnable()", block("public void run()", lines), "};"), is_static)
+            members = block("public void run()", lines)
+            self.method(scope, "Runnable", stem, block("return new Runnable()", members, "};"), is_static)
         elif kind == "iterator":
             members = ["public boolean hasNext() { return true; }", "public Object next() { return null; }",
                        *block("public void remove()", lines)]
@@ -108,7 +109,8 @@ class Owner:
 
     def _singleton(self) -> None:
         b, one = self.b, self.b.fresh("ONE")
-        self.cls.add(f"private static {b.pick(['final ', ''])}{self.cls.name} {one} = new {self.cls.name}({', '.join(self.arguments)});")
+        made = f"new {self.cls.name}({', '.join(self.arguments)})"
+        self.cls.add(f"private static {b.pick(['final ', ''])}{self.cls.name} {one} = {made};")
         if self.writers and b.chance(0.6):
             self.cls.add(*block("static", self._act(self.writers, f"{self.cls.name}.{one}")))
         if b.chance(0.8):
@@ -145,4 +147,5 @@ class Owner:
             self._singleton()
         if self.writers and b.chance(0.1):
             child = b.declare("Special", "class", f" extends {name}", self.cls)
-            child.add(*block(f"{simple(child.name)}()", [f"super({arguments});", f"{name} self = this;", *self._act(self.writers, "self")]))
+            body = [f"super({arguments});", f"{name} self = this;", *self._act(self.writers, "self")]
+            child.add(*block(f"{simple(child.name)}()", body))

@@ -81,7 +81,8 @@ def in_place(scope: Scope, body: Body) -> Lines:
         return block("new Object()", block(f"void {name}()", lines), f"}}.{name}();")
     if kind == "callback":
         base, head, result, call = b.pick([
-            ("Object", "String toString()", '""', "String.valueOf(#e);"), ("Object", "String toString()", '""', 'String #n = "" + #e;'),
+            ("Object", "String toString()", '""', "String.valueOf(#e);"),
+            ("Object", "String toString()", '""', 'String #n = "" + #e;'),
             ("Object", "int hashCode()", "0", "Objects.hashCode(#e);"),
             ("Object", f"boolean equals(Object {name}o)", "false", "Arrays.asList(1, 2).contains(#e);"),
             ("Exception", "Throwable fillInStackTrace()", "this", "#e.getClass();"),
@@ -152,7 +153,8 @@ def in_initialiser(scope: Scope, body: Body) -> Lines:
         lazy.add("static final int CONSTANT = 1;")
         lazy.add("static void load() { }")
         child = b.declare("Child", "private class", f" extends {lazy.name}", scope.home)
-        return [b.fill(b.pick(["#e.load();", "#e.load();", "new #e();", f"new {child.name}();", "int #n = #e.CONSTANT;"]), e=lazy.name)]
+        triggers = ["#e.load();", "#e.load();", "new #e();", f"new {child.name}();", "int #n = #e.CONSTANT;"]
+        return [b.fill(b.pick(triggers), e=lazy.name)]
     name = b.fresh("start")
     scope.home.add(*block(f"private static int {name}()", [*lines, "return 1;"]))
     face = b.declare("Early", "private interface", inside=scope.home)
@@ -176,7 +178,8 @@ def handed_over(scope: Scope, value: Value, use: Use) -> Lines:
         signal = b.declare("Signal", "class", " extends Exception")
         signal.add(f"final {of} load;")
         signal.add(*block(f"{simple(signal.name)}({of} load)", ["this.load = load;"]))
-        return [*block("try", [f"throw new {signal.name}({e});"]), *block(f"catch ({signal.name} {name})", use(scope, f"{name}.load"))]
+        return [*block("try", [f"throw new {signal.name}({e});"]),
+                *block(f"catch ({signal.name} {name})", use(scope, f"{name}.load"))]
     shelf = b.declare("Shelf")
     shelf.add(f"static {of} kept;")
     return [f"{shelf.name}.kept = {e};", *use(scope, f"{shelf.name}.kept")]

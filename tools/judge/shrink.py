@@ -33,7 +33,8 @@ def without_unused(program: Program, used: set[str]) -> Program:
                 declared, end = DECLARED.search(lines[at]), end_of_node(lines, at)
                 name = declared and (declared[1] or declared[2])
                 is_member = name and not name.startswith("x") and (declared and declared[1] or name[0].islower())
-                if name and is_member and name not in used and counts[name] == NUMBERED.findall(" ".join(lines[at:end])).count(name):
+                is_free = name and is_member and name not in used
+                if name and is_free and counts[name] == NUMBERED.findall(" ".join(lines[at:end])).count(name):
                     while kept[-1].lstrip().startswith("//@") and "invariant" not in kept[-1]:
                         kept.pop()
                     at = end
@@ -78,7 +79,8 @@ def shrink(program: Program, used: set[str], holds: Callable[[Program], bool]) -
         return current
 
     # Deleting statements leaves declarations unused, and some of those are needed to mislead heapsum.
-    for is_candidate in (str.strip, DECLARED.search):
+    sweeps: list[Callable[[str], object]] = [str.strip, DECLARED.search]
+    for is_candidate in sweeps:
         program = cleaned(program)
         for path in list(program.files):
             program = swept(program, path, is_candidate)

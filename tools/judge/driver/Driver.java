@@ -53,7 +53,8 @@ public final class Driver {
     switch (command) {
       case "compile" -> compile(classes, fields.get(0), fields.subList(1, fields.size()));
       case "search" -> search(Program.read(classes), Long.parseLong(fields.get(0)), Integer.parseInt(fields.get(1)), facts(fields, 2));
-      case "replay" -> report(replay(Program.read(classes), sequences.get(Integer.parseInt(fields.get(0))).steps, facts(fields, 1)), new HashSet<>());
+      case "replay" -> report(replay(Program.read(classes), sequences.get(Integer.parseInt(fields.get(0))).steps, facts(fields, 1)),
+          new HashSet<>());
       case "minimise" -> minimise(Program.read(classes), Integer.parseInt(fields.get(0)), facts(fields, 1));
       case "confirm" -> confirm(Program.read(classes));
       default -> throw new IllegalArgumentException("unknown command " + command);

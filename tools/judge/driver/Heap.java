@@ -70,8 +70,11 @@ final class Heap {
       else if (object instanceof Optional<?> optional) all.add(optional.orElse(null));
       else if (object instanceof AtomicReference<?> reference) all.add(reference.get());
       else if (object instanceof Throwable thrown) all.add(thrown.getCause());
-      else if (object instanceof StringBuilder || object instanceof AtomicInteger || object instanceof BitSet) all.add(new Content(object.toString()));
-      else if (object.getClass().isArray()) for (int i = 0; i < Array.getLength(object); i++) all.add(new Content(Array.get(object, i)));
+      else if (object instanceof StringBuilder || object instanceof AtomicInteger || object instanceof BitSet) {
+        all.add(new Content(object.toString()));
+      } else if (object.getClass().isArray()) {
+        for (int i = 0; i < Array.getLength(object); i++) all.add(new Content(Array.get(object, i)));
+      }
     } catch (ConcurrentModificationException e) {
       all.add(new Content("stale view"));
     }

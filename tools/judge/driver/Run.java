@@ -55,7 +55,8 @@ final class Run {
     for (int i = 0; i < types.length; i++) types[i] = load(types[i]);
     Object[] arguments = Arrays.copyOfRange(inputs, inputs.length - types.length, inputs.length);
     if (!Arrays.stream(arguments).allMatch(one -> Values.isUsual(one, 4))) throw new IllegalArgumentException();
-    Executable found = member instanceof Method ? owner.getDeclaredMethod(member.getName(), types) : owner.getDeclaredConstructor(types);
+    Executable found = member instanceof Method ? owner.getDeclaredMethod(member.getName(), types)
+        : owner.getDeclaredConstructor(types);
     found.setAccessible(true);
     calls++;
     if (found instanceof Constructor<?> constructor) return constructor.newInstance(arguments);
@@ -94,7 +95,8 @@ final class Run {
   private void record(Step step, Throwable thrown) {
     if (thrown instanceof Clauses.Outside || thrown instanceof VirtualMachineError) {
       // heapsum trusts that nobody goes on after these. A refused outermost call has changed nothing.
-      isOver = thrown instanceof VirtualMachineError || framesOf(thrown).stream().map(StackTraceElement::getMethodName).distinct().count() > 1;
+      isOver = thrown instanceof VirtualMachineError
+          || framesOf(thrown).stream().map(StackTraceElement::getMethodName).distinct().count() > 1;
       return;
     }
     List<StackTraceElement> frames = framesOf(thrown);
@@ -117,7 +119,8 @@ final class Run {
     StackTraceElement entry = frames.get(frames.size() - 1);
     // javac gives a public class a bridge to each public method that it inherits from a package-private one.
     if (frames.size() > 1 && frames.get(frames.size() - 2).getMethodName().equals(entry.getMethodName())
-        && !entry.getMethodName().equals("<init>") && overloads(entry.getClassName(), entry.getMethodName()) == 0) entry = frames.get(frames.size() - 2);
+        && !entry.getMethodName().equals("<init>")
+        && overloads(entry.getClassName(), entry.getMethodName()) == 0) entry = frames.get(frames.size() - 2);
     StackTraceElement site = frames.get(0);
     String origin = thrown instanceof LinkageError ? "initialiser" : site.equals(thrown.getStackTrace()[0]) ? "program" : "library";
     boolean hasLines = !origin.equals("initialiser") && frames.stream().allMatch(one -> "App.java".equals(one.getFileName()));

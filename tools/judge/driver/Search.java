@@ -167,7 +167,8 @@ final class Search {
     if (raw.isArray()) return array(raw.getComponentType(), depth);
     if (!Values.implementations(raw).isEmpty()) return collection(Ty.of(pick(Values.implementations(raw)), arguments), depth);
     if (raw == Optional.class) {
-      return wrap(Ty.of(raw, arguments), "Optional.<" + arguments[0] + ">ofNullable(%0)", depth, (in, values) -> Optional.ofNullable(values[0]));
+      return wrap(Ty.of(raw, arguments), "Optional.<" + arguments[0] + ">ofNullable(%0)", depth,
+          (in, values) -> Optional.ofNullable(values[0]));
     }
     if (raw == AtomicReference.class) {
       Ty type = Ty.of(raw, arguments);
@@ -222,7 +223,8 @@ final class Search {
       if (member instanceof Method method) {
         boolean needsItself = Catalog.needsReceiver(member) && wanted.raw() != Object.class
             && wanted.raw().isAssignableFrom(member.getDeclaringClass());
-        if (!needsItself && Ty.resolve(method.getGenericReturnType(), Map.of()).isAssignableTo(wanted)) sources.add(() -> call(member, depth));
+        if (!needsItself && Ty.resolve(method.getGenericReturnType(), Map.of()).isAssignableTo(wanted))
+          sources.add(() -> call(member, depth));
         continue;
       }
       Ty made = Ty.filled(member.getDeclaringClass(), wanted.arguments().isEmpty() ? Ty.OBJECT : wanted.arguments().get(0).bound());
