@@ -55,11 +55,13 @@ class Claims:
         return [Fact(owner, "invariant", one) for owner, conditions in self.report.get("kept", {}).items() for one in conditions]
 
     def _entries(self, failure: Failure) -> list[dict[str, Any]]:
-        """Returns the entries for the failing method. An entry has the simple name of a class."""
+        """Returns the entries for the failing method. An entry has the simple or the nested name of a class."""
         owner = re.split(r"[.$]", failure.owner)[-1]
         name = owner if failure.method == "<init>" else failure.method
         entries = [(one["entry"].split(".")[-2:], one) for one in self.methods()]
-        own = [one for entry, one in entries if entry in ([owner, name], [owner + "Stub", name])]
+        nested = failure.owner.removeprefix("p.")
+        labels = {owner, owner + "Stub", nested, nested.replace("$", "-")}
+        own = [one for entry, one in entries if entry[0] in labels and entry[-1] == name]
         # A method of an abstract class may be listed under a subclass. Generated names with a number are not reused.
         inherited = [one for entry, one in entries if entry[-1] == name and name[-1].isdigit()]
         return own or (inherited if owner.startswith(("Front", "Source", "Base")) else [])

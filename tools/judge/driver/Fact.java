@@ -2,6 +2,7 @@
 package driver;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,26 @@ record Fact(String owner, String predicate, String condition) {
       List<Object> now = Heap.reach(Collections.singletonList(field.getType().isPrimitive() ? new Heap.Content(value) : value));
       return Heap.areSame(snapshots.computeIfAbsent(this, unused -> now), now);
     }
+    // The report does not state the checks that such a field has passed. They last only if it does not change.
+    if (predicate.equals("constructed")) return isUnchanged(type.getDeclaredField(condition), objects, snapshots);
     Condition parsed = Condition.parse(condition);
     if (predicate.equals("static-invariant")) return !Heap.isInitialised(type) || parsed.holds(Condition.fields(type, null));
     if (!predicate.equals("invariant")) throw new IllegalArgumentException("unknown predicate");
     return !Heap.isInitialised(type)
         || objects.stream().filter(type::isInstance).allMatch(one -> parsed.holds(Condition.fields(type, one)));
+  }
+
+  /** Tells whether the field of each object has the value that it was first seen with. The snapshot has such pairs. */
+  private boolean isUnchanged(Field field, List<Object> objects, Map<Fact, List<Object>> snapshots) {
+    List<Object> pairs = snapshots.computeIfAbsent(this, unused -> new ArrayList<>());
+    for (Object object : objects.stream().filter(field.getDeclaringClass()::isInstance).toList()) {
+      int at = 0;
+      while (at < pairs.size() && pairs.get(at) != object) at += 2;
+      Object now = Heap.read(field, object);
+      if (at == pairs.size()) Collections.addAll(pairs, object, now);
+      if (field.getType().isPrimitive() ? !now.equals(pairs.get(at + 1)) : now != pairs.get(at + 1)) return false;
+    }
+    return true;
   }
 
   @Override
