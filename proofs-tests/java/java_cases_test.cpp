@@ -32,6 +32,10 @@ TEST_P(Cases, HaveTheirRightAnswers) {
 INSTANTIATE_TEST_SUITE_P(Java, Cases, ::testing::ValuesIn(java_sources("proofs-tests/java/cases")),
                          name_of_file);
 
+INSTANTIATE_TEST_SUITE_P(Assumptions, Cases,
+                         ::testing::ValuesIn(java_sources("proofs-tests/java/assumptions")),
+                         name_of_file);
+
 INSTANTIATE_TEST_SUITE_P(Inputs, Cases,
                          ::testing::ValuesIn(java_sources("proofs-tests/java/inputs")),
                          name_of_file);

@@ -6,37 +6,9 @@
 #include <fmt/format.h>
 
 #include "fields/field_facts.hpp"
-#include "held/facts.hpp"
-#include "statics.hpp"
+#include "parts.hpp"
 
 namespace heapsum::assumptions {
-
-struct Facts::Parts {
-  Parts(classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry)
-      : code(path, seeds, entry), escape(code), statics(code, escape) {}
-
-  FieldPlace place(const FieldName& name) {
-    return {&code.hierarchy().find(name.owner), name.field};
-  }
-  [[nodiscard]] std::optional<At> at(const classfile::Method& method, classfile::Pc pc) const {
-    const OwnMethod* m = code.method(&method);
-    return m == nullptr ? std::nullopt : std::optional(At{m, method.code->index_of(pc)});
-  }
-  [[nodiscard]] const OwnLambda* lambda(SiteId id) const {
-    const Site& site = escape.site(id);
-    if (site.kind != Site::Kind::lambda) return nullptr;
-    return &*std::ranges::find(code.lambdas(), &site.at.instruction(),
-                               [](const OwnLambda& l) { return &l.at.instruction(); });
-  }
-
-  OwnCode code;
-  Escape escape;
-  Statics statics;
-  std::map<const classfile::Field*, FieldFacts> fields{};
-  std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
-  std::map<std::string, held::Nest> nests{};
-  std::optional<std::set<std::string>> shared_classes{};
-};
 
 namespace {
 
@@ -162,66 +134,6 @@ std::vector<Lambda> Facts::lasting_lambdas() {
     if (const OwnLambda* lambda = parts_->lambda(id);
         lambda != nullptr && parts_->escape.may_be_input(id))
       all.push_back(described(*lambda));
-  return all;
-}
-
-std::vector<HiddenEntry> Facts::hidden_entries() {
-  OwnCode& code = parts_->code;
-  std::map<std::size_t, HiddenEntry> found;
-  const auto add = [&](const OwnMethod* m, bool has_captures) {
-    found.try_emplace(m->id, HiddenEntry{m->place.owner->name, m->place.method, has_captures});
-  };
-  for (SiteId id = 0; id < parts_->escape.size(); ++id) {
-    if (!parts_->escape.is_own(id) || !parts_->escape.is_returned(id)) continue;
-    if (const OwnLambda* lambda = parts_->lambda(id)) {
-      const std::size_t receivers = lambda->call == classfile::Opcode::invokestatic ? 0 : 1;
-      for (const OwnMethod* body : code.callees(*lambda->target, lambda->call).own)
-        if (!body->is_root) add(body, lambda->at.operands().size() > receivers);
-      continue;
-    }
-    for (const Klass* k : code.hierarchy().above_of(parts_->escape.site(id).type)) {
-      if (!code.is_own(k->name) || code.is_nameable(*k)) continue;
-      const bool has_captures = std::ranges::any_of(
-          k->file->fields, [](const auto& f) { return f.name.starts_with("val$"); });
-      for (const classfile::Method& declared : k->file->methods) {
-        const OwnMethod* m = code.method(&declared);
-        if (m == nullptr || declared.flags.is_synthetic() || declared.flags.is_private() ||
-            declared.name.starts_with('<'))
-          continue;
-        const auto is_bridge = [](const At& call) {
-          return call.in->is_root && call.in->place.method->flags.is_bridge();
-        };
-        if (m->is_root || std::ranges::any_of(code.calls(*m), is_bridge)) add(m, has_captures);
-      }
-    }
-  }
-  std::vector<HiddenEntry> all;
-  for (auto& [id, entry] : found) all.push_back(std::move(entry));
-  return all;
-}
-
-std::set<std::string> Facts::assigned_from_outside(const std::string& of) {
-  OwnCode& code = parts_->code;
-  const auto is_inside = [&](const At& at) {
-    return at.op() != classfile::Opcode::invokedynamic && at.in->place.owner->name == of &&
-           !at.operands().empty() && at.is_on_this();
-  };
-  std::set<const OwnMethod*> outside;
-  for (std::optional<std::size_t> known; known != outside.size();) {
-    known = outside.size();
-    for (const OwnMethod& m : code.methods())
-      if (m.place.owner->name == of && m.place.method->flags.is_private() &&
-          m.place.method->name != "<init>" && std::ranges::any_of(code.calls(m), [&](const At& at) {
-            return !is_inside(at) || outside.contains(at.in);
-          }))
-        outside.insert(&m);
-  }
-  std::set<std::string> all;
-  for (const classfile::Field& f : code.hierarchy().find(of).file->fields)
-    if (!code.is_own(of) || std::ranges::any_of(code.stores(&f), [&](const At& at) {
-          return !is_inside(at) || outside.contains(at.in);
-        }))
-      all.emplace(f.name);
   return all;
 }
 

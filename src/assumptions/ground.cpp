@@ -18,7 +18,7 @@ Wording wording_of(Trust trust) {
   switch (trust) {
     case Trust::jvm:
       return {"jvm", "one thread runs, memory does not run out, and there is one NaN"};
-    case Trust::closed_world: return {"closed-world", "no unknown class extends or implements {}"};
+    case Trust::closed_world: return {"closed-world", "the input has no unknown subtype of {}"};
     case Trust::no_reflection:
       return {"no-reflection", "only its own code creates and changes objects of {}"};
     case Trust::direct_writes:

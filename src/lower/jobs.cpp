@@ -82,6 +82,13 @@ std::optional<std::string> ill_typed(World& world, const MethodPlace& place) {
   return render(*wrong);
 }
 
+/// The model of Object.equals knows no stand-ins; its bytecode is lowered with them.
+bool compares_shared_objects(World& world, const MethodPlace& place) {
+  return place.owner->name == kObject && place.method->name == "equals" && place.method->code &&
+         world.entry.has_input() &&
+         !world.assumed.shared_at(place.owner->name, *place.method, 0).empty();
+}
+
 void lower_left_out(World& world, const Job& job) {
   end_at(world, job, fmt::format("{}, for which --timeout left no time", java_name(job.place)));
 }
@@ -100,7 +107,8 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     else if (const CalleeContract* contract = contract_of(world, job->place);
              contract != nullptr && !job->is_own)
       lower_contract(world, *job, *contract);
-    else if (const auto text = text_of(job->place.owner->name, m.name, m.descriptor))
+    else if (const auto text = text_of(job->place.owner->name, m.name, m.descriptor);
+             text && !compares_shared_objects(world, job->place))
       lower_model(world, *job, *text);
     else if (const auto answers = world.stubs.text(job->place))
       lower_model(world, *job, *answers);

@@ -82,6 +82,7 @@ std::string refused(const syntax::Refusal& wrong) {
 JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of) {
   JavaNames names = world.java_names();
   names.entry_owner = of;
+  names.entry_declared_in = entry.owner->name;
   names.entry_method = entry.method->name;
   names.entry_descriptor = entry.method->descriptor;
   names.entry_is_static = entry.method->flags.is_static() || entry.method->name == "<init>";

@@ -84,6 +84,23 @@ std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
   return all;
 }
 
+std::vector<JavaSubject::Hidden> JavaSubject::inheriting(const lower::JavaNames& entry) {
+  std::vector<Hidden> all;
+  const auto file = classes_.find(entry.entry_owner);
+  if (!wanted_.all_classes || entry.entry_is_static || has_contracts() || !file ||
+      file.value() == nullptr)
+    return all;
+  for (const classfile::Method& m : file.value()->methods) {
+    if (m.name != entry.entry_method || m.descriptor != entry.entry_descriptor) continue;
+    for (const std::string& sub : facts().other_receivers(entry.entry_owner, m)) {
+      const auto is_captured = [](const classfile::Field& f) { return f.name.starts_with("val$"); };
+      all.push_back({sub, entry.entry_method + entry.entry_descriptor,
+                     std::ranges::any_of(classes_.find(sub).value()->fields, is_captured)});
+    }
+  }
+  return all;
+}
+
 std::vector<std::string> JavaSubject::methods_beyond(
     const std::set<const classfile::Method*>& reached) {
   std::vector<std::string> all;

@@ -44,6 +44,18 @@ void add_entries(std::vector<EntryOf>& all, Targets& targets) {
       targets.left_out.push_back(without_object(classfile::java_name(java.name()), m.entry));
 }
 
+void add_hidden(const std::vector<JavaSubject::Hidden>& methods, std::vector<EntryOf>& all,
+                Targets& targets) {
+  for (const JavaSubject::Hidden& m : methods)
+    if (m.has_captures)
+      targets.left_out.push_back(
+          {fmt::format("{}.{}", classfile::java_name(m.owner),
+                       m.entry.substr(0, m.entry.find('('))),
+           "callers can reach it, but the local variables that its object captures are not known"});
+    else
+      all.push_back({m.owner, m.entry});
+}
+
 /// A program with unknown values starts in its main, and nowhere else.
 std::vector<EntryOf> entries_of(Targets& targets, bool all_classes) {
   JavaSubject& java = *targets.java;
@@ -56,14 +68,7 @@ std::vector<EntryOf> entries_of(Targets& targets, bool all_classes) {
     if (other != classes.front()) add_entries(all, targets);
   }
   java.turn_to_class(classes.front());
-  for (const JavaSubject::Hidden& m : java.hidden_methods())
-    if (m.has_captures)
-      targets.left_out.push_back({fmt::format("{}.{}", classfile::java_name(m.owner),
-                                              m.entry.substr(0, m.entry.find('('))),
-                                  "callers reach it through a returned object, and the local "
-                                  "variables that it captures are not known"});
-    else
-      all.push_back({m.owner, m.entry});
+  add_hidden(java.hidden_methods(), all, targets);
   return all;
 }
 
@@ -95,12 +100,14 @@ Result<Targets, std::string> java_targets(const Wanted& wanted, const std::strin
   const std::string first = targets.java->name();
   std::vector<EntryOf> entries{{first, wanted.entry}};
   if (wanted.entry.empty()) entries = entries_of(targets, wanted.all_classes && of_class.empty());
-  for (const auto& [of, entry] : entries) {
+  for (std::size_t n = 0; n < entries.size(); ++n) {
+    const auto [of, entry] = entries[n];
     targets.java->turn_to_class(of);
     auto lowered =
         targets.java->lowered(entry, wanted.entry.empty() ? Unfit::nothing : Unfit::wrong,
                               deadline_after(timeout_seconds, begin));
     if (!lowered) return Failure{lowered.error()};
+    add_hidden(targets.java->inheriting(lowered.value().names), entries, targets);
     std::vector<std::string> not_checked = targets.java->not_checked(lowered.value());
     const bool by_contract = !lowered.value().program.by_contract.empty();
     targets.methods.push_back(java_target(wanted, std::move(lowered).value()));

@@ -150,6 +150,8 @@ class Facts {
   std::vector<HiddenEntry> hidden_entries();
   /// Returns the fields of a class that code may assign outside a non-private method of the same object.
   std::set<std::string> assigned_from_outside(const std::string& of);
+  /// Returns the subclasses of `of` that inherit the method, and on whose objects it may behave differently.
+  std::vector<std::string> other_receivers(const std::string& of, const classfile::Method& method);
   bool is_recursive(const classfile::Method& method);
 
  private:

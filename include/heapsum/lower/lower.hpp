@@ -101,6 +101,8 @@ struct JavaNames {
     std::string site;  // a descriptor, from the captured values to the interface
   };
   std::map<std::string, LambdaClass> lambda_classes{};  // by internal name
+  std::string
+      entry_declared_in{};  // entry_owner, or the superclass from which that inherits the entry
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
 };

@@ -66,6 +66,8 @@ class JavaSubject {
   };
   /// Returns those of its file that can fail.
   std::vector<Hidden> hidden_methods();
+  /// Returns the entry once more for each subclass on whose objects it may behave differently.
+  std::vector<Hidden> inheriting(const lower::JavaNames& entry);
   /// Returns the other methods of its file that can fail, as "p.C.m". Empty unless the whole file is wanted.
   std::vector<std::string> methods_beyond(const std::set<const classfile::Method*>& reached);
   /// Returns the facts about its classes, which are derived once.

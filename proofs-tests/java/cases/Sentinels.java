@@ -1,4 +1,4 @@
-// leaf violation 17; sound safe; nil violation 25; marker inconclusive; written inconclusive
+// leaf violation 17; sound safe; nil violation 25; marker violation 33; written violation 44
 /** What an initialiser made is in the input: NIL, where a tree ends. */
 class Sentinels {
   static final class Node {

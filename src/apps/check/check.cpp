@@ -160,6 +160,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
     if (!are_safe(checked)) again(next, for_one_round(settings), java.get(), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
+  include_subclasses(targets, f.methods);
   f.grounds = grounds_of(targets, f.methods);
   tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
   f.tool_version = task::tool_version();

@@ -62,6 +62,10 @@ void Constraints::connect_outside() {
     if (!is_own(site) || is_container(code_.hierarchy(), site.type))
       graph.flow(caller_, site.added);
   });
+  graph.watch(fresh, [this](SiteId id) {
+    graph.flow(graph[id].contents, escaped);
+    graph.flow(caller_, graph[id].added);
+  });
   graph.watch(visible, [this](SiteId id) {
     if (graph[id].type.starts_with('[')) return graph.flow(graph[id].contents, visible);
     graph.add(escaped, id);
@@ -141,6 +145,10 @@ bool Constraints::is_fresh(const At& at, const Word& word, unsigned depth) {
              return is_fresh(from, from.operands()[0], depth - 1) &&
                     std::ranges::none_of(at.in->code(),
                                          [](const auto& i) { return i.opcode == Opcode::aastore; });
+           if (from.op() == Opcode::invokestatic) {
+             const Callees& callees = code_.callees(from);
+             return callees.own.size() == 1 && returns_fresh(*callees.own[0], depth - 1);
+           }
            if (from.op() != Opcode::getfield) return allocates(from);
            const auto place = code_.field(from);
            return place && at.in->is_constructing && from.is_on_this() &&
@@ -148,6 +156,13 @@ bool Constraints::is_fresh(const At& at, const Word& word, unsigned depth) {
                     return store.in->is_constructing && is_fresh(store, store.operands()[1], 1);
                   });
          });
+}
+
+bool Constraints::returns_fresh(const OwnMethod& m, unsigned depth) {
+  for (std::size_t n = 0; n < m.code().size(); ++n)
+    if (const At at{&m, n}; at.op() == Opcode::areturn && !is_fresh(at, at.operands()[0], depth))
+      return false;
+  return true;
 }
 
 void Constraints::write(const At& at, std::size_t word, const classfile::Field* field) {
@@ -159,7 +174,6 @@ void Constraints::enter(const OwnMethod& m) {
     for (std::size_t slot = 0; slot < slot_types(m).size(); ++slot)
       if (!slot_types(m)[slot].empty())
         graph.flow(m.is_callback ? callback_ : caller_, node_of(m, parameter(slot)));
-    graph.flow(returned_by(m), escaped);
   }
   for (std::size_t n = 0; n < m.code().size(); ++n) instruction({&m, n});
 }
@@ -187,16 +201,20 @@ void Constraints::instruction(const At& at) {
       give(at, Site::Kind::allocated, type, type == kObject);
       return;
     }
-    case Opcode::areturn: {
-      // What a generic method returns is mostly what its caller gave it.
-      const auto& type = at.in->place.method->type->returns;
-      const bool is_generic =
-          type && type->class_name == kObject && !is_fresh(at, at.operands()[0], 1);
-      if (at.in->is_root && !is_generic) graph.flow(node_of(at, 0), returned);
-      return graph.flow(node_of(at, 0), returned_by(*at.in));
-    }
+    case Opcode::areturn: return give_back(at);
     default: return;
   }
+}
+
+/// A factory that an initialiser uses gives its other callers other objects, so the initialiser's object does not escape.
+void Constraints::give_back(const At& at) {
+  graph.flow(node_of(at, 0), returned_by(*at.in));
+  if (!at.in->is_root) return;
+  const bool is_new = is_fresh(at, at.operands()[0], 2);
+  graph.flow(node_of(at, 0), is_new && !at.in->is_callback ? fresh : escaped);
+  // What a generic method returns is mostly what its caller gave it.
+  const auto& type = at.in->place.method->type->returns;
+  if (is_new || (type && type->class_name != kObject)) graph.flow(node_of(at, 0), returned);
 }
 
 void Constraints::new_array(const At& at) {

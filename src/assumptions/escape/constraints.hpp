@@ -31,6 +31,7 @@ class Constraints {
 
   PointsTo graph;
   Node escaped = graph.node();   // callers and unknown code may use these as they like
+  Node fresh = graph.node();     // callers get these, but only objects that the same call allocated
   Node visible = graph.node();   // callers can read these from a field
   Node returned = graph.node();  // callers get these as results
   std::vector<Write> writes{};
@@ -45,6 +46,7 @@ class Constraints {
   void into(Node from, Node container);
   void write(const At& at, std::size_t word, const classfile::Field* field);
   bool is_fresh(const At& at, const Word& word, unsigned depth);
+  bool returns_fresh(const OwnMethod& m, unsigned depth);
 
   void connect_outside();
   void enter(const OwnMethod& m);
@@ -52,6 +54,7 @@ class Constraints {
   void new_array(const At& at);
   void constant(const At& at);
   void field(const At& at);
+  void give_back(const At& at);
   void lambda(const OwnLambda& lambda);
 
   // calls.cpp

@@ -52,7 +52,8 @@ bool Escape::is_changed(SiteId id, const classfile::Field* field, const Klass* i
 }
 
 bool Escape::is_untouched(SiteId id) const {
-  return !is_touched_[id] && !is_visible(id) && !writers_.contains({id, nullptr});
+  return !is_touched_[id] && !all_.graph.has(all_.fresh, id) && !is_visible(id) &&
+         !writers_.contains({id, nullptr});
 }
 
 void Escape::find_inputs() {

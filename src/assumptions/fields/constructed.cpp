@@ -136,7 +136,8 @@ class Written {
 bool is_lasting(OwnCode& code, const FieldPlace& place) {
   const classfile::Field& f = *place.field;
   return !f.flags.is_static() && (f.flags.is_final() || f.flags.is_private()) &&
-         code.is_own(place.owner->name) && std::ranges::all_of(code.stores(&f), [&](const At& at) {
+         code.is_own(place.owner->name) && !is_left_empty(code, place) &&
+         std::ranges::all_of(code.stores(&f), [&](const At& at) {
            return at.in->place.owner == place.owner && at.in->place.method->name == "<init>" &&
                   at.is_on_this() && !delegates(*at.in);
          });
@@ -150,6 +151,13 @@ std::string all_of(const std::vector<std::string>& conditions) {
 }
 
 }  // namespace
+
+bool is_left_empty(OwnCode& code, const FieldPlace& field) {
+  return field.field->flags.is_transient() &&
+         std::ranges::any_of(code.subtypes(field.owner->name), [&](const Klass* k) {
+           return code.hierarchy().is_below(k->name, "java/io/Serializable");
+         });
+}
 
 bool delegates(const OwnMethod& constructor) {
   for (std::size_t n = 0; n < constructor.code().size(); ++n) {

@@ -16,6 +16,8 @@ struct Checked {
 };
 
 Checked constructed(OwnCode& code, Escape& escape, const Klass& k);
+/// Deserialization leaves the field null or 0.
+bool is_left_empty(OwnCode& code, const FieldPlace& field);
 /// The constructor calls another one of its class, which does the work.
 bool delegates(const OwnMethod& constructor);
 

@@ -172,13 +172,8 @@ Lambda described(const OwnLambda& lambda) {
 
 bool is_never_null(OwnCode& code, const FieldPlace& field) {
   const classfile::Field& f = *field.field;
-  const bool is_skipped =
-      f.flags.is_transient() &&
-      std::ranges::any_of(code.subtypes(field.owner->name), [&](const Klass* k) {
-        return code.hierarchy().is_below(k->name, "java/io/Serializable");
-      });
   const std::vector<At>& stores = code.stores(&f);
-  if (is_skipped || stores.empty() ||
+  if (is_left_empty(code, field) || stores.empty() ||
       std::ranges::any_of(stores, [](const At& at) { return at.operands().back().may_be_null; }))
     return false;
   bool is_assigned = false;

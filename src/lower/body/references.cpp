@@ -40,6 +40,7 @@ std::optional<Value> References::same_value(const Value& a, const Value& b, clas
            !world.hierarchy.is_below(of, b.type.of);
   });
   if (classes.empty()) return {};
+  for (const std::string& of : classes) world.mentioned.also(of);
   std::string pooled;
   for (const std::string& of : classes)
     if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)

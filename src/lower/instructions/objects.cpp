@@ -77,7 +77,8 @@ void ObjectInstructions::get_field(const classfile::Instruction& i, bool of_clas
     const classfile::ConstantPool& pool = place->owner->file->pool;
     return constants_.pool_constant(pool[*place->field->constant_value]);
   }
-  if (!method_.job.is_initialiser) method_.world.fields.is_read(*place);
+  if (!method_.job.is_initialiser || place->owner != &method_.owner())
+    method_.world.fields.is_read(*place);
   if (of_class) {
     refs_.start(place->owner->name);
     const syntax::ExprId owner = expr_.add(syntax::Variable{member.owner});

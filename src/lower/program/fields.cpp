@@ -70,6 +70,13 @@ bool Fields::has_first_value(const FieldPlace& place) {
   return facts_.state_of({owner, place.field}).starts_empty;
 }
 
+/// No object of the input takes the place of the one that the initialiser puts there.
+bool Fields::is_as_initialised(const FieldPlace& place) {
+  const assumptions::StaticState& state = facts_.state_of({place.owner->name, place.field});
+  return !is_first_ && state.starts_empty &&
+         std::ranges::none_of(state.cells, [](const auto& cell) { return cell.path.size() == 1; });
+}
+
 std::string Fields::name(const FieldPlace& place) {
   const std::string& owner = place.owner->name;
   const Key key{owner, std::string(place.field->name)};
@@ -84,7 +91,7 @@ std::string Fields::name(const FieldPlace& place) {
   names_.emplace(key, wish);
   syntax::TypeName type{classes_.type_name(place.field->type), {}};
   if (place.field->type.kind == TypeKind::reference && !place.owner->is_lambda() &&
-      !lambda_in(place)) {
+      !lambda_in(place) && !(is_static && is_as_initialised(place))) {
     if (!is_runtimes_own(place)) types_.emplace(place.field->type.class_name);
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }

@@ -45,7 +45,7 @@ class Fields {
   const std::vector<PassedOver>& passed_over_in(const Klass& of);
   /// A sentence for each such field.
   [[nodiscard]] std::vector<std::string> not_initialised() const;
-  /// Notes a read by code other than an initialiser.
+  /// Notes a read by code other than the initialiser of the field's class.
   void is_read(const FieldPlace& place);
   [[nodiscard]] bool reads(const classfile::Field* field) const { return read_.contains(field); }
   [[nodiscard]] const std::vector<assumptions::FieldName>& statics_read() const {
@@ -95,6 +95,7 @@ class Fields {
 
   std::string name(const FieldPlace& place);
   Member without_first_value(const FieldPlace& place);
+  bool is_as_initialised(const FieldPlace& place);
   bool has_first_value(const FieldPlace& place);
   bool is_taken(const std::string& owner, const std::string& wish);
 

@@ -5,6 +5,32 @@
 
 namespace heapsum::check {
 
+void include_subclasses(const programs::Targets& targets,
+                        std::vector<report::MethodCheck>& methods) {
+  using report::Verdict;
+  if (!targets.java) return;
+  std::map<std::string, std::size_t> declared;
+  const auto key = [](const std::string& of, const lower::JavaNames& java) {
+    return of + "." + java.entry_method + java.entry_descriptor;
+  };
+  for (std::size_t n = 0; n < targets.methods.size(); ++n) {
+    const lower::JavaNames& java = *targets.methods[n].java;
+    const auto base = java.entry_declared_in == java.entry_owner
+                          ? declared.end()
+                          : declared.find(key(java.entry_declared_in, java));
+    declared.emplace(key(java.entry_owner, java), n);
+    if (base == declared.end() || methods[n].verdict == Verdict::safe ||
+        methods[base->second].verdict == Verdict::violation)
+      continue;
+    report::MethodCheck& inherited = methods[base->second];
+    inherited.verdict =
+        std::max(inherited.verdict, methods[n].verdict == Verdict::violation ? Verdict::inconclusive
+                                                                             : methods[n].verdict);
+    inherited.reasons.push_back("it is not proved for objects of a subclass: see " +
+                                methods[n].entry);
+  }
+}
+
 report::Grounds grounds_of(const programs::Targets& targets,
                            const std::vector<report::MethodCheck>& methods) {
   report::Grounds grounds;

@@ -7,6 +7,10 @@
 
 namespace heapsum::check {
 
+/// A method is not safe if it is not safe on the objects of a subclass that inherits it. Those are targets of their own.
+void include_subclasses(const programs::Targets& targets,
+                        std::vector<report::MethodCheck>& methods);
+
 /// `methods` has the result of each of the targets' methods, in their order.
 report::Grounds grounds_of(const programs::Targets& targets,
                            const std::vector<report::MethodCheck>& methods);
