@@ -102,6 +102,11 @@ class Statics::Walk {
 
   /// The elements, or the state of a superclass that is not analysed, may have changed.
   bool has_changed_contents(SiteId id) {
+    // Reading an iterator or a stream changes it.
+    const Site& site = escape_.site(id);
+    if (site.kind == Site::Kind::view &&
+        (site.type.ends_with("terator") || site.type.ends_with("Stream")))
+      return true;
     const auto has_state = [&](const Klass* k) {
       return !code_.is_own(k->name) && !k->is_interface() &&
              !is_among(k->name,

@@ -180,7 +180,8 @@ class MethodRun {
 
   Standing standing(const Site& site, bool is_settled) const {
     if (confirmed_.contains(site)) return Standing::fail;
-    if (shown_.shows(site)) return Standing::pass;
+    // A proof covers only the inputs that the program has.
+    if (shown_.shows(site) && task::reasons_of_program(task_).empty()) return Standing::pass;
     if (!is_settled) return Standing::open;
     return ledger_.looked_at().contains(site) ? Standing::pass : Standing::not_reached;
   }

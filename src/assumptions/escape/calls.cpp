@@ -99,9 +99,7 @@ void Constraints::unknown_call(const At& at, std::size_t first,
     if (!types[n].empty()) let_out(at, n);
   const std::string result = result_type(type);
   if (result.empty()) return;
-  const Node typed = graph.node(result);
-  graph.flow(from_library_, typed);
-  graph.flow(typed, result_of(at));
+  graph.flow(from_library_, result_of(at));
   graph.add(escaped, give(at, Site::Kind::library, result));
 }
 
@@ -133,10 +131,14 @@ void Constraints::container_call(const At& at, Use use) {
       graph.flow(argument, seen_);
     } else if (types[n] != kObject && is_container(code_.hierarchy(), types[n]) &&
                ref.name != "toArray") {
-      each(argument, &Site::contents, given);
+      const Node others = graph.node();
+      each(argument, &Site::contents, others);
+      graph.flow(others, given);
+      if (has_subject) comparisons.push_back({at, elements, others, true});
       graph.flow(argument, seen_);
     } else if (types[n] == kObject || !has_subject) {
       graph.flow(argument, given);
+      if (has_subject) comparisons.push_back({at, elements, argument, true});
     } else {
       // A function or an array gets the elements, and may give others.
       let_out(at, n);
@@ -144,7 +146,7 @@ void Constraints::container_call(const At& at, Use use) {
       if (types[n] != "java/util/Comparator") graph.flow(from_library_, given);
     }
   }
-  if (has_subject) comparisons.push_back({at, elements, given, true});
+
   if (use == Use::writes) {
     write(at, 0, nullptr);
     into(given, node_of(at, 0));

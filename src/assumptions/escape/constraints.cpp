@@ -18,6 +18,21 @@ std::vector<std::string> slot_types(const OwnMethod& m) {
   return all;
 }
 
+/// Returns an empty string if the definition has none.
+std::string declared_type(const OwnMethod& m, Def def) {
+  if (def < 0) {
+    const std::vector<std::string> types = slot_types(m);
+    const auto slot = static_cast<std::size_t>(-1 - def);
+    return slot < types.size() ? types[slot] : "";
+  }
+  const At at{&m, static_cast<std::size_t>(def)};
+  if (at.op() == Opcode::getstatic || at.op() == Opcode::getfield)
+    return name_of(field_of(m.file(), at.instruction()).type);
+  if (!is_within(at.op(), Opcode::invokevirtual, Opcode::invokeinterface)) return {};
+  const auto& result = called(m.file(), at.instruction()).type->returns;
+  return result ? name_of(*result) : "";
+}
+
 bool allocates(const At& at) {
   return is_within(at.op(), Opcode::new_, Opcode::anewarray) || at.op() == Opcode::multianewarray;
 }
@@ -84,9 +99,7 @@ Node Constraints::node_of(const OwnMethod& m, Def def) {
   if (def == kUnknownDef) return from_library_;
   const auto [at, is_new] = defs_.try_emplace({&m, def});
   if (is_new) {
-    const std::vector<std::string> types = def < 0 ? slot_types(m) : std::vector<std::string>();
-    const auto slot = static_cast<std::size_t>(-1 - def);
-    at->second = graph.node(slot < types.size() ? types[slot] : "");
+    at->second = graph.node(declared_type(m, def));
     if (!m.flow.is_understood()) graph.flow(at->second, escaped);
   }
   return at->second;

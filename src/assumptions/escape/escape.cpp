@@ -62,8 +62,7 @@ void Escape::find_inputs() {
   };
   mark(sites(all_.escaped));
   mark(sites(all_.visible));
-  for (SiteId id = 0; id < size(); ++id)
-    if (site(id).kind != Site::Kind::lambda || is_escaped(id)) mark(sites(site(id).contents));
+
   for (const Klass* k : code_.classes())
     for (const classfile::Field& f : k->file->fields)
       if (f.type.is_reference() &&
@@ -71,6 +70,17 @@ void Escape::find_inputs() {
             return initialiser_of(*at.in) != k;
           })))
         mark(held_by(&f));
+  // So are the contents of such objects, and of those that an input replaces because they change.
+  std::vector<bool> is_opened(size());
+  for (bool is_growing = true; std::exchange(is_growing, false);)
+    for (SiteId id = 0; id < size(); ++id) {
+      const auto writers = writers_.find({id, nullptr});
+      if (is_opened[id] ||
+          !(may_be_input_[id] || (writers != writers_.end() && writers->second.contains(nullptr))))
+        continue;
+      is_opened[id] = is_growing = true;
+      mark(sites(site(id).contents));
+    }
 }
 
 void Escape::compare(const Constraints::Comparison& comparison, Node one, Node other) {
@@ -78,16 +88,19 @@ void Escape::compare(const Constraints::Comparison& comparison, Node one, Node o
       std::ranges::none_of(sites(other), [&](SiteId id) { return may_be_input(id); }))
     return;
   for (const SiteId id : sites(one)) {
-    if (id == kOutside) continue;
+    if (id == kOutside || !all_.graph.admits(other, id)) continue;
     (comparison.is_by_equals ? by_library_ : compared_at_[{comparison.at.in, comparison.at.index}])
         .insert(id);
     if (is_compared_[id]) continue;
     const Site& s = site(id);
-    const auto equals = s.kind == Site::Kind::allocated && !s.type.starts_with('[')
+    const bool is_array = s.type.starts_with('[');
+    const auto equals = is_own(id)
                             ? code_.hierarchy().method(s.type, "equals", "(Ljava/lang/Object;)Z")
                             : std::nullopt;
-    is_compared_[id] = !comparison.is_by_equals || (equals && equals->owner->name == kObject &&
-                                                    (is_own(id) || s.type == kObject));
+    const bool is_by_identity =
+        is_array || s.type == kObject || (equals && equals->owner->name == kObject);
+    is_compared_[id] = !comparison.is_by_equals ||
+                       (is_by_identity && (is_array || s.kind == Site::Kind::allocated));
   }
 }
 

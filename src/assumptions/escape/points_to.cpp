@@ -9,10 +9,11 @@ Node PointsTo::node(std::string type) {
 }
 
 SiteId PointsTo::site(Site site) {
-  site.contents = node();
+  const bool is_array = site.type.starts_with('[');
+  site.contents = node(is_array ? name_of(classfile::element_of(site.type)) : "");
   site.added = node();
   site.source = node();
-  if (!site.is_frozen) flow(site.added, site.contents);
+  if (!site.is_frozen && (!is_array || site.type.size() > 2)) flow(site.added, site.contents);
   sites_.push_back(std::move(site));
   return size() - 1;
 }

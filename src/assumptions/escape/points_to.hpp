@@ -44,6 +44,7 @@ class PointsTo {
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
   [[nodiscard]] bool has(Node node, SiteId site) const;
+  bool admits(Node node, SiteId site) { return fits(sites_[site], nodes_[node].type); }
   [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
   [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }
 
