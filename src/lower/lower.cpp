@@ -82,7 +82,9 @@ std::string refused(const syntax::Refusal& wrong) {
 JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of) {
   JavaNames names = world.java_names();
   names.entry_owner = of;
-  names.entry_declared_in = entry.owner->name;
+  const auto inherited = is_visibility_bridge(*entry.owner->file, *entry.method)
+      ? world.hierarchy.method(entry.owner->super, entry.method->name, entry.method->descriptor) : std::nullopt;
+  names.entry_declared_in = inherited.value_or(entry).owner->name;
   names.entry_method = entry.method->name;
   names.entry_descriptor = entry.method->descriptor;
   names.entry_is_static = entry.method->flags.is_static() || entry.method->name == "<init>";
@@ -100,7 +102,7 @@ std::string no_javalite(const syntax::Diagnostics& wrong, const Source& source) 
   std::string message;
   for (const Diagnostic& d : wrong)
     message +=
-        fmt::format("{}:{}: error: lowered to what is no Javalite: {}\n",
+        fmt::format("{}:{}: error: the lowered program is not valid Javalite: {}\n",
                     source.file_at(d.where.begin), source.place(d.where.begin).line, d.message);
   return message;
 }

@@ -33,6 +33,9 @@ bool goes_on(const Instruction& i);
 /// The class has an initialiser that does more than ask whether assertions are on.
 bool has_initialiser(const ClassFile& c);
 
+/// javac repeats a public method that a public class inherits from a package-private one. The copy only calls the original.
+bool is_visibility_bridge(const ClassFile& c, const Method& m);
+
 /// Returns "[I" or "java/lang/String".
 std::string name_of(const FieldType& type);
 /// Returns the element type of an array type. The result points into `array`.

@@ -43,6 +43,12 @@ bool has_initialiser(const ClassFile& c) {
   return false;
 }
 
+bool is_visibility_bridge(const ClassFile& c, const Method& m) {
+  return m.flags.is_bridge() && m.code && std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
+    return i.opcode == Opcode::invokespecial && called(c, i).name == m.name && called(c, i).descriptor == m.descriptor;
+  });
+}
+
 std::string name_of(const FieldType& type) {
   if (!type.is_array()) return std::string(type.class_name);
   constexpr std::string_view kLetters = "ZCFDBSIJL";  // by TypeKind

@@ -89,7 +89,7 @@ void ObjectMethods::add_array_like() {
 void ObjectMethods::add_copies() {
   if (!has_copies_) return;
   methods_.add_method(std::string(kObjectMethods), std::string(kCopy), "Object",
-                      "(unsupported \"a copy of what is no Cloneable\")");
+                      "(unsupported \"a copy of an object that is not Cloneable\")");
   for (const std::string& name : std::vector<std::string>(classes_.order())) {
     const Klass& k = hierarchy_.find(name);
     if (k.is_abstract() || k.file == nullptr || !hierarchy_.is_below(name, "java/lang/Cloneable"))

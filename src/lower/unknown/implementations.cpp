@@ -71,12 +71,12 @@ std::string Implementations::instead(
     if (type.empty()) return wrong(fmt::format("there is no class {}", written));
     if (!is_open(hierarchy_.find(type)))
       return wrong(
-          fmt::format("{} is no interface or abstract class of the Java runtime", written));
+          fmt::format("{} is not an interface or abstract class of the JDK", written));
     for (const std::string& one : all) {
       const std::string name = internal_name(one);
       if (name.empty()) return wrong(fmt::format("there is no class {}", one));
       if (hierarchy_.find(name).is_abstract() || !hierarchy_.is_below(name, type))
-        return wrong(fmt::format("an object of class {} is no {}", one, written));
+        return wrong(fmt::format("{} is not a concrete subtype of {}", one, written));
       chosen_[type].push_back(name);
     }
   }
