@@ -28,7 +28,7 @@ void expect_refused(const std::vector<std::string>& more, const std::string& wor
 TEST(CompareUsage, BoundsThatAreNone) {
   for (const char* k : {"", "many", "..", "1..", "..3", "1,,2", "1,", "-1", "4294967296", "1...3",
                         "1-3", "1 2", "0x3", "+3", "3.5"})
-    expect_refused({"--k", k}, "is no bound; write 3, 1..6 or 1,2,4");
+    expect_refused({"--k", k}, "is not a bound; write 3, 1..6 or 1,2,4");
   expect_refused({"--k", "3..1"}, "--k: '3..1' ends before it begins");
   expect_refused({"--k", "0..1000"}, "--k: '0..1000' is more than 1000 bounds");
   expect_refused({"--k", "2", "--k", "many"}, "--k");
@@ -36,8 +36,8 @@ TEST(CompareUsage, BoundsThatAreNone) {
 
 TEST(CompareUsage, ModesThatAreNone) {
   for (const char* modes : {"", "eager", "lazy,", "lazy,,summary", "lazy summary", "Lazy"})
-    expect_refused({"--modes", modes}, "is none of lazy, ");
-  expect_refused({"--modes", "lazy,concrete"}, "--modes: 'concrete' is none of lazy, ");
+    expect_refused({"--modes", modes}, "is not one of lazy, ");
+  expect_refused({"--modes", "lazy,concrete"}, "--modes: 'concrete' is not one of lazy, ");
 }
 
 TEST(CompareUsage, OtherMistakes) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Documents do not lie: every command of a ```console block runs, and prints what the block shows.
 //
-//   A line `$ command` is run in the root of the tree; lines after it are its output. `...` alone
-//   on a line stands for any number of lines. `./dev run` and `./dev heapsum` mean the binary under
-//   test; other `./dev` commands build or install, and `./dev help` must name them. A command whose block shows
-//   no output must only end with 0. What commands write is in `build` or outside of the tree.
+//   The commands run with an installed copy of heapsum, in a folder that has only the installed examples and an empty `build`, as
+//   docs/library.md tells users to prepare it. The lines after `$ command` are its output, and `...` alone on a line stands for
+//   any number of lines. `./dev run` and `./dev heapsum` mean heapsum; other `./dev` commands build or install, and `./dev help`
+//   must name them. A command whose block shows no output must only end with 0. Commands write only into `build`.
 //
 // Commands are in no other blocks: ./dev check sees to that.
 #include <algorithm>
@@ -15,6 +15,7 @@
 
 #include <gtest/gtest.h>
 
+#include "java/java_tools.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::documents_test {
@@ -90,20 +91,31 @@ bool is_named_by_help(const std::string& line) {
   return shell("./dev help").out.find(words + " ") != std::string::npos;
 }
 
-/// What is in the tree beside what is built.
-std::set<std::string> files() {
+/// Returns the files of the folder outside `build`.
+std::set<std::string> files(const std::filesystem::path& folder) {
   std::set<std::string> all;
-  auto at = std::filesystem::recursive_directory_iterator(root());
+  auto at = std::filesystem::recursive_directory_iterator(folder);
   for (; at != std::filesystem::recursive_directory_iterator(); ++at) {
-    const std::string name = at->path().lexically_relative(root()).string();
-    if (name == "build" || name == ".git") at.disable_recursion_pending();
+    const std::string name = at->path().lexically_relative(folder).string();
+    if (name == "build") at.disable_recursion_pending();
     all.insert(name);
   }
   return all;
 }
 
-void run(const Command& command, const std::string& place) {
-  const ToolRun run = shell(runnable(command.line) + " 2>&1; echo \"exit $?\" >&2");
+/// Installs into the folder's `prefix`, and prepares its `home`. A sanitized binary lies one folder deeper in the build.
+ToolRun install(const ScratchFolder& folder) {
+  return shell("cd " + folder.path() + " && cmake --install $(dirname $(command -v heapsum))" +
+               (is_sanitized() ? "/.." : "") +
+               " --component tool --prefix prefix && mkdir -p home/build && cp -r "
+               "prefix/share/doc/heapsum/examples home");
+}
+
+void run(const Command& command, const std::string& place, const ScratchFolder& folder) {
+  const std::string installed =
+      is_sanitized() ? "" : "PATH=" + folder.path("prefix/bin") + ":$PATH; ";
+  const ToolRun run = shell(installed + "cd " + folder.path("home") + "; " +
+                            runnable(command.line) + " 2>&1; echo \"exit $?\" >&2");
   const bool error_shown = !command.shown.empty() && run.out.find("error: ") != std::string::npos;
   if (!error_shown) {
     EXPECT_EQ(run.err, "exit 0\n") << place << "\n" << run.out;
@@ -114,7 +126,10 @@ void run(const Command& command, const std::string& place) {
 }
 
 TEST(Documents, EveryCommandPrintsWhatIsShownAndWritesNothingIntoTheSources) {
-  const std::set<std::string> before = files();
+  const ScratchFolder folder;
+  const ToolRun installed = install(folder);
+  ASSERT_EQ(installed.exit_code, 0) << installed.out << installed.err;
+  const std::set<std::string> before = files(folder.path("home"));
   std::size_t count = 0;
   for (const std::filesystem::path& document : documents())
     for (const Command& command : commands_of(document)) {
@@ -125,10 +140,10 @@ TEST(Documents, EveryCommandPrintsWhatIsShownAndWritesNothingIntoTheSources) {
         continue;
       }
       ++count;
-      run(command, place);
+      run(command, place, folder);
     }
   EXPECT_GT(count, 0U);
-  EXPECT_EQ(files(), before);
+  EXPECT_EQ(files(folder.path("home")), before);
 }
 
 }  // namespace

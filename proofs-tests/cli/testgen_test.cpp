@@ -108,7 +108,7 @@ TEST(Testgen, WritesOverNothingThatItHasNotMade) {
   folder.write("contains-tests.javalite", std::string_view("mine"));
   const ToolRun run = heapsum({"testgen", "examples/lists/contains.javalite", "-o", folder.path()});
   EXPECT_EQ(run.exit_code, 1);
-  EXPECT_NE(run.err.find("was not made by testgen"), std::string::npos) << run.err;
+  EXPECT_NE(run.err.find("testgen did not generate it"), std::string::npos) << run.err;
   EXPECT_EQ(content(folder.path("contains-tests.javalite")), "mine");
 }
 

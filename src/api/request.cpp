@@ -32,12 +32,12 @@ programs::Wanted wanted(const Request& request, programs::Purpose purpose) {
 Result<task::Settings, Error> settings(const Request& request) {
   const auto policy = semantics::policy_named(request.mode);
   if (!policy || *policy == semantics::PolicyName::concrete)
-    return Failure{
-        Error{Error::Kind::request, fmt::format("heapsum: error: mode: '{}' explores nothing\n"
-                                                "  hint: summary, lazy, lazier, lazier#\n",
-                                                request.mode)}};
+    return Failure{Error{Error::Kind::request,
+                         fmt::format("heapsum: error: mode: '{}' is not a symbolic mode\n  hint: "
+                                     "use summary, lazy, lazier or lazier#\n",
+                                     request.mode)}};
   if (request.timeout_seconds < 0)
-    return Failure{Error{Error::Kind::request, "heapsum: error: timeout_seconds: is negative\n"}};
+    return Failure{Error{Error::Kind::request, "heapsum: error: timeout_seconds is negative\n"}};
   task::Settings how;
   how.mode = {*policy, request.mode};
   how.limits.k = request.k;

@@ -87,7 +87,7 @@ Result<std::unique_ptr<Companion>, std::string> Companion::start(const Command& 
                                                                  const std::string& errors) {
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-    return Failure{fmt::format("no socket can be made: {}", std::strerror(errno))};
+    return Failure{fmt::format("cannot create a socket: {}", std::strerror(errno))};
   constexpr mode_t kOwn = 0600;
   const int log = open(errors.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, kOwn);
   auto warden = Warden::start(command, {.errors = log, .channel = ends[1]});

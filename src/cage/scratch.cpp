@@ -53,13 +53,13 @@ Result<Scratch, std::string> Scratch::make() {
   std::string name = parent + "/heapsum-XXXXXX";
   if (mkdtemp(name.data()) == nullptr)
     return Failure{
-        fmt::format("no temporary folder can be made in {}: {}", parent, std::strerror(errno))};
+        fmt::format("cannot create a temporary folder in {}: {}", parent, std::strerror(errno))};
   std::error_code none;
   const std::string path = fs::canonical(name, none).string();
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) {
     fs::remove_all(path, none);
-    return Failure{fmt::format("no pipe can be made: {}", std::strerror(errno))};
+    return Failure{fmt::format("cannot create a pipe: {}", std::strerror(errno))};
   }
   const pid_t guardian = fork();
   if (guardian == 0) guard(ends[0], path);

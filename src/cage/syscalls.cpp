@@ -6,11 +6,16 @@
 #include <cstring>
 
 #include <fmt/format.h>
+#include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <seccomp.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
+
+#include "processes.hpp"
 
 namespace heapsum::cage {
 
@@ -171,12 +176,30 @@ class Filter {
   bool is_whole_ = true;
 };
 
+/// Installs a filter with a listener in a child process, where it does no harm. Returns 0, or the error.
+int listener_error() {
+  const pid_t child = fork();
+  if (child < 0) return 0;  // the start of the program will report that
+  if (child == 0) {
+    sock_filter allow_all{BPF_RET | BPF_K, 0, 0, SECCOMP_RET_ALLOW};
+    const sock_fprog filter{1, &allow_all};
+    const bool is_installed = prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+                              syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
+                                      SECCOMP_FILTER_FLAG_NEW_LISTENER, &filter) >= 0;
+    _exit(is_installed ? 0 : errno);
+  }
+  const int status = wait_for(child);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : EPERM;
+}
+
 }  // namespace
 
 std::string why_no_watch() {
-  seccomp_notif_sizes sizes{};
-  if (syscall(SYS_seccomp, SECCOMP_GET_NOTIF_SIZES, 0, &sizes) == 0) return {};
-  return fmt::format("seccomp: {}", std::strerror(errno));
+  static const int error = listener_error();
+  if (error == 0) return {};
+  // seccomp(2) allows one listener among all the filters of a process, inherited ones included.
+  if (error == EBUSY) return "another seccomp listener already supervises this process, as on WSL2";
+  return fmt::format("seccomp fails: {}", std::strerror(error));
 }
 
 int watch_system_calls() {

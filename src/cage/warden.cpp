@@ -147,7 +147,7 @@ Result<std::unique_ptr<Warden>, std::string> Warden::start(const Command& comman
   if (const std::string wrong = birth.wrong(); !wrong.empty()) return Failure{wrong};
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-    return Failure{fmt::format("no socket can be made: {}", std::strerror(errno))};
+    return Failure{fmt::format("cannot create a socket: {}", std::strerror(errno))};
   const Streams high{above(streams.output), above(streams.errors), above(streams.channel)};
   const int socket = above(ends[1]);
   const pid_t pid = fork();
@@ -155,7 +155,7 @@ Result<std::unique_ptr<Warden>, std::string> Warden::start(const Command& comman
   close_all({ends[1], socket, high.output, high.errors, high.channel});
   if (pid > 0) return std::unique_ptr<Warden>(new Warden(ends[0], pid));
   close(ends[0]);
-  return Failure{fmt::format("no process can be made: {}", std::strerror(errno))};
+  return Failure{fmt::format("cannot create a process: {}", std::strerror(errno))};
 }
 
 Warden::~Warden() {

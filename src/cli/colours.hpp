@@ -14,4 +14,9 @@ bool is_dumb_terminal();
 /// standard output.
 bool in_color(options::When color, const std::string& output);
 
+/// Decides once, at the start, whether `highlighted` uses colours.
+void color_diagnostics(options::When color);
+/// Returns a diagnostic for standard error, with each "error:" in red if colours are on.
+std::string highlighted(std::string diagnostic);
+
 }  // namespace heapsum::cli

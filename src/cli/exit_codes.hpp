@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "colours.hpp"
+
 namespace heapsum::cli {
 
 inline constexpr int kDone = 0;
@@ -20,7 +22,7 @@ inline constexpr int kSignal = 128;  // plus its number: Ctrl-C is 130
 
 /// Says on standard error why it ends, and gives the code back.
 inline int complain(const std::string& message, int code) {
-  fmt::print(stderr, "{}", message);
+  fmt::print(stderr, "{}", highlighted(message));
   return code;
 }
 

@@ -9,6 +9,7 @@
 #include <heapsum/base/match.hpp>
 
 #include <heapsum/options/options.hpp>
+#include "colours.hpp"
 #include "commands/check.hpp"
 #include "commands/compare.hpp"
 #include "commands/diff.hpp"
@@ -30,6 +31,8 @@ int main(int argc, char** argv) {
   using namespace heapsum::cli;
   namespace options = heapsum::options;
   try {
+    const options::Invocation invocation = options::read(argc, argv);
+    color_diagnostics(invocation.color);
     return std::visit(
         heapsum::match{[](const options::Run& o) { return run(o); },
                        [](const options::Effects& o) { return run_effects(o); },
@@ -48,14 +51,15 @@ int main(int argc, char** argv) {
                        [](const options::Sample& o) { return run_sample(o); },
                        [](const options::Texts& o) { return run_texts(o); },
                        [](const options::Ended& end) { return end.is_mistake ? kUsage : kDone; }},
-        options::read(argc, argv));
+        invocation.command);
   } catch (const std::bad_alloc&) {
     fmt::print(stderr,
                "heapsum: error: memory ran out, and there is no result\n"
-               "  hint: smaller bounds and programs need less\n");
+               "  hint: use smaller bounds or a smaller program\n");
     return kInconclusive;
   } catch (const std::exception& e) {
-    fmt::print(stderr, "heapsum: internal error: {}\n  this is our bug; please report it\n",
+    fmt::print(stderr,
+               "heapsum: internal error: {}\n  this is a bug in heapsum; please report it\n",
                e.what());
   }
   return kOurBug;

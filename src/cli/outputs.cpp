@@ -29,21 +29,11 @@ Result<OutputPtr, std::string> open_output(const std::string& file,
     std::error_code none;
     return !file.empty() && fs::is_regular_file(file, none) && fs::equivalent(file, input, none);
   });
-  if (is_input) return Failure{cannot_write(file, "it is read, and would be overwritten")};
+  if (is_input) return Failure{cannot_write(file, "it is an input, and would be overwritten")};
   errno = 0;
   auto output = std::make_unique<Output>(file);
   if (!output->is_open()) return Failure{cannot_write(file, std::strerror(errno))};
   return output;
-}
-
-Result<OutputPtr, std::string> open_page(const std::string& file,
-                                         const std::vector<std::string>& inputs) {
-  return file.empty() ? OutputPtr() : open_output(file, inputs);
-}
-
-bool is_finished(Output& out, const OutputPtr& page) {
-  const bool is_whole = out.finish();
-  return (!page || page->finish()) && is_whole;
 }
 
 std::string obstacle_to_folder(const std::string& folder) {

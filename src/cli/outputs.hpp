@@ -5,10 +5,12 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/result.hpp>
+#include <heapsum/options/options.hpp>
 
 namespace heapsum::cli {
 
@@ -19,11 +21,40 @@ using OutputPtr = std::unique_ptr<Output>;
 Result<OutputPtr, std::string> open_output(const std::string& file,
                                            const std::vector<std::string>& inputs);
 
-/// The same for what is written beside the output. Null where no name is given.
-Result<OutputPtr, std::string> open_page(const std::string& file,
-                                         const std::vector<std::string>& inputs);
-/// Whether all was written to both; what was not is complained of.
-bool is_finished(Output& out, const OutputPtr& page);
+template <typename Kind>
+struct OpenReport : options::Report<Kind> {
+  OutputPtr out;
+
+  /// -q suppresses this report.
+  [[nodiscard]] bool is_printed_text() const {
+    return this->kind == Kind::text && this->file.empty();
+  }
+};
+template <typename Kind>
+using OpenReports = std::vector<OpenReport<Kind>>;
+
+/// Opens the main result of a command, and then its further reports.
+template <typename Options, typename Kind = decltype(Options::format)>
+Result<OpenReports<Kind>, std::string> open_reports(const Options& given,
+                                                    const std::vector<std::string>& inputs) {
+  std::vector<options::Report<Kind>> wanted = given.reports;
+  wanted.insert(wanted.begin(), {given.format, given.output});
+  OpenReports<Kind> all;
+  for (const options::Report<Kind>& report : wanted) {
+    auto output = open_output(report.file, inputs);
+    if (!output) return Failure{output.error()};
+    all.push_back({report, std::move(output).value()});
+  }
+  return all;
+}
+
+/// Returns whether all reports were written completely. Each failure is reported.
+template <typename Kind>
+bool finish_all(const OpenReports<Kind>& reports) {
+  bool is_whole = true;
+  for (const OpenReport<Kind>& report : reports) is_whole = report.out->finish() && is_whole;
+  return is_whole;
+}
 
 /// Makes the folder, or finds it. Empty: it can be written to; otherwise why not, ready to print.
 std::string obstacle_to_folder(const std::string& folder);

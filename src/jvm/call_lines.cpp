@@ -108,7 +108,8 @@ class Writer {
     for (const InputValue& v : answers_of(program_, names_, input_, of)) all += " " + text(v);
     if (classfile::is_of_the_runtime(of.owner) && !all.empty())
       wrong_ =
-          fmt::format("{} is of the runtime, which is as it is", classfile::java_name(of.owner));
+          fmt::format("{} belongs to the JDK class library, whose methods a replay cannot replace",
+                      classfile::java_name(of.owner));
     line("unknown {} {} {}{}", of.owner, of.method, of.descriptor, all);
   }
 

@@ -2,9 +2,9 @@
 #include <heapsum/jvm/java.hpp>
 
 #include <filesystem>
-#include <sstream>
 
 #include <heapsum/classfile/class_path.hpp>
+#include <heapsum/classfile/class_path_entries.hpp>
 
 namespace heapsum::jvm {
 
@@ -43,10 +43,11 @@ std::vector<std::string> files_of(const std::string& home) {
 
 std::vector<std::string> parts_of(const std::string& class_path) {
   std::vector<std::string> parts;
-  std::istringstream in(class_path);
-  for (std::string part; std::getline(in, part, ':');) {
+  if (class_path.empty()) return parts;
+  for (const std::string& part :
+       classfile::class_path_entries(class_path, classfile::ManifestFolders::near_jar)) {
     std::error_code missing;
-    const fs::path whole = fs::canonical(part.empty() ? "." : part, missing);
+    const fs::path whole = fs::canonical(part, missing);
     if (!missing) parts.push_back(whole.string());
   }
   return parts;

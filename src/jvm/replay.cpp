@@ -61,10 +61,12 @@ std::string worded(const Ending& ending) {
   switch (ending.kind) {
     case Ending::Kind::returned: return "it returns";
     case Ending::Kind::timed_out: return "it does not end in time";
-    case Ending::Kind::impossible: return "it cannot be made: " + ending.why;
-    case Ending::Kind::absent: return "there is none: " + ending.why;
-    case Ending::Kind::no_cage: return "there is no cage: " + ending.why;
-    case Ending::Kind::ended: return "the machine itself ends: " + ending.why;
+    case Ending::Kind::impossible: return "the input cannot be built: " + ending.why;
+    case Ending::Kind::absent: return "nothing can run: " + ending.why;
+    case Ending::Kind::no_cage:
+      return "nothing can run, because the sandbox is not available: " + ending.why +
+             "; --replay trusted runs without it";
+    case Ending::Kind::ended: return "the JVM itself exits: " + ending.why;
     case Ending::Kind::late: return "--timeout leaves no time for it";
     case Ending::Kind::cancelled: return "it is interrupted";
     case Ending::Kind::threw: break;

@@ -11,12 +11,15 @@ namespace heapsum::options {
 
 /// As they are given, before Check::reports is made of them.
 struct CheckFlags {
-  std::vector<std::string> reports{};
+  std::vector<ReportWish> reports{};
+  ReportKind format = ReportKind::text;
   std::string output{};
   bool quiet = false;
   bool are_raised = false;  // bounds
 };
 
+/// Adds the options that check and view share. `flags.format` is the default format.
+void add_checking(CLI::App& check, Check& into, CheckFlags& flags);
 void add_check(CLI::App& check, Check& into, CheckFlags& flags);
 
 }  // namespace heapsum::options

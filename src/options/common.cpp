@@ -13,7 +13,7 @@ void read_mode(const std::string& name, task::Mode& into) {
   const auto policy = semantics::policy_named(name);
   if (!policy)
     throw CLI::ValidationError(
-        fmt::format("--mode: '{}' is none of {}", name, mode_words(Modes::all, ", ")));
+        fmt::format("--mode: '{}' is not one of {}", name, mode_words(Modes::all, ", ")));
   into = {*policy, name};
 }
 
@@ -50,10 +50,9 @@ std::string mode_words(Modes modes, std::string_view separator) {
 }
 
 void add_k(CLI::App& command, task::Limits& into) {
-  add_whole(
-      command, "--k", into.k,
-      "Input objects are at most N fields away from the entry's objects (default 3; none where "
-      "--scope bounds every class)");
+  add_whole(command, "--k", into.k,
+            "Reach input objects through at most N fields (default 3; no bound if --scope bounds "
+            "every class)");
 }
 
 void add_budget(CLI::App& command, task::Budget& into) {
@@ -65,7 +64,7 @@ void add_budget(CLI::App& command, task::Budget& into) {
                 if (is_ignored_as_empty("--timeout", given)) return;
                 into.timeout_seconds = read_seconds("--timeout", given);
               },
-              "Stop after this many seconds; 0: no limit (default 60; none with --max-work)")
+              "Stop after this many seconds; 0 means no limit (default 60; none with --max-work)")
           ->type_name("SECONDS");
   command
       .add_option_function<std::string>(
@@ -75,7 +74,7 @@ void add_budget(CLI::App& command, task::Budget& into) {
             if (timeout->empty()) into.timeout_seconds = 0;
           },
           "Stop after N units of counted work, with the same result on every machine; a million "
-          "take about a second (default: no limit)")
+          "units take about a second (default: no limit)")
       ->type_name("N");
   command
       .add_option_function<std::string>(
@@ -92,30 +91,31 @@ void add_sizes(CLI::App& command, task::Limits& limits) {
   command
       .add_option_function<std::vector<std::string>>(
           "--scope", [&limits](const std::vector<std::string>& all) { read_scope(all, limits); },
-          "At most N input objects of class C; * stands for each class that is not named; may be "
+          "Allow at most N input objects of class C; * stands for all other classes; may be "
           "repeated")
       ->type_name("C=N")
       ->allow_extra_args(false);
   add_whole(command, "--max-array-length", limits.max_array_length,
-            "Arrays of unknown length have at most N elements (default 3)", {0, kMostArrayLength});
+            "Allow at most N elements in an array of symbolic length (default 3)",
+            {0, kMostArrayLength});
 }
 
 void add_bounds(CLI::App& command, task::Settings& into) {
   task::Limits& limits = into.limits;
   add_sizes(command, limits);
   add_whole(command, "--max-string-length", limits.max_string_length,
-            "Unknown strings of Java have at most N characters, half as many beyond Latin-1; it "
-            "bounds all arrays of bytes and chars (default: --max-array-length)",
+            "Allow at most N characters in a symbolic Java string, or half as many beyond Latin-1. "
+            "This also bounds byte and char arrays (default: --max-array-length)",
             {0, kMostArrayLength});
   add_whole(command, "--unwind", limits.unwind,
-            "At most N nested calls of a method and N iterations of a loop (default k+1)");
+            "Allow at most N nested calls of a method and N iterations of a loop (default k+1)");
   add_budget(command, into.budget);
   command.add_flag_callback(
       "--no-symbolic-null", [&limits] { limits.symbolic_null = false; },
-      "Assume that no unknown reference is null");
+      "Assume that no symbolic reference is null");
   command.add_flag_callback(
       "--no-symbolic-alias", [&limits] { limits.symbolic_alias = false; },
-      "Assume that no unknown reference points to an object that is known already");
+      "Assume that no symbolic reference is an alias of another");
 }
 
 CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& into,
@@ -140,7 +140,7 @@ std::optional<std::uint64_t> read_first(const std::string& option,
   if (words.size() == 2 && words[0] == "first")
     return read_whole(option + " first", words[1], {0, kGreatestCount});
   throw CLI::ValidationError(
-      fmt::format("{}: '{}' is none of none, all, first N", option, fmt::join(words, " ")));
+      fmt::format("{}: '{}' is not one of none, all, first N", option, fmt::join(words, " ")));
 }
 
 }  // namespace
@@ -163,30 +163,11 @@ void add_output(CLI::App& command, std::string& into) {
            "FILE");
 }
 
-void add_page(CLI::App& command, std::string& into) {
-  command
-      .add_option_function<std::string>(
-          "--report",
-          [&into](const std::string& given) {
-            constexpr std::string_view kBegin = "html=";
-            if (!given.starts_with(kBegin) || given.size() == kBegin.size())
-              throw CLI::ValidationError(fmt::format("--report: '{}' is no html=FILE", given));
-            into = given.substr(kBegin.size());
-          },
-          "Write a page to look at into FILE too")
-      ->type_name("html=FILE");
-}
-
-void check_page(const std::string& page, const std::string& output) {
-  if (!page.empty() && page == output)
-    throw CLI::ValidationError(fmt::format("--report: the result goes to {} already", page));
-}
-
 void add_mode(CLI::App& command, task::Mode& into, Modes modes) {
   command
       .add_option_function<std::string>(
           "--mode", [&into](const std::string& name) { read_mode(name, into); },
-          "How unknown references are treated (default summary)" + meanings(modes))
+          "Choose the policy for symbolic references (default summary)" + meanings(modes))
       ->type_name(mode_words(modes, "|"));
 }
 
@@ -196,12 +177,11 @@ void add_invariant(CLI::App& command, task::Settings& into) {
                                                             {"guard", Invariant::guard},
                                                             {"search", Invariant::search},
                                                             {"auto", Invariant::automatic}};
-  add_choice(
-      command, "--invariant", into.invariant, kInvariants,
-      "How --assume-method is assumed (default run)\nrun: each way through it is a path"
-      "\nguard: its ways are joined into one state; --merge calls\nsearch: a path goes on as "
-      "long as some input that takes it satisfies the invariant\nauto: search in the lazy modes, "
-      "run in a summary");
+  add_choice(command, "--invariant", into.invariant, kInvariants,
+             "Choose how the invariant of --assume-method is assumed (default run)\nrun: explore "
+             "each path through it\nguard: merge its paths into one state, as --merge calls "
+             "does\nsearch: follow a path while some input that takes it satisfies the "
+             "invariant\nauto: search in the lazy modes, run in summary mode");
 }
 
 void check_invariant(const programs::Wanted& what, task::Settings& how) {
@@ -214,11 +194,11 @@ void check_invariant(const programs::Wanted& what, task::Settings& how) {
   if (how.mode.policy == semantics::PolicyName::concrete)
     throw CLI::ValidationError(fmt::format("{}: a concrete run has one input", flag));
   if (how.invariant == Invariant::search && !what.regions.empty())
-    throw CLI::ValidationError(fmt::format("{}: it does not go with --region", flag));
+    throw CLI::ValidationError(fmt::format("{} cannot be combined with --region", flag));
   if (how.invariant == Invariant::automatic) how.invariant = task::best_invariant(how.mode.policy);
   if (how.invariant == Invariant::search && how.merge != explore::Merge::none)
     throw CLI::ValidationError(
-        fmt::format("{}: it is asked of single paths, which --merge joins", flag));
+        fmt::format("{} works on single paths, so it cannot be combined with --merge", flag));
   if (how.invariant == Invariant::guard && how.merge == explore::Merge::none)
     how.merge = explore::Merge::calls;
 }
@@ -228,40 +208,47 @@ void add_merge(CLI::App& command, task::Settings& into) {
                                                              {"calls", explore::Merge::calls},
                                                              {"all", explore::Merge::all}};
   add_choice(command, "--merge", into.merge, kMerges,
-             "Where states that meet become one (default none)\ncalls: in what is assumed\nall: "
-             "wherever they meet");
+             "Merge states where their control flow joins (default none)\ncalls: only inside "
+             "assumed methods\nall: everywhere");
 }
 
 void check_merge(const task::Settings& how) {
   if (how.merge != explore::Merge::none && how.mode.policy != semantics::PolicyName::summary)
     throw CLI::ValidationError(
-        fmt::format("--merge: only --mode summary joins states, not {}", how.mode.name));
+        fmt::format("--merge: only --mode summary merges states, not {}", how.mode.name));
   if (how.merge != explore::Merge::none && (how.limits.branch_bound || how.limits.max_pc))
     throw CLI::ValidationError(
-        "--merge: a joined state has no decisions of its own that --branch-bound or --max-pc "
+        "--merge: a merged state has no decisions of its own that --branch-bound or --max-pc "
         "could count");
 }
 
 void add_progress(CLI::App& command, When& into) {
   add_choice(command, "--progress", into, kWhen,
-             "A progress line on standard error (default auto: on terminals)");
+             "Show a progress line on standard error (default auto: on a terminal)");
 }
 
-void add_color(CLI::App& command, When& into) {
-  add_choice(command, "--color", into, kWhen,
-             "Colours (default auto: on terminals, unless NO_COLOR is set or TERM is dumb)");
+void add_quiet_and_progress(CLI::App& command, When& progress, bool* quiet,
+                            const std::string& text) {
+  command.add_flag_callback(
+      "-q,--quiet",
+      [&progress, quiet] {
+        progress = When::never;
+        if (quiet != nullptr) *quiet = true;
+      },
+      text);
+  add_progress(command, progress);
 }
 
 void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
                 const std::string& what) {
   static const std::map<std::string, jvm::Trust> kTrust{
       {"caged", jvm::Trust::caged}, {"off", jvm::Trust::off}, {"trusted", jvm::Trust::trusted}};
-  CLI::Option* replay =
-      add_choice(command, "--replay", into, kTrust,
-                 ("How " + what +
-                  " of a Java program are run: in a cage, without files, network and processes; "
-                  "not at all; or as you may do it yourself (default caged)")
-                     .c_str());
+  CLI::Option* replay = add_choice(
+      command, "--replay", into, kTrust,
+      ("Choose how the " + what +
+       " of a Java program run on a JVM (default caged)\ncaged: in a sandbox, without access to "
+       "files, network or processes\noff: not at all\ntrusted: without the sandbox")
+          .c_str());
   only_for_java(replay, program);
 }
 
@@ -270,15 +257,15 @@ void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
   add_text(command, "--class", of_class,
            fmt::format("{} all methods of class C (default: {})", doing, otherwise), "C");
   add_mode(command, how.mode, Modes::symbolic);
-  add_whole(command, "-j,--jobs", how.jobs, "Work on N methods at a time; the result is the same",
+  add_whole(command, "-j,--jobs", how.jobs, "Work on N methods in parallel; the result is the same",
             kJobs);
 }
 
 void check_methods(const CLI::App& command, const task::Settings& how, const std::string& entry,
                    const std::string& of_class) {
   if (how.mode.policy == semantics::PolicyName::concrete)
-    throw CLI::ValidationError(
-        fmt::format("--mode: {} explores; use run for a concrete run", command.get_name()));
+    throw CLI::ValidationError(fmt::format(
+        "--mode: {} needs a symbolic mode; use run for a concrete run", command.get_name()));
   if (!entry.empty() && !of_class.empty())
     throw CLI::ValidationError("--entry and --class exclude each other");
 }

@@ -18,23 +18,30 @@
 
 namespace heapsum::options {
 
+/// Returns the keys, joined.
+template <typename T>
+std::string words_of(const std::map<std::string, T>& values, std::string_view separator) {
+  std::string all;
+  for (const auto& [word, unused] : values) all.append(all.empty() ? "" : separator).append(word);
+  return all;
+}
+
 /// A flag that takes one of several words.
 template <typename T>
 CLI::Option* add_choice(CLI::App& app, const char* name, T& into,
                         const std::map<std::string, T>& values, const char* text) {
-  std::string names;
-  for (const auto& [value, unused] : values) names += (names.empty() ? "" : "|") + value;
   return app
       .add_option_function<std::string>(
           name,
-          [&into, &values, name, names](const std::string& given) {
+          [&into, &values, name](const std::string& given) {
             const auto at = values.find(given);
             if (at == values.end())
-              throw CLI::ValidationError(fmt::format("{}: '{}' is none of {}", name, given, names));
+              throw CLI::ValidationError(
+                  fmt::format("{}: '{}' is not one of {}", name, given, words_of(values, ", ")));
             into = at->second;
           },
           text)
-      ->type_name(names);
+      ->type_name(words_of(values, "|"));
 }
 
 /// A word that is one of these, where the type name says them already.
@@ -76,9 +83,6 @@ CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& 
 void add_first(CLI::App& command, const char* name, std::optional<std::uint64_t>& into,
                const char* text);
 void add_output(CLI::App& command, std::string& into);
-/// --report html=FILE, of commands that have one output beside. check_page refuses a file that both would go to.
-void add_page(CLI::App& command, std::string& into);
-void check_page(const std::string& page, const std::string& output);
 void add_mode(CLI::App& command, task::Mode& into, Modes modes);
 /// --invariant. check_invariant refuses what does not go with it, and makes of guard what it stands for.
 void add_invariant(CLI::App& command, task::Settings& into);
@@ -87,13 +91,16 @@ void check_invariant(const programs::Wanted& what, task::Settings& how);
 void add_merge(CLI::App& command, task::Settings& into);
 void check_merge(const task::Settings& how);
 void add_progress(CLI::App& command, When& into);
-void add_color(CLI::App& command, When& into);
+/// -q and --progress. -q turns the progress line off, unless --progress is given, and sets `quiet` if that is not null.
+void add_quiet_and_progress(
+    CLI::App& command, When& progress, bool* quiet = nullptr,
+    const std::string& text = "Show no progress line; the result is still written");
 /// Of commands that run Java programs. `what`: what is replayed or run.
 void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
                 const std::string& what);
 /// Of commands that look at every method of a class. `doing`: "Check".
 void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
-                 const std::string& doing, const std::string& otherwise = "the entry's");
+                 const std::string& doing, const std::string& otherwise = "the entry's class");
 
 /// The flags of add_methods do not contradict each other or --entry.
 void check_methods(const CLI::App& command, const task::Settings& how, const std::string& entry,

@@ -44,25 +44,22 @@ std::string no_option(const CLI::App& command, const std::string& word) {
   return fmt::format("there is no option {}{}", name, meant(nearest_of(name, all)));
 }
 
-std::string no_command(const CLI::App& app, const std::string& word) {
-  const Words all = names(app.get_subcommands({}));
-  if (word == "help" || word == "version")
-    return fmt::format("there is no command {}; did you mean heapsum --{}?", word, word);
+std::string wrong_command(const CLI::App& app, const std::string& word) {
+  if (word == "version") return "there is no command version; did you mean heapsum --version?";
   std::error_code unknown;
   const bool is_program = has_extension(word, ".javalite") || has_extension(word, ".java") ||
                           has_extension(word, ".rkt") || word.ends_with(".class") ||
                           std::filesystem::exists(word, unknown);
-  if (is_program) return fmt::format("a command is wanted before {}: heapsum run {}", word, word);
-  const std::string_view near = nearest_of(word, all);
-  if (!near.empty()) return fmt::format("there is no command {}{}", word, meant(near));
-  return fmt::format("there is no command {}; there are {}", word, fmt::join(all, ", "));
+  if (is_program) return fmt::format("a command is required before {}: heapsum run {}", word, word);
+  return unknown_command(app, word);
 }
 
 /// The words before any command.
 std::string without_command(const CLI::App& app, const Words& given) {
   if (given.empty())
-    return fmt::format("a command is wanted: {}", fmt::join(names(app.get_subcommands({})), ", "));
-  return given[0].starts_with("-") ? no_option(app, given[0]) : no_command(app, given[0]);
+    return fmt::format("a command is required: {}",
+                       fmt::join(names(app.get_subcommands({})), ", "));
+  return given[0].starts_with("-") ? no_option(app, given[0]) : wrong_command(app, given[0]);
 }
 
 std::string too_much(const CLI::App& command, const Words& left) {
@@ -73,6 +70,13 @@ std::string too_much(const CLI::App& command, const Words& left) {
 }
 
 }  // namespace
+
+std::string unknown_command(const CLI::App& app, const std::string& word) {
+  const Words all = names(app.get_subcommands({}));
+  const std::string_view near = nearest_of(word, all);
+  if (!near.empty()) return fmt::format("there is no command {}{}", word, meant(near));
+  return fmt::format("there is no command {}; the commands are {}", word, fmt::join(all, ", "));
+}
 
 std::string mistake_in(const CLI::App& app, const std::vector<std::string>& given,
                        const CLI::ParseError& wrong) {

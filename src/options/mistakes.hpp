@@ -16,6 +16,9 @@ namespace heapsum::options {
 std::string mistake_in(const CLI::App& app, const std::vector<std::string>& given,
                        const CLI::ParseError& wrong);
 
+/// Says that `word` is not a command of `app`, and suggests one.
+std::string unknown_command(const CLI::App& app, const std::string& word);
+
 /// Tells the user on standard error that an option is ignored or not taken as written. The command goes on.
 void warn(const std::string& option, const std::string& why);
 /// Warns of an empty value, which stands for an option that is not given.

@@ -2,6 +2,7 @@
 // The parser of the command line.
 #include <cstdio>
 #include <functional>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -36,7 +37,7 @@ void print_mistake(const CLI::App& app, const std::vector<std::string>& given,
   const std::string what = mistake_in(app, given, wrong);
   fmt::print(stderr, "heapsum: error: {}\n", what);
   if (what.find("\n  hint: ") == std::string::npos)
-    fmt::print(stderr, "  hint: heapsum {}--help shows what there is\n",
+    fmt::print(stderr, "  hint: heapsum {}--help shows the usage\n",
                command.empty() ? "" : command[0]->get_name() + " ");
 }
 
@@ -56,88 +57,123 @@ struct All {
   JavaLibrary java_library{};
   Weave weave{};
   Check check{};
-  CheckFlags check_flags{};
+  CheckFlags check_flags{}, view_flags{};
   Testgen testgen{};
   CompletionFlags completion{};
   ManFlags man{};
+  HelpFlags help{};
+  When color = When::automatic;
 };
 
 using Commands = std::vector<std::pair<const CLI::App*, std::function<Command()>>>;
 
-/// The commands whose answer is made of the parser itself.
-void add_texts(CLI::App& app, All& all, Commands& commands) {
-  const auto add = [&](const char* name, const char* text, auto&& fill, auto& flags) {
-    CLI::App& command = *app.add_subcommand(name, text);
-    fill(command, flags);
-    commands.emplace_back(&command, [&app, &flags] { return Command(texts_of(app, flags)); });
-  };
-  add("completion", "Print a script by which a shell completes heapsum commands", add_completion,
-      all.completion);
-  add("man", "Print manual pages", add_man, all.man);
-}
+/// Adds commands in the order of the help.
+class CommandList {
+ public:
+  CommandList(CLI::App& app, All& all) : app_(app), all_(all) {}
 
-/// The commands in the order of the help; each says which of the options it fills.
+  void section(const char* title) { section_ = title; }
+
+  /// `fill` adds the command's options, which fill in `options` by way of `flags`.
+  template <typename Options, typename... Flags>
+  void add(const char* name, const char* text, auto fill, Options& options, Flags&... flags) {
+    CLI::App& command = *app_.add_subcommand(name, text);
+    fill(command, options, flags...);
+    finish(command, [&options, &all = all_] {
+      if constexpr (std::is_same_v<Options, Run> || std::is_base_of_v<Check, Options>)
+        options.color = all.color;
+      return Command(std::move(options));
+    });
+  }
+
+  /// Adds a command whose result is generated from the parser itself.
+  void add_generated(const char* name, const char* text, auto fill, auto& flags) {
+    CLI::App& command = *app_.add_subcommand(name, text);
+    fill(command, flags);
+    finish(command, [&app = app_, &flags] { return Command(texts_of(app, flags)); });
+  }
+
+  Commands take() { return std::move(commands_); }
+
+ private:
+  /// Every command takes -q and --color, so that a script can pass them to any.
+  void finish(CLI::App& command, std::function<Command()> result) {
+    command.group(section_);
+    if (command.get_option_no_throw("--quiet") == nullptr)
+      command.add_flag_callback(
+          "-q,--quiet", [] {}, "Accepted by every command; this one prints only its result anyway");
+    add_choice(command, "--color", all_.color, kWhen,
+               "Use colours (default auto: on a terminal, unless NO_COLOR is set or TERM is dumb)");
+    commands_.emplace_back(&command, std::move(result));
+  }
+
+  CLI::App& app_;
+  All& all_;
+  std::string section_;
+  Commands commands_;
+};
+
 Commands add_commands(CLI::App& app, All& all) {
-  Commands commands;
-  const auto add = [&](const char* name, const char* text, auto&& fill, auto& options) {
-    CLI::App& command = *app.add_subcommand(name, text);
-    fill(command, options);
-    commands.emplace_back(&command, [&options] { return Command(std::move(options)); });
-  };
-  add("run", "Explore a program and show its paths, their conditions and heaps", add_run, all.run);
-  add("effects", "Show what a method changes, makes and loses on each path, as text or pictures",
-      add_effects, all.effects);
-  add("contract", "Print what was found of a Java method as a contract in JML", add_contract,
-      all.contract);
-  add("view", "Write one page to look at: source, paths, heaps as pictures, verdicts", add_view,
-      all.view);
-  add("diff", "Check step by step that two policies agree on a program", add_diff, all.diff);
-  add("compare", "Measure several policies within several bounds, in one table of paths and costs",
-      add_compare, all.compare);
-  add("enumerate", "List every structure on which an invariant is true, within bounds",
-      add_enumerate, all.enumerate);
-  add("prob", "Say how likely each outcome, path and place is, of all inputs within bounds",
-      add_prob, all.prob);
-  add("sample", "Draw inputs on which an invariant is true, each as likely as the others",
-      add_sample, all.sample);
-  add("lower", "Print the Javalite program that a Java method is lowered to", add_lower, all.lower);
-  add("show", "Print the fields, methods and bytecode of a Java class", add_show, all.show);
-  add("weave", "Compile a Java class with its contracts, for tests that assert them", add_weave,
-      all.weave);
-  add("java-library", "Write heapsum.Any, which answers anything, as source and as a jar",
-      add_java_library, all.java_library);
-  const auto check = [&](CLI::App& command, Check& options) {
-    add_check(command, options, all.check_flags);
-  };
-  add("check", "Check the methods of a class: which can fail, and on which input", check,
-      all.check);
-  add("testgen", "Write tests for the methods of a class, and run them", add_testgen, all.testgen);
-  add_texts(app, all, commands);
-  return commands;
+  CommandList list(app, all);
+  list.section("Main commands");
+  list.add("run", "Explore a program and show its paths, with their conditions and heaps", add_run,
+           all.run);
+  list.add("diff", "Check step by step that two policies agree on a program", add_diff, all.diff);
+  list.add("compare", "Compare the path counts and costs of policies at several bounds",
+           add_compare, all.compare);
+  list.add("check", "Check the methods of a class, and show a counterexample for each defect",
+           add_check, all.check, all.check_flags);
+  list.section("Test and input commands");
+  list.add("testgen", "Generate tests for the methods of a class, and run them", add_testgen,
+           all.testgen);
+  list.add("enumerate", "List every structure that satisfies an invariant, within bounds",
+           add_enumerate, all.enumerate);
+  list.add("sample", "Draw random inputs that satisfy an invariant", add_sample, all.sample);
+  list.add("prob", "Compute the probability of each outcome, path and source location", add_prob,
+           all.prob);
+  list.section("Inspection commands");
+  list.add("view", "Write an HTML page with source, paths, heaps and verdicts", add_view, all.view,
+           all.view_flags);
+  list.add("effects", "Show what a method writes, allocates and unlinks on each path", add_effects,
+           all.effects);
+  list.add("contract", "Infer a JML contract for a Java method", add_contract, all.contract);
+  list.add("lower", "Print the Javalite program that a Java method is lowered to", add_lower,
+           all.lower);
+  list.add("show", "Print the fields, methods and bytecode of a Java class", add_show, all.show);
+  list.section("Other commands");
+  list.add("weave", "Compile a Java class with its contracts as assertions, for tests", add_weave,
+           all.weave);
+  list.add("java-library", "Write the source and jar of heapsum.Any, which returns symbolic values",
+           add_java_library, all.java_library);
+  list.add_generated("completion", "Print a completion script for a shell", add_completion,
+                     all.completion);
+  list.add_generated("man", "Print manual pages", add_man, all.man);
+  list.add_generated("help", "Print the help of a command", add_help, all.help);
+  return list.take();
 }
 
 }  // namespace
 
-Command read(int argc, char** argv) {
+Invocation read(int argc, char** argv) {
   CLI::App app("Symbolic execution of heap programs with exact heap summaries.", "heapsum");
   app.formatter_fn(
       [](const CLI::App* command, std::string, CLI::AppFormatMode) { return help_of(*command); });
   app.set_version_flag("--version", version());
-  app.footer("heapsum COMMAND --help shows the options of a command, examples and its exit codes.");
+  app.footer("heapsum help COMMAND shows a command's options, examples and exit codes.");
   app.require_subcommand(1);
   All all;
   const auto commands = add_commands(app, all);
   try {
     app.parse(arguments_of(argc, argv));
     for (const auto& [command, options] : commands)
-      if (command->parsed()) return options();
-    return Ended{true};  // require_subcommand: there is one
+      if (command->parsed()) return {options(), all.color};
+    return {Ended{true}};  // require_subcommand: there is one
   } catch (const CLI::Success& shown) {
     app.exit(shown);
-    return Ended{!Output("").finish()};
+    return {Ended{!Output("").finish()}};
   } catch (const CLI::ParseError& wrong) {
     print_mistake(app, {argv + 1, argv + argc}, wrong);
-    return Ended{true};
+    return {Ended{true}};
   }
 }
 

@@ -3,23 +3,24 @@
 
 #include "inputs/contracts.hpp"
 #include "limits.hpp"
+#include "reports.hpp"
 
 namespace heapsum::options {
 
 namespace {
 
 constexpr const char* kRunExamples = R"(Examples:
-  heapsum run list.javalite                        every path, with its condition and heap
-  heapsum run list.javalite --k 5 -q               only the summary at the end
-  heapsum run list.javalite --mode lazy --stats    the same by lazy initialization, with figures
+  heapsum run list.javalite                        show every path with its condition and heap
+  heapsum run list.javalite --k 5 -q               show only the summary
+  heapsum run list.javalite --mode lazy --stats    use lazy initialization, and show statistics
   heapsum run list.javalite --path 4 --format dot | dot -Tsvg > path.svg
 
 Exit codes: 0 explored (also if a bound, --timeout or --max-work ended paths; the output says so), 1 wrong usage,
 2 the program or heap cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n (Ctrl-C: 130).)";
 
 constexpr const char* kLowerExamples = R"(Examples:
-  heapsum lower Foo.class --entry m              method m of Foo and the code that it reaches
-  heapsum lower Foo.java --entry 'p.Foo.m(I)I'   one of several of that name, compiled by javac first
+  heapsum lower Foo.class --entry m              lower Foo.m and the code that it reaches
+  heapsum lower Foo.java --entry 'p.Foo.m(I)I'   compile Foo first, and choose one overload of m
   heapsum lower Foo.class --entry m > m.javalite && heapsum run m.javalite
 
 Exit codes: 0 printed, 1 wrong usage, 2 there is no such method or a class cannot be read, 6 a bug in heapsum.)";
@@ -29,7 +30,7 @@ const std::map<std::string, Format> kRunFormats{
 
 void add_list(CLI::App& command, bool& into) {
   command.add_flag("--list-unsupported", into,
-                   "Only list the code of a Java program that is not supported");
+                   "Only list the unsupported code that a Java program can reach");
 }
 
 /// Nothing is explored with --list-unsupported: what belongs to an exploration is ignored beside it.
@@ -38,10 +39,11 @@ void check_list(const CLI::App& run) {
   Lower unused;
   add_lower(lower, unused);
   for (const CLI::Option* option : run.get_options())
-    if (!option->empty() && lower.get_option_no_throw(option->get_name()) == nullptr)
+    if (!option->empty() && option->get_name() != "--color" &&
+        lower.get_option_no_throw(option->get_name()) == nullptr)
       warn(option->get_name(),
-           "ignored: --list-unsupported explores nothing\n  hint: heapsum lower --help shows what "
-           "it takes");
+           "ignored: --list-unsupported explores nothing\n  hint: heapsum lower --help shows the "
+           "options that apply");
 }
 
 /// The program of a Java class that says no entry is its main, and runs as `java` runs it.
@@ -65,7 +67,7 @@ void check_concrete(const CLI::App& run, const Run& o) {
   for (const char* option : {"--k", "--scope", "--max-array-length", "--max-string-length",
                              "--no-symbolic-null", "--no-symbolic-alias"})
     if (run.count(option) > 0)
-      warn(option, "a concrete run has one input, and nothing in it is unknown");
+      warn(option, "a concrete run has one input, and nothing in it is symbolic");
 }
 
 void add_exploration(CLI::App& run, Run& into) {
@@ -81,50 +83,60 @@ void add_exploration(CLI::App& run, Run& into) {
       "--max-paths, --max-work, --path, --paths first, --trace, --merge, --format html, --report",
       kJobs);
   add_text(run, "--heap", into.heap,
-           "The input of concrete mode, in the form that --witness prints", "FILE");
+           "Read the input of concrete mode from FILE, in the form that --witness prints", "FILE");
 }
 
 constexpr std::uint32_t kFewCases = 4;
 
 void add_cases(CLI::App& run, std::uint32_t& into) {
   into = kFewCases;
-  add_whole(
-      run, "--cases", into,
-      "Of flows that came together on a path (--merge all), show the N shortest, at each place "
-      "(default 4)",
-      {0, 1000});
+  add_whole(run, "--cases", into,
+            "With --merge all, show the N shortest merged flows at each merge point (default 4)",
+            {0, 1000});
 }
 
 void add_shown(CLI::App& run, Run& into) {
-  add_choice(run, "--format", into.format, kRunFormats, "How to print the result (default text)");
-  add_output(run, into.output);
-  add_page(run, into.page);
+  add_reports(run, into, kRunFormats);
   add_cases(run, into.wish.cases);
   run.add_flag("--witness", into.wish.witness, "Show an input heap for each path");
   add_whole(run, "--path", into.wish.only_path, "Show only path N", {1, kGreatestCount});
   run.add_flag("--stats", into.stats,
-               "Show figures: states, questions to the solver, rules, time, memory");
+               "Show statistics: states, solver queries, rules, time and memory");
   run.add_flag("--trace", into.trace, "Print every rule that fires to standard error");
   run.add_flag_callback(
       "-q,--quiet", [&into] { into.wish.first = 0; },
       "Print no paths, only the summary; the same as --paths none");
   add_first(run, "--paths", into.wish.first,
-            "Which paths to write (default all); all are explored and counted");
+            "Choose which paths are shown (default all); all are still explored and counted");
   run.add_flag("-v,--verbose", into.verbose,
                "Show decisions too, and the heaps of cut and excluded paths");
   add_progress(run, into.progress);
-  add_color(run, into.color);
 }
 
 void check_cases(const CLI::App& run, Run& o) {
   const bool is_given = run.count("--cases") > 0;
   if (is_given && o.how.merge != explore::Merge::all)
     throw CLI::ValidationError(
-        "--cases: only with --merge all do flows of the method come together\n  hint: what is "
-        "assumed is shown by its name");
-  const bool is_shown = o.format == Format::text || o.format == Format::json;
+        "--cases needs --merge all\n  hint: an assumed method is shown by its name, without cases");
+  const bool is_shown = is_written_as(o, Format::text) || is_written_as(o, Format::json);
   if (is_given && !is_shown) throw CLI::ValidationError("--cases needs --format text or json");
-  if (o.format == Format::dot) o.wish.cases = 0;
+  if (o.format == Format::dot && !is_shown) o.wish.cases = 0;
+}
+
+/// Paths are streamed to a page as they are found, and to one page only.
+void keep_one_page(Run& o) {
+  bool has_page = o.format == Format::html;
+  std::vector<Report<Format>> written;
+  for (Report<Format>& report : o.reports) {
+    const bool is_page = report.kind == Format::html;
+    if (is_page && has_page)
+      warn("--report",
+           fmt::format("ignored: run writes one page only, so {} is not written", report.file));
+    else
+      written.push_back(std::move(report));
+    has_page = has_page || is_page;
+  }
+  o.reports = std::move(written);
 }
 
 void check_run(const CLI::App& run, Run& o) {
@@ -135,7 +147,7 @@ void check_run(const CLI::App& run, Run& o) {
   check_merge(o.how);
   check_cases(run, o);
   check_contracts(o.what, o.how);
-  check_page(o.page, o.output);
+  keep_one_page(o);
   if (o.how.budget.max_paths == 0) warn("--max-paths", "0 stops before the first path");
   if (o.wish.only_path && o.is_quiet())
     warn("--path", "ignored: -q and --paths none show no path");

@@ -10,14 +10,14 @@ namespace heapsum::options {
 namespace {
 
 constexpr const char* kTestgenExamples = R"(Examples:
-  heapsum testgen Foo.java                              JUnit 4 tests of its methods: heapsum-tests/FooTest.java
+  heapsum testgen Foo.java                              write JUnit 4 tests to heapsum-tests/FooTest.java
   heapsum testgen Foo.class --entry add --junit 5 -o src/test/java
   heapsum testgen p.Foo -cp classes --cover paths --k 2
-  heapsum testgen Foo.java --defects fail               tests of defects fail until the defects are mended
-  heapsum testgen Foo.java --oracle contract            inputs obey its JML, and tests assert it
-  heapsum testgen list.javalite                         a program with its tests: heapsum-tests/list-tests.javalite
+  heapsum testgen Foo.java --defects fail               tests of defects fail until the defects are fixed
+  heapsum testgen Foo.java --oracle contract            inputs satisfy the JML contract, and tests assert it
+  heapsum testgen list.javalite                         write the program with its tests to heapsum-tests/list-tests.javalite
 
-Tests of Java are compiled and run by JUnit if it is installed. A test that does not show what it claims is left out and named.
+Java tests are compiled and run if JUnit is installed. A test that does not end as expected is left out, with the reason.
 
 Exit codes: 0 the tests are written and ended as expected, 5 they were not run, 1 wrong usage, 2 the program cannot be
 read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
@@ -39,7 +39,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
   into.what.purpose = programs::Purpose::judge;
   add_program(testgen, into.what);
   add_regions(testgen, into.what);
-  add_methods(testgen, into.how.how, into.of_class, "Tests for");
+  add_methods(testgen, into.how.how, into.of_class, "Generate tests for");
   add_invariant(testgen, into.how.how);
   add_bounds(testgen, into.how.how);
   add_k(testgen, into.how.how.limits);
@@ -48,15 +48,15 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
              "each defect "
              "(default branches)");
   ignored_unless_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
-                                 "Write tests of a Java program for JUnit 4 or 5 (default 4)"),
+                                 "Write Java tests for JUnit 4 or 5 (default 4)"),
                       into.what);
   ignored_unless_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
-                                 "Tests of defects of a Java program expect the exception, or fail "
-                                 "because of it (default expect)"),
+                                 "Choose whether the Java test of a defect expects the exception "
+                                 "or fails because of it (default expect)"),
                       into.what);
   only_for_java(add_choice(testgen, "--oracle", into.how.oracle, kOracles,
-                           "What tests of a Java program assert: the outcome that a method has "
-                           "now, or its contract in JML (default outcome)"),
+                           "Choose what Java tests assert: the method's current outcome, or its "
+                           "JML contract (default outcome)"),
                 into.what);
   add_nullable(testgen, into.what);
   add_text(testgen, "-o,--output", into.how.folder,
@@ -65,17 +65,17 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
       "--no-run", [&into] { into.how.running = testgen::Running::no; },
       "Write the tests but do not run them");
   add_replay(testgen, into.how.trust, into.what, "tests");
-  testgen.add_flag("-q,--quiet", into.quiet, "Print nothing");
+  testgen.add_flag("-q,--quiet", into.quiet, "Print nothing but errors");
   add_progress(testgen, into.progress);
   testgen.final_callback([&testgen, &into] {
     check_methods(testgen, into.how.how, into.what.entry, into.of_class);
     if (into.how.how.invariant == task::Invariant::guard)
       throw CLI::ValidationError(
-          "--invariant guard: which branches a test takes cannot be told where states are joined");
+          "--invariant guard: merged states do not tell which branches a test takes");
     if (!programs::is_java(into.what.program)) into.how.defects = testgen::Expected::exception;
     const bool by_contract = into.how.oracle == testgen::Oracle::contract;
     if (into.what.jml && !by_contract)
-      throw CLI::ValidationError("--nullable-by-default: needs --oracle contract");
+      throw CLI::ValidationError("--nullable-by-default needs --oracle contract");
     if (by_contract && !into.what.jml) into.what.jml = jml::Null::by_annotation;
     check_invariant(into.what, into.how.how);
     if (into.how.trust == jvm::Trust::off) into.how.running = testgen::Running::no;

@@ -51,7 +51,7 @@ std::string made(const std::string& home, const std::string& in) {
 
 Files write_any(const std::string& folder, const std::string& jdk) {
   const std::string home = compiler_home(java_home(jdk));
-  if (home.empty()) return Failure{std::string("there is no javac; --jdk says where one is")};
+  if (home.empty()) return Failure{std::string("there is no javac; name a JDK with --jdk")};
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{scratch.error()};
   if (std::string wrong = made(home, scratch.value().path()); !wrong.empty()) return Failure{wrong};

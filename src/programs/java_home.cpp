@@ -40,9 +40,12 @@ std::string compiler_home(const std::string& home) {
 }
 
 std::string java_home(const std::string& given) {
-  if (!given.empty()) return given;
-  const std::string variable = environment("JAVA_HOME");
-  return variable.empty() ? home_on_path("java") : variable;
+  const std::string named = given.empty() ? environment("JAVA_HOME") : given;
+  if (named.empty()) return home_on_path("java");
+  // The JDK's tools start in another working directory.
+  std::error_code failed;
+  const fs::path whole = fs::absolute(named, failed);
+  return failed ? named : whole.string();
 }
 
 }  // namespace heapsum::programs

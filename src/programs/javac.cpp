@@ -19,10 +19,10 @@ Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilat
   constexpr std::chrono::minutes kLongest{2};
   const std::string home = compiler_home(java_home(wanted.jdk));
   if (home.empty())
-    return Failure{
-        fmt::format("{}: error: there is no javac to compile it\n"
-                    "  hint: --jdk says where one is; or compile it and give the class\n",
-                    what.about)};
+    return Failure{fmt::format(
+        "{}: error: there is no javac to compile it\n"
+        "  hint: name a JDK with --jdk, or compile the source and pass the class file\n",
+        what.about)};
   jvm::Compilation javac{.home = home,
                          .sources = what.sources,
                          .class_path = what.class_path,

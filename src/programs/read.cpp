@@ -7,10 +7,12 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/programs/deadline.hpp>
+#include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
@@ -85,6 +87,42 @@ Result<std::string, std::string> required_text(const std::string& file, const Wa
   return Failure{"in the required file: " + why.substr(0, why.size() - 1)};
 }
 
+/// Returns C.m for m. C is the entry's class if that has or inherits the method, and otherwise the only class that declares it.
+Result<std::string, std::string> with_class(const syntax::Program& program,
+                                            const std::string& method) {
+  const auto& supertypes = program[program.entry_owner].is_a;
+  std::vector<std::string> declared;
+  for (const syntax::Method& m : program.methods) {
+    if (m.name != method) continue;
+    if (std::ranges::find(supertypes, m.owner) != supertypes.end())
+      return fmt::format("{}.{}", program[program.entry_owner].name, method);
+    declared.push_back(fmt::format("{}.{}", program[m.owner].name, method));
+  }
+  if (declared.size() <= 1) return declared.empty() ? method : declared.front();
+  return Failure{
+      fmt::format("heapsum: error: --assume-method: several classes have a method {}\n"
+                  "  hint: name one of {}\n",
+                  method, fmt::join(declared, ", "))};
+}
+
+/// Returns the assumed methods, each with its class.
+Result<std::vector<std::string>, std::string> assumed_methods(const Wanted& wanted,
+                                                              const Source& source,
+                                                              const std::string& entry) {
+  const auto lacks_class = [](const std::string& m) { return m.find('.') == std::string::npos; };
+  std::vector<std::string> all = wanted.assumed;
+  if (std::ranges::none_of(all, lacks_class)) return all;
+  const auto program = syntax::load(source, entry);
+  if (!program) return Failure{rendered(program.error(), source)};
+  for (std::string& method : all) {
+    if (!lacks_class(method)) continue;
+    const auto whole = with_class(program.value(), method);
+    if (!whole) return Failure{whole.error()};
+    method = whole.value();
+  }
+  return all;
+}
+
 }  // namespace
 
 Result<Source, std::string> read_source(const Wanted& wanted) {
@@ -128,14 +166,16 @@ Result<Target, std::string> read_text(std::string text, const Wanted& wanted) {
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, Unfit unfit) {
   const auto contracts = contracts_of(wanted);
-  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts);
+  const auto assumed = assumed_methods(wanted, source, entry);
+  if (!assumed) return Failure{assumed.error()};
+  auto program = syntax::load(source, entry, assumed.value(), unfit, contracts);
   if (!program) return Failure{rendered(program.error(), source)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;
-  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{});
+  auto code = syntax::load(source, entry, assumed.value(), unfit, syntax::ByContract{});
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;
@@ -152,10 +192,16 @@ Target java_target(const Wanted& wanted, lower::Lowered lowered) {
   return target;
 }
 
-Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
-  if (!is_java(wanted.program)) return read_javalite(wanted);
+Result<Targets, std::string> read_with_classes(const Wanted& wanted, double timeout_seconds) {
+  Targets one{.file = wanted.program};
+  if (!is_java(wanted.program)) {
+    auto target = read_javalite(wanted);
+    if (!target) return Failure{target.error()};
+    one.methods.push_back(std::move(target).value());
+    return one;
+  }
   const Clock::time_point asked = Clock::now();
-  const auto opened = JavaSubject::open(wanted);
+  auto opened = JavaSubject::open(wanted);
   if (!opened) return Failure{opened.error()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
   auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong,
@@ -165,7 +211,15 @@ Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
   if (std::string wrong = set_regions(target, opened.value()->regions()); !wrong.empty())
     return Failure{std::move(wrong)};
   target.took = Clock::now() - begin;
-  return target;
+  one.methods.push_back(std::move(target));
+  one.java = std::move(opened).value();
+  return one;
+}
+
+Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
+  auto one = read_with_classes(wanted, timeout_seconds);
+  if (!one) return Failure{one.error()};
+  return std::move(std::move(one).value().methods.front());
 }
 
 }  // namespace heapsum::programs

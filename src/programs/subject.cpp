@@ -129,7 +129,7 @@ Result<Subject, std::string> class_file(const Wanted& wanted) {
   for (std::ptrdiff_t i = 0; i < depth; ++i) root = root.parent_path();
   std::error_code missing;
   if (!fs::equivalent(root / (subject.name + ".class"), wanted.program, missing))
-    return Failure{fmt::format("{}: error: is class {}, which belongs into {}.class\n",
+    return Failure{fmt::format("{}: error: is class {}, which belongs in {}.class\n",
                                wanted.program, classfile::java_name(subject.name), subject.name)};
   subject.root = root.string();
   std::error_code failed;

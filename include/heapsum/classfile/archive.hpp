@@ -4,6 +4,7 @@
 //
 // Promise: a damaged archive or entry is a complaint. Opening reads the directory at the end of the file; a
 // class is unpacked when it is asked for. The file must not shrink while it is open.
+// A jar may stand behind other bytes, such as a start script.
 // A multi-release jar has versions of classes for later releases of Java in META-INF/versions [openjdk, JEP 238].
 #pragma once
 
@@ -25,6 +26,8 @@ class Archive {
   [[nodiscard]] Search find(std::string_view class_name) const;
   /// The internal names of all classes, in the order of the archive.
   [[nodiscard]] std::vector<std::string> classes() const;
+  /// The URLs in the Class-Path attribute of the manifest.
+  [[nodiscard]] std::vector<std::string> class_path() const;
 
  private:
   struct Content;

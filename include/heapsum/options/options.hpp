@@ -27,6 +27,13 @@ namespace heapsum::options {
 enum class Format : std::uint8_t { text, json, dot, html };
 enum class When : std::uint8_t { automatic, always, never };
 
+/// One copy of a command's result.
+template <typename Kind>
+struct Report {
+  Kind kind = Kind::text;
+  std::string file{};  // empty: standard output
+};
+
 struct Run {
   programs::Wanted what{};
   task::Settings how{};
@@ -34,8 +41,8 @@ struct Run {
   bool list_unsupported = false;  // instead of running it
   task::Wish wish{};
   Format format = Format::text;
-  std::string output{};  // empty: standard output
-  std::string page{};    // beside it, an HTML file; empty: none
+  std::string output{};                   // empty: standard output
+  std::vector<Report<Format>> reports{};  // further copies, each in a file
   bool stats = false, trace = false, verbose = false;
   When progress = When::automatic, color = When::automatic;
   [[nodiscard]] bool is_quiet() const { return wish.first == 0; }
@@ -53,6 +60,8 @@ struct Diff {
   diff::Settings how{};
   Format format = Format::text;  // or json
   std::string output{};
+  std::vector<Report<Format>> reports{};
+  bool quiet = false;
   When progress = When::automatic;
 };
 
@@ -61,6 +70,8 @@ struct Effects {
   effects::Settings how{};
   Format format = Format::text;  // json or dot
   std::string output{};
+  std::vector<Report<Format>> reports{};
+  bool quiet = false;
   When progress = When::automatic;
 };
 
@@ -80,16 +91,15 @@ struct Compare {
   programs::Wanted what{};
   compare::Settings how{};
   TableFormat format = TableFormat::text;
-  std::string output{}, plot{}, page{};  // plot: an SVG file, page: an HTML file; empty: none
+  std::string output{}, plot{};  // plot: an SVG file; empty: none
+  std::vector<Report<TableFormat>> reports{};
+  bool quiet = false;
   When progress = When::automatic;
 };
 
 enum class ReportKind : std::uint8_t { text, json, sarif, junit_xml, html };
 
-struct ReportWish {
-  ReportKind kind = ReportKind::text;
-  std::string file{};  // empty: standard output
-};
+using ReportWish = Report<ReportKind>;
 
 struct Check {
   programs::Wanted what{};
@@ -138,7 +148,8 @@ struct Prob {
   bool tree = false;                      // paths as a tree
   std::optional<std::uint64_t> rows{};    // of the paths that are shown, those that text lists
   std::optional<std::uint32_t> digits{};  // of decimals; unset: the usual number
-  std::string output{}, page{};           // page: an HTML file; empty: none
+  std::string output{};
+  std::vector<Report<ProbFormat>> reports{};
   When progress = When::automatic;
 };
 
@@ -153,14 +164,8 @@ struct Sample {
   When progress = When::automatic;
 };
 
-/// A page about one method, or about those of a class.
-struct View {
-  programs::Wanted what{};
-  check::Settings how{};
-  std::string of_class{};  // all its methods; empty: the entry
-  std::string output{};
-  When progress = When::automatic;
-};
+/// A check whose main report is a page, and whose pages show the paths too.
+struct View : Check {};
 
 /// A class to look at.
 struct Show {
@@ -175,12 +180,14 @@ struct Show {
 struct JavaLibrary {
   std::string folder{};
   std::string jdk{};  // as of Show
+  bool quiet = false;
 };
 
 /// Class files with their contracts in them.
 struct Weave {
   programs::Wanted what{};
   std::string folder = "heapsum-tests/woven";
+  bool quiet = false;
 };
 
 /// Texts that are made of the options themselves: manual pages, completion.
@@ -201,7 +208,12 @@ struct Ended {
 using Command = std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Testgen, Show,
                              JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Texts, Ended>;
 
+struct Invocation {
+  Command command;
+  When color = When::automatic;  // of diagnostics
+};
+
 /// Prints help, the version or the mistake itself.
-Command read(int argc, char** argv);
+Invocation read(int argc, char** argv);
 
 }  // namespace heapsum::options

@@ -126,7 +126,8 @@ TEST(EnumerateCommand, AnInvariantOfAJavaClassIsRunOnItsObjects) {
             "51\n");  // choose(4, n) times the shapes of n nodes: 1 + 4 + 12 + 20 + 14
   const ToolRun refused = enumerate(tree, "find");
   EXPECT_EQ(refused.exit_code, 2);
-  EXPECT_TRUE(says(refused, "SearchTree.find is no invariant\n  hint: an invariant is a method"))
+  EXPECT_TRUE(says(
+      refused, "SearchTree.find is not an invariant\n  hint: an invariant is an instance method"))
       << refused.err;
 }
 
@@ -181,7 +182,7 @@ TEST(EnumerateCommand, TestsOfJavaMakeEachStructureAndPass) {
   EXPECT_TRUE(says(two, "2 of 15 structures get a test")) << two.err;
   const ToolRun refused = enumerate(kTree, "rep-ok", {"--format", "junit"});
   EXPECT_EQ(refused.exit_code, 1);
-  EXPECT_TRUE(says(refused, "--format: tests are of Java programs")) << refused.err;
+  EXPECT_TRUE(says(refused, "--format: JUnit tests need a Java program")) << refused.err;
 }
 
 TEST(EnumerateCommand, WrongUsageIsOneAndBadProgramsAreTwo) {
@@ -190,14 +191,14 @@ TEST(EnumerateCommand, WrongUsageIsOneAndBadProgramsAreTwo) {
     EXPECT_TRUE(says(run, words)) << run.err;
   };
   refused(heapsum({"enumerate", kTree}), 1, "--assume-method is required");
-  refused(enumerate(kTree, ""), 1, "--assume-method: [C.]m is wanted, not ''");
+  refused(enumerate(kTree, ""), 1, "--assume-method: expected [C.]m, found ''");
   refused(enumerate(kTree, "rep-ok", {"--range", "3..1"}), 1, "is not of the form LO..HI");
   refused(enumerate(kTree, "rep-ok", {"--range", "3"}), 1, "is not of the form LO..HI");
   refused(enumerate(kTree, "rep-ok", {"--scope", "Nod=1"}), 1, "Node");
   refused(enumerate(kTree, "rep-ok", {"--count", "--format", "json"}), 1, "exclude each other");
   refused(enumerate(kTree, "rep-ok", {"--entry", "Tree.rep-ok"}), 1, "there is no option --entry");
   refused(enumerate(kTree, "rep-okay"), 2, "no class has a method 'rep-okay'");
-  refused(enumerate(kTree, "Node.holds"), 2, ":8:12: error: Node.holds is no invariant");
+  refused(enumerate(kTree, "Node.holds"), 2, ":8:12: error: Node.holds is not an invariant");
   refused(enumerate("/nowhere.javalite", "ok"), 2, "/nowhere.javalite: error: ");
   EXPECT_TRUE(says(heapsum({"enumerate", "--help"}), "Exit codes: 0"));
 }

@@ -108,7 +108,7 @@ TEST(Cases, AreRefusedWhereThereAreNone) {
     words.insert(words.end(), more.begin(), more.end());
     const ToolRun run = heapsum(words);
     EXPECT_EQ(run.exit_code, 1);
-    EXPECT_TRUE(says(run, "--cases: only with --merge all do flows of the method come together"));
+    EXPECT_TRUE(says(run, "--cases needs --merge all"));
   }
   Words dot = plain;
   dot.insert(dot.end(), {"--merge", "all", "--format", "dot"});

@@ -179,10 +179,12 @@ TEST(ProbCommand, GivenProbabilitiesAreTwoAndNotMoreThanOne) {
     more.insert(more.begin(), swap.begin(), swap.end());
     return more;
   };
-  expect_refused(with({"--null", "0.1"}), "--null and --new go together", "");
-  expect_refused(with({"--null", "0.6", "--new", "0.5"}), "--null and --new are more than 1", "");
-  expect_refused(with({"--null", "1.5", "--new", "0"}), "--null: '1.5' is no decimal number", "");
-  expect_refused(with({"--null", "x", "--new", "0"}), "--null: 'x' is no decimal number", "");
+  expect_refused(with({"--null", "0.1"}), "--null and --new must be given together", "");
+  expect_refused(with({"--null", "0.6", "--new", "0.5"}), "--null and --new add up to more than 1",
+                 "");
+  expect_refused(with({"--null", "1.5", "--new", "0"}), "--null: '1.5' is not a decimal number",
+                 "");
+  expect_refused(with({"--null", "x", "--new", "0"}), "--null: 'x' is not a decimal number", "");
 }
 
 TEST(ProbCommand, RangesAreWholeNotEmptyAndOfSomething) {

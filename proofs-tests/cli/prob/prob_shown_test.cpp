@@ -149,7 +149,7 @@ TEST(ProbEstimate, OfGivenChoicesThereIsNone) {
   const ToolRun run =
       prob(kSwap, {"--range", "*=0..9", "--null", "0.1", "--new", "0.8", "--sample", "5"});
   EXPECT_EQ(run.exit_code, 1);
-  EXPECT_TRUE(says(run, "--sample draws inputs")) << run.err;
+  EXPECT_TRUE(says(run, "--sample cannot be combined with --null")) << run.err;
 }
 
 TEST(ThesisDecimals, AreCutOffAfterFiveDigits) {

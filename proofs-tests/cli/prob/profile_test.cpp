@@ -136,12 +136,13 @@ TEST(Profile, WhatIsWrongIsSaidAtItsPlace) {
       "{\"value\": 4, \"probability\": 0.5}]}}",
       ":2:1: error: 4 to 4 overlaps 0 to 4");
   expect_complaint("{\"numbers\": {\"a\": [{\"value\": 4, \"probability\": 1.5}]}}",
-                   ":1:48: error: this is no probability", "a probability is a number from 0 to 1");
+                   ":1:48: error: this is not a probability",
+                   "a probability is a number from 0 to 1");
   expect_complaint("{\"number\": {}}", ":1:2: error: 'number' is not known here",
                    "did you mean 'numbers'?");
   expect_complaint(
       "{\"numbers\": {\"a\": [{\"value\": 4, \"probability\": 1}]},\n \"numbers\": {}}",
-      ":2:2: error: 'numbers' is there twice");
+      ":2:2: error: 'numbers' occurs twice");
   expect_complaint("{\"numbers\": ", ":1:13: error: a value is expected here");
   expect_complaint("[", ":1:2: error: a value is expected here");
   expect_complaint("{\"sizes\": {\"class\": \"Node\", \"probabilities\": {\"-1\": 1}}}",
@@ -156,7 +157,7 @@ TEST(Profile, WhatDoesNotFitTheProgramIsSaidAtItsPlace) {
                   .starts_with(":1:14: error: no number of the input is called 'aa'"));
   EXPECT_TRUE(
       complaint("{\"numbers\": {\"a\": [{\"value\": 9999999999, \"probability\": 1}]}}")
-          .starts_with(":1:14: error: 9999999999 to 9999999999 is more than the type of a has"));
+          .starts_with(":1:14: error: 9999999999 to 9999999999 does not fit the type of a"));
   EXPECT_TRUE(complaint("{\"sizes\": {\"class\": \"Nod\", \"probabilities\": {\"1\": 1}}}", {kTree})
                   .starts_with(":1:21: error: the program has no class 'Nod'"));
   const std::vector<std::string> trees{kTree, "--entry", "Tree.rep-ok", "--assume-method",

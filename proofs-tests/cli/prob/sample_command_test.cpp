@@ -215,7 +215,7 @@ TEST(SampleCommand, TestsOfJavaAreCompiledAndPass) {
   const ToolRun refused = heapsum({"sample", kTree, "--assume-method", "Tree.rep-ok", "--scope",
                                    "Node=2", "--range", "*=0..2", "--format", "junit"});
   EXPECT_EQ(refused.exit_code, 1);
-  EXPECT_TRUE(says(refused, "--format: tests are of Java programs")) << refused.err;
+  EXPECT_TRUE(says(refused, "--format: JUnit tests need a Java program")) << refused.err;
 }
 
 }  // namespace

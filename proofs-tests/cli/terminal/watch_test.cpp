@@ -57,7 +57,8 @@ TEST(Watch, ChecksOnceWhereNothingChanges) {
 TEST(Watch, NeedsAFile) {
   const ToolRun run = heapsum({"check", "-", "--watch"}, kGood);
   EXPECT_EQ(run.exit_code, 1);
-  EXPECT_NE(run.err.find("--watch: standard input does not change"), std::string::npos) << run.err;
+  EXPECT_NE(run.err.find("--watch: standard input cannot be watched"), std::string::npos)
+      << run.err;
 }
 
 }  // namespace

@@ -122,7 +122,8 @@ TEST(Completion, HasEveryOptionInEveryShell) {
 TEST(Completion, IsRefusedForAShellThatThereIsNot) {
   const ToolRun run = heapsum({"completion", "tcsh"});
   EXPECT_EQ(run.exit_code, 1);
-  EXPECT_NE(run.err.find("SHELL: 'tcsh' is none of bash, fish, zsh"), std::string::npos) << run.err;
+  EXPECT_NE(run.err.find("SHELL: 'tcsh' is not one of bash, fish, zsh"), std::string::npos)
+      << run.err;
 }
 
 }  // namespace

@@ -34,6 +34,36 @@ TEST(Help, NamesEveryCommandAndItsOptions) {
   EXPECT_TRUE(has(options_of("check"), "--watch"));
 }
 
+TEST(Help, GroupsTheCommandsWithTheMainOnesFirst) {
+  EXPECT_EQ(rows_below("Main commands:", help_of("")), (Words{"run", "diff", "compare", "check"}));
+  EXPECT_EQ(commands().front(), "run");
+  EXPECT_EQ(commands().size(), 18U);
+}
+
+TEST(Help, BeginsWithTenUsualOptionsWhereACommandHasMany) {
+  for (const std::string& command : commands()) {
+    const std::string help = help_of(command);
+    const Words usual = rows_below("Options:", help);
+    ASSERT_FALSE(usual.empty()) << command;
+    EXPECT_EQ(help.find("\n  -"), help.find("\nOptions:\n") + std::string("\nOptions:").size())
+        << command;
+    if (help.find("\nOther options:") != std::string::npos) {
+      EXPECT_EQ(usual.size(), 10U) << command;
+    }
+    EXPECT_LE(usual.size(), 13U) << command;
+  }
+  EXPECT_TRUE(has(rows_below("Options:", help_of("check")), "--accept"));
+}
+
+TEST(Help, IsACommandToo) {
+  EXPECT_EQ(heapsum({"help"}).out, help_of(""));
+  for (const std::string& command : commands()) {
+    const ToolRun run = heapsum({"help", command});
+    EXPECT_EQ(run.exit_code, 0) << command;
+    EXPECT_EQ(run.out, help_of(command));
+  }
+}
+
 /// "nested|path", not "nested|path:{nested,path}" as the library would have it.
 TEST(Help, SaysTheWordsOfAnOptionOnce) {
   for (const std::string& command : pages())

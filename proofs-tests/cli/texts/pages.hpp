@@ -34,7 +34,14 @@ inline std::string help_of(const std::string& command) {
   return command.empty() ? heapsum({"--help"}).out : heapsum({command, "--help"}).out;
 }
 
-inline std::vector<std::string> commands() { return rows_below("Commands:", help_of("")); }
+inline std::vector<std::string> commands() {
+  const std::string help = help_of("");
+  std::vector<std::string> all;
+  for (const std::string& line : lines_in(help))
+    if (line.ends_with(" commands:"))
+      for (const std::string& command : rows_below(line, help)) all.push_back(command);
+  return all;
+}
 
 /// "-o" and "--output" of a row "-o,--output FILE".
 inline std::vector<std::string> options_of(const std::string& command) {

@@ -80,7 +80,8 @@ TEST(Outputs, DoNotOverwriteWhatIsRead) {
   for (const char* command : {"run", "view", "check", "diff", "compare"}) {
     const ToolRun run = heapsum({command, program.name(), "-o", program.name()});
     EXPECT_EQ(run.exit_code, 1);
-    EXPECT_NE(run.err.find("it is read, and would be overwritten"), std::string::npos) << run.err;
+    EXPECT_NE(run.err.find("it is an input, and would be overwritten"), std::string::npos)
+        << run.err;
   }
   EXPECT_EQ(fs::file_size(program.name()), text.str().size());
 }

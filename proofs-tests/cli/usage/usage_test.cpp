@@ -32,52 +32,54 @@ TEST(Numbers, AreWholeAndWithinTheirRange) {
   for (const char* option : {"--k", "--unwind", "--call-depth", "--branch-bound", "--max-pc"})
     for (const char* value : {"-1", "4294967296", "1e2", "3.0", "0xg", "3 3", "many"})
       expect_refused(with("run", {option, value}),
-                     std::string(option) + ": '" + value + "' is no whole number from 0 to");
+                     std::string(option) + ": '" + value + "' is not a whole number from 0 to");
   for (const char* value : {"-1", "0", "1.5"}) {
-    expect_refused(with("run", {"--path", value}), "--path: '" + std::string(value) + "' is no");
-    expect_refused(with("run", {"--max-work", value}), "is no whole number from 1 to");
+    expect_refused(with("run", {"--path", value}), "--path: '" + std::string(value) + "' is not a");
+    expect_refused(with("run", {"--max-work", value}), "is not a whole number from 1 to");
     expect_refused(with("check", {"-j", value}),
-                   "--jobs: '" + std::string(value) + "' is no whole number from 1 to 256");
+                   "--jobs: '" + std::string(value) + "' is not a whole number from 1 to 256");
   }
   for (const char* value : {"-1", "1.5"})
-    expect_refused(with("run", {"--max-paths", value}), "is no whole number from 0 to");
-  expect_refused(with("run", {"--scope", "Node=-1"}), "'-1' is no whole number");
+    expect_refused(with("run", {"--max-paths", value}), "is not a whole number from 0 to");
+  expect_refused(with("run", {"--scope", "Node=-1"}), "'-1' is not a whole number");
   expect_refused(with("run", {"--max-array-length", "1001"}), "from 0 to 1000");
-  expect_refused(with("run", {"--paths", "first", "-1"}), "--paths first: '-1' is no");
+  expect_refused(with("run", {"--paths", "first", "-1"}), "--paths first: '-1' is not a");
 }
 
 TEST(Numbers, OfTheCommandsThatTakeOtherWordsToo) {
   for (const char* value : {"-1", "4294967296", "autos"})
-    expect_refused(with("check", {"--k", value}), "is no auto and no whole number from 0 to");
+    expect_refused(with("check", {"--k", value}), "is not auto or a whole number from 0 to");
   for (const char* value : {"", "-1", "4294967295", "autos"})
-    expect_refused(with("compare", {"--k", value}), "is no bound; write 3, 1..6 or 1,2,4");
+    expect_refused(with("compare", {"--k", value}), "is not a bound; write 3, 1..6 or 1,2,4");
 }
 
 TEST(Seconds, AreANumberThatIsNotNegative) {
   for (const char* command : {"run", "check", "testgen", "diff", "compare"})
     for (const char* value : {"-1", "nan", "-inf", "2s"})
-      expect_refused(with(command, {"--timeout", value}),
-                     "--timeout: '" + std::string(value) + "' is no number of seconds from 0 to");
+      expect_refused(
+          with(command, {"--timeout", value}),
+          "--timeout: '" + std::string(value) + "' is not a number of seconds from 0 to");
 }
 
 TEST(Sizes, AreANumberAndAUnit) {
   for (const char* command : {"run", "check", "testgen", "diff", "compare"})
     for (const char* value : {"", "0", "-1", "G", "2GB", "1.5G", "99999999999999G"})
-      expect_refused(with(command, {"--max-memory", value}),
-                     "--max-memory: '" + std::string(value) + "' is no size, such as 500M or 2G");
+      expect_refused(
+          with(command, {"--max-memory", value}),
+          "--max-memory: '" + std::string(value) + "' is not a size, such as 500M or 2G");
   for (const char* value : {"2G", "500m", "1T", "1000000000"})
     EXPECT_EQ(heapsum(with("run", {"-q", "--max-memory", value})).exit_code, 0) << value;
 }
 
 TEST(Suggestions, OfACommand) {
-  expect_refused({}, "a command is wanted: run, effects, contract, view, diff, ");
+  expect_refused({}, "a command is required: run, diff, compare, check, ");
   expect_refused({"rum", kContains}, "there is no command rum; did you mean run?");
   expect_refused({"chekc", kContains}, "did you mean check?");
-  expect_refused({"help"}, "did you mean heapsum --help?");
+  expect_refused({"help", "chekc"}, "there is no command chekc; did you mean check?");
   expect_refused({"version"}, "did you mean heapsum --version?");
   expect_refused({kContains}, "heapsum run " + kContains);
   expect_refused({"frobnicate"},
-                 "there is no command frobnicate; there are run, effects, contract, view, diff, ");
+                 "there is no command frobnicate; the commands are run, diff, compare, check, ");
 }
 
 TEST(Suggestions, OfAnOption) {
@@ -110,11 +112,12 @@ TEST(Options, ThatContradictEachOther) {
   expect_refused(with("run", {"--paths", "first", "1", "--path", "3"}),
                  "--path and --paths exclude each other");
   expect_refused(with("check", {"--report", "json", "--report", "sarif"}),
-                 "only one can go to standard output");
+                 "only one format can go to standard output");
 }
 
 TEST(Options, OfJavaAreRefusedForAJavaliteProgram) {
-  const std::string none = " is for Java programs, and " + kContains + " is none\n  hint: ";
+  const std::string none =
+      " applies only to Java programs, and " + kContains + " is not one\n  hint: ";
   for (const char* command : {"run", "check", "testgen", "diff", "compare"})
     expect_refused(with(command, {"--unknown", "p.C.m"}), "--unknown:" + none);
   for (const char* command : {"check", "testgen"})
@@ -125,11 +128,11 @@ TEST(Options, OfJavaAreRefusedForAJavaliteProgram) {
 TEST(Options, MergeIsRefusedWhereStatesCannotBeJoined) {
   for (const char* command : {"run", "check"}) {
     expect_refused(with(command, {"--merge", "all", "--mode", "lazy"}),
-                   "--merge: only --mode summary joins states, not lazy");
+                   "--merge: only --mode summary merges states, not lazy");
     for (const char* limit : {"--branch-bound", "--max-pc"})
       expect_refused(with(command, {"--merge", "all", limit, "2"}),
-                     "--merge: a joined state has no");
-    expect_refused(with(command, {"--merge", "some"}), "--merge: 'some' is none of");
+                     "--merge: a merged state has no");
+    expect_refused(with(command, {"--merge", "some"}), "--merge: 'some' is not one of");
   }
 }
 

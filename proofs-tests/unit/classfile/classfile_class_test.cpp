@@ -198,7 +198,7 @@ TEST(Method, HasRoomForItsParameters) {
   read_right(c.bytes());
   ClassBytes with_this;
   with_this.method("m", "(JI)V", 0, {.max_locals = 3, .code = kReturn});
-  expect_refused(with_this.bytes(), "expected room for 4 slots of parameters, found max_locals 3");
+  expect_refused(with_this.bytes(), "expected space for 4 slots of parameters, found max_locals 3");
 }
 
 TEST(Attributes, OfOtherNamesAreSkippedByTheirLength) {

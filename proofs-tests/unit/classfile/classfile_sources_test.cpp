@@ -86,7 +86,7 @@ TEST(Archive, ThatIsNoneIsAComplaint) {
   expect_says(complaint(Archive::open(folder.write("b.jar", ""))), "expected an archive");
   expect_says(complaint(Archive::open(folder.write("c.jmod", kJmodMagic))), "expected an archive");
   expect_says(complaint(Archive::open(folder.path("none.jar"))), "cannot be read: No such file");
-  expect_says(complaint(Archive::open(folder.path())), "it is no regular file");
+  expect_says(complaint(Archive::open(folder.path())), "it is not a regular file");
 }
 
 TEST(Archive, WhoseEntryClaimsTooMuchIsNotUnpacked) {

@@ -106,7 +106,7 @@ TEST(VerifiedCalls, OfInvokespecialStayInTheClassAndAboveIt) {
   expect_verified(called("LA;", "java/lang/Object"));
   expect_ill_typed(
       called("LA;", "p/Stone"),
-      "expected a method of A or of a class above it for invokespecial, found one of p.Stone");
+      "expected a method of A or of a supertype for invokespecial, found one of p.Stone");
   expect_ill_typed(called("Lp/Stone;", "java/lang/Object"), "expected an object of A to call f on");
 }
 

@@ -94,7 +94,7 @@ class Parent {
     if (WIFSIGNALED(status))
       return fmt::format("killed by signal {} ({}){}", WTERMSIG(status),
                          strsignal(WTERMSIG(status)),
-                         WTERMSIG(status) == SIGKILL ? ", perhaps for want of memory" : "");
+                         WTERMSIG(status) == SIGKILL ? ", perhaps because memory ran out" : "");
     if (WEXITSTATUS(status) == kOutOfMemory) return "out of memory";
     if (WEXITSTATUS(status) != kDone)
       return fmt::format("it ended with exit code {}", WEXITSTATUS(status));

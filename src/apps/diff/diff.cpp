@@ -96,7 +96,7 @@ class Diff {
           result.too_many == 1 ? "1 state" : fmt::format("{} states", result.too_many)));
     if (result.open > 0)
       list.push_back(fmt::format(
-          "{} rest on a question that the solver could not answer",
+          "{} could not be decided, because the solver did not answer a query",
           result.open == 1 ? "1 pair of states" : fmt::format("{} pairs of states", result.open)));
     return list;
   }
@@ -121,7 +121,7 @@ std::string complaint(const Settings& settings) {
   if (settings.left != PolicyName::summary && settings.left <= settings.right) return {};
   return fmt::format(
       "{} cannot be the left side of {}\n  hint: the sides are lazy, lazier, lazier#, summary in "
-      "this order: the right one decides no earlier\n",
+      "this order: the right one must not decide earlier\n",
       word(settings.left), word(settings.right));
 }
 

@@ -92,7 +92,7 @@ std::vector<std::string> reasons(const task::Task& task, const Census& census,
         fmt::format("undecided: {}, on which the invariant did not end within --max-steps {}",
                     counted(census.endless, "candidate"), most_steps));
   if (census.unsupported > 0)
-    all.push_back(fmt::format("undecided: {}, on which the invariant came to what is not supported",
+    all.push_back(fmt::format("undecided: {}, on which the invariant reached unsupported code",
                               counted(census.unsupported, "candidate")));
   std::ranges::move(programs::unknown_classes(task.target), std::back_inserter(all));
   return all;

@@ -28,7 +28,7 @@ bool is_invariant(const Method& m) {
 /// "there are Tree.is-ordered, Tree.rep-ok", of a program that has all its methods.
 std::string hint(const Program& program) {
   const std::string rule =
-      "an invariant is a method of an object, without parameters, whose result is boolean";
+      "an invariant is an instance method without parameters that returns a boolean";
   std::vector<std::string> all;
   for (const Method& m : program.methods)
     if (is_invariant(m)) all.push_back(fmt::format("{}.{}", program[m.owner].name, m.name));
@@ -40,7 +40,7 @@ std::string hint(const Program& program) {
 std::string complaint(const Program& program) {
   const Method& m = program[program.entry];
   if (is_invariant(m)) return {};
-  const std::string what = fmt::format("{} is no invariant", syntax::entry_name(program));
+  const std::string what = fmt::format("{} is not an invariant", syntax::entry_name(program));
   if (!syntax::is_lowered(program)) return render({m.where, what, hint(program)}, program.source);
   return fmt::format("heapsum: error: --assume-method: {}\n  hint: {}\n", what, hint(program));
 }

@@ -76,23 +76,28 @@ class Inputs {
       const std::string one = unscoped_.front();
       return error(fmt::format("inputs may have objects of {}, and --scope does not say how many",
                                listed(unscoped_)),
-                   fmt::format("--scope '{}=3'; --scope '*=3' is of every class", one));
+                   fmt::format("add --scope '{}=3', or --scope '*=3' for every class", one));
     }
     if (has_strings_)
       return error("the input may have strings, which are not counted",
-                   fmt::format("--scope {}=0 is of inputs without them", string_name()));
+                   fmt::format("--scope {}=0 counts the inputs without strings", string_name()));
     if (!unbounded_.empty())
       return error(
           fmt::format("{} {} number{} without a range", listed(unbounded_),
                       unbounded_.size() == 1 ? "is a" : "are", unbounded_.size() == 1 ? "" : "s"),
-          fmt::format("--range '{}=0..9'; --range '*=0..9' is of all", short_name_));
+          fmt::format("add --range '{}=0..9', or --range '*=0..9' for all numbers", short_name_));
     if (too_wide_.first != nullptr)
-      return error(
-          too_wide_.first->where,
-          fmt::format("{} to {} is more than the type of {} has", too_wide_.first->range.least,
-                      too_wide_.first->range.greatest, too_wide_.second),
-          "a profile is of values that the number may have");
+      return error(too_wide_.first->where,
+                   fmt::format("{} to {} does not fit the type of {}", too_wide_.first->range.least,
+                               too_wide_.first->range.greatest, too_wide_.second),
+                   "a profile can only weight values that the number can have");
     return unused();
+  }
+
+  /// Returns the classes that objects of the input may have.
+  std::set<ClassId> classes() {
+    find();
+    return seen_;
   }
 
  private:
@@ -242,6 +247,17 @@ Result<explore::PartDomain, std::string> domain_of(const task::Task& task,
     return all[slot.index() - 1];
   };
   return made;
+}
+
+std::vector<std::string> uncounted_fields(const task::Task& task, const Settings& settings) {
+  const programs::OmittedFields& omitted = settings.omitted;
+  std::set<std::string> all(omitted.statics.begin(), omitted.statics.end());
+  const explore::Domain shapes = shapes_of(task, settings);
+  for (const ClassId c : Inputs(task, settings, shapes).classes())
+    if (const auto at = omitted.of_objects.find(task.program()[c].name);
+        at != omitted.of_objects.end())
+      all.insert(at->second.begin(), at->second.end());
+  return {all.begin(), all.end()};
 }
 
 }  // namespace heapsum::prob

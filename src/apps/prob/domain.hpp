@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include <heapsum/apps/prob/prob.hpp>
 #include <heapsum/base/result.hpp>
@@ -14,5 +15,8 @@ namespace heapsum::prob {
 /// The target of the task must outlive the domain. The error is ready to print.
 Result<explore::PartDomain, std::string> domain_of(const task::Task& task,
                                                    const Settings& settings);
+
+/// Returns the Java fields that an input would have, but that the lowered program lacks.
+std::vector<std::string> uncounted_fields(const task::Task& task, const Settings& settings);
 
 }  // namespace heapsum::prob

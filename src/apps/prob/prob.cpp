@@ -123,11 +123,11 @@ Probabilities findings(const Inquiry& inquiry, const PlaceList& list, const Sums
   found.all_paths = sums.paths.size();
   found.places = places(list, sums.places);
   if (inquiry.settings.by_probability) sort_by_probability(found);
-  found.remarks = Inquiry::remarks(sums);
+  found.remarks = inquiry.remarks(sums);
   if (sums.not_counted > 0)
     found.remarks.push_back(
-        fmt::format("that all parts together are all inputs was not checked: {} parts on which an "
-                    "assumption fails were not counted",
+        fmt::format("the total number of inputs was not cross-checked: {} sets of inputs that "
+                    "violate an assumption were not counted",
                     sums.not_counted));
   return found;
 }
@@ -196,13 +196,13 @@ struct Run {
 };
 
 std::string labels_of_java() {
-  return "heapsum: error: --places labels is of blocks of Javalite\n"
-         "  hint: --places lines is of the lines of Java\n";
+  return "heapsum: error: --places labels needs a Javalite program\n"
+         "  hint: use --places lines for Java\n";
 }
 
 std::string too_many_kinds() {
   return "heapsum: error: there are too many kinds of inputs to be counted\n"
-         "  hint: a smaller --scope or --max-array-length\n";
+         "  hint: use a smaller --scope or --max-array-length\n";
 }
 
 /// Nothing is known, and why.

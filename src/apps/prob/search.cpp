@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/spelling.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -107,19 +108,25 @@ std::vector<std::string> Inquiry::reasons(Sums& sums, const explore::PartCensus&
                               sums.endless == 1 ? "" : "s", settings.most_steps,
                               inputs_text(sums.unknown.endless)));
   if (sums.inexact > 0)
-    all.push_back(fmt::format(
-        "the numbers of {} part{} of the inputs were not counted exactly within --effort {}",
-        sums.inexact, sums.inexact == 1 ? "" : "s", settings.effort.steps));
+    all.push_back(
+        fmt::format("the numbers of {} set{} of inputs were not counted exactly within --effort {}",
+                    sums.inexact, sums.inexact == 1 ? "" : "s", settings.effort.steps));
   if (sums.too_many_cases)
-    all.emplace_back("what some runs do not look at has too many cases to be counted");
+    all.emplace_back("the fields that some runs do not read have too many cases to be counted");
   std::ranges::move(programs::unknown_classes(task.target), std::back_inserter(all));
   return all;
 }
 
-std::vector<std::string> Inquiry::remarks(const Sums& sums) {
-  if (sums.in_error == 0) return {};
-  return {fmt::format("an assumption ends in an error on {}, which are left out",
-                      inputs_text(sums.in_error))};
+std::vector<std::string> Inquiry::remarks(const Sums& sums) const {
+  std::vector<std::string> all;
+  if (sums.in_error != 0)
+    all.push_back(fmt::format("an assumption ends in an error on {}, which are left out",
+                              inputs_text(sums.in_error)));
+  if (const auto fields = uncounted_fields(task, settings); !fields.empty())
+    all.push_back(fmt::format(
+        "inputs do not include these fields, because the reached code never mentions them: {}",
+        fmt::join(fields, ", ")));
+  return all;
 }
 
 std::string Inquiry::complaint_of(const std::vector<Rational>& by_size) const {

@@ -36,7 +36,7 @@ class Inquiry {
   /// Why some inputs are not known: a sentence each.
   std::vector<std::string> reasons(Sums& sums, const explore::PartCensus& census) const;
   /// What was left out of the inputs, and nobody asked for: a sentence each.
-  [[nodiscard]] static std::vector<std::string> remarks(const Sums& sums);
+  [[nodiscard]] std::vector<std::string> remarks(const Sums& sums) const;
   /// What of the size profile no input is, where valid inputs weigh so much by size; the error is ready to print; empty: nothing.
   [[nodiscard]] std::string complaint_of(const std::vector<Rational>& by_size) const;
 

@@ -15,8 +15,8 @@ MethodTests tests_of_inputs(const programs::Target& target,
     auto ran = run(target.program, inputs[i], made.conditions, most_steps);
     if (!ran) {
       made.unconfirmed.push_back(
-          fmt::format("input {}: its run does not end in what is supported within {} steps", i + 1,
-                      most_steps));
+          fmt::format("input {}: its run reaches unsupported code or takes more than {} steps",
+                      i + 1, most_steps));
       continue;
     }
     std::string name = name_of(target.program, *ran, {}, returns_of(target));

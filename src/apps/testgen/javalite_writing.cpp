@@ -82,7 +82,8 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   if (written.generated > 0) {
     auto read = syntax::load(Source("", tests.text));
     if (!read) {
-      written.trouble = "they are no Javalite: " + render(read.error()[0], Source("", tests.text));
+      written.trouble =
+          "they are not valid Javalite: " + render(read.error()[0], Source("", tests.text));
       written.is_our_bug = true;
       return written;
     }

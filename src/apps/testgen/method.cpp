@@ -119,11 +119,10 @@ class MethodTestRun {
     const OutcomeKind kind = path.outcome().kind;
     std::string text =
         kind == OutcomeKind::cut ? fmt::format("a run that was cut{} does not end", at)
-        : is_unseen(kind)
-            ? fmt::format("a test sees what the method does, and no {}{}: check shows it",
-                          word(found.outcome), at)
-            : fmt::format("no input was found that takes the path to {}{}", word(found.outcome),
-                          at);
+        : is_unseen(kind)        ? fmt::format("a test cannot observe the {}{}; check reports it",
+                                               word(found.outcome), at)
+                                 : fmt::format("no input was found that takes the path to {}{}",
+                                               word(found.outcome), at);
     if (std::ranges::find(made_.unconfirmed, text) == made_.unconfirmed.end())
       made_.unconfirmed.push_back(std::move(text));
   }
@@ -236,7 +235,7 @@ MethodTests tests_within_memory(const task::Task& task, Cover cover, task::Repor
   } catch (const std::bad_alloc&) {
     MethodTests none;
     none.entry = syntax::entry_name(task.program());
-    none.reasons = {"memory ran out, and there is no test of the method"};
+    none.reasons = {"memory ran out, and the method has no test"};
     return none;
   }
 }

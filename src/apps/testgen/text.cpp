@@ -86,7 +86,8 @@ void write_text(const programs::Targets& targets, const std::vector<MethodTests>
     fmt::print(out, "{}: no test\n  - {}\n", m.entry, m.why);
   fmt::print(out, "\n");
   for (const auto& [file, tests] : written.files)
-    fmt::print(out, "{}: {}\n", file, tests == 0 ? "what the tests need" : counted(tests, "test"));
+    fmt::print(out, "{}: {}\n", file,
+               tests == 0 ? "support code for the tests" : counted(tests, "test"));
   for (const std::string& test : written.left_out) fmt::print(out, "left out: {}\n", test);
   write_run(written, settings, out);
   if (settings.cover == Cover::defects) return;

@@ -21,7 +21,9 @@ std::string write_file(const std::string& file, const std::string& text) {
     const auto old = read_file(file);
     if (!old || old.value().substr(0, 200).find(kMark) == std::string::npos)
       return fmt::format(
-          "heapsum: error: {} is there, and was not made by testgen\n  hint: -o DIR\n", file);
+          "heapsum: error: {} exists, and testgen did not generate it\n  hint: choose another "
+          "folder with -o DIR\n",
+          file);
   }
   fs::create_directories(fs::path(file).parent_path(), failed);
   Output out(file);

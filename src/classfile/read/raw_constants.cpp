@@ -16,7 +16,7 @@ std::string text_of(Cursor& at) {
   const std::size_t start = at.offset();
   auto text = utf8_of_modified(at.take(size, "text of a Utf8 constant"));
   if (text) return std::move(text).value();
-  at.trouble().at(start + text.error(), "expected modified UTF-8, found a byte that is none");
+  at.trouble().at(start + text.error(), "expected modified UTF-8, found an invalid byte");
   return {};
 }
 
@@ -91,7 +91,7 @@ RawPool read_raw_pool(Cursor& at) {
     c.tag = static_cast<Tag>(at.u1("tag of a constant"));
     read_content(c, texts[i], at);
     const bool takes_two = c.tag == Tag::long_ || c.tag == Tag::double_;
-    if (takes_two && ++i == count) at.fail("expected room for the second index of a constant");
+    if (takes_two && ++i == count) at.fail("expected space for the second index of a constant");
   }
   return {std::move(constants), std::make_shared<const std::vector<std::string>>(std::move(texts))};
 }

@@ -4,9 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <optional>
+#include <sstream>
 
+#include <strings.h>
 #include <zip.h>
 
 #include <fmt/format.h>
@@ -63,21 +64,61 @@ std::optional<std::vector<std::uint8_t>> unpack(zip_t* archive, zip_uint64_t ind
   return bytes;
 }
 
-/// The main section of the manifest says "Multi-Release: true", in any letter case.
-bool is_multi_release(zip_t* archive) {
+/// Returns the number of bytes before the archive. The record at its end has the size of the directory and its offset from the
+/// archive's start [PKWARE's APPNOTE.TXT, 4.3.16].
+std::size_t prefix_size(Bytes bytes) {
+  constexpr std::array<std::uint8_t, 4> kEndMagic{'P', 'K', 5, 6};
+  constexpr std::size_t kEndSize = 22, kLongestComment = 0xFFFF, kSizeAt = 12, kOffsetAt = 16;
+  if (bytes.size() < kEndSize) return 0;
+  const std::size_t last = bytes.size() - kEndSize;
+  const auto number = [&](std::size_t at) {
+    std::size_t value = 0;
+    for (std::size_t i = 4; i-- > 0;) value = (value << 8U) | bytes[at + i];
+    return value;
+  };
+  for (std::size_t comment = 0; comment <= std::min(last, kLongestComment); ++comment) {
+    const std::size_t end = last - comment;
+    if (!std::ranges::equal(bytes.subspan(end, kEndMagic.size()), kEndMagic)) continue;
+    const std::size_t archive = number(end + kSizeAt) + number(end + kOffsetAt);
+    if (archive <= end) return end - archive;
+  }
+  return 0;
+}
+
+/// Returns the lines of the manifest's main section, with continuation lines joined.
+std::vector<std::string> main_attributes(zip_t* archive) {
+  std::vector<std::string> lines;
   zip_stat_t status{};
   if (zip_stat(archive, "META-INF/MANIFEST.MF", ZIP_FL_NOCASE, &status) != 0 ||
       status.size > kLargestClass)
-    return false;
-  std::string text = "\n";
+    return lines;
   const auto bytes = unpack(archive, status.index, static_cast<std::size_t>(status.size));
-  if (!bytes) return false;
-  for (std::size_t i = 0; i < bytes->size(); ++i) {
-    const int c = (*bytes)[i];
-    if (c == '\n' && i > 0 && (*bytes)[i - 1] == '\r') continue;
-    text += c == '\r' ? '\n' : static_cast<char>(std::tolower(c));
+  if (!bytes) return lines;
+  const std::string text(bytes->begin(), bytes->end());
+  // Java ignores a last line without a line break.
+  for (std::size_t from = 0, to = text.find_first_of("\r\n"); to != std::string::npos && to > from;
+       to = text.find_first_of("\r\n", from)) {
+    if (text[from] == ' ' && !lines.empty())
+      lines.back().append(text, from + 1, to - from - 1);
+    else
+      lines.push_back(text.substr(from, to - from));
+    from = to + (text.compare(to, 2, "\r\n") == 0 ? 2 : 1);
   }
-  return text.find("\nmulti-release: true\n") < text.find("\n\n");
+  return lines;
+}
+
+/// Names have any letter case, and the last attribute of a name counts.
+std::string main_attribute(zip_t* archive, const std::string& name) {
+  const std::string start = name + ": ";
+  std::string value;
+  for (const std::string& line : main_attributes(archive))
+    if (strncasecmp(line.c_str(), start.c_str(), start.size()) == 0)
+      value = line.substr(start.size());
+  return value;
+}
+
+bool is_multi_release(zip_t* archive) {
+  return strcasecmp(main_attribute(archive, "Multi-Release").c_str(), "true") == 0;
 }
 
 /// The folders in which a class is looked for, in order.
@@ -113,6 +154,8 @@ Result<Archive, Complaint> Archive::open(const std::string& file, unsigned relea
   zip_error_t error;
   zip_error_init(&error);
   Zip zip = open_zip(jmod ? all.subspan(kJmodMagic.size()) : all, error);
+  if (const std::size_t prefix = zip ? 0 : prefix_size(all); prefix > 0)
+    zip = open_zip(all.subspan(prefix), error);
   const std::string why = zip ? "" : zip_error_strerror(&error);
   zip_error_fini(&error);
   if (!zip)
@@ -141,6 +184,13 @@ Search Archive::find(std::string_view class_name) const {
   auto bytes = unpack(c.zip.get(), at, static_cast<std::size_t>(status.size));
   if (!bytes) return c.complaint(entry, "expected an entry that can be unpacked, found damage");
   return std::optional(FoundClass{c.place(entry), std::move(*bytes)});
+}
+
+std::vector<std::string> Archive::class_path() const {
+  std::istringstream in(main_attribute(content_->zip.get(), "Class-Path"));
+  std::vector<std::string> urls;
+  for (std::string url; in >> url;) urls.push_back(url);
+  return urls;
 }
 
 std::vector<std::string> Archive::classes() const {

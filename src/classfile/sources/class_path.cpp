@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/archive.hpp>
+#include <heapsum/classfile/class_path_entries.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/classfile/runtime_image.hpp>
 
@@ -73,7 +74,6 @@ unsigned release_of(const Place& runtime) {
 }
 
 Result<Place, Complaint> open_place(const std::string& name, unsigned release) {
-  if (name.empty()) return Place(Directory{"."});
   if (is_directory(name)) return Place(Directory{name});
   return as_place(Archive::open(name, release));
 }
@@ -85,16 +85,6 @@ Result<Place, Complaint> open_runtime(const std::string& java_home) {
   if (is_file(jmod)) return as_place(Archive::open(jmod));
   return complaint(java_home,
                    "expected a Java runtime, found neither lib/modules nor jmods/java.base.jmod");
-}
-
-std::vector<std::string> split(const std::string& path) {
-  std::vector<std::string> names;
-  std::size_t from = 0;
-  for (std::size_t to = 0; to != std::string::npos; from = to + 1) {
-    to = path.find(':', from);
-    names.push_back(path.substr(from, to == std::string::npos ? to : to - from));
-  }
-  return names;
 }
 
 Search find_in(const Place& place, std::string_view class_name) {
@@ -153,7 +143,7 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
                                              const std::string& java_home) {
   auto content = std::make_unique<Content>();
   content->java_home = java_home;
-  const std::vector<std::string> names = split(path);
+  const std::vector<std::string> names = class_path_entries(path, ManifestFolders::all);
   unsigned release =
       0;  // only archives depend on it; a missing runtime is reported at the first search
   if (!java_home.empty() && std::ranges::any_of(names, is_file))

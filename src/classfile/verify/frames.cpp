@@ -96,7 +96,7 @@ void Frames::reach_handlers(const VerifiedBlock& block, const Frame& with) {
     if (!order_.fits(caught, class_type(kThrowableName)))
       return refusal_.expected("a handler of a Throwable", described(reference_to(caught)));
     if (of_.code().max_stack == 0)
-      return refusal_.expected("room on the stack for what is caught", "max_stack 0");
+      return refusal_.expected("space on the stack for the exception", "max_stack 0");
     reach(of_.code().index_of(h->handler_pc),
           {with.locals, {reference_to(caught)}, with.needs_constructor});
   }

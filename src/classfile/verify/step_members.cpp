@@ -62,7 +62,7 @@ void Step::pop_receiver(const Instruction& i, const MethodRef& ref) {
   const bool special = i.opcode == Opcode::invokespecial;
   if (special && !machine_.fits(reference_to(own), ref.owner.type))
     return machine_.refusal().expected(
-        fmt::format("a method of {} or of a class above it", escaped(java_name(own))),
+        fmt::format("a method of {} or of a supertype", escaped(java_name(own))),
         fmt::format("one of {}", escaped(java_name(ref.owner.type))));
   const FieldType& wanted = special ? own : ref.owner.type;
   if (!machine_.fits(v, wanted))

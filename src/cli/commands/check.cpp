@@ -24,13 +24,12 @@
 
 namespace heapsum::cli {
 
-namespace {
-
 using report::CheckFindings;
 using report::Verdict;
 
-void write(const CheckFindings& f, const programs::Targets& targets, const options::Check& options,
-           const options::ReportWish& wish, std::ostream& out) {
+void write_report(const CheckFindings& f, const programs::Targets& targets,
+                  const options::Check& options, const options::ReportWish& wish,
+                  std::ostream& out) {
   switch (wish.kind) {
     case options::ReportKind::text:
       return report::write_text(f,
@@ -50,7 +49,6 @@ void write(const CheckFindings& f, const programs::Targets& targets, const optio
   }
 }
 
-/// Where the reports go, in their order.
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options) {
   std::vector<OutputPtr> all;
   for (const options::ReportWish& wish : options.reports) {
@@ -64,18 +62,6 @@ Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& o
   return all;
 }
 
-/// All that can be written. False, with the complaints printed, where some cannot.
-bool write_reports(const CheckFindings& f, const programs::Targets& targets,
-                   const options::Check& options, const std::vector<OutputPtr>& outputs) {
-  bool all = true;
-  for (std::size_t i = 0; i < outputs.size(); ++i) {
-    write(f, targets, options, options.reports[i], outputs[i]->stream());
-    all &= outputs[i]->finish();
-  }
-  return all;
-}
-
-/// DIR/defect-1.dot, …: the input of each defect.
 bool draw(const CheckFindings& f, const std::string& folder) {
   if (folder.empty()) return true;
   for (std::size_t i = 0; i < f.defects.size(); ++i) {
@@ -94,6 +80,38 @@ bool draw(const CheckFindings& f, const std::string& folder) {
   return true;
 }
 
+std::string unfit_program(const options::Check& options) {
+  if (!options.find_invariants || has_extension(options.what.program, ".java")) return {};
+  return fmt::format("{}: error: --find-invariants needs a Java source file\n",
+                     options.what.program);
+}
+
+CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
+                          check::Settings how, const std::string& progress_label) {
+  Progress progress(options.progress, task::Clock::now(), progress_label);
+  if (progress.is_on())
+    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  std::vector<check::Again> assuming;
+  if (options.find_invariants)
+    assuming = check::with_found_invariants(options.what, options.of_class, targets, how);
+  CheckFindings findings = check::judged(targets, how, assuming);
+  progress.erase();
+  return findings;
+}
+
+namespace {
+
+/// All that can be written. False, with the complaints printed, where some cannot.
+bool write_reports(const CheckFindings& f, const programs::Targets& targets,
+                   const options::Check& options, const std::vector<OutputPtr>& outputs) {
+  bool all = true;
+  for (std::size_t i = 0; i < outputs.size(); ++i) {
+    write_report(f, targets, options, options.reports[i], outputs[i]->stream());
+    all &= outputs[i]->finish();
+  }
+  return all;
+}
+
 int exit_code(Verdict verdict) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (verdict == Verdict::safe || verdict == Verdict::within_bounds) return kDone;
@@ -102,10 +120,7 @@ int exit_code(Verdict verdict) {
 
 /// Once.
 int checked(const options::Check& options) {
-  if (options.find_invariants && !has_extension(options.what.program, ".java"))
-    return complain(fmt::format("{}: error: --find-invariants: it is no Java source, FILE.java\n",
-                                options.what.program),
-                    kBadInput);
+  if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   const auto targets =
       programs::targets_of(options.what, options.of_class, options.how.how.budget.timeout_seconds);
   if (!targets) return complain(targets.error(), kBadInput);
@@ -117,37 +132,31 @@ int checked(const options::Check& options) {
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
-  Progress progress(options.progress, task::Clock::now(), "");
-  if (progress.is_on())
-    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-  std::vector<check::Again> assuming;
-  if (options.find_invariants)
-    assuming = check::with_found_invariants(options.what, options.of_class, targets.value(), how);
-  const CheckFindings findings = check::judged(targets.value(), how, assuming);
-  progress.erase();
+  const CheckFindings findings = findings_of(targets.value(), options, how);
   const bool are_written = write_reports(findings, targets.value(), options, outputs.value());
   const bool are_drawn = draw(findings, options.pictures);
   const bool is_whole = are_written && are_drawn;
   return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;
 }
 
-/// Again and again. The lines on standard error are those by which an editor knows that a round begins and ends.
-int watched(const options::Check& options) {
+}  // namespace
+
+/// The lines on standard error tell an editor that a check begins and ends.
+int repeated(const options::Check& options, const std::function<int()>& once) {
+  catch_interrupts();
+  if (!options.watch) return once();
   Watch watch(options.what);
   do {
     fmt::print(stderr, "heapsum: checking {}\n", options.what.program);
-    checked(options);
+    once();
     std::fflush(stdout);
     fmt::print(stderr, "heapsum: waiting for a change of {}\n", options.what.program);
   } while (watch.wait());
   return kSignal + interrupting_signal();
 }
 
-}  // namespace
-
 int run_check(const options::Check& options) {
-  catch_interrupts();
-  return options.watch ? watched(options) : checked(options);
+  return repeated(options, [&] { return checked(options); });
 }
 
 }  // namespace heapsum::cli

@@ -1,10 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
+// heapsum check, and the steps of it that heapsum view shares.
 #pragma once
 
+#include <functional>
+#include <ostream>
+#include <string>
+#include <vector>
+
 #include <heapsum/options/options.hpp>
+#include <heapsum/programs/target.hpp>
+#include <heapsum/report/check.hpp>
+
+#include "../outputs.hpp"
 
 namespace heapsum::cli {
 
 int run_check(const options::Check& options);
+
+/// Returns a diagnostic if the options do not fit the kind of program, and otherwise an empty string.
+std::string unfit_program(const options::Check& options);
+/// Opens the files of the reports, in their order.
+Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options);
+/// `how` is `options.how` with its memory limit and its flag for interrupts.
+report::CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
+                                  check::Settings how, const std::string& progress_label = {});
+void write_report(const report::CheckFindings& f, const programs::Targets& targets,
+                  const options::Check& options, const options::ReportWish& wish,
+                  std::ostream& out);
+/// Writes DIR/defect-1.dot and so on. Returns false if a file cannot be written.
+bool draw(const report::CheckFindings& f, const std::string& folder);
+/// Calls `once` and returns its exit code; with --watch, calls it after each change until a signal comes.
+int repeated(const options::Check& options, const std::function<int()>& once);
 
 }  // namespace heapsum::cli

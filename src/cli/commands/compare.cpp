@@ -83,12 +83,9 @@ int run_compare(const options::Compare& options) {
   if (!target) return complain(target.error(), kBadInput);
   if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
     return complain(bounds.error(), kUsage);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
-  const auto page = open_page(options.page, {options.what.program});
-  if (!page) return complain(page.error(), kUsage);
   if (const std::string why = obstacle(options); !why.empty()) return complain(why, kUsage);
-  Output& out = *opened.value();
 
   compare::Settings how = options.how;
   const MemoryLimit memory(task::memory_of(how.how.budget));
@@ -96,9 +93,10 @@ int run_compare(const options::Compare& options) {
   how.how.budget.memory = &memory;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
   const Comparison comparison = compare::measured(target.value(), how);
-  write(comparison, target.value(), options.format, out.stream());
-  if (Output* also = page.value().get()) write_page(comparison, target.value(), also->stream());
-  if (!is_finished(out, page.value())) return kUsage;
+  for (const auto& to : opened.value())
+    if (!options.quiet || !to.is_printed_text())
+      write(comparison, target.value(), to.kind, to.out->stream());
+  if (!finish_all(opened.value())) return kUsage;
   if (!options.plot.empty() && !plot(comparison, options.plot)) return kUsage;
   return exit_code(comparison);
 }

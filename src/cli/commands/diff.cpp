@@ -32,9 +32,8 @@ int run_diff(const options::Diff& options) {
   if (!target) return complain(target.error(), kBadInput);
   if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
     return complain(bounds.error(), kUsage);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
-  Output& out = *opened.value();
 
   diff::Settings how = options.how;
   const MemoryLimit memory(task::memory_of(how.how.budget));
@@ -44,9 +43,13 @@ int run_diff(const options::Diff& options) {
   if (progress.is_on()) how.on_progress = [&](std::uint64_t pairs) { progress.show_pairs(pairs); };
   const report::DiffFindings findings = diff::compared(target.value(), how);
   progress.erase();
-  options.format == options::Format::json ? write_json(findings, out.stream())
-                                          : write_text(findings, out.stream());
-  const bool is_written = out.finish();
+  for (const auto& to : opened.value()) {
+    if (to.kind == options::Format::json)
+      write_json(findings, to.out->stream());
+    else if (!options.quiet || !to.is_printed_text())
+      write_text(findings, to.out->stream());
+  }
+  const bool is_written = finish_all(opened.value());
   return is_written || findings.disagreement ? exit_code(findings) : kUsage;
 }
 

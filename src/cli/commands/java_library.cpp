@@ -13,6 +13,7 @@ namespace heapsum::cli {
 int run_java_library(const options::JavaLibrary& options) {
   const auto files = programs::write_any(options.folder, options.jdk);
   if (!files) return complain(fmt::format("heapsum: error: {}\n", files.error()), kBadInput);
+  if (options.quiet) return kDone;
   for (const std::string& file : files.value()) fmt::print("{}\n", file);
   return kDone;
 }

@@ -15,10 +15,10 @@ namespace heapsum::cli {
 
 int run_lower(const options::Lower& options) {
   if (!programs::is_java(options.what.program))
-    return complain(
-        fmt::format("heapsum: error: {} is no Java\n  hint: a .class or .java file is wanted\n",
-                    options.what.program),
-        kUsage);
+    return complain(fmt::format("heapsum: error: {} is not a Java program\n  hint: lower takes a "
+                                ".class or .java file, or the name of a class\n",
+                                options.what.program),
+                    kUsage);
   const auto target = programs::read(options.what, 0);
   if (!target) return complain(target.error(), kBadInput);
   const auto opened = open_output(options.output, {options.what.program});

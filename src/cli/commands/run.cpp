@@ -32,11 +32,13 @@ namespace {
 
 using semantics::Config;
 
-std::unique_ptr<report::Writer> writer_of(const options::Run& options, std::ostream& out) {
-  const report::TextStyle style{.color = in_color(options.color, options.output),
+std::unique_ptr<report::Writer> writer_of(const options::Run& options,
+                                          const OpenReport<options::Format>& to) {
+  std::ostream& out = to.out->stream();
+  const report::TextStyle style{.color = in_color(options.color, to.file),
                                 .show_stats = options.stats,
                                 .verbose = options.verbose};
-  switch (options.format) {
+  switch (to.kind) {
     case options::Format::text:
     case options::Format::html: break;
     case options::Format::json: return report::make_json_writer(out);
@@ -46,58 +48,76 @@ std::unique_ptr<report::Writer> writer_of(const options::Run& options, std::ostr
 }
 
 bool shows_decisions(const options::Run& options) {
-  return !options.page.empty() ||
+  return !options.reports.empty() ||
          (!options.is_quiet() && (options.format == options::Format::json ||
                                   options.format == options::Format::html || options.verbose));
 }
 
-/// What is found goes to a page, to a writer of another format, or to both.
+/// Passes what is found to each report. At most one of them is a page.
 class Sink {
  public:
-  /// `page`: where a page goes beside the output; null: nowhere.
-  Sink(const task::Task& task, const options::Run& options, std::ostream& out, Output* page)
-      : task_(task) {
-    const bool is_page = options.format == options::Format::html;
-    if (!is_page) writer_ = writer_of(options, out);
-    if (!is_page && page == nullptr) return;
-    page_ = std::make_unique<report::Page>(is_page ? out : page->stream(),
-                                           syntax::entry_name(task.program()),
-                                           view::sources(task.target));
-    on_page_ = page_->paths();
+  Sink(const task::Task& task, const options::Run& options,
+       const OpenReports<options::Format>& reports)
+      : task_(task),
+        is_alone_(reports.size() == 1),
+        has_main_writer_(options.format != options::Format::html) {
+    for (const auto& to : reports) {
+      if (to.kind != options::Format::html) {
+        writers_.push_back(writer_of(options, to));
+        continue;
+      }
+      page_ = std::make_unique<report::Page>(to.out->stream(), syntax::entry_name(task.program()),
+                                             view::sources(task.target));
+      on_page_ = page_->paths();
+    }
   }
 
   report::Tail explored(const task::Wish& wish, const task::Hooks& hooks) {
-    if (!page_) return task::explored(task_, wish, hooks, writer_.get());
-    if (!writer_) return view::explored(task_, wish, hooks, *on_page_);
-    return written_twice(wish, hooks);
+    if (is_alone_) return led(wish, hooks);
+    // -q is about the main result: the further reports have their paths.
+    const bool is_quiet = wish.first == 0;
+    task::Wish for_files = wish;
+    if (is_quiet) for_files.first.reset();
+    std::vector<report::Writer*> followers;
+    for (const auto& writer : writers_) {
+      if (writer.get() == &leader()) continue;
+      writer->begin(task::head_of(task_));
+      const bool is_main_result = has_main_writer_ && writer == writers_.front();
+      if (!is_quiet || !is_main_result) followers.push_back(writer.get());
+    }
+    task::Hooks all = hooks;
+    if (!all.on_path) all.on_path = [](const Config&, task::Desk&) {};  // on_described needs it
+    all.on_described = [&](report::PathFinding& path) {
+      hooks.on_described(path);
+      for (report::Writer* writer : followers) writer->path(path);
+    };
+    return led(for_files, all);
   }
 
-  [[nodiscard]] std::uint64_t paths() const { return page_ ? on_page_->paths() : writer_->paths(); }
+  [[nodiscard]] std::uint64_t paths() const { return leader().paths(); }
 
   void end(const report::Tail& tail) {
-    if (writer_) writer_->end(tail);
+    for (const auto& writer : writers_) writer->end(tail);
     if (!page_) return;
     on_page_->end(tail);
     page_->end();
   }
 
  private:
-  /// Who wants no path on standard output wants them on the page.
-  report::Tail written_twice(const task::Wish& wish, const task::Hooks& hooks) {
-    const bool is_quiet = wish.first == 0;
-    task::Wish on_page = wish;
-    if (is_quiet) on_page.first.reset();
-    task::Hooks both = hooks;
-    both.on_described = [&](report::PathFinding& path) {
-      hooks.on_described(path);
-      if (!is_quiet) writer_->path(path);
-    };
-    writer_->begin(task::head_of(task_));
-    return view::explored(task_, on_page, both, *on_page_);
+  /// The writer that the exploration itself feeds.
+  [[nodiscard]] report::Writer& leader() const {
+    if (page_) return *on_page_;
+    return *writers_.back();
+  }
+
+  report::Tail led(const task::Wish& wish, const task::Hooks& hooks) {
+    return page_ ? view::explored(task_, wish, hooks, *on_page_)
+                 : task::explored(task_, wish, hooks, &leader());
   }
 
   const task::Task& task_;
-  std::unique_ptr<report::Writer> writer_{};
+  bool is_alone_, has_main_writer_;
+  std::vector<std::unique_ptr<report::Writer>> writers_{};
   std::unique_ptr<report::Page> page_{};
   std::unique_ptr<report::PathsOnPage> on_page_{};
 };
@@ -130,8 +150,8 @@ options::When progress_of(const options::Run& options) {
                                                                  : options.progress;
 }
 
-int explore(const task::Task& task, const options::Run& options, Output& out,
-            const OutputPtr& page) {
+int explore(const task::Task& task, const options::Run& options,
+            const OpenReports<options::Format>& reports) {
   Progress progress(progress_of(options), task::Clock::now(), "");
   task::Hooks hooks;
   if (progress.is_on())
@@ -146,7 +166,7 @@ int explore(const task::Task& task, const options::Run& options, Output& out,
     };
     hooks.on_described = [&](report::PathFinding& path) { path.printed = text.out; };
   }
-  Sink sink(task, options, out.stream(), page.get());
+  Sink sink(task, options, reports);
   task::Wish wish = options.wish;
   wish.decisions = shows_decisions(options);
   const report::Tail tail = sink.explored(wish, hooks);
@@ -154,7 +174,7 @@ int explore(const task::Task& task, const options::Run& options, Output& out,
   if (options.wish.only_path && sink.paths() == 0 && !options.is_quiet())
     return complain(no_such_path(*options.wish.only_path, tail.stats), kUsage);
   sink.end(tail);
-  if (!is_finished(out, page)) return kUsage;
+  if (!finish_all(reports)) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 
@@ -183,11 +203,9 @@ int run(const options::Run& options) {
     if (!input) return complain(input.error(), kBadInput);
     whole.input = std::move(input).value();
   }
-  const auto out = open_output(options.output, {options.what.program, options.heap});
-  if (!out) return complain(out.error(), kUsage);
-  const auto page = open_page(options.page, {options.what.program, options.heap});
-  if (!page) return complain(page.error(), kUsage);
-  return explore(whole, options, *out.value(), page.value());
+  const auto reports = open_reports(options, {options.what.program, options.heap});
+  if (!reports) return complain(reports.error(), kUsage);
+  return explore(whole, options, reports.value());
 }
 
 }  // namespace heapsum::cli

@@ -47,7 +47,7 @@ int show_found(const options::Show& options) {
   if (found.value() != nullptr) return print(*found.value(), options);
   return complain(
       fmt::format("heapsum: error: no class {}\n  hint: looked in {} and {}\n", options.subject,
-                  home.empty() ? "no Java runtime (--jdk says where one is)" : home,
+                  home.empty() ? "no JDK (name one with --jdk)" : home,
                   options.class_path.empty() ? "the working directory" : options.class_path),
       kBadInput);
 }

@@ -25,7 +25,7 @@ int exit_code(const testgen::WrittenTests& written) {
 }
 
 int without_contracts(const std::string& program) {
-  return complain(fmt::format("{}: error: has no contracts\n  hint: JML stands in //@ comments of "
+  return complain(fmt::format("{}: error: has no contracts\n  hint: write JML in //@ comments of "
                               "a Java source, or in a .jml file\n",
                               program),
                   kBadInput);
@@ -40,7 +40,7 @@ int run_weave(const options::Weave& options) {
   if (!subject.value()->has_contracts()) return without_contracts(options.what.program);
   const auto written = subject.value()->write_woven(options.folder);
   if (!written) return complain(written.error(), kUsage);
-  fmt::print("{}: {} class files\n", options.folder, written.value());
+  if (!options.quiet) fmt::print("{}: {} class files\n", options.folder, written.value());
   return kDone;
 }
 

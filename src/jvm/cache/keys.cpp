@@ -9,13 +9,12 @@
 #include <memory>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <vector>
 
 #include <fmt/format.h>
-#include <strings.h>
 #include <zip.h>
 
+#include <heapsum/classfile/archive.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/jvm/java.hpp>
 
@@ -43,35 +42,6 @@ bool can_be_package(const std::string& name) {
 
 bool is_source_or_class(std::string_view name) {
   return name.ends_with(".java") || name.ends_with(".class");
-}
-
-/// The words of the Class-Path attribute of a jar's manifest. Fails where the manifest cannot be read.
-std::optional<std::vector<std::string>> manifest_class_path(zip_t* jar) {
-  constexpr std::size_t kLongestManifest = std::size_t{1} << 20;
-  constexpr std::string_view kAttribute = "class-path:";
-  std::vector<std::string> words;
-  const zip_int64_t index = zip_name_locate(jar, "META-INF/MANIFEST.MF", ZIP_FL_NOCASE);
-  if (index < 0) return words;
-  const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file(
-      zip_fopen_index(jar, static_cast<zip_uint64_t>(index), 0), &zip_fclose);
-  std::string text(kLongestManifest, '\0');
-  const zip_int64_t size = file ? zip_fread(file.get(), text.data(), text.size()) : -1;
-  if (size < 0) return {};
-  text.resize(static_cast<std::size_t>(size));
-  std::ranges::replace(text, '\r', '\n');
-  std::string value;
-  bool is_inside = false;  // of the attribute: a line that begins with a space continues it
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) {
-    if (line.empty()) continue;
-    const bool continues = line[0] == ' ';
-    if (!continues)
-      is_inside = strncasecmp(line.c_str(), kAttribute.data(), kAttribute.size()) == 0;
-    if (is_inside) value += continues ? line.substr(1) : " " + line.substr(kAttribute.size());
-  }
-  std::istringstream in(value);
-  for (std::string word; in >> word;) words.push_back(word);
-  return words;
 }
 
 /// Feeds a digest with the files that javac can read. Each function returns false where there can be no key.
@@ -145,8 +115,9 @@ class InputHasher {
       const char* name = zip_get_name(jar.get(), static_cast<zip_uint64_t>(i - 1), 0);
       if (name != nullptr && is_source_or_class(name)) found_[name].emplace_back();
     }
-    const auto further = manifest_class_path(jar.get());
-    return further && std::ranges::all_of(*further, [&](const std::string& url) {
+    const auto archive = classfile::Archive::open(file.string());
+    return archive &&
+           std::ranges::all_of(archive.value().class_path(), [&](const std::string& url) {
              const bool is_plain_path = url.find_first_of(":%?#") == std::string::npos;
              return is_plain_path && add_part(file.parent_path() / url);
            });

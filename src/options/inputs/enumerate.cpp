@@ -15,8 +15,8 @@ constexpr const char* kEnumerateExamples = R"(Examples:
   heapsum enumerate Tree.java --assume-method repOK --format dot | dot -Tsvg > trees.svg
   heapsum enumerate Tree.java --assume-method repOK --scope Node=3 --format junit -o tests
 
-Exit codes: 0 every structure within the bounds was found, 5 not all are known (--timeout, --max-work or --max-memory stopped it,
-or the invariant did not end, or came to what is not supported, on some candidates), 1 wrong usage,
+Exit codes: 0 every structure within the bounds was found, 5 some may be missing (a limit stopped the search,
+or the invariant did not terminate or reached unsupported code on some candidates), 1 wrong usage,
 2 the program cannot be read or has errors, or has no such invariant, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, explore::Unread> kUnread{{"values", explore::Unread::values},
@@ -35,11 +35,12 @@ void add_domain(CLI::App& app, enumerate::Settings& how) {
   add_sizes(app, how.how.limits);
   app.add_option_function<std::string>(
          "--range", [&how](const std::string& given) { how.numbers = read_range(given); },
-         "Numbers are LO to HI (default 0 to the greatest number of --scope)")
+         "Let numbers range from LO to HI (default 0 to the greatest number of --scope)")
       ->type_name("LO..HI");
-  add_choice(app, "--unread", how.unread, kUnread,
-             "Fields that the invariant does not read (default values)\nvalues: each value is "
-             "another structure\nany: null, false or 0 stands for all of them");
+  add_choice(
+      app, "--unread", how.unread, kUnread,
+      "Choose how to treat fields that the invariant does not read (default values)\nvalues: each "
+      "value gives another structure\nany: null, false or 0 stands for all values");
   add_whole(app, "--max-steps", how.most_steps,
             "Give up a candidate on which the invariant takes N steps (default 100000)",
             {1, kGreatestCount});
@@ -48,13 +49,12 @@ void add_domain(CLI::App& app, enumerate::Settings& how) {
 
 void add_assumed(CLI::App& app, std::vector<std::string>& assumed) {
   const auto read = [&assumed](const std::string& given) {
-    if (given.empty()) throw CLI::ValidationError("--assume-method: [C.]m is wanted, not ''");
+    if (given.empty()) throw CLI::ValidationError("--assume-method: expected [C.]m, found ''");
     assumed = {given};
   };
-  app.add_option_function<std::string>(
-         "--assume-method", read,
-         "The invariant: method m of class C, or of the program's class; without parameters, its "
-         "result is boolean")
+  app.add_option_function<std::string>("--assume-method", read,
+                                       "Use method m of class C, or of the program's class, as the "
+                                       "invariant. It has no parameters and returns a boolean")
       ->required()
       ->type_name("[C.]m");
 }
@@ -66,23 +66,25 @@ void add_enumerate(CLI::App& app, Enumerate& into) {
   add_source(app, into.what);
   add_assumed(app, into.what.assumed);
   add_domain(app, into.how);
-  app.add_flag("--count", into.count, "Print how many structures there are, and nothing else");
+  app.add_flag("--count", into.count, "Print only the number of structures");
   into.how.shown = kShown;
-  add_first(
-      app, "--structures", into.how.shown,
-      "Which structures to write (default: the first 10 as text, the first 100 as tests, else "
-      "all); all are found and counted");
+  add_first(app, "--structures", into.how.shown,
+            "Choose which structures are written (default: the first 10 as text, the first 100 as "
+            "tests, otherwise all); all are still counted");
   add_input_format(app, into.format, "the invariant");
   add_tests_output(app, into.output);
   add_replay(app, into.trust, into.what, "tests");
-  add_progress(app, into.progress);
+  add_quiet_and_progress(
+      app, into.progress, nullptr,
+      "Print only the summary; with the text format, the same as --structures none");
   app.final_callback([&app, &into] {
     if (into.count && into.format != InputFormat::text)
       throw CLI::ValidationError("--count and --format exclude each other");
     check_input_format(into.format, into.what);
     if (into.format != InputFormat::text && app.count("--structures") == 0)
       into.how.shown = is_tests(into.format) ? std::optional(kTested) : std::nullopt;
-    if (into.count) into.how.shown = 0;
+    const bool is_quiet = app.count("--quiet") > 0 && into.format == InputFormat::text;
+    if (into.count || is_quiet) into.how.shown = 0;
   });
 }
 

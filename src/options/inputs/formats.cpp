@@ -15,21 +15,23 @@ const std::map<std::string, InputFormat> kInputFormats{{"text", InputFormat::tex
 
 void add_input_format(CLI::App& command, InputFormat& into, const std::string& called) {
   const std::string help = fmt::format(
-      "How to write them (default text)\njson: a heap a line, as run --heap reads it\n"
-      "junit, junit5: tests that make them and call {}, of a Java program",
+      "Write the result in this format (default text)\njson: one heap per line, as run --heap "
+      "reads it\n"
+      "junit, junit5: Java tests that build the inputs and call {}",
       called);
   add_choice(command, "--format", into, kInputFormats, help.c_str());
 }
 
 void add_tests_output(CLI::App& command, std::string& into) {
-  add_text(command, "-o,--output", into,
-           "Write to FILE instead of standard output; tests into DIR (default heapsum-tests)",
-           "FILE|DIR");
+  add_text(
+      command, "-o,--output", into,
+      "Write to FILE instead of standard output, or write tests into DIR (default heapsum-tests)",
+      "FILE|DIR");
 }
 
 void check_input_format(InputFormat format, const programs::Wanted& what) {
   if (is_tests(format) && !programs::is_java(what.program))
-    throw CLI::ValidationError("--format: tests are of Java programs");
+    throw CLI::ValidationError("--format: JUnit tests need a Java program");
 }
 
 }  // namespace heapsum::options

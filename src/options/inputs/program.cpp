@@ -9,7 +9,7 @@ namespace heapsum::options {
 namespace {
 
 constexpr const char* kJavaHint =
-    "  hint: a Java program is a .class or .java file, or the name of a class, p.Main";
+    "  hint: a Java program is a .class or .java file, or the name of a class, such as p.Main";
 
 void read_implementations(const std::vector<std::string>& all, programs::Wanted& into) {
   for (const std::string& given : all) {
@@ -43,22 +43,21 @@ void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
 void add_program(CLI::App& command, programs::Wanted& into) {
   add_source(command, into);
   add_text(command, "--entry", into.entry,
-           "Start at method m of class C instead of the program's entry; m alone, if only one "
-           "class has it",
+           "Start at method m of class C instead of the program's entry; m alone is enough if only "
+           "one class has it",
            "C.m");
   command
-      .add_option(
-          "--assume-method", into.assumed,
-          "Assume that method m of class C is true of the input: of the receiver and of each "
-          "argument of class C; a static method, of receiver and arguments as its "
-          "parameters; may be repeated")
-      ->type_name("C.m")
+      .add_option("--assume-method", into.assumed,
+                  "Assume an invariant: method m returns true on the receiver and on each argument "
+                  "of class C. A static method gets them as parameters. C defaults to the "
+                  "program's class; may be repeated")
+      ->type_name("[C.]m")
       ->allow_extra_args(false);
 }
 
 void add_encoding(CLI::App& command, programs::Wanted& into) {
   add_text(command, "--encoding", into.encoding,
-           "The encoding of text files without a byte order mark, such as windows-1252 (default "
+           "Read files without a byte order mark in this encoding, such as windows-1252 (default "
            "UTF-8)",
            "NAME")
       ->each([](const std::string& name) {
@@ -80,37 +79,37 @@ void add_source(CLI::App& command, programs::Wanted& into) {
   add_encoding(command, into);
   CLI::Option* class_path =
       command.add_option("--class-path", into.class_path,
-                         "Where else to look for classes of a Java program; -cp for short");
+                         "Look for further classes of a Java program in these folders and jars, as "
+                         "java does; DIR/* stands for the jars in DIR; -cp for short");
   ignored_unless_java(class_path->type_name("PATH:..."), into);
-  CLI::Option* jdk = add_text(
-      command, "--jdk", into.jdk,
-      "The Java runtime whose classes a Java program uses (default: JAVA_HOME, or that of java "
-      "on PATH)",
-      "DIR");
+  CLI::Option* jdk = add_text(command, "--jdk", into.jdk,
+                              "Use the JDK in DIR (default: JAVA_HOME, or that of java "
+                              "on PATH)",
+                              "DIR");
   ignored_unless_java(jdk, into);
-  CLI::Option* unknown =
-      command.add_option("--unknown", into.unknown,
-                         "Method m of class p.C of a Java program answers anything of its type; * "
-                         "in the name is any text; may be repeated");
+  CLI::Option* unknown = command.add_option("--unknown", into.unknown,
+                                            "Let the Java method p.C.m return a symbolic value; * "
+                                            "in the name matches anything; may be repeated");
   only_for_java(unknown->type_name("p.C.m")->allow_extra_args(false), into);
   CLI::Option* implementation = command.add_option_function<std::vector<std::string>>(
       "--implementation",
       [&into](const std::vector<std::string>& all) { read_implementations(all, into); },
-      "Unknown objects of an interface or abstract class of the Java runtime are of these of its "
-      "classes (default: the usual ones, List=ArrayList,LinkedList); may be repeated");
+      "Let inputs whose type is this interface or abstract class of the JDK have these classes "
+      "(default: the usual ones, such as List=ArrayList,LinkedList); may be repeated");
   only_for_java(implementation->type_name("TYPE=CLASS,...")->allow_extra_args(false), into);
-  only_for_java(command.add_flag("--raw-library", into.is_library_raw,
-                                 "Assume nothing of the Java runtime's collections in the input: "
-                                 "their fields hold anything, such as a size beyond the array"),
-                into);
+  only_for_java(
+      command.add_flag("--raw-library", into.is_library_raw,
+                       "Assume no class invariants of JDK collections in the input. Their fields "
+                       "may then hold anything, such as a size larger than the array"),
+      into);
 }
 
 void add_regions(CLI::App& command, programs::Wanted& into) {
   command
       .add_option_function<std::vector<std::string>>(
           "--region", [&into](const std::vector<std::string>& all) { read_regions(all, into); },
-          "Assume that what field f of class C, or parameter x of C.m, has from the input is in a "
-          "named part of it, and elements of that array in another; parts share no object; may be "
+          "Assume that the input objects in field C.f, or in parameter C.m.x, belong to REGION, "
+          "and the elements of such an array to region ELEMENTS. Regions share no objects; may be "
           "repeated")
       ->type_name("C.f=REGION[,ELEMENTS]")
       ->allow_extra_args(false);
@@ -119,7 +118,8 @@ void add_regions(CLI::App& command, programs::Wanted& into) {
 void only_for_java(CLI::Option* option, const programs::Wanted& what) {
   option->check([&what](const std::string&) {
     if (programs::is_java(what.program)) return std::string();
-    return fmt::format("is for Java programs, and {} is none\n{}", what.program, kJavaHint);
+    return fmt::format("applies only to Java programs, and {} is not one\n{}", what.program,
+                       kJavaHint);
   });
 }
 

@@ -43,7 +43,7 @@ Result<std::vector<std::uint32_t>, std::string> read_bound_list(const std::strin
   std::set<std::uint32_t> all;
   for (const std::string& part : split_at_commas(text)) {
     const std::optional<Range> bounds = range(part);
-    if (!bounds) return Failure{fmt::format("'{}' is no bound; write 3, 1..6 or 1,2,4", part)};
+    if (!bounds) return Failure{fmt::format("'{}' is not a bound; write 3, 1..6 or 1,2,4", part)};
     if (bounds->first > bounds->last)
       return Failure{fmt::format("'{}' ends before it begins", part)};
     if (bounds->last - bounds->first >= kMostBounds)

@@ -65,7 +65,7 @@ std::uint64_t read_whole(const std::string& option, const std::string& text, Int
   const auto loose = loosely<std::uint64_t>(text);
   if (loose && *loose >= range.least && *loose <= most_taken(range))
     return taken_as(option, text, std::min(*loose, range.greatest));
-  throw CLI::ValidationError(fmt::format("{}: '{}' is no {}whole number from {} to {}", option,
+  throw CLI::ValidationError(fmt::format("{}: '{}' is not {}a whole number from {} to {}", option,
                                          text, wanted, range.least, range.greatest));
 }
 
@@ -75,7 +75,7 @@ double read_seconds(const std::string& option, const std::string& text) {
   if (const auto loose = loosely<double>(text); loose && *loose >= 0)
     return taken_as(option, text, *loose > kLongest ? 0 : *loose);
   throw CLI::ValidationError(
-      fmt::format("{}: '{}' is no number of seconds from 0 to {:.0f}, such as 10 or 0.5", option,
+      fmt::format("{}: '{}' is not a number of seconds from 0 to {:.0f}, such as 10 or 0.5", option,
                   text, kLongest));
 }
 
@@ -85,7 +85,8 @@ std::uint64_t read_memory(const std::string& option, const std::string& text) {
       number<std::uint64_t>(std::string_view(text).substr(0, text.size() - (bytes > 1 ? 1 : 0)));
   if (value && *value > 0 && *value <= std::numeric_limits<std::int64_t>::max() / bytes)
     return *value * bytes;
-  throw CLI::ValidationError(fmt::format("{}: '{}' is no size, such as 500M or 2G", option, text));
+  throw CLI::ValidationError(
+      fmt::format("{}: '{}' is not a size, such as 500M or 2G", option, text));
 }
 
 }  // namespace heapsum::options

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Options whose value is a number. What is no number of the kind is a mistake of usage, and the message says what is
-// wanted: "--k: '-1' is no whole number from 0 to 1000000000".
+// wanted: "--k: '-1' is not a whole number from 0 to 1000000000".
 #pragma once
 
 #include <concepts>
@@ -22,7 +22,7 @@ struct Interval {
   std::uint64_t least = 0, greatest = kGreatestBound;
 };
 
-/// In decimal digits; 0x10, +3 and a bound that is too large to matter are taken with a warning. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto and no ".
+/// In decimal digits; 0x10, +3 and a bound that is too large to matter are taken with a warning. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto or ".
 std::uint64_t read_whole(const std::string& option, const std::string& text, Interval range,
                          const std::string& wanted = {});
 /// A decimal number of seconds; throws CLI::ValidationError.

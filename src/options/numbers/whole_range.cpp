@@ -30,7 +30,7 @@ WholeRange read_whole_range(const std::string& option, const std::string& given,
     if (least && greatest && *least <= *greatest) return {*least, *greatest};
   }
   throw CLI::ValidationError(fmt::format(
-      "{}: '{}' is not of the form LO..HI, two whole numbers within {} of 0, the least first",
+      "{}: '{}' is not of the form LO..HI, with whole numbers LO <= HI of magnitude at most {}",
       option, given, limit));
 }
 

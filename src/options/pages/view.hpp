@@ -2,10 +2,10 @@
 // The options of `heapsum view`.
 #pragma once
 
-#include "../common.hpp"
+#include "../check.hpp"
 
 namespace heapsum::options {
 
-void add_view(CLI::App& view, View& into);
+void add_view(CLI::App& view, View& into, CheckFlags& flags);
 
 }  // namespace heapsum::options

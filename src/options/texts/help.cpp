@@ -12,7 +12,7 @@ namespace heapsum::options {
 
 namespace {
 
-constexpr std::size_t kSecondColumn = 30, kWidestExample = 60;
+constexpr std::size_t kSecondColumn = 30, kCommandColumn = 16, kWidestExample = 60;
 constexpr std::string_view kBreak = " \\\n      ";  // in a command that is too long for a line
 
 /// The meaning beside the heading, or below one that is too long for that.
@@ -66,10 +66,13 @@ std::string help(const Page& page) {
   std::string text = paragraph(page.meaning);
   text += fmt::format("Usage: {} {}\n", page.name, page.usage());
   if (!page.arguments.empty()) text += rows("Arguments", page.arguments);
+  std::string section;
+  for (const Page& command : page.commands) {
+    if (command.section != section) text += fmt::format("\n{}:\n", command.section);
+    section = command.section;
+    text += row(command.command(), command.meaning, kCommandColumn);
+  }
   for (const Group& group : page.groups) text += rows(group.title, group.flags);
-  if (!page.commands.empty()) text += "\nCommands:\n";
-  for (const Page& command : page.commands)
-    text += row(command.command(), command.meaning, kSecondColumn);
   if (!page.examples.empty()) text += examples(page.examples);
   for (const std::string& note : page.notes) text += "\n" + paragraph(note);
   if (!page.exit_codes.empty()) text += "\n" + paragraph("Exit codes: " + page.exit_codes);

@@ -8,6 +8,8 @@
 #include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
+#include "groups.hpp"
+
 namespace heapsum::options {
 
 namespace {
@@ -58,15 +60,10 @@ Flag flag_of(const CLI::Option& option) {
 }
 
 std::vector<Group> groups_of(const CLI::App& app) {
-  std::vector<Group> groups;
-  for (const std::string& title : app.get_groups()) {
-    Group group{title, {}};
-    for (const CLI::Option* option : app.get_options())
-      if (option->nonpositional() && option->get_group() == title)
-        group.flags.push_back(flag_of(*option));
-    if (!group.flags.empty()) groups.push_back(std::move(group));
-  }
-  return groups;
+  std::vector<Flag> flags;
+  for (const CLI::Option* option : app.get_options())
+    if (option->nonpositional()) flags.push_back(flag_of(*option));
+  return grouped(app.get_name(), std::move(flags));
 }
 
 /// "  heapsum run a.javalite    every path": two or more spaces part them.
@@ -134,6 +131,7 @@ Page page_of(const CLI::App& app) {
   Page page;
   page.name = (app.get_parent() == nullptr ? "" : app.get_parent()->get_name() + " ");
   page.name += app.get_name();
+  page.section = app.get_group();
   page.meaning = app.get_description();
   for (const CLI::Option* option : app.get_options())
     if (option->get_positional()) page.arguments.push_back(flag_of(*option));

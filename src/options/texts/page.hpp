@@ -38,7 +38,8 @@ struct Example {
 
 /// Of one command, or of heapsum as a whole.
 struct Page {
-  std::string name{};  // "heapsum run"
+  std::string name{};     // "heapsum run"
+  std::string section{};  // of a command, the title above it in the list of commands
   std::string meaning{};
   std::vector<Flag> arguments{};
   std::vector<Group> groups{};

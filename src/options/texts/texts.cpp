@@ -19,14 +19,20 @@ namespace {
 
 constexpr const char* kCompletionExamples = R"(Examples:
   heapsum completion fish > ~/.config/fish/completions/heapsum.fish
-  heapsum completion zsh > ~/.zfunc/_heapsum               in a folder of fpath
-  source <(heapsum completion bash)                        for this bash
+  heapsum completion zsh > ~/.zfunc/_heapsum               the folder must be in fpath
+  source <(heapsum completion bash)                        enable it in this shell
 
 Exit codes: 0 printed, 1 wrong usage.)";
 
 constexpr const char* kManExamples = R"(Examples:
-  heapsum man run | man -l -      the page of run
-  heapsum man --all man/man1      a file for each command
+  heapsum man run | man -l -      read the page of run
+  heapsum man --all man/man1      write a file for each command
+
+Exit codes: 0 printed, 1 wrong usage.)";
+
+constexpr const char* kHelpExamples = R"(Examples:
+  heapsum help          list the commands
+  heapsum help check    the same as heapsum check --help
 
 Exit codes: 0 printed, 1 wrong usage.)";
 
@@ -48,6 +54,16 @@ const Page* named(const Page& heapsum, const std::string& command) {
 
 }  // namespace
 
+void add_help(CLI::App& command, HelpFlags& into) {
+  command.footer(kHelpExamples);
+  command.add_option("COMMAND", into.command, "The command to describe (default: list them all)")
+      ->type_name("");
+  command.final_callback([&command, &into] {
+    if (named(page_of(*command.get_parent()), into.command) == nullptr)
+      throw CLI::ValidationError(unknown_command(*command.get_parent(), into.command));
+  });
+}
+
 void add_completion(CLI::App& completion, CompletionFlags& into) {
   completion.footer(kCompletionExamples);
   completion
@@ -56,7 +72,7 @@ void add_completion(CLI::App& completion, CompletionFlags& into) {
           [&into](const std::string& given) {
             if (!kShells.contains(given))
               throw CLI::ValidationError(
-                  fmt::format("SHELL: '{}' is none of bash, fish, zsh", given));
+                  fmt::format("SHELL: '{}' is not one of bash, fish, zsh", given));
             into.shell = given;
           },
           "The shell that the script is for")
@@ -67,7 +83,8 @@ void add_completion(CLI::App& completion, CompletionFlags& into) {
 
 void add_man(CLI::App& man, ManFlags& into) {
   man.footer(kManExamples);
-  man.add_option("COMMAND", into.command, "The page of this command (default: that of heapsum)")
+  man.add_option("COMMAND", into.command,
+                 "The command whose page is printed (default: heapsum itself)")
       ->type_name("");
   add_output(man, into.output);
   add_text(man, "--all", into.folder, "Write the pages of all commands into DIR", "DIR");
@@ -75,7 +92,7 @@ void add_man(CLI::App& man, ManFlags& into) {
     if (!into.folder.empty() && man.count("COMMAND") + man.count("--output") > 0)
       throw CLI::ValidationError("--all writes every page: it excludes COMMAND and -o");
     if (named(page_of(*man.get_parent()), into.command) == nullptr)
-      throw CLI::ValidationError(fmt::format("COMMAND: there is no command {}", into.command));
+      throw CLI::ValidationError(unknown_command(*man.get_parent(), into.command));
   });
 }
 
@@ -84,6 +101,11 @@ std::string help_of(const CLI::App& app) { return help(page_of(app)); }
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags) {
   return {
       {{"heapsum." + flags.shell, kShells.at(flags.shell)(page_of(heapsum))}}, flags.output, {}};
+}
+
+Texts texts_of(const CLI::App& heapsum, const HelpFlags& flags) {
+  const Page whole = page_of(heapsum);
+  return {{{"help", help(*named(whole, flags.command))}}, {}, {}};
 }
 
 Texts texts_of(const CLI::App& heapsum, const ManFlags& flags) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The options of `heapsum completion` and `heapsum man`, and the texts that these are about.
+// The options of `heapsum help`, `heapsum completion` and `heapsum man`, and the texts that these are about.
 #pragma once
 
 #include <string>
@@ -20,6 +20,11 @@ struct ManFlags {
   std::string command{}, output{}, folder{};
 };
 
+struct HelpFlags {
+  std::string command{};
+};
+
+void add_help(CLI::App& command, HelpFlags& into);
 void add_completion(CLI::App& completion, CompletionFlags& into);
 void add_man(CLI::App& man, ManFlags& into);
 
@@ -27,6 +32,7 @@ void add_man(CLI::App& man, ManFlags& into);
 std::string help_of(const CLI::App& app);
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags);
 Texts texts_of(const CLI::App& heapsum, const ManFlags& flags);
+Texts texts_of(const CLI::App& heapsum, const HelpFlags& flags);
 /// What --version prints.
 std::string version();
 

@@ -68,13 +68,13 @@ class Writer {
   Result<DriverText, std::string> text(const std::vector<std::string>& methods, std::size_t calls) {
     const ClassFile* file = find(of_);
     if (file == nullptr || file->flags.is_abstract() || is_enum(*file) || !is_named(of_))
-      return Failure{fmt::format("{} has no constructor that others may call", written(of_))};
+      return Failure{fmt::format("{} has no accessible constructor", written(of_))};
     steps_.push_back({"first", {}});
     begin_step();
     for (const Method& m : file->methods)
       if (m.name == "<init>" && is_open(m.flags)) add_call("new " + written(of_), m);
     if (steps_[0].calls.empty())
-      return Failure{fmt::format("{} has no constructor that others may call", written(of_))};
+      return Failure{fmt::format("{} has no accessible constructor", written(of_))};
     for (std::size_t n = 1; n <= calls; ++n) {
       steps_.push_back({fmt::format("call{}", n), {}});
       begin_step();

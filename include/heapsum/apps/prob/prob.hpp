@@ -18,6 +18,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/counting/counter.hpp>
 #include <heapsum/explore/engine.hpp>
+#include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/probability.hpp>
 #include <heapsum/task/settings.hpp>
@@ -77,6 +78,7 @@ struct Settings {
   bool by_probability = false;            // paths, outcomes and places: the least likely first
   std::optional<std::uint64_t> draws{};   // for an estimate beside what is counted; unset: none
   std::uint64_t seed = 0;                 // of these
+  programs::OmittedFields omitted{};      // those that an input would have are named in a remark
 };
 
 /// The error is ready to print: a class without a scope, a number without a range, a name that is none.

@@ -154,7 +154,7 @@ Result<Drawn, std::string> drawn(const programs::Target& target, const SampleSet
   Drawn made;
   made.shown = {.of = inquiry.described(), .seed = settings.seed};
   made.shown.reasons = inquiry.reasons(sums, census);
-  made.shown.remarks = Inquiry::remarks(sums);
+  made.shown.remarks = inquiry.remarks(sums);
   const std::vector<Rational> by_size = weights_of(reservoir);
   for (const Rational& weight : by_size) made.shown.all += weight;
   std::string missing = inquiry.sized ? inquiry.complaint_of(by_size) : std::string();

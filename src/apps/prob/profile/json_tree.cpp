@@ -58,13 +58,13 @@ class JsonReader {
 
   bool nothing_left() {
     skip_space();
-    return at_ == text_.size() || fail(at_, at_ + 1, "the document has ended before this");
+    return at_ == text_.size() || fail(at_, at_ + 1, "there is more after the end of the document");
   }
 
   bool value(JsonTree& into, int depth) {
     skip_space();
     const std::size_t begin = at_;
-    if (depth > kDeepest) return fail(begin, begin + 1, "this nests too deep");
+    if (depth > kDeepest) return fail(begin, begin + 1, "this is nested too deeply");
     if (!value_at(into, depth)) return false;
     into.where = span(begin, at_);
     return true;
@@ -86,7 +86,7 @@ class JsonReader {
     into.kind = kind;
     into.text = text_.substr(at_, end - at_);
     const bool is_word = into.text == "null" || into.text == "true" || into.text == "false";
-    if (kind == JsonTree::Kind::word && !is_word) return fail(at_, end, "this is no value");
+    if (kind == JsonTree::Kind::word && !is_word) return fail(at_, end, "this is not a JSON value");
     at_ = end;
     return true;
   }
@@ -96,7 +96,7 @@ class JsonReader {
     const std::size_t begin = at_++;
     while (at_ < text_.size() && text_[at_] != '"' && text_[at_] != '\n')
       at_ = std::min(at_ + (text_[at_] == '\\' ? 2 : 1), text_.size());
-    if (next() != '"') return fail(begin, at_, "this text has no end");
+    if (next() != '"') return fail(begin, at_, "this string is not closed");
     const auto read = nlohmann::json::parse(text_.substr(begin, ++at_ - begin), nullptr, false);
     if (!read.is_string())
       return fail(begin, at_, "this string has a control character or an unknown escape");
@@ -124,7 +124,7 @@ class JsonReader {
       if (next() != '"') return fail(at_, at_ + 1, "a name in quotes is expected here");
       if (!value(key, depth + 1)) return false;
       if (into.find(key.text) != nullptr)
-        return fail(key.where.begin, key.where.end, fmt::format("'{}' is there twice", key.text));
+        return fail(key.where.begin, key.where.end, fmt::format("'{}' occurs twice", key.text));
       if (!expect(':')) return false;
       into.keys.push_back(std::move(key));
       if (!value(into.items.emplace_back(), depth + 1)) return false;

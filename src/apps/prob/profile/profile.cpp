@@ -104,7 +104,7 @@ class ProfileReader {
       if (std::ranges::find(known, key.text) != known.end()) continue;
       const std::string_view meant = nearest(key.text, {known.begin(), known.end()});
       return fail(key, fmt::format("'{}' is not known here", key.text),
-                  meant.empty() ? fmt::format("known are {}", fmt::join(known, ", "))
+                  meant.empty() ? fmt::format("the known keys are {}", fmt::join(known, ", "))
                                 : fmt::format("did you mean '{}'?", meant));
     }
     return true;
@@ -132,7 +132,7 @@ class ProfileReader {
   bool probability(const JsonTree& at, Rational& into) {
     const auto p =
         at.kind == Kind::number || at.kind == Kind::text ? probability_of(at.text) : std::nullopt;
-    if (!p) return fail(at, "this is no probability", kProbabilityForm);
+    if (!p) return fail(at, "this is not a probability", kProbabilityForm);
     into = *p;
     return true;
   }

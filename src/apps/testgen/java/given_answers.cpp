@@ -19,7 +19,7 @@ void JavaInput::meet_given() {
     const std::string method = fmt::format("{}.{}", classfile::java_name(of.owner), of.method);
     if (!programs::is_of_library(of.owner) &&
         !(all.empty() && classfile::is_of_the_runtime(of.owner)))
-      wrong_ = fmt::format("no test can say what {} answers", method);
+      wrong_ = fmt::format("a test cannot control what {} returns", method);
     for (const InputValue& v : all) meet(v, "");
   }
 }

@@ -31,7 +31,7 @@ std::vector<InputValue> JavaInput::answers(const Object& o, const Stub& stub,
     const std::size_t list = object_of(*at)->index();
     const auto again = std::ranges::find(seen, list);
     if (again != seen.end()) {
-      if (again + 1 != seen.end()) wrong_ = "answers of a stub go round";
+      if (again + 1 != seen.end()) wrong_ = "the return values of a stub form a cycle";
       break;
     }
     seen.push_back(list);

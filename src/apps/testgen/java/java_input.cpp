@@ -191,7 +191,7 @@ void JavaInput::make_all() {
   for (bool by_force = false; !waiting.empty() && wrong_.empty();) {
     const auto at = std::ranges::find_if(waiting, [&](std::size_t i) { return make(i, by_force); });
     if (at == waiting.end() && by_force) {
-      wrong_ = "no order to make the objects in";
+      wrong_ = "the objects cannot be constructed in any order";
     } else if (at == waiting.end()) {
       by_force = true;
     } else {
@@ -268,7 +268,8 @@ bool JavaInput::construct(std::size_t object, const std::string& of, bool by_for
   for (const PlainConstructor& c : all)
     if (constructs(object, of, c)) return true;
   if (scene_.view.is_record(of)) {
-    if (by_force) wrong_ = fmt::format("no plain constructor of record {}", of);
+    if (by_force)
+      wrong_ = fmt::format("record {} has no constructor that only assigns its components", of);
     return by_force;
   }
   if (!all.empty() && !by_force) return false;

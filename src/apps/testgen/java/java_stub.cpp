@@ -119,7 +119,7 @@ std::string why_no_stub(const Stub& stub, JavaView& view) {
   for (const Answer& a : stub.answers) {
     const ClassFile* declares = declaring(view, stub.of, a);
     if (declares != file && declares != nullptr && is_generic(*declares) && !is_generic(*file))
-      return fmt::format("{} says what the type parameters of {} are", shown,
+      return fmt::format("{} fixes the type parameters of {}", shown,
                          classfile::java_name(declares->name));
     const classfile::MethodDescriptor types = types_of(a);
     const bool can_say =
@@ -137,9 +137,10 @@ bool is_made_empty(const Stub& stub, JavaView& view) {
 std::string stub_class(const Stub& stub, JavaView& view) {
   const bool is_empty = is_made_empty(stub, view);
   std::string text = fmt::format(
-      "\n  /** Its methods answer from arrays, the last answer again and again{}. */\n  private "
+      "\n  /** Its methods return the elements of arrays, and then repeat the last one{}. */\n  "
+      "private "
       "static final class {} {} {} {{\n",
-      is_empty ? "" : "; no constructor makes one", name_of(stub),
+      is_empty ? "" : "; it is allocated without a constructor", name_of(stub),
       stub.of_interface ? "implements" : "extends", *view.name(stub.of));
   for (const Answer& a : stub.answers) text += fields(a, view);
   if (!is_empty) text += constructor(stub, view);

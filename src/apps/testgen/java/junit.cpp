@@ -42,7 +42,9 @@ std::set<std::string> with_statics(const JavaMethod& m, JavaView& view) {
 class ClassWriter {
  public:
   ClassWriter(classfile::ClassPath& classes, const std::string& subject, const Settings& settings)
-      : view_(classes, package_of(subject)), subject_(subject), settings_(settings) {}
+      : view_(classes, package_of(subject)), subject_(subject), settings_(settings) {
+    is_test_imported_ = view_.file(folder() + "Test") == nullptr;
+  }
 
   JavaTests all(const std::vector<JavaMethod>& methods) {
     JavaTests tests;
@@ -60,6 +62,9 @@ class ClassWriter {
     std::string package = package_of(subject_);
     std::ranges::replace(package, '/', '.');
     return package.empty() ? "" : fmt::format("package {};\n\n", package);
+  }
+  [[nodiscard]] const char* test_annotation() const {
+    return settings_.junit == JUnit::four ? "org.junit.Test" : "org.junit.jupiter.api.Test";
   }
   [[nodiscard]] std::string helper() const {
     return "// Made by heapsum testgen.\n" + package_line() + std::string(jvm::reflection_source());
@@ -94,7 +99,8 @@ class ClassWriter {
     uses_reflection_ = uses_reflection_ || scene.uses_reflection;
     file.tests.push_back(name);
     std::string text = "\n" + comment(t);
-    text += fmt::format("  @Test\n  {}void {}() throws Throwable {{\n",
+    text += fmt::format("  @{}\n  {}void {}() throws Throwable {{\n",
+                        is_test_imported_ ? "Test" : test_annotation(),
                         settings_.junit == JUnit::four ? "public " : "", name);
     for (const std::string& line : lines.value()) text += fmt::format("    {}\n", line);
     return text + "  }\n";
@@ -139,7 +145,7 @@ class ClassWriter {
       case Inputs::drawn: return "one test for each input that was drawn";
       case Inputs::enumerated: return "one test for each valid structure";
     }
-    return "one test for each way through a method";
+    return "one test for each path through a method";
   }
 
   [[nodiscard]] std::string head(const std::string& name, bool defects) const {
@@ -149,10 +155,11 @@ class ClassWriter {
                                  ? "each test shows a defect, and passes while it is there"
                                  : "each test shows a defect, and fails while it is there";
     return fmt::format(
-        "// Made by heapsum testgen for {}: {}.\n{}import static org.junit.{}.*;\n\nimport "
-        "org.junit.{}Test;\n\n{}class {} {{\n",
+        "// Made by heapsum testgen for {}: {}.\n{}import static org.junit.{}.*;\n\n{}{}class {} "
+        "{{\n",
         classfile::java_name(subject_), what, package_line(),
-        is_four ? "Assert" : "jupiter.api.Assertions", is_four ? "" : "jupiter.api.",
+        is_four ? "Assert" : "jupiter.api.Assertions",
+        is_test_imported_ ? fmt::format("import {};\n\n", test_annotation()) : "",
         is_four ? "public " : "", name);
   }
 
@@ -185,6 +192,7 @@ class ClassWriter {
   std::string subject_;
   const Settings& settings_;
   bool uses_reflection_ = false;
+  bool is_test_imported_ = true;         // the import would hide a class Test of the package
   std::map<std::string, Stub> stubs_{};  // of one file, by their name there
 };
 

@@ -201,9 +201,9 @@ class JUnitRunner {
   }
 
   static std::string not_all(const cage::RunEnd& ended) {
-    std::string why = "JUnit does not run them all: " + cage::worded(ended) + "\n";
+    std::string why = "JUnit did not run all tests: " + cage::worded(ended) + "\n";
     if (!ended.refused.empty())
-      why += fmt::format("the cage refused {}\n", fmt::join(ended.refused, ", "));
+      why += fmt::format("the sandbox refused {}\n", fmt::join(ended.refused, ", "));
     constexpr std::size_t kShown = 4000;
     return why + ended.output.substr(0, kShown);
   }
@@ -243,8 +243,8 @@ Result<JUnitRun, std::string> run_junit(const programs::JavaPlace& java,
   if (!jars_path) return Failure{jars_path.error()};
   if (const std::string lacks = cage::why_no_cage();
       settings.trust == jvm::Trust::caged && !lacks.empty())
-    return Failure{
-        fmt::format("there is no cage: {}; --replay trusted runs them without\n", lacks)};
+    return Failure{fmt::format(
+        "the sandbox is not available: {}; --replay trusted runs them without it\n", lacks)};
   const auto folder = cage::Scratch::make();
   if (!folder) return Failure{folder.error()};
   return JUnitRunner(java, files, settings, jars_path.value(), folder.value().path()).run();

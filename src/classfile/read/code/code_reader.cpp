@@ -159,7 +159,7 @@ Code read_code(Cursor& at, const Lookup& lookup, std::uint16_t major_version,
   code.max_stack = at.u2("max_stack");
   code.max_locals = at.u2("max_locals");
   if (parameter_slots > code.max_locals)
-    at.fail(fmt::format("expected room for {} slots of parameters, found max_locals {}",
+    at.fail(fmt::format("expected space for {} slots of parameters, found max_locals {}",
                         parameter_slots, code.max_locals));
   read_instructions(at, lookup, major_version, code);
   if (at.trouble().any()) return code;

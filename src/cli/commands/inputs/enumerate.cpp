@@ -39,7 +39,7 @@ std::unique_ptr<report::StructureWriter> writer_of(const options::Enumerate& opt
 void say_reasons(const options::Enumerate& options, const report::EnumerationTail& tail) {
   if (options.format == InputFormat::text && !options.count) return;
   for (const std::string& reason : tail.reasons)
-    fmt::print(stderr, "heapsum: these may not be all: {}\n", reason);
+    fmt::print(stderr, "heapsum: some structures may be missing: {}\n", reason);
 }
 
 report::EnumerationTail enumerated_of(const programs::Target& target,
@@ -94,7 +94,8 @@ int write_structure_tests(const options::Enumerate& options) {
   const auto writer = report::make_structure_count(unread);
   const report::EnumerationTail tail = enumerated_of(target, options, hooks, *writer);
   if (inputs.size() < tail.census.structures)
-    fmt::print(stderr, "heapsum: note: {} of {} structures get a test: --structures\n",
+    fmt::print(stderr,
+               "heapsum: note: {} of {} structures get a test; --structures chooses how many\n",
                inputs.size(), tail.census.structures);
   return write_input_tests(targets.value(), inputs, options.how.most_steps, settings,
                            exit_code(tail));

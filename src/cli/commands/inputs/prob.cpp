@@ -34,13 +34,15 @@ void write_page(const report::Probabilities& found, const programs::Target& targ
 }
 
 void write(report::Probabilities found, const programs::Target& target,
-           const options::Prob& options, std::ostream& out) {
+           const options::Prob& options, const OpenReport<options::ProbFormat>& to) {
+  std::ostream& out = to.out->stream();
+  const bool is_text = to.kind == options::ProbFormat::text;
   const report::Decimals decimals = decimals_of(options);
-  found.as_tree = options.tree;
-  if (options.rows && found.paths.size() > *options.rows)
+  found.as_tree = is_text && options.tree;
+  if (is_text && options.rows && found.paths.size() > *options.rows)
     found.paths.erase(found.paths.begin() + static_cast<std::ptrdiff_t>(*options.rows),
                       found.paths.end());
-  switch (options.format) {
+  switch (to.kind) {
     case options::ProbFormat::text: return report::write_text(found, decimals, out);
     case options::ProbFormat::json: return report::write_json(found, decimals, out);
     case options::ProbFormat::html: return write_page(found, target, decimals, out);
@@ -50,8 +52,9 @@ void write(report::Probabilities found, const programs::Target& target,
 
 /// What a picture has no room for.
 void say_why(const report::Probabilities& found) {
+  for (const std::string& remark : found.remarks) fmt::print(stderr, "heapsum: note: {}\n", remark);
   for (const std::string& reason : found.reasons)
-    fmt::print(stderr, "heapsum: not all is known: {}\n", reason);
+    fmt::print(stderr, "heapsum: some outcomes are not known: {}\n", reason);
   if (found.inputs == 0)
     fmt::print(stderr, "heapsum: no input within these bounds satisfies the assumptions\n");
 }
@@ -63,27 +66,24 @@ int run_prob(const options::Prob& options) {
   prob::Settings how = options.how;
   if (std::string why = add_profile(options.profile, options.what.encoding, how); !why.empty())
     return complain(why, kBadInput);
-  const auto target = programs::read(options.what, how.how.budget.timeout_seconds);
-  if (!target) return complain(target.error(), kBadInput);
-  const auto opened = open_output(options.output, {options.what.program, options.profile});
+  const auto read = programs::read_with_classes(options.what, how.how.budget.timeout_seconds);
+  if (!read) return complain(read.error(), kBadInput);
+  const programs::Target& target = read.value().methods.front();
+  how.omitted = programs::omitted_fields(read.value());
+  const auto opened = open_reports(options, {options.what.program, options.profile});
   if (!opened) return complain(opened.error(), kUsage);
-  Output& out = *opened.value();
-  const auto page = open_page(options.page, {options.what.program, options.profile});
-  if (!page) return complain(page.error(), kUsage);
 
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
   Progress progress(options.progress, task::Clock::now(), "");
   const auto found = prob::probabilities(
-      target.value(), how, [&](const explore::Result& so_far) { progress.show(so_far); });
+      target, how, [&](const explore::Result& so_far) { progress.show(so_far); });
   progress.erase();
   if (!found) return complain(found.error(), kUsage);
-  write(found.value(), target.value(), options, out.stream());
-  if (Output* also = page.value().get())
-    write_page(found.value(), target.value(), decimals_of(options), also->stream());
+  for (const auto& to : opened.value()) write(found.value(), target, options, to);
   if (options.format == options::ProbFormat::svg) say_why(found.value());
-  if (!is_finished(out, page.value())) return kUsage;
+  if (!finish_all(opened.value())) return kUsage;
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   return found.value().inputs == 0 || !found.value().reasons.empty() ? kInconclusive : kDone;
 }

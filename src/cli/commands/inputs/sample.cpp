@@ -22,8 +22,10 @@ namespace {
 using options::InputFormat;
 using DrawnOrWhy = Result<prob::Drawn, std::string>;
 
-DrawnOrWhy drawn_of(const programs::Target& target, const options::Sample& options,
+DrawnOrWhy drawn_of(const programs::Targets& targets, const options::Sample& options,
                     prob::SampleSettings how) {
+  const programs::Target& target = targets.methods.front();
+  how.inputs.omitted = programs::omitted_fields(targets);
   const MemoryLimit memory(task::memory_of(how.inputs.how.budget));
   how.inputs.how.budget.cancel = &interrupted();
   how.inputs.how.budget.memory = &memory;
@@ -49,7 +51,8 @@ int exit_code(const report::DrawnInputs& drawn) {
 }
 
 int write_heaps(const options::Sample& options, const prob::SampleSettings& how) {
-  const auto target = programs::read(options.what, how.inputs.how.budget.timeout_seconds);
+  const auto target =
+      programs::read_with_classes(options.what, how.inputs.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
   const auto opened = open_output(options.output, {options.what.program, options.profile});
   if (!opened) return complain(opened.error(), kUsage);
@@ -75,7 +78,7 @@ int write_tests(const options::Sample& options, const prob::SampleSettings& how)
     return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
   if (const std::string why = obstacle_to_folder(settings.folder); !why.empty())
     return complain(why, kUsage);
-  const auto found = drawn_of(all.methods[0], options, how);
+  const auto found = drawn_of(all, options, how);
   if (!found) return complain(found.error(), kUsage);
   say_why(found.value().shown);
   return write_input_tests(all, found.value().inputs, how.inputs.most_steps, settings,

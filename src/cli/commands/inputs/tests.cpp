@@ -13,7 +13,7 @@ namespace {
 void write_summary(const testgen::MethodTests& tests, const testgen::WrittenTests& written,
                    std::ostream& out) {
   for (const auto& [file, count] : written.files)
-    out << (count == 0 ? file + ": what the tests need\n"
+    out << (count == 0 ? file + ": support code for the tests\n"
                        : fmt::format("{}: {} test{}\n", file, count, count == 1 ? "" : "s"));
   for (const std::string& why : tests.unconfirmed) out << "no test: " << why << "\n";
   for (const std::string& why : written.left_out) out << "left out: " << why << "\n";

@@ -19,13 +19,13 @@ namespace {
 
 std::string not_java(const std::string& program) {
   return fmt::format(
-      "{}: error: contracts are printed in JML, of Java programs\n"
+      "{}: error: contract prints JML, so it needs a Java program\n"
       "  hint: heapsum effects shows what a method of a Javalite program changes\n",
       program);
 }
 
 std::string not_a_source(const std::string& program) {
-  return fmt::format("{}: error: --invariants: it is no Java source, FILE.java\n", program);
+  return fmt::format("{}: error: --invariants needs a Java source file\n", program);
 }
 
 int run_invariants(const options::Contract& options) {

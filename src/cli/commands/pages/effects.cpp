@@ -30,9 +30,8 @@ int run_effects(const options::Effects& options) {
   if (!target) return complain(target.error(), kBadInput);
   if (const auto task = task::task_of(target.value(), how.how); !task)
     return complain(task.error(), kUsage);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
-  Output& out = *opened.value();
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
@@ -42,8 +41,9 @@ int run_effects(const options::Effects& options) {
   const report::EffectsFindings findings =
       effects::found(std::move(target).value(), how, on_progress);
   progress.erase();
-  write(findings, options.format, out.stream());
-  if (!out.finish()) return kUsage;
+  for (const auto& to : opened.value())
+    if (!options.quiet || !to.is_printed_text()) write(findings, to.kind, to.out->stream());
+  if (!finish_all(opened.value())) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

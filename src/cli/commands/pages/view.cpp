@@ -3,6 +3,7 @@
 #include "view.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -18,6 +19,7 @@
 #include "../../outputs.hpp"
 #include "../../page.hpp"
 #include "../../progress.hpp"
+#include "../check.hpp"
 
 namespace heapsum::cli {
 
@@ -51,37 +53,50 @@ void add_paths(const programs::Targets& targets, task::Settings how, options::Wh
   }
 }
 
-void add_verdicts(const programs::Targets& targets, check::Settings how, options::When progress,
-                  report::Page& page) {
-  Progress line(progress, task::Clock::now(), "verdicts: ");
-  if (line.is_on()) how.on_progress = [&](const task::Progress& so_far) { line.show(so_far); };
-  const report::CheckFindings findings = check::judged(targets, how);
-  page.add(findings, tests_of_defects(targets, findings, how));
+/// A page gets its paths before the verdicts are computed, so that an interrupted run has some.
+bool write_views(const programs::Targets& targets, const options::View& options,
+                 const check::Settings& how, const std::vector<OutputPtr>& outputs) {
+  std::optional<report::CheckFindings> found;
+  const auto findings = [&]() -> const report::CheckFindings& {
+    if (!found) found = findings_of(targets, options, how, "verdicts: ");
+    return *found;
+  };
+  for (std::size_t i = 0; i < outputs.size(); ++i) {
+    Output& out = *outputs[i];
+    if (options.reports[i].kind == options::ReportKind::html) {
+      report::Page page(out.stream(), options.what.program, sources_of(targets));
+      add_paths(targets, how.how, options.progress, page);
+      if (!out.stream()) return out.finish();  // nobody would see the rest
+      page.add(findings(), tests_of_defects(targets, findings(), how));
+      page.end();
+    } else {
+      write_report(findings(), targets, options, options.reports[i], out.stream());
+    }
+    if (!out.finish()) return false;
+  }
+  return draw(findings(), options.pictures);
+}
+
+int viewed(const options::View& options) {
+  if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
+  const auto targets = targets_of(options);
+  if (!targets) return complain(targets.error(), kBadInput);
+  if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
+    return complain(why, kUsage);
+  const auto outputs = open_outputs(options);
+  if (!outputs) return complain(outputs.error(), kUsage);
+  check::Settings how = options.how;
+  const MemoryLimit memory(task::memory_of(how.how.budget));
+  how.how.budget.cancel = &interrupted();
+  how.how.budget.memory = &memory;
+  if (!write_views(targets.value(), options, how, outputs.value())) return kUsage;
+  return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 
 }  // namespace
 
 int run_view(const options::View& options) {
-  catch_interrupts();
-  const auto targets = targets_of(options);
-  if (!targets) return complain(targets.error(), kBadInput);
-  if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
-    return complain(why, kUsage);
-  const auto opened = open_output(options.output, {options.what.program});
-  if (!opened) return complain(opened.error(), kUsage);
-  Output& out = *opened.value();
-  check::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
-
-  report::Page page(out.stream(), options.what.program, sources_of(targets.value()));
-  add_paths(targets.value(), how.how, options.progress, page);
-  if (!out.stream()) return out.finish() ? kDone : kUsage;  // nobody would see the rest
-  add_verdicts(targets.value(), how, options.progress, page);
-  page.end();
-  if (!out.finish()) return kUsage;
-  return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
+  return repeated(options, [&] { return viewed(options); });
 }
 
 }  // namespace heapsum::cli
