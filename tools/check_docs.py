@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Documents tell the truth about the tree: links resolve, files that are named exist, commands stand where the documents'
-test runs them, sources say their licence, the manual has no retired words."""
+test runs them, sources say their licence, the manual and the messages have no retired words."""
 import pathlib
 import re
 import sys
 
 sys.dont_write_bytecode = True  # nothing is written into the sources
-from retired_words import retired_words  # noqa: E402
+from retired_words import TOKENS, retired_in_messages, retired_words  # noqa: E402
 
 root = pathlib.Path(sys.argv[1])
 documents = [root / "README.md", root / "CHANGELOG.md", *sorted((root / "docs").rglob("*.md")),
@@ -59,6 +59,9 @@ for page in [root / "README.md", root / "CHANGELOG.md", root / "examples/README.
     if page.exists() and page.name != "rule-book.md":  # generated from the code's comments
         for line, message in sorted(retired_words(page.read_text())):
             complaints.append(f"{page.relative_to(root)}:{line}: error: {message}")
+for file in sorted(f for room in ("src", "include", "semantics") for f in (root / room).rglob("*") if f.suffix in TOKENS):
+    for line, message in sorted(retired_in_messages(file.read_text(), file.suffix)):
+        complaints.append(f"{file.relative_to(root)}:{line}: error: {message}")
 for file in sorted(f for room in ROOMS.split("|") for f in (root / room).rglob("*.?pp")):
     if not file.read_text().startswith("// SPDX-License-Identifier: Apache-2.0\n"):
         complaints.append(f"{file.relative_to(root)}:1: error: no SPDX line")

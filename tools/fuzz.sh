@@ -15,11 +15,35 @@ compile() {
     -lfmt -lzip -o "build/fuzz/${target}_fuzz"
 }
 
+# Writes each src/PATH.java as a string literal, as cmake/embed_java.cmake does.
+embed_java() {
+  local source literal
+  for source in src/**/*.java; do
+    literal="build/fuzz/generated/embedded/${source#src/}.inc"
+    mkdir -p "$(dirname "$literal")"
+    { printf 'R"heapsum_java('; cat "$source"; echo ')heapsum_java"'; } > "$literal"
+  done
+}
+
+# Prints the named modules and all that they may include, by docs/rooms.txt.
+with_dependencies() {
+  awk -v wanted="$*" '
+    function visit(room,  i, n, seen) {
+      if (done[room]++) return
+      print room
+      n = split(row[room], seen, " ")
+      for (i = 2; i <= n; i++) visit(seen[i])
+    }
+    /^[a-z\/]+:/ { row[substr($1, 1, length($1) - 1)] = $0 }
+    END { n = split(wanted, rooms, " "); for (i = 1; i <= n; i++) visit(rooms[i]) }' docs/rooms.txt
+}
+
 # Compiles whole rooms, each with its own headers; `link` takes them all.
 room_objects() {
   local room file folder
   objects=()
-  for room in "$@"; do
+  embed_java
+  for room in $(with_dependencies "$@"); do
     folder="src/$room"
     [ "$room" = semantics ] && folder=semantics
     for file in "$folder"/**/*.cpp; do
@@ -30,13 +54,14 @@ room_objects() {
   done > build/fuzz/rooms.txt
   xargs -P "$(nproc)" -L 1 -a build/fuzz/rooms.txt bash -c 'ccache '"$compiler"' -std=c++20 -g1 -O1 -c \
     -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -Iinclude -I"$0" -DHEAPSUM_CHECKS_ABORT \
+    -Ibuild/fuzz/generated \
     -DHEAPSUM_VERSION="\"fuzz\"" -DHEAPSUM_Z3_VERSION="\"\"" -o "build/fuzz/objects/${1%.cpp}.o" "$1"'
 }
 
 # What the target does not need, such as the parts of the page that are made by CMake, stays in the archive.
 link() {
   rm -f build/fuzz/libheapsum.a
-  ar rcs build/fuzz/libheapsum.a "${objects[@]}"
+  ar qcs build/fuzz/libheapsum.a "${objects[@]}"
   "$compiler" -std=c++20 -g1 -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -Iinclude \
     "proofs-tests/fuzz/${target}_fuzz.cpp" build/fuzz/libheapsum.a -lfmt -lzip "$@" -o "build/fuzz/${target}_fuzz"
 }
@@ -83,15 +108,15 @@ case "$target" in
     more=(-max_len=4096)
     ;;
   lowering)
-    room_objects base syntax classfile lower
+    room_objects lower
     link
     our_classes
     longest=30  # it has deadlines of its own, by the clock: a busy machine takes longer to notice them
     more=(-max_len=8192)
     ;;
   check)
-    room_objects base cage guard syntax classfile semantics lower jml jvm programs solver explore bisim report task apps/check
-    link -lz3 -lz -lseccomp
+    room_objects apps/check
+    link -lz3 -lz -lseccomp -lcrypto
     our_classes
     our_programs
     longest=30

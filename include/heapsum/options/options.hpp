@@ -150,6 +150,7 @@ struct Prob {
   std::optional<std::uint32_t> digits{};  // of decimals; unset: the usual number
   std::string output{};
   std::vector<Report<ProbFormat>> reports{};
+  bool quiet = false;  // the main result lists no paths, if it is text
   When progress = When::automatic;
 };
 

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs heapsum and the JDK's tools, measures them, and describes the machine."""
+import json
+import os
+import platform
+import re
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parents[2]
+VERDICT_CODES = (0, 5, 10)
+
+
+def duration(seconds: float) -> str:
+    return f"{seconds:.2f}" if seconds < 1 else f"{seconds:.1f}" if seconds < 10 else f"{seconds:.0f}"
+
+
+def count(number: int) -> str:
+    return f"{number:,}".replace(",", " ") if number >= 10_000 else str(number)
+
+
+@dataclass(frozen=True)
+class Measurement:
+    output: str
+    seconds: float  # of the processor, child processes included
+
+    @property
+    def report(self) -> Any:
+        return json.loads(self.output)
+
+    @property
+    def time(self) -> str:
+        return duration(self.seconds)
+
+
+@dataclass(frozen=True)
+class Bench:
+    binary: Path
+    scratch: Path
+    timeout: int  # seconds, for each run that has no limit of its own
+
+    def measure(self, *command: str, cache: str = "") -> Measurement:
+        """Ends the program if the command fails, so that no figure comes from a failed run."""
+        environment = os.environ | {"XDG_CACHE_HOME": cache} if cache else None
+        with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
+            process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=out, stderr=errors)
+            _, status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+            out.seek(0)
+            errors.seek(0)
+            if process.returncode not in VERDICT_CODES:
+                sys.exit(f"{errors.read()}figures: error: exit code {process.returncode} of {' '.join(command)}")
+            return Measurement(out.read(), usage.ru_utime + usage.ru_stime)
+
+    def heapsum(self, *words: str, cache: str = "") -> Measurement:
+        limit = [] if "--timeout" in words else ["--timeout", str(self.timeout)]
+        return self.measure(str(self.binary), *words, *limit, cache=cache)
+
+    def explore(self, *words: str) -> Measurement:
+        return self.heapsum("run", *words, "-q", "--format", "json")
+
+    def compiled(self, source: Path, *options: str) -> str:
+        """Returns the folder with the classes of a source, which is compiled once."""
+        folder = self.scratch / source.stem
+        if not folder.exists():
+            self.measure("javac", "-g", "-nowarn", *options, "-d", str(folder), str(source))
+        return str(folder)
+
+    def machine(self) -> str:
+        def first_line(*command: str) -> str:
+            return subprocess.run(command, cwd=ROOT, capture_output=True, text=True).stdout.partition("\n")[0]
+
+        model = re.search(r"^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(), re.M)
+        memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
+        commit = first_line("git", "describe", "--always", "--dirty", "--exclude=*")
+        return (f"Measured with {first_line(str(self.binary), '--version')}{' at commit ' + commit if commit else ''} "
+                f"and {first_line('java', '--version')}, on {model[1] if model else platform.machine()} "
+                f"with {len(os.sched_getaffinity(0))} cores and {memory:.0f} GB, at a load of {os.getloadavg()[1]:.1f}. "
+                f"Runs without a limit of their own were stopped after {self.timeout} s.")

@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The method of each table in docs/benchmarks.md.
+
+A function gets the cells of a row, and returns new values for its last columns. The first columns say what to run, so a row
+that is added to the page is measured too."""
+import re
+import shlex
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+
+from measuring import ROOT, Bench, Measurement, count
+
+OBJECT = "Ljava/lang/Object;"
+MODES = ["summary", "lazier#", "lazier", "lazy"]
+OVERLOADED = {"LinkedList.add": f"({OBJECT})Z", "LinkedList.remove": f"({OBJECT})Z", "TreeSet.add": f"({OBJECT})Z",
+              "TreeMap.put": f"({OBJECT * 2}){OBJECT}", "HashMap.put": f"({OBJECT * 2}){OBJECT}",
+              "TreeMap.remove": f"({OBJECT}){OBJECT}", "HashMap.remove": f"({OBJECT}){OBJECT}"}
+# By class: its source, its invariant, and its scopes for size N. Sources of the JDK's invariants are in examples/patches.
+SUBJECTS = {
+    "DoublyLinked": ("DoublyLinked", "repOK", "Node={n}"),
+    "RedBlack": ("RedBlack", "repOK", "Entry={n}"),
+    "HashTable": ("HashTable", "repOK", "Node={n}"),
+    "Avl": ("Avl", "repOK", "Node={n}"),
+    "NodeHeap": ("NodeHeap", "repOK", "Node={n}"),
+    "Scheduler": ("Scheduler", "repOK", "Queue=3 Job={n}"),
+    "Traffic": ("Traffic", "repOK", "Tree=2 Entry={n}"),
+    "Dictionary": ("Traffic", "repOK", "Tree=2 Entry={twice} Field={n}"),
+    "Filters": ("Filters", "repOK", "Map={more} Entry={n}"),
+    "Form": ("Filters", "repOK", "Map=1 Entry={n} Link={n} Parameter={n}"),
+    "TreeMap": ("Trees", "java.util.Trees.isVisitedTree", "Entry={n} Integer={more}"),
+    "TreeSet": ("Trees", "java.util.Trees.isVisitedSet", "TreeMap=1 Entry={n} Integer={more}"),
+    "HashMap": ("Maps", "java.util.Maps.isVisitedMap", "Node={n} Integer={more}"),
+}
+BUCKETS = {"HashTable": 16, "HashMap": 16, "Filters": 2, "Form": 2}
+
+
+def code_in(cell: str) -> list[str]:
+    return re.findall(r"`([^`]+)`", cell)
+
+
+def javalite_file(name: str) -> str:
+    return f"examples/{name}.javalite" if "/" in name else f"proofs-tests/bench/{name}.javalite"
+
+
+def paths_of(run: Measurement) -> str:
+    return ("" if run.report["complete"] else "> ") + count(run.report["stats"]["paths"]["complete"])
+
+
+def policies(bench: Bench, cells: list[str]) -> list[str]:
+    name, *options = shlex.split(code_in(cells[0])[0])
+    run = bench.explore(javalite_file(name), *options, "--mode", cells[1])
+    stats = run.report["stats"]
+    return [paths_of(run), count(stats["states"]), run.time, f"{stats['peak_memory_bytes'] / 1e6:.0f}"]
+
+
+def merging(bench: Bench, cells: list[str]) -> list[str]:
+    name, entry, *invariant = code_in(cells[0])
+    words = [javalite_file(name), "--entry", entry, *(f"--assume-method={m}" for m in invariant), "--k", cells[1]]
+    merged = bench.explore(*words, "--merge", "calls")
+    unmerged = cells[2]
+    # Counts in the millions would take hours. They are the same on every machine, and stay.
+    if re.fullmatch(r"(> )?[\d ]{0,7}", unmerged):
+        unmerged = paths_of(bench.explore(*words))
+    return [unmerged, paths_of(merged), merged.time]
+
+
+def invariants(bench: Bench, cells: list[str]) -> list[str]:
+    subject, size = code_in(cells[0])[0], int(cells[2])
+    owner, method = subject.split(".")
+    source, invariant, scopes = SUBJECTS[owner]
+    if invariant.startswith("java.util."):
+        file = ROOT / f"examples/patches/java/util/{source}.java"
+        words = [f"java.util.{owner}", "-cp", bench.compiled(file, "--patch-module", "java.base=examples/patches")]
+    else:
+        words = [f"{bench.compiled(ROOT / f'examples/invariants/{source}.java')}/{owner}.class"]
+    words += ["--entry", method + OVERLOADED.get(subject, ""), "--assume-method", invariant]
+    words += ["--mode", "lazier#", "--k", "70", "--unwind", "70", "--max-array-length", str(BUCKETS.get(owner, 3))]
+    for scope in ["*=0", *scopes.format(n=size, more=size + 1, twice=2 * size).split()]:
+        words += ["--scope", scope]
+
+    def cell(strategy: str) -> str:
+        run = bench.explore(*words, "--invariant", strategy)
+        return f"{run.report['stats']['paths']['complete']}, {run.time} s" if run.report["complete"] else f"> {run.time} s"
+
+    return [cell(strategy) if old else "" for strategy, old in zip(["run", "search"], cells[-2:])]
+
+
+def jdk(bench: Bench, cells: list[str]) -> list[str]:
+    subject = code_in(cells[0])[0]
+    owner, method = subject.split(".")
+
+    def cell(mode: str) -> str:
+        run = bench.explore(f"java.util.{owner}", "--entry", method + OVERLOADED.get(subject, ""), "--k", cells[1],
+                            "--mode", mode, "--timeout", "30")
+        paths = run.report["stats"]["paths"]
+        return f"{paths['complete']} + {paths['cut']}, " + (f"{run.time} s" if run.report["complete"] else "stopped")
+
+    return [cell(mode) for mode in MODES]
+
+
+def concrete(bench: Bench, cells: list[str]) -> list[str]:
+    owner, method = code_in(cells[0])[0].split(".")
+    classes = bench.compiled(ROOT / f"proofs-tests/bench/{owner}.java")
+    main = bench.scratch / f"Run{owner}.java"
+    main.write_text(f"class {main.stem} {{ public static void main(String[] words) {{ {owner}.{method}(); }} }}\n")
+    ours = bench.explore(f"{classes}/{owner}.class", "--entry", method, "--mode", "concrete")
+    java = bench.measure("java", "-Xint", "-cp", f"{classes}:{bench.compiled(main, '-cp', classes)}", main.stem)
+    return [ours.time, f"{java.seconds:.3f}"]
+
+
+def commands(bench: Bench, cells: list[str]) -> list[str]:
+    words = shlex.split(code_in(cells[0])[0])
+    if words[0] == "enumerate":
+        run = bench.heapsum(*words, "--count")
+        return [f"{count(int(run.output))} structures", run.time]
+    run = bench.heapsum(*words, "--format", "json")
+    if words[0] == "diff":
+        return [f"{count(run.report['pairs'])} pairs of states: {run.report['verdict']}", run.time]
+    methods = run.report["methods"]
+    verdicts = ", ".join(f"{n} {verdict}" for verdict, n in sorted(Counter(m["verdict"] for m in methods).items()))
+    return [f"{count(sum(m['paths']['complete'] for m in methods))} paths; methods: {verdicts}", run.time]
+
+
+def cache(bench: Bench, cells: list[str]) -> list[str]:
+    def write_source(dividend: int) -> None:
+        source.write_text(f"class Divide {{ static int by(int n) {{ return {dividend} / n; }} }}\n")
+
+    source, state = bench.scratch / "Divide.java", cells[1]
+    write_source(1)
+    named = code_in(cells[0])
+    words = ["check", *(shlex.split(named[0]) if named else [str(source), "-cp", str(bench.scratch / "no-classes")])]
+    (bench.scratch / "no-classes").mkdir(exist_ok=True)
+    folder = {"off": Path("/dev/null"), "empty": bench.scratch / "empty"}.get(state, bench.scratch / "warm")
+    if state.startswith("warm"):
+        bench.heapsum(*words, cache=str(folder))
+    if "edit" in state:
+        write_source(2)
+    return [bench.heapsum(*words, cache=str(folder)).time]
+
+
+TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {
+    table.__name__: table for table in [policies, merging, invariants, jdk, concrete, commands, cache]}
