@@ -99,8 +99,8 @@ TEST(Diff, WrongUsageIsOneAndBadProgramsAreTwo) {
   };
   refused({"diff"}, 1, "PROGRAM");
   refused({"diff", kSwap, "--left", "summary"}, 1, "lazy");
-  refused({"diff", kSwap, "--right", "concrete"}, 1, "lazy|summary");
-  refused({"diff", kSwap, "--format", "dot"}, 1, "json|text");
+  refused({"diff", kSwap, "--right", "concrete"}, 1, "lazy, summary");
+  refused({"diff", kSwap, "--format", "dot"}, 1, "json, text");
   refused({"diff", kSwap, "--scope", "Nod=1"}, 1, "Node");
   refused({"diff", kSwap, "--colour"}, 1, "heapsum diff --help");
   refused({"diff", "/nowhere.javalite"}, 2, "/nowhere.javalite: error: ");

@@ -155,7 +155,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   add_report(
       check, kKinds,
       [&flags](std::vector<ReportWish> reports) { flags.reports = std::move(reports); }, usual);
-  add_replay(check, into.how.trust, into.what, "replays of defects");
+  add_replay(check, into.how.trust, into.what, "counterexamples");
   add_nullable(check, into.what);
   only_for_java(
       check.add_flag(
@@ -168,7 +168,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
            "DIR");
   check.add_flag("--trace", into.show_trace, "Show the decisions of the path to each defect");
   check.add_flag("--watch", into.watch, "Check again whenever the program changes, until Ctrl-C");
-  add_quiet_and_progress(check, into.progress, &flags.quiet, kPrintsNoText);
+  check.add_flag("-q,--quiet", flags.quiet, kPrintsNoText);
+  add_progress(check, into.progress);
   check.add_flag("-v,--verbose", into.verbose, "List every property, also those that pass");
   add_limits(check, into.how.how.limits);
   check.final_callback([&check, &into, &flags] {

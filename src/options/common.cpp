@@ -227,18 +227,6 @@ void add_progress(CLI::App& command, When& into) {
              "Show a progress line on standard error (default auto: on a terminal)");
 }
 
-void add_quiet_and_progress(CLI::App& command, When& progress, bool* quiet,
-                            const std::string& text) {
-  command.add_flag_callback(
-      "-q,--quiet",
-      [&progress, quiet] {
-        progress = When::never;
-        if (quiet != nullptr) *quiet = true;
-      },
-      text);
-  add_progress(command, progress);
-}
-
 void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
                 const std::string& what) {
   static const std::map<std::string, jvm::Trust> kTrust{

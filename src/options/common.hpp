@@ -91,10 +91,6 @@ void check_invariant(const programs::Wanted& what, task::Settings& how);
 void add_merge(CLI::App& command, task::Settings& into);
 void check_merge(const task::Settings& how);
 void add_progress(CLI::App& command, When& into);
-/// -q and --progress. -q turns the progress line off, unless --progress is given, and sets `quiet` if that is not null.
-void add_quiet_and_progress(
-    CLI::App& command, When& progress, bool* quiet = nullptr,
-    const std::string& text = "Show no progress line; the result is still written");
 /// Of commands that run Java programs. `what`: what is replayed or run.
 void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
                 const std::string& what);

@@ -75,7 +75,8 @@ void add_compare(CLI::App& compare, Compare& into) {
   add_reports(compare, into, kCompareFormats);
   add_text(compare, "--plot", into.plot, "Plot time and path counts against k; this needs gnuplot",
            "FILE.svg");
-  add_quiet_and_progress(compare, into.progress, &into.quiet, kPrintsNoText);
+  compare.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
+  add_progress(compare, into.progress);
   add_limits(compare, into.how.how.limits);
 }
 

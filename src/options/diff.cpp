@@ -41,7 +41,8 @@ void add_diff(CLI::App& diff, Diff& into) {
              "Choose the policy whose states represent them; it must not decide earlier (default "
              "summary)");
   add_reports(diff, into, kDiffFormats);
-  add_quiet_and_progress(diff, into.progress, &into.quiet, kPrintsNoText);
+  diff.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
+  add_progress(diff, into.progress);
 }
 
 }  // namespace heapsum::options

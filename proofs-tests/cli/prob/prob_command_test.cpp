@@ -162,15 +162,15 @@ TEST(ProbCommand, WhereNoInputSatisfiesTheAssumptionsThereAreNoProbabilities) {
 
 TEST(ProbCommand, ANumberWithoutARangeIsNamedWithTheFlagToGive) {
   expect_refused({kSwap, "--scope", "Node=2"}, "Node.elem is a number without a range",
-                 "--range 'elem=0..9'");
+                 "add --range 'elem=0..9'");
   expect_refused({kTriangle, "--range", "a=1..9", "--range", "c=1..9"},
-                 "b is a number without a range", "--range 'b=0..9'");
+                 "b is a number without a range", "add --range 'b=0..9'");
 }
 
 TEST(ProbCommand, AClassWithoutAScopeIsNamedWithTheFlagToGive) {
   expect_refused({kSwap, "--range", "*=0..9"},
                  "inputs may have objects of Node, and --scope does not say how many",
-                 "--scope 'Node=3'");
+                 "add --scope 'Node=3'");
 }
 
 TEST(ProbCommand, GivenProbabilitiesAreTwoAndNotMoreThanOne) {

@@ -131,7 +131,8 @@ TEST_F(JavaSetup, AMethodMayHaveTheNameOfItsClass) {
 
 TEST_F(JavaSetup, AClassCalledTestIsNotHiddenByJUnit) {
   HS_NEEDS_JUNIT();
-  write("Test.java", "public class Test { static boolean odd(int n) { return n % 2 != 0; } }\n");
+  write("Test.java",
+        "public class Test { static int one(int n) { if (n == 0) return 1; return n; } }\n");
   write("p/Exam.java",
         "package p;\nclass Test { int n; }\npublic class Exam { static int of(Test t) { return t "
         "== null ? 0 : t.n; } }\n");

@@ -83,7 +83,7 @@ class TestMethod {
     const auto length = static_cast<std::size_t>(std::get<std::int64_t>(o.fields[0]));
     std::string text = std::to_string(i);
     if (length < text.size() || length > 1000) {
-      wrong_ = fmt::format("a string of length {} that is no other", length);
+      wrong_ = fmt::format("a string of length {} that differs from all others", length);
       return "null";
     }
     text.insert(0, length - text.size(), '~');

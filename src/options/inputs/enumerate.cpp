@@ -74,9 +74,10 @@ void add_enumerate(CLI::App& app, Enumerate& into) {
   add_input_format(app, into.format, "the invariant");
   add_tests_output(app, into.output);
   add_replay(app, into.trust, into.what, "tests");
-  add_quiet_and_progress(
-      app, into.progress, nullptr,
+  app.add_flag_callback(
+      "-q,--quiet", [] {},
       "Print only the summary; with the text format, the same as --structures none");
+  add_progress(app, into.progress);
   app.final_callback([&app, &into] {
     if (into.count && into.format != InputFormat::text)
       throw CLI::ValidationError("--count and --format exclude each other");

@@ -108,8 +108,7 @@ void settle_shown(const CLI::App& app, Prob& into) {
   if (is_tree && !is_usual) throw CLI::ValidationError("--paths: a tree shows all paths");
   if (into.tree && !is_written_as(into, ProbFormat::text))
     throw CLI::ValidationError("--tree needs --format text\n  hint: --format svg draws the tree");
-  const bool is_quiet = app.count("--quiet") > 0;
-  if (!into.tree && (is_usual || is_quiet)) into.rows = is_quiet ? 0 : kRowsShown;
+  if (!into.tree && is_usual) into.rows = kRowsShown;
   const bool needs_all =
       is_written_as(into, ProbFormat::html) || is_written_as(into, ProbFormat::json);
   if (is_tree || (is_usual && needs_all)) into.how.shown.reset();
@@ -128,7 +127,8 @@ void add_prob(CLI::App& app, Prob& into) {
   add_choices(app, into);
   add_shown(app, into);
   add_estimate(app, into.how);
-  add_quiet_and_progress(app, into.progress, nullptr, "List no paths in the text");
+  app.add_flag("-q,--quiet", into.quiet, "List no paths in the text");
+  add_progress(app, into.progress);
   app.final_callback([&app, &into] {
     settle_choices(into);
     settle_shown(app, into);

@@ -36,7 +36,7 @@ void add_sample(CLI::App& app, Sample& into) {
   add_input_format(app, into.format, "the entry");
   add_tests_output(app, into.output);
   add_replay(app, into.trust, into.what, "tests");
-  add_quiet_and_progress(app, into.progress);
+  add_progress(app, into.progress);
   app.final_callback([&into] {
     settle_entry(into.what);
     check_input_format(into.format, into.what);

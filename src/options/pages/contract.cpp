@@ -31,7 +31,7 @@ void add_contract(CLI::App& contract, Contract& into) {
   add_k(contract, into.how.limits);
   add_bounds(contract, into.how);
   add_output(contract, into.output);
-  add_quiet_and_progress(contract, into.progress);
+  add_progress(contract, into.progress);
   contract.final_callback([&into] {
     if (!into.what.entry.empty() && !into.of_class.empty())
       throw CLI::ValidationError("--entry and --class exclude each other");

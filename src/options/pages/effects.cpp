@@ -34,7 +34,8 @@ void add_effects(CLI::App& effects, Effects& into) {
   add_contracts(effects, into.what);
   add_whole(effects, "--path", into.how.only_path, "Show only path N", {1, kGreatestCount});
   add_reports(effects, into, kEffectsFormats);
-  add_quiet_and_progress(effects, into.progress, &into.quiet, kPrintsNoText);
+  effects.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
+  add_progress(effects, into.progress);
   add_limits(effects, into.how.how.limits);
   effects.final_callback([&into] {
     if (programs::is_java(into.what.program) && into.what.entry.empty())

@@ -38,7 +38,9 @@ void write(report::Probabilities found, const programs::Target& target,
   std::ostream& out = to.out->stream();
   const bool is_text = to.kind == options::ProbFormat::text;
   const report::Decimals decimals = decimals_of(options);
-  found.as_tree = is_text && options.tree;
+  const bool is_quiet = is_text && options.quiet && to.file == options.output;
+  if (is_quiet) found.paths.clear();
+  found.as_tree = is_text && options.tree && !is_quiet;
   if (is_text && options.rows && found.paths.size() > *options.rows)
     found.paths.erase(found.paths.begin() + static_cast<std::ptrdiff_t>(*options.rows),
                       found.paths.end());
