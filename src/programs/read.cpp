@@ -7,7 +7,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/base/unicode.hpp>
@@ -87,42 +86,6 @@ Result<std::string, std::string> required_text(const std::string& file, const Wa
   return Failure{"in the required file: " + why.substr(0, why.size() - 1)};
 }
 
-/// Returns C.m for m. C is the entry's class if that has or inherits the method, and otherwise the only class that declares it.
-Result<std::string, std::string> with_class(const syntax::Program& program,
-                                            const std::string& method) {
-  const auto& supertypes = program[program.entry_owner].is_a;
-  std::vector<std::string> declared;
-  for (const syntax::Method& m : program.methods) {
-    if (m.name != method) continue;
-    if (std::ranges::find(supertypes, m.owner) != supertypes.end())
-      return fmt::format("{}.{}", program[program.entry_owner].name, method);
-    declared.push_back(fmt::format("{}.{}", program[m.owner].name, method));
-  }
-  if (declared.size() <= 1) return declared.empty() ? method : declared.front();
-  return Failure{
-      fmt::format("heapsum: error: --assume-method: several classes have a method {}\n"
-                  "  hint: name one of {}\n",
-                  method, fmt::join(declared, ", "))};
-}
-
-/// Returns the assumed methods, each with its class.
-Result<std::vector<std::string>, std::string> assumed_methods(const Wanted& wanted,
-                                                              const Source& source,
-                                                              const std::string& entry) {
-  const auto lacks_class = [](const std::string& m) { return m.find('.') == std::string::npos; };
-  std::vector<std::string> all = wanted.assumed;
-  if (std::ranges::none_of(all, lacks_class)) return all;
-  const auto program = syntax::load(source, entry);
-  if (!program) return Failure{rendered(program.error(), source)};
-  for (std::string& method : all) {
-    if (!lacks_class(method)) continue;
-    const auto whole = with_class(program.value(), method);
-    if (!whole) return Failure{whole.error()};
-    method = whole.value();
-  }
-  return all;
-}
-
 }  // namespace
 
 Result<Source, std::string> read_source(const Wanted& wanted) {
@@ -166,16 +129,14 @@ Result<Target, std::string> read_text(std::string text, const Wanted& wanted) {
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, Unfit unfit) {
   const auto contracts = contracts_of(wanted);
-  const auto assumed = assumed_methods(wanted, source, entry);
-  if (!assumed) return Failure{assumed.error()};
-  auto program = syntax::load(source, entry, assumed.value(), unfit, contracts);
+  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts);
   if (!program) return Failure{rendered(program.error(), source)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;
-  auto code = syntax::load(source, entry, assumed.value(), unfit, syntax::ByContract{});
+  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{});
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;

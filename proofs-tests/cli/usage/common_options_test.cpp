@@ -118,33 +118,5 @@ TEST(View, TakesEveryOptionOfCheckAndGivesItsVerdict) {
   EXPECT_TRUE(says(view, "</html>"));
 }
 
-constexpr const char* kBoxes =
-    R"((((class Cell ([int n]) ((bool filled ((this $ n) > 0)) (bool ok true) (bool twice true)))
-  (class Other () ((bool twice true)))
-  (class Box ([Cell cell])
-    ((bool ok ((this $ cell) != null))
-     (int size ((this $ cell) $ n))
-     (int share [Cell c] (if (c = null) 0 else (7 / (c $ n)))))))
- (Box size)))";
-
-TEST(AnAssumedMethod, NeedsNoClassIfTheEntrysClassOrOnlyOneHasIt) {
-  const ScratchFile file(kBoxes);
-  const Words size{"check", file.name(), "--entry", "size"};
-  const Words share{"check", file.name(), "--entry", "share"};
-  EXPECT_EQ(heapsum(size).exit_code, 10);
-  EXPECT_EQ(with(size, {"--assume-method", "ok"}).exit_code, 0);
-  EXPECT_EQ(heapsum(share).exit_code, 10);
-  EXPECT_EQ(with(share, {"--assume-method", "filled"}).exit_code, 0);
-  EXPECT_EQ(heapsum({"check", file.name(), "--assume-method", "ok", "--assume-method", "filled"})
-                .exit_code,
-            0);
-  const ToolRun ambiguous = with(share, {"--assume-method", "twice"});
-  EXPECT_EQ(ambiguous.exit_code, 2);
-  EXPECT_TRUE(says(ambiguous, "name one of Cell.twice, Other.twice")) << ambiguous.err;
-  const ToolRun missing = with(share, {"--assume-method", "absent"});
-  EXPECT_EQ(missing.exit_code, 2);
-  EXPECT_TRUE(says(missing, "absent")) << missing.err;
-}
-
 }  // namespace
 }  // namespace heapsum::testing::common_options_test

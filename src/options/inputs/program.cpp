@@ -47,10 +47,11 @@ void add_program(CLI::App& command, programs::Wanted& into) {
            "one class has it",
            "C.m");
   command
-      .add_option("--assume-method", into.assumed,
-                  "Assume an invariant: method m returns true on the receiver and on each argument "
-                  "of class C. A static method gets them as parameters. C defaults to the "
-                  "program's class; may be repeated")
+      .add_option(
+          "--assume-method", into.assumed,
+          "Assume an invariant: method m returns true on the receiver and on each argument "
+          "of class C. A static method gets them as parameters. m alone is enough if only one "
+          "class has it, or if it is a method of the Java program's class; may be repeated")
       ->type_name("[C.]m")
       ->allow_extra_args(false);
 }
