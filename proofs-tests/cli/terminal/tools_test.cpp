@@ -23,7 +23,7 @@ TEST(RetiredWords, AreRefusedInTheMessagesOfEachLanguage) {
            {"a.cpp", "char c = '\"'; f(\"'{}' is \"\n  \"no number\");"},
            {"a.hpp", "auto help = R\"(It runs in a \"safe\" cage.)\";"},
            {"a.js", "s.replace(/\"/g, ''); note(`${n} questions were asked`);"},
-           {"A.java", "throw new Error(\"a class of the \" + \"runtime\");"},
+           {"A.java", R"java(throw new Error("a class of the " + "runtime");)java"},
            {"a.html", "<p>A failing input</p>"}}) {
     const ToolRun run = checked_source(name, text);
     EXPECT_EQ(run.exit_code, 1) << name;
