@@ -9,7 +9,7 @@
 
 #include "inputs/contracts.hpp"
 #include "limits.hpp"
-#include "reports.hpp"
+#include "results/reports.hpp"
 
 namespace heapsum::options {
 

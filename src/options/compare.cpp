@@ -5,7 +5,7 @@
 
 #include "limits.hpp"
 #include "numbers/bound_list.hpp"
-#include "reports.hpp"
+#include "results/reports.hpp"
 
 namespace heapsum::options {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diff.hpp"
 
-#include "reports.hpp"
+#include "results/reports.hpp"
 
 namespace heapsum::options {
 
