@@ -44,14 +44,14 @@ TEST(ExitCode, HelpAndVersionAreNoMistakes) {
 }
 
 TEST(ExitCode, WrongUsageIsOne) {
-  expect_usage_error({}, "a command is wanted: run");
+  expect_usage_error({}, "a command is required: run");
   expect_usage_error({"run"}, "PROGRAM");
   expect_usage_error({"run", kContains, "--colour"}, "--colour");
   expect_usage_error({"run", kContains, "--k", "-1"}, "--k");
   expect_usage_error({"run", kContains, "--k", "4294967296"}, "--k");
   expect_usage_error({"run", kContains, "--k", "many"}, "--k");
   expect_usage_error({"run", kContains, "--timeout", "-1"}, "--timeout");
-  expect_usage_error({"run", kContains, "--format", "xml"}, "dot|html|json|text");
+  expect_usage_error({"run", kContains, "--format", "xml"}, "dot, html, json, text");
   expect_usage_error({"run", kContains, "--scope", "Node"}, "CLASS=NUMBER");
   expect_usage_error({"run", kContains, "--scope", "Nod=3"}, "Data, Node, List");
   expect_usage_error({"run", kContains, "--path", "1000"}, "no path 1000");

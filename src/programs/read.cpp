@@ -11,6 +11,7 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/programs/deadline.hpp>
+#include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
@@ -152,10 +153,16 @@ Target java_target(const Wanted& wanted, lower::Lowered lowered) {
   return target;
 }
 
-Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
-  if (!is_java(wanted.program)) return read_javalite(wanted);
+Result<Targets, std::string> read_with_classes(const Wanted& wanted, double timeout_seconds) {
+  Targets one{.file = wanted.program};
+  if (!is_java(wanted.program)) {
+    auto target = read_javalite(wanted);
+    if (!target) return Failure{target.error()};
+    one.methods.push_back(std::move(target).value());
+    return one;
+  }
   const Clock::time_point asked = Clock::now();
-  const auto opened = JavaSubject::open(wanted);
+  auto opened = JavaSubject::open(wanted);
   if (!opened) return Failure{opened.error()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
   auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong,
@@ -165,7 +172,15 @@ Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
   if (std::string wrong = set_regions(target, opened.value()->regions()); !wrong.empty())
     return Failure{std::move(wrong)};
   target.took = Clock::now() - begin;
-  return target;
+  one.methods.push_back(std::move(target));
+  one.java = std::move(opened).value();
+  return one;
+}
+
+Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
+  auto one = read_with_classes(wanted, timeout_seconds);
+  if (!one) return Failure{one.error()};
+  return std::move(std::move(one).value().methods.front());
 }
 
 }  // namespace heapsum::programs

@@ -162,15 +162,15 @@ TEST(ProbCommand, WhereNoInputSatisfiesTheAssumptionsThereAreNoProbabilities) {
 
 TEST(ProbCommand, ANumberWithoutARangeIsNamedWithTheFlagToGive) {
   expect_refused({kSwap, "--scope", "Node=2"}, "Node.elem is a number without a range",
-                 "--range 'elem=0..9'");
+                 "add --range 'elem=0..9'");
   expect_refused({kTriangle, "--range", "a=1..9", "--range", "c=1..9"},
-                 "b is a number without a range", "--range 'b=0..9'");
+                 "b is a number without a range", "add --range 'b=0..9'");
 }
 
 TEST(ProbCommand, AClassWithoutAScopeIsNamedWithTheFlagToGive) {
   expect_refused({kSwap, "--range", "*=0..9"},
                  "inputs may have objects of Node, and --scope does not say how many",
-                 "--scope 'Node=3'");
+                 "add --scope 'Node=3'");
 }
 
 TEST(ProbCommand, GivenProbabilitiesAreTwoAndNotMoreThanOne) {
@@ -179,10 +179,12 @@ TEST(ProbCommand, GivenProbabilitiesAreTwoAndNotMoreThanOne) {
     more.insert(more.begin(), swap.begin(), swap.end());
     return more;
   };
-  expect_refused(with({"--null", "0.1"}), "--null and --new go together", "");
-  expect_refused(with({"--null", "0.6", "--new", "0.5"}), "--null and --new are more than 1", "");
-  expect_refused(with({"--null", "1.5", "--new", "0"}), "--null: '1.5' is no decimal number", "");
-  expect_refused(with({"--null", "x", "--new", "0"}), "--null: 'x' is no decimal number", "");
+  expect_refused(with({"--null", "0.1"}), "--null and --new must be given together", "");
+  expect_refused(with({"--null", "0.6", "--new", "0.5"}), "--null and --new add up to more than 1",
+                 "");
+  expect_refused(with({"--null", "1.5", "--new", "0"}), "--null: '1.5' is not a decimal number",
+                 "");
+  expect_refused(with({"--null", "x", "--new", "0"}), "--null: 'x' is not a decimal number", "");
 }
 
 TEST(ProbCommand, RangesAreWholeNotEmptyAndOfSomething) {

@@ -121,7 +121,7 @@ std::string complaint(const Settings& settings) {
   if (settings.left != PolicyName::summary && settings.left <= settings.right) return {};
   return fmt::format(
       "{} cannot be the left side of {}\n  hint: the sides are lazy, lazier, lazier#, summary in "
-      "this order: the right one decides no earlier\n",
+      "this order: the right one must not decide earlier\n",
       word(settings.left), word(settings.right));
 }
 
