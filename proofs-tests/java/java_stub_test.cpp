@@ -262,7 +262,7 @@ TEST(JavaStub, WhatNoSourceCanHaveIsLeftOut) {
   EXPECT_EQ(m.passed, 4) << m.run.out;
   for (const char* why : {"no test can name T$Hidden", "T$Inner is an inner class",
                           "T$Closed has no constructor for a test",
-                          "T$Self says what the type parameters of java.lang.Comparable are"})
+                          "T$Self fixes the type parameters of java.lang.Comparable"})
     EXPECT_NE(m.run.out.find(why), std::string::npos) << why << "\n" << m.run.out;
 }
 

@@ -217,7 +217,7 @@ std::optional<std::string> violation_with(const syntax::Program& made, bool is_w
     how.ranges.front().pieces = halves.pieces();
   }
   const auto result = prob::probabilities(target, how, {});
-  if (!result && result.error().find("more than the type") != std::string::npos) {
+  if (!result && result.error().find("does not fit the type") != std::string::npos) {
     ++tally[kNoProfile];  // a char below 0 is no input, but is part of the profile
     return std::nullopt;
   }

@@ -143,7 +143,7 @@ TEST(WellFormedness, NamesWhatIsWrongAndWhere) {
   EXPECT_EQ(spoiled([](Config& c, guard::Terms&) {
               c.yields(semantics::Reference(semantics::Location::uninitialised()));
             }),
-            "an uninitialised reference that is no field of the input: control");
+            "an uninitialised reference that is not a field of the input: control");
   EXPECT_EQ(spoiled([](Config& c, guard::Terms&) { ++c.activations[0]; }),
             "an activation without a return to come");
   EXPECT_EQ(spoiled([](Config& c, guard::Terms& terms) {

@@ -142,7 +142,7 @@ class Checking {
     for (const auto& [guard, l] : r.set()) {
       if (!known(guard)) return "a guard that is not in the table";
       if (l.is_uninitialised() && h.place != Held::Place::input_field)
-        return "an uninitialised reference that is no field of the input";
+        return "an uninitialised reference that is not a field of the input";
       if (l.is_symbolic() && l.index() >= c_.inputs.symbolic.size())
         return "a dangling symbolic reference";
       if (!l.is_object()) continue;

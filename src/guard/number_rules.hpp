@@ -86,7 +86,7 @@ struct ConversionRule {
 // clang-format off
 inline constexpr ConversionRule kConversionRules[] = {
     {"number/of-that-type",         "T a = a, where every number that a can be is one of T",     of_that_type},
-    {"number/low-bits-of-wider",    "T (long a) = T a, where T is no long",                      low_bits_of_wider},
+    {"number/low-bits-of-wider",    "T (long a) = T a, where T is not long",                      low_bits_of_wider},
     {"number/low-bits-of-low-bits", "T (int a) = T a, where a is a long and T no wider than int", low_bits_of_low_bits},
     {"number/narrow-by-int",        "T a = T (int a), of a float a and narrower T",              narrow_by_int},
 };
@@ -145,7 +145,7 @@ inline constexpr ComparisonRule kComparisonRules[] = {
     {"comparison/root",            "sqrt x < c is 0.0 <= x and x < the least number whose root is c or more", NumberDomain::floats, kOrderOrEqual, root_with_known},
     {"comparison/int-as-double",   "double n < 1.5 is n < 2",                             NumberDomain::floats,   kOrderOrEqual,    int_as_double_with_known},
     {"comparison/with-itself",     "a < a is false, a = a is true",                       NumberDomain::integers, kOrderOrEqual,    with_itself},
-    {"comparison/float-with-itself", "a < a is false, a is a is true; a = a is no rule, for NaN", NumberDomain::floats, set_of(FormulaKind::less, FormulaKind::same), with_itself},
+    {"comparison/float-with-itself", "a < a is false, a is a is true; a = a has no rule, for NaN", NumberDomain::floats, set_of(FormulaKind::less, FormulaKind::same), with_itself},
     {"comparison/cases-with-known", "(c ? 1 : 2) < 2 is c ? 1 < 2 : 2 < 2",               NumberDomain::numbers,  kEveryComparison, cases_with_known},
     {"comparison/wide",            "long a < long b is a < b",                            NumberDomain::integers, kOrderOrEqual,    before_they_were_wide},
     {"comparison/difference",      "a - b < 0 is a < b, where no difference is beyond the width; 0 = a - b is a = b", NumberDomain::integers, kOrderOrEqual, difference_with_zero},

@@ -23,11 +23,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// The class has a method "m", or "m(I)V".
+bool declares(classfile::ClassPath& classes, const std::string& in, const std::string& entry) {
+  const auto found = classes.find(in);
+  if (!found || found.value() == nullptr) return false;
+  return std::ranges::any_of(found.value()->methods, [&](const classfile::Method& m) {
+    return m.name == entry || fmt::format("{}{}", m.name, m.descriptor) == entry;
+  });
+}
+
 /// "p.C.m" for "m" and for "C.m" where the class is in a package.
-std::string whole_entry(const std::string& entry, const std::string& in) {
+std::string whole_entry(const std::string& entry, const std::string& in,
+                        classfile::ClassPath& classes) {
   const std::string method = entry.substr(0, entry.find('('));
   const std::string java = classfile::java_name(in);
-  if (method == in.substr(in.find_last_of("/$") + 1))
+  if (method == in.substr(in.find_last_of("/$") + 1) && !declares(classes, in, entry))
     return java + ".<init>" + entry.substr(method.size());
   if (method.find('.') == std::string::npos) return java + "." + entry;
   const std::string simple = java.substr(java.rfind('.') + 1);
@@ -155,7 +165,7 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
         fmt::format("{}: error: --entry is wanted: the method to start in; there is no main\n"
                     "  hint: --entry m, --entry C.m, or with its descriptor: --entry 'C.m(I)I'\n",
                     wanted_.program)};
-  std::string whole = whole_entry(is_main ? std::string(kMain) : entry, in);
+  std::string whole = whole_entry(is_main ? std::string(kMain) : entry, in, classes_);
   if (has_contracts()) whole = with_contract(whole, classes_);
   const auto [owner, method] = method_of(classes_, whole);
   lower::Start start{std::move(whole),
@@ -170,7 +180,8 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
   start.implementations = wanted_.implementations;
   start.is_library_raw = wanted_.is_library_raw;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
-  for (const std::string& m : wanted_.assumed) start.assumed.push_back(whole_entry(m, in));
+  for (const std::string& m : wanted_.assumed)
+    start.assumed.push_back(whole_entry(m, in, classes_));
   for (const Contracted& file : contracted_)
     if (method != nullptr && file.is_specification() && &file != contracts_of(owner))
       std::ranges::move(invariants_of_arguments(file, *method, classes_),

@@ -24,14 +24,14 @@ struct PolicyEntry {
 /// In the order of the enumeration: a policy decides no earlier than those before it.
 inline constexpr std::array kPolicies = {
     PolicyEntry{PolicyName::concrete, "concrete", "",
-                "nothing is unknown: the input heap is given"},
-    PolicyEntry{PolicyName::lazy, "lazy", "", "a read decides what an unknown reference is"},
+                "nothing is symbolic; the input heap is given"},
+    PolicyEntry{PolicyName::lazy, "lazy", "", "a read decides the target of a reference"},
     PolicyEntry{PolicyName::lazier, "lazier", "",
-                "a read decides whether it is null, a dereference or comparison which object"},
+                "a read decides whether it is null; a dereference or comparison decides the object"},
     PolicyEntry{PolicyName::lazier_sharp, "lazier#", "lazier-sharp",
                 "a dereference or comparison decides both"},
     PolicyEntry{PolicyName::summary, "summary", "",
-                "nothing is decided: it is all that it may be, each under a guard"},
+                "a reference keeps all its possible targets, each under a guard"},
 };
 
 static_assert(

@@ -195,8 +195,8 @@ TEST(CheckBounds, WrongWordsAreRefused) {
     EXPECT_EQ(run.exit_code, 1);
     EXPECT_NE(run.err.find(words), std::string::npos) << run.err;
   };
-  refused({"--bounds", "high"}, "auto|fixed");
-  refused({"--accept", "k,timeout"}, "'timeout' is none of k, unwind, arrays");
+  refused({"--bounds", "high"}, "auto, fixed");
+  refused({"--accept", "k,timeout"}, "'timeout' is not one of k, unwind, arrays");
 }
 
 }  // namespace

@@ -130,7 +130,7 @@ TEST(CheckCalls, AClassWhoseObjectsOthersCannotMakeIsSaid) {
   })",
                                   {"--calls", "1"});
   ASSERT_EQ(found["defects"].size(), 1U);
-  EXPECT_EQ(found["defects"][0]["not_made"], "Hidden has no constructor that others may call");
+  EXPECT_EQ(found["defects"][0]["not_made"], "Hidden has no accessible constructor");
 }
 
 /// The place is in the runtime, and the calls lead there.

@@ -107,7 +107,7 @@ TEST(Invariants, AreNotSearchedForWhereStatesAreJoinedOrTheInputIsKnown) {
   }
   const ToolRun joins = heapsum(
       {"run", kTree, "--assume-method", "Tree.rep-ok", "--invariant", "guard", "--mode", "lazy"});
-  EXPECT_TRUE(says(joins, "only --mode summary joins states")) << joins.err;
+  EXPECT_TRUE(says(joins, "only --mode summary merges states")) << joins.err;
 }
 
 TEST(Scopes, ThatBoundEveryClassNeedNoK) {

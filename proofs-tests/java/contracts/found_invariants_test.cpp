@@ -202,7 +202,7 @@ TEST(FoundInvariants, AreForSourcesOfClassesWithObjects) {
   EXPECT_NE(shape.err.find("Shape is an abstract class"), std::string::npos) << shape.err;
   const ToolRun library = heapsum({"check", "java.util.ArrayList", "--find-invariants"});
   EXPECT_EQ(library.exit_code, 2);
-  EXPECT_NE(library.err.find("it is no Java source"), std::string::npos) << library.err;
+  EXPECT_NE(library.err.find("needs a Java source file"), std::string::npos) << library.err;
 }
 
 }  // namespace

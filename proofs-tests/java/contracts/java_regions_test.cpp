@@ -134,7 +134,7 @@ TEST(JavaRegions, ThatNothingHasAreRefused) {
   const ToolRun search = heapsum({"check", file, "--entry", "own", "--region", "T.other=r",
                                   "--assume-method", "T.own", "--invariant", "search"});
   EXPECT_EQ(search.exit_code, 1);
-  EXPECT_NE(search.err.find("does not go with --region"), std::string::npos) << search.err;
+  EXPECT_NE(search.err.find("cannot be combined with --region"), std::string::npos) << search.err;
 }
 
 }  // namespace

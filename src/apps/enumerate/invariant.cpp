@@ -40,7 +40,7 @@ std::string complaint(const Program& program) {
   const Method& m = program[program.entry];
   if (is_invariant(m)) return {};
   const std::string what = fmt::format("{} is not an invariant", syntax::entry_name(program));
-  if (!syntax::is_lowered(program)) return render({m.where, what, hint(program)}, program.source);
+  if (!program.is_from_class_files()) return render({m.where, what, hint(program)}, program.source);
   return fmt::format("heapsum: error: --assume-method: {}\n  hint: {}\n", what, hint(program));
 }
 
