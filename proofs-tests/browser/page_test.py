@@ -23,6 +23,7 @@ PAGES = {
     "contains": "view examples/lists/contains.javalite",
     "reverse": "run examples/lists/reverse.javalite --format html",
     "java": "view examples/java/LinkedStack.java --k 1",
+    "class": "view examples/java/Pitfalls.java --k 1 --replay off",
     "comparison": "compare examples/lists/contains.javalite --k 1..3 --format html",
     "probability": "prob examples/probability/triangle.javalite --range *=0..5 --places branches --format html",
     "many": "run examples/lists/contains.javalite --mode lazy --k 5 --format html",
@@ -100,7 +101,7 @@ class PageTest(unittest.TestCase):
         self.assertEqual(set(b.run("shown.map((path) => view.run.number[path])")), fitting)
         b.keys(*"zzz")
         b.wait("shown.length === 0")
-        self.assertIn("No path is like that", b.text("#rows"))
+        self.assertIn("No path matches the filter", b.text("#rows"))
 
     def test_sorts(self):
         b, found = self.browser, findings("contains")
@@ -127,7 +128,7 @@ class PageTest(unittest.TestCase):
     def test_a_side_of_a_branch_shows_its_paths(self):
         b, found = self.browser, findings("contains")
         self.open("contains")
-        b.click("#line-5 .mark.side")
+        b.click("#line-5 .mark.side button")
         step = b.run("view.run.places[filter.step >> 1].where")
         result = bool(b.run("filter.step & 1"))
         kind = b.run("view.run.places[filter.step >> 1].kind")
@@ -237,6 +238,45 @@ class PageTest(unittest.TestCase):
         b.click("#tab-verdicts")
         self.assertEqual(b.count("[aria-label=Methods] tbody tr"), methods)
 
+    def test_a_step_names_its_subject(self):
+        b = self.browser
+        self.open("contains")
+        b.click("#row-3")
+        b.wait("!document.querySelector('#path').hidden")
+        steps = b.run("[...document.querySelectorAll('.steps .words')].map((one) => one.textContent)")
+        self.assertEqual(steps[:2], ["this is not null", "(this $ head) is not null"])
+
+    def test_a_line_has_at_most_three_chips_each_with_a_subject(self):
+        b = self.browser
+        for name in ("contains", "class", "probability"):
+            self.open(name)
+            lines = b.run("""[...document.querySelectorAll('.marks')].map((line) =>
+              [...line.querySelectorAll('.mark')].map((chip) => chip.querySelector('.subject').textContent))""")
+            self.assertIn(max(map(len, lines)), (1, 2, 3), name)
+            self.assertTrue(all(subject for line in lines for subject in line), name)
+
+    def test_the_heap_is_on_the_first_screen_of_a_path(self):
+        """Also of the one with the longest condition."""
+        b = self.browser
+        b.size(1280, 800)
+        self.open("contains")
+        b.run("void openPath(view.run.condition.reduce((best, text, at, all) => text.length > all[best].length ? at : best, 0))")
+        b.wait("!document.querySelector('#path').hidden")
+        self.assertLess(b.run("document.querySelector('#path .heap svg').getBoundingClientRect().top + 100"), b.run("innerHeight"))
+
+    def test_a_class_opens_on_its_first_defect_and_a_title_has_its_own_verdict(self):
+        b = self.browser
+        self.open("class")
+        first = b.run("found.check.defects[0]")
+        self.assertFalse(b.run("document.querySelector('#panel-verdicts').hidden"))
+        self.assertEqual(b.text("#title"), first["entry"])
+        self.assertEqual(b.run("document.querySelector('.line.here').id"), f"line-{first['where']['line']}")
+        self.assertIn("violation", b.text("#facts .badge"))
+        safe = b.run("found.runs.findIndex((run) => run.entry === 'Pitfalls.safe')")
+        b.run(f"(byId('method').value = '{safe}', byId('method').dispatchEvent(new Event('change')))")
+        b.wait("byId('title').textContent === 'Pitfalls.safe'")
+        self.assertIn("safe", b.text("#facts .badge"))
+
     def test_keys_alone(self):
         b = self.browser
         self.open("contains")
@@ -271,7 +311,7 @@ class PageTest(unittest.TestCase):
         self.open("contains")
         b.click("#tab-verdicts")
         text = b.text("#panel-verdicts")
-        for words in ("Violation", "null dereference", "List.both(val)", "Replayed on the concrete machine"):
+        for words in ("Violation", "null dereference", "List.both(val)", "Reproduced on the concrete machine"):
             self.assertIn(words, text)
         self.assertGreater(b.count("#panel-verdicts .heap text.head"), 0)
         self.assertGreater(b.count("#panel-verdicts .edge"), 0)
@@ -285,6 +325,8 @@ class PageTest(unittest.TestCase):
         self.assertEqual(b.count("#panel-comparison tbody tr"), 12)
         self.assertEqual(b.count("#panel-comparison .curve"), 8)
         self.assertIn("summary", b.text("#panel-comparison"))
+        b.size(1100, 800)
+        self.assertEqual(*b.run("[document.querySelector('.comparison .wide')].flatMap((box) => [box.scrollWidth, box.clientWidth])"))
 
     def test_probability(self):
         b = self.browser

@@ -7,17 +7,11 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/report/comparison.hpp>
+#include <heapsum/report/escape.hpp>
 
 namespace heapsum::report {
 
 namespace {
-
-std::string csv_cell(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == std::string::npos) return text;
-  std::string all = "\"";
-  for (const char c : text) all += c == '"' ? std::string("\"\"") : std::string(1, c);
-  return all + '"';
-}
 
 void write_line(const std::vector<std::string>& cells, std::ostream& out) {
   std::vector<std::string> safe;

@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/report/comparison.hpp>
+#include <heapsum/report/escape.hpp>
 
 namespace heapsum::report {
 
@@ -51,18 +52,6 @@ set tics nomirror
 set xlabel 'k'
 set key at screen 0.845,0.52 left center vertical Left reverse samplen 3
 )";
-
-/// A text between single quotes, as gnuplot reads it.
-std::string gnuplot_text(const std::string& text) {
-  std::string all = "'";
-  for (const char c : text)
-    if (c == '\'') {
-      all += "''";
-    } else if (static_cast<unsigned char>(c) >= ' ') {
-      all += c;
-    }
-  return all + "'";
-}
 
 std::vector<std::string> modes_of(const Comparison& c) {
   std::vector<std::string> modes;
@@ -113,7 +102,7 @@ std::vector<std::string> drawn(const Line& line, const std::string& name, const 
   std::vector<std::string> parts{fmt::format(
       "{} with linespoints linewidth 2 pointtype {} pointsize 0.8 linecolor '{}' title {} "
       "noenhanced",
-      line.finished.empty() ? "NaN" : "$" + name, pen.point, pen.colour, gnuplot_text(mode))};
+      line.finished.empty() ? "NaN" : "$" + name, pen.point, pen.colour, gnuplot_string(mode))};
   if (line.open.empty()) return parts;
   write_curve(name + "open", line.open, out);
   parts.push_back(fmt::format("${}open with lines linewidth 2 dashtype 2 linecolor '{}' notitle",
@@ -151,7 +140,7 @@ void write_plot(const Comparison& c, std::ostream& out) {
       << fmt::format("set xrange [{}-0.3:{}+0.3]\nset xtics {}\n", least->k, most->k,
                      std::max(1U, (most->k - least->k) / 10))
       << fmt::format("set label 1 {} at screen 0.4525,0.955 center font ',15' noenhanced\n",
-                     gnuplot_text(fmt::format("{} in {}", c.entry, c.file)));
+                     gnuplot_string(fmt::format("{} in {}", c.entry, c.file)));
   for (const Panel& panel : kPanels) {
     write_panel(c, panel, out);
     out << "unset label 1\nunset key\n";

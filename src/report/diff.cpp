@@ -55,11 +55,11 @@ void write_disagreement(const DiffFindings& f, std::ostream& out) {
   fmt::print(out, "  {:<{}}  {}\n", f.left, width, d.parting.left);
   fmt::print(out, "  {:<{}}  {}\n\n", f.right, width, d.parting.right);
   for (const Derivation& derivation : d.derivations) {
-    fmt::print(out, "{} came there by\n", derivation.policy);
+    fmt::print(out, "{} got there by\n", derivation.policy);
     for (const std::string& event : derivation.events) fmt::print(out, "  {}\n", event);
     fmt::print(out, "{}\n", derivation.events.empty() ? "  no decision\n" : "");
   }
-  if (d.heap) fmt::print(out, "a heap that shows it\n  {}\n\n", to_json(*d.heap));
+  if (d.heap) fmt::print(out, "a counterexample\n  {}\n\n", to_json(*d.heap));
 }
 
 Json json_of(const DiffFindings::Disagreement& d) {

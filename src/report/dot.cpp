@@ -16,6 +16,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/escape.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "dot_text.hpp"
@@ -31,16 +32,6 @@ using Vertex = std::size_t;
 constexpr std::size_t kGuardWidth = 34;
 constexpr std::size_t kConditionWidth = 76;
 
-/// Text for a label: lines that end with `end`, which is \n (centred) or \l (left).
-std::string lines(std::string_view text, std::size_t width, const char* end) {
-  std::string result;
-  for (const std::string& line : wrapped(text, width)) {
-    for (const char c : line) result.append(c == '\\' ? 2 : 1, c);
-    result.append(end);
-  }
-  return result;
-}
-
 bool is_reference(const FieldPicture& field) { return field.kind == FieldKind::reference; }
 bool is_unread(const FieldPicture& field) {
   return field.cases.size() == 1 && field.cases[0].value == "?";
@@ -49,27 +40,16 @@ bool is_unread(const FieldPicture& field) {
 std::string outcome(const PathFinding& path) {
   const bool settled = path.heap.roots.empty() || path.heap.roots.back().cases.size() == 1;
   if (path.outcome == OutcomeKind::returned)
-    return "returned " + (settled ? path.value : "the result below");
+    return "returned " + (settled || path.value.empty() ? path.value : "the result below");
   if (path.outcome == OutcomeKind::cut) return "cut by " + path.bound;
   return with_exception(path.outcome, path.exception);
 }
 
-void append_escaped(std::string_view text, std::string& to) {
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t quote = std::min(text.find('"', at), text.size());
-    to.append(text, at, quote - at);
-    if (quote < text.size()) to += "\\\"";
-    at = quote + 1;
-  }
-}
-
-/// [name="value", …];
+/// [name="value", …]; the values are escaped already.
 void append(std::initializer_list<Attribute> attributes, std::string& to) {
   const char* separator = "[";
   for (const auto& [name, value] : attributes) {
-    to.append(separator).append(name).append("=\"");
-    append_escaped(value, to);
-    to += '"';
+    to.append(separator).append(name).append("=\"").append(value).append("\"");
     separator = ", ";
   }
   to += "];\n";
@@ -117,14 +97,13 @@ class Cluster {
   void title() {
     made_.bytes += "[label=\"path ";
     gap(made_);
-    std::string text = ": " + lines(outcome(path_), kConditionWidth, "\\l");
+    std::string text = ": " + dot_lines(outcome(path_), kConditionWidth, "\\l");
     const char* word = "when ";
     for (const std::string& conjunct : path_.condition) {
-      text += word + lines(conjunct, kConditionWidth, "\\l");
+      text += word + dot_lines(conjunct, kConditionWidth, "\\l");
       word = "and ";
     }
-    append_escaped(text, made_.bytes);
-    made_.bytes += "\"];\n";
+    made_.bytes += text + "\"];\n";
   }
 
   Vertex add(std::initializer_list<Attribute> attributes) {
@@ -145,12 +124,12 @@ class Cluster {
 
   void add_location(const ObjectPicture& object) {
     std::string label =
-        lines(object.name, kGuardWidth, "\\n") + lines(object.of, kGuardWidth, "\\n");
+        dot_lines(object.name, kGuardWidth, "\\n") + dot_lines(object.of, kGuardWidth, "\\n");
     for (const FieldPicture& field : object.fields) {
-      if (is_unread(field)) label += lines(field.name + ": ?", kGuardWidth, "\\n");
+      if (is_unread(field)) label += dot_lines(field.name + ": ?", kGuardWidth, "\\n");
       if (is_reference(field) || is_unread(field)) continue;
       for (const Case& c : field.cases)
-        label += lines(
+        label += dot_lines(
             fmt::format("{}: {}{}{}", field.name, c.value, c.guard.empty() ? "" : " if ", c.guard),
             kGuardWidth, "\\n");
     }
@@ -162,8 +141,9 @@ class Cluster {
   }
 
   void draw_root(const FieldPicture& root) {
-    const Vertex holder =
-        add({{"label", root.name}, {"shape", "plaintext"}, {"fontname", "Helvetica-Bold"}});
+    const Vertex holder = add({{"label", dot_escaped(root.name)},
+                               {"shape", "plaintext"},
+                               {"fontname", "Helvetica-Bold"}});
     draw_targets(draw_reference(holder, {}), root);
   }
 
@@ -175,7 +155,8 @@ class Cluster {
                             {"style", "filled"},
                             {"fillcolor", "#555555"},
                             {"color", "#555555"}});
-    connect(holder, dot, {{"label", field}, {"arrowhead", "none"}, {"fontcolor", "#1f4e79"}});
+    connect(holder, dot,
+            {{"label", dot_escaped(field)}, {"arrowhead", "none"}, {"fontcolor", "#1f4e79"}});
     return dot;
   }
 
@@ -184,14 +165,14 @@ class Cluster {
     for (const Case& c : field.cases) {
       const Vertex to = c.object ? *c.object : add_end(c.value);
       connect(reference, to,
-              {{"label", lines(c.guard, kGuardWidth, "\\l")},
+              {{"label", dot_lines(c.guard, kGuardWidth, "\\l")},
                {"fontsize", "9"},
                {"fontcolor", "#555555"}});
     }
   }
 
   Vertex add_end(const std::string& value) {
-    return add({{"label", value},
+    return add({{"label", dot_escaped(value)},
                 {"shape", "box"},
                 {"style", "rounded"},
                 {"color", "#aaaaaa"},

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/escape.hpp>
+
 #include "text/text_layout.hpp"
 
 namespace heapsum::report {
@@ -11,18 +13,9 @@ namespace {
 constexpr std::size_t kNoteWidth = 76;
 }  // namespace
 
-std::string dot_quoted(std::string_view text) {
-  std::string result;
-  for (const char c : text) {
-    if (c == '"' || c == '\\') result += '\\';
-    result += c;
-  }
-  return result;
-}
-
-std::string dot_lines(std::string_view text, std::size_t width) {
+std::string dot_lines(std::string_view text, std::size_t width, std::string_view end) {
   std::string all;
-  for (const std::string& line : wrapped(text, width)) all += dot_quoted(line) + "\\l";
+  for (const std::string& line : wrapped(text, width)) all.append(dot_escaped(line)).append(end);
   return all;
 }
 

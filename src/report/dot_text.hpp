@@ -8,10 +8,8 @@
 
 namespace heapsum::report {
 
-/// What stands between quotes for this text.
-std::string dot_quoted(std::string_view text);
-/// Text for a label, quoted: lines of at most `width` columns, each moved to the left.
-std::string dot_lines(std::string_view text, std::size_t width);
+/// Text for a label, quoted: lines of at most `width` columns, each followed by `end`: \l moves it to the left, \n centres it.
+std::string dot_lines(std::string_view text, std::size_t width, std::string_view end = "\\l");
 /// The label of a picture that lacks something, with the reasons; the last statement of its graph.
 std::string dot_note(const std::vector<std::string>& reasons);
 

@@ -8,6 +8,7 @@
 #include <fmt/ostream.h>
 
 #include <heapsum/report/effects.hpp>
+#include <heapsum/report/escape.hpp>
 
 #include "describe/picture.hpp"
 #include "dot_text.hpp"
@@ -89,7 +90,7 @@ class EffectsCluster {
     if (root.kind != FieldKind::reference) return;
     const std::string from = next_end();
     fmt::print(out_, "{} [label=\"{}\", shape=\"plaintext\", fontname=\"Helvetica-Bold\"];\n", from,
-               root.name);
+               dot_escaped(root.name));
     arrows(from, root, "");
   }
 
@@ -114,7 +115,7 @@ class EffectsCluster {
     fmt::print(out_,
                "{} [label=\"{}\", shape=\"box\", style=\"rounded\", color=\"#aaaaaa\", "
                "fontsize=\"9\", height=\"0.2\", width=\"0.3\"];\n",
-               name, value);
+               name, dot_escaped(value));
     return name;
   }
 

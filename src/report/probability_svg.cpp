@@ -8,6 +8,9 @@
 #include <fmt/format.h>
 #include <fmt/ostream.h>
 
+#include <heapsum/base/unicode.hpp>
+#include <heapsum/report/escape.hpp>
+
 #include "probability_tree.hpp"
 
 namespace heapsum::report {
@@ -16,24 +19,6 @@ namespace {
 
 constexpr int kColumn = 280, kRow = 40, kEdge = 24, kBeginning = 60, kEnding = 320;
 constexpr std::size_t kLongestLabel = 40;
-
-std::string xml_text(std::string_view text) {
-  std::string result;
-  for (const char c : text) {
-    switch (c) {
-      case '<': result += "&lt;"; break;
-      case '>': result += "&gt;"; break;
-      case '&': result += "&amp;"; break;
-      case '"': result += "&quot;"; break;
-      default: result += c;
-    }
-  }
-  return result;
-}
-
-std::string label_of(const std::string& text) {
-  return text.size() <= kLongestLabel ? text : text.substr(0, kLongestLabel) + "...";
-}
 
 struct Spot {
   int x = 0, y = 0;
@@ -50,7 +35,7 @@ class Picture {
                "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" "
                "font-family=\"Helvetica, sans-serif\" font-size=\"11\">\n"
                "<title>{} in {}</title>\n<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
-               width_, height_, xml_text(found_.of.entry), xml_text(found_.of.file));
+               width_, height_, xml_escaped(found_.of.entry), xml_escaped(found_.of.file));
     for (std::size_t i = 1; i < tree_.nodes.size(); ++i) branch(i);
     for (std::size_t i = 0; i < tree_.nodes.size(); ++i) node(i);
     out_ << "</svg>\n";
@@ -98,8 +83,8 @@ class Picture {
   }
 
   void text(int x, int y, const std::string& words, const std::string& all) {
-    fmt::print(out_, "<text x=\"{}\" y=\"{}\">{}<title>{}</title></text>\n", x, y, xml_text(words),
-               xml_text(all));
+    fmt::print(out_, "<text x=\"{}\" y=\"{}\">{}<title>{}</title></text>\n", x, y,
+               xml_escaped(words), xml_escaped(all));
   }
 
   void line(Spot from, Spot to, const Rational& share) {
@@ -120,7 +105,7 @@ class Picture {
     line(from, to, share);
     const std::string all = decisions_text(node.decisions);
     text(from.x + 64, to.y - 6, decimal_text(share, decimals_), all);
-    text(from.x + 64, to.y + 14, label_of(all), all);
+    text(from.x + 64, to.y + 14, abbreviated(all, kLongestLabel), all);
   }
 
   void node(std::size_t i) {
@@ -133,7 +118,7 @@ class Picture {
       const std::string words_there = words(found_.outcomes[path.outcome]);
       const Rational probability = path.inputs / found_.inputs;
       text(at_[i].x + 10, y + 4,
-           decimal_text(probability, decimals_) + "  " + label_of(words_there),
+           decimal_text(probability, decimals_) + "  " + abbreviated(words_there, kLongestLabel),
            fraction_text(probability) + "  " + words_there);
     }
   }

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/unicode.hpp>
+
 namespace heapsum::report {
 
 namespace {
@@ -76,9 +78,7 @@ DecisionTree tree_of(const Probabilities& found) {
   return without_passages(std::move(all));
 }
 
-std::string shortened(const std::string& text) {
-  return text.size() <= kLongestGuard ? text : text.substr(0, kLongestGuard) + "...";
-}
+std::string shortened(const std::string& text) { return abbreviated(text, kLongestGuard); }
 
 std::string decisions_text(const std::vector<LikelyDecision>& decisions) {
   std::string text;

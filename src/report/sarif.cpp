@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// SARIF 2.1.0: a result for each property. A fingerprint is made of kind, file and expression, so that it
-// outlives a change of lines.
+// SARIF 2.1.0: a result for each defect. A fingerprint is made of kind, file, method and expression, so that it
+// outlives a change of lines and edits of other methods.
 #include <heapsum/report/check.hpp>
 
+#include <algorithm>
 #include <map>
 #include <string_view>
+#include <tuple>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "grounds/grounds.hpp"
 #include "json/json_parts.hpp"
+#include "text/text_layout.hpp"
 
 namespace heapsum::report {
 
@@ -33,7 +36,14 @@ std::string uri(const std::string& file) {
     text += kKept.find(c) != std::string_view::npos
                 ? std::string{c}
                 : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-  return text;
+  return file.starts_with('/') ? "file://" + text : text;
+}
+
+/// Braces in a message would be placeholders [SARIF 3.11.5].
+json message(std::string_view text) {
+  std::string doubled;
+  for (const char c : text) doubled.append(c == '{' || c == '}' ? 2 : 1, c);
+  return {{"text", doubled}};
 }
 
 class Log {
@@ -42,8 +52,8 @@ class Log {
 
   json document() {
     json results = json::array();
-    for (const Property& p : f_.properties) results.push_back(result(p));
-    for (const Defect& d : f_.unconfirmed) results.push_back(unconfirmed(d));
+    for (const auto* all : {&f_.defects, &f_.unconfirmed})
+      for (const Defect& d : *all) results.push_back(result(d));
     json rules = json::array();
     for (const auto& [text, kind] : kinds_)
       rules.push_back({{"id", rule_id(kind)}, {"shortDescription", {{"text", text}}}});
@@ -61,65 +71,81 @@ class Log {
   }
 
  private:
-  json location(const PlaceInSource& where) const {
+  /// Empty for a file that was not found, such as a library's.
+  std::string path_of(const PlaceInSource& where) const {
+    const auto source = f_.sources.find(where.file);
+    if (source != f_.sources.end()) return source->second.in_repository;
+    return where.file.empty() ? f_.file : std::string();
+  }
+
+  static json location(const std::string& path, const PlaceInSource& where) {
     json region = {{"startLine", std::max(where.line, 1U)}};
     if (where.column > 0) region["startColumn"] = where.column;
-    const std::string& file = where.file.empty() ? f_.file : where.file;
-    return {{"physicalLocation", {{"artifactLocation", {{"uri", uri(file)}}}, {"region", region}}}};
+    return {{"physicalLocation", {{"artifactLocation", {{"uri", uri(path)}}}, {"region", region}}}};
   }
 
-  json base(OutcomeKind kind, const PlaceInSource& where) {
-    kinds_.emplace(word(kind), kind);
-    const std::string subject = fmt::format("{}|{}|{}", rule_id(kind), where.file, where.text);
-    const std::string print = hash_of(fmt::format("{}|{}", subject, seen_[subject]++));
-    return {{"ruleId", rule_id(kind)},
-            {"locations", json::array({location(where)})},
-            {"partialFingerprints", {{"property/v1", print}}}};
+  /// Equal subjects are numbered.
+  std::string fingerprint(const std::string& subject) {
+    return hash_of(fmt::format("{}|{}", subject, seen_[subject]++));
   }
 
-  json result(const Property& p) {
-    json made = base(p.kind, p.where);
-    made["kind"] = p.standing == Standing::not_reached ? "notApplicable" : word(p.standing);
-    made["level"] = p.standing == Standing::fail ? "error" : "none";
-    made["message"] = {
-        {"text", fmt::format("{}: {} {}", word(p.standing), word(p.kind), p.where.text)}};
-    if (const Defect* d = defect_of(f_, p)) show(made, *d);
-    return made;
+  /// The fingerprint of earlier releases, which numbered all properties with the same expression.
+  std::string property_fingerprint(const Defect& d) const {
+    const auto before = std::ranges::count_if(f_.properties, [&](const Property& p) {
+      return p.kind == d.kind && p.where.file == d.where.file && p.where.text == d.where.text &&
+             std::tie(p.where.line, p.where.column) < std::tie(d.where.line, d.where.column);
+    });
+    return hash_of(fmt::format("{}|{}|{}|{}", rule_id(d.kind), d.where.file, d.where.text, before));
   }
 
-  json unconfirmed(const Defect& d) {
-    json made = base(d.kind, d.where);
-    made["kind"] = "review";
-    made["level"] = "none";
-    show(made, d);
-    made["message"]["text"] = "unconfirmed, " + d.unconfirmed + ": " + d.call;
-    return made;
+  static std::string summary(const Defect& d) {
+    std::string text = fmt::format("{} in {}. Counterexample: {}.",
+                                   with_exception(d.kind, d.exception), d.where.text, d.call);
+    if (!d.made_by.empty())
+      text += fmt::format(" It is reached by {}.", fmt::join(d.made_by, "; "));
+    if (!d.why_no_jvm.empty()) text += fmt::format(" It was not run on a JVM: {}.", d.why_no_jvm);
+    return d.unconfirmed.empty() ? text : fmt::format("Unconfirmed, {}: {}", d.unconfirmed, text);
   }
 
-  void show(json& made, const Defect& d) const {
-    const std::string calls =
-        d.made_by.empty() ? "" : fmt::format(", reached by {}", fmt::join(d.made_by, "; "));
-    made["message"] = {{"text", fmt::format("{}: {}{}", word(d.kind), d.call, calls)}};
+  json result(const Defect& d) {
+    kinds_.emplace(word(d.kind), d.kind);
+    const std::string found = path_of(d.where);
+    const std::string& path = found.empty() ? d.where.file : found;
+    const std::string subject =
+        fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.text);
+    return {
+        {"ruleId", rule_id(d.kind)},
+        {"kind", d.unconfirmed.empty() ? "fail" : "review"},
+        {"level", d.unconfirmed.empty() ? "error" : "none"},
+        {"message", message(summary(d))},
+        {"locations", json::array({location(path, d.where)})},
+        {"partialFingerprints",
+         {{"property/v1", property_fingerprint(d)}, {"defect/v1", fingerprint(subject)}}},
+        {"codeFlows", json::array({{{"threadFlows", json::array({{{"locations", flow(d)}}})}}})}};
+  }
+
+  /// Steps in files that were not found are left out; the last one names where a library throws.
+  json flow(const Defect& d) const {
     json steps = json::array();
+    const auto add = [&](const PlaceInSource& where, const std::string& text) {
+      const std::string path = path_of(where);
+      json at = path.empty() ? json::object() : location(path, where);
+      at["message"] = message(text);
+      steps.push_back({{"location", std::move(at)}});
+    };
     for (const Decision& step : d.decisions)
-      steps.push_back(flow_step(step.where, word(step.kind)));
-    if (d.thrown_at) steps.push_back(flow_step(d.where, "leads there"));
-    const PlaceInSource& thrown = d.thrown_at.value_or(d.where);
-    steps.push_back(flow_step(thrown, word(d.kind)));
-    made["codeFlows"] =
-        json::array({{{"threadFlows", json::array({{{"locations", std::move(steps)}}})}}});
-  }
-  json flow_step(const PlaceInSource& where, std::string_view what) const {
-    json at = location(where);
-    at["message"] = {{"text", fmt::format("{}: {}", what, where.text)}};
-    return {{"location", std::move(at)}};
+      if (!path_of(step.where).empty()) add(step.where, sentence(step));
+    const std::string thrown = d.thrown_at ? ", thrown at " + shown(*d.thrown_at) : std::string();
+    add(d.where, fmt::format("{}: {}{}", word(d.kind), d.where.text, thrown));
+    return steps;
   }
 
   json invocation() const {
     json notes = json::array();
     for (const MethodCheck& m : f_.methods)
       for (const std::string& reason : m.reasons)
-        notes.push_back({{"level", "note"}, {"message", {{"text", m.entry + ": " + reason}}}});
+        notes.push_back({{"level", m.verdict == Verdict::inconclusive ? "warning" : "note"},
+                         {"message", message(m.entry + ": " + reason)}});
     return {{"executionSuccessful", true}, {"toolExecutionNotifications", std::move(notes)}};
   }
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/report/enumeration.hpp>
+#include <heapsum/report/escape.hpp>
 
 #include "dot_text.hpp"
 #include "json/literal_value.hpp"
@@ -11,6 +12,35 @@
 namespace heapsum::report {
 
 namespace {
+
+HeapLiteral::Named as_values(const std::vector<FieldPicture>& fields) {
+  HeapLiteral::Named all;
+  for (const FieldPicture& field : fields) {
+    const Case& only = field.cases.front();
+    if (only.object)
+      all.emplace_back(field.name, *only.object);
+    else if (only.value == "null")
+      all.emplace_back(field.name, HeapLiteral::Null{});
+    else
+      all.emplace_back(field.name, HeapLiteral::Constant{only.value});
+  }
+  return all;
+}
+
+/// Requires the picture of a concrete heap.
+HeapLiteral as_literal(const HeapPicture& picture) {
+  HeapLiteral literal;
+  for (const ObjectPicture& object : picture.objects)
+    literal.objects.push_back({object.of, as_values(object.fields)});
+  literal.arguments = as_values(picture.roots);
+  std::erase_if(literal.arguments, [](const auto& root) { return root.first == "this"; });
+  return literal;
+}
+
+std::string label_text(const HeapLiteral::Value& value) {
+  const auto* constant = std::get_if<HeapLiteral::Constant>(&value);
+  return constant != nullptr ? constant->literal : literal_text(value);
+}
 
 class StructureDot final : public StructureWriter {
  public:
@@ -28,8 +58,11 @@ class StructureDot final : public StructureWriter {
 
   void structure(std::uint64_t number, const HeapLiteral& heap) override {
     out_ << fmt::format("subgraph cluster_{} {{\ngraph [label=\"{}\"];\n", number, number);
-    for (std::size_t i = 0; i < heap.objects.size(); ++i) object(number, i, heap.objects[i]);
-    for (std::size_t i = 0; i < heap.arguments.size(); ++i) argument(number, i, heap.arguments[i]);
+    const HeapLiteral drawn = heap.java ? as_literal(heap.java->picture) : HeapLiteral{};
+    const HeapLiteral& shown = heap.java ? drawn : heap;
+    for (std::size_t i = 0; i < shown.objects.size(); ++i) object(number, i, shown.objects[i]);
+    for (std::size_t i = 0; i < shown.arguments.size(); ++i)
+      argument(number, i, shown.arguments[i]);
     out_ << "}\n";
   }
 
@@ -44,12 +77,12 @@ class StructureDot final : public StructureWriter {
     for (const auto& [field, value] : object.fields) {
       if (const auto* to = std::get_if<std::size_t>(&value)) {
         arrows += fmt::format("n{}_{} -> n{}_{} [label=\"{}\"];\n", number, i, number, *to,
-                              dot_quoted(field));
+                              dot_escaped(field));
       } else if (!std::holds_alternative<HeapLiteral::Null>(value)) {
-        label += fmt::format("\n{}: {}", field, literal_text(value));
+        label += fmt::format("\n{}: {}", field, label_text(value));
       }
     }
-    out_ << fmt::format("n{}_{} [label=\"{}\"];\n{}", number, i, dot_quoted(label), arrows);
+    out_ << fmt::format("n{}_{} [label=\"{}\"];\n{}", number, i, dot_escaped(label), arrows);
   }
 
   /// A name without a box; its value, or an arrow to its object.
@@ -57,9 +90,9 @@ class StructureDot final : public StructureWriter {
                 const std::pair<std::string, HeapLiteral::Value>& argument) {
     const auto& [name, value] = argument;
     const auto* to = std::get_if<std::size_t>(&value);
-    const std::string label = to != nullptr ? name : name + " = " + literal_text(value);
+    const std::string label = to != nullptr ? name : name + " = " + label_text(value);
     out_ << fmt::format("n{}_p{} [label=\"{}\", shape=\"plaintext\", style=\"\"];\n", number, i,
-                        dot_quoted(label));
+                        dot_escaped(label));
     if (to != nullptr) out_ << fmt::format("n{}_p{} -> n{}_{};\n", number, i, number, *to);
   }
 

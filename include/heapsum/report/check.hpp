@@ -40,7 +40,9 @@ struct Defect {
   std::vector<std::string> made_by{};
   std::string not_made{};
   std::vector<std::string>
-      refused{};  // what the replay tried and its cage refused: "to delete /a/b"
+      refused{};             // what the replay tried and its sandbox refused: "to delete /a/b"
+  bool is_on_jvm = false;    // a JVM reproduced it
+  std::string why_no_jvm{};  // no JVM could be asked, for this reason
 };
 
 struct Property {
@@ -88,12 +90,19 @@ struct FoundInvariants {
   std::vector<std::string> reasons{};     // why they are not
 };
 
+/// A source file that was found on the disk.
+struct SourceFile {
+  std::string path;           // from the working directory
+  std::string in_repository;  // from the root of the repository; absolute if it is outside
+};
+
 struct CheckFindings {
   std::string tool_version, solver_version;
   std::string file;
   Verdict verdict = Verdict::safe;
   std::vector<FoundInvariants> invariants{};  // that methods assume; empty: nobody asked for them
   Grounds grounds{};
+  std::map<std::string, SourceFile> sources{};  // by PlaceInSource::file
   std::vector<MethodCheck> methods;
   std::vector<Property> properties;  // by place and kind
   std::vector<Defect> defects;       // confirmed; one for each kind and place
@@ -110,6 +119,8 @@ const char* word(Induction::Shows shows);
 std::string rule_id(OutcomeKind kind);
 /// The defect by which a property fails; null: it does not.
 const Defect* defect_of(const CheckFindings& findings, const Property& property);
+/// "src/shop/Cart.java:4" or "list.javalite:9:11"
+std::string shown(const CheckFindings& findings, const PlaceInSource& where);
 /// The input on one line: what is not null, false or 0 and what points to the same object.
 std::string in_one_line(const HeapLiteral& heap);
 
@@ -118,12 +129,14 @@ struct CheckStyle {
   bool trace = false;    // the decisions on the way to each defect
   bool verbose = false;  // every property
 };
+/// Writes one defect as the text report has it.
+void write_text(const CheckFindings& findings, const Defect& defect, std::ostream& out);
 void write_text(const CheckFindings& findings, const CheckStyle& style, std::ostream& out);
 /// One object, schema: docs/check.schema.json.
 void write_json(const CheckFindings& findings, std::ostream& out);
-/// SARIF 2.1.0: a result for each property, with its kind; a code flow for each defect.
+/// SARIF 2.1.0: a result for each defect, with a code flow.
 void write_sarif(const CheckFindings& findings, std::ostream& out);
-/// A test case for each property.
+/// A test case for each property, and one for each inconclusive method.
 void write_junit_xml(const CheckFindings& findings, std::ostream& out);
 
 }  // namespace heapsum::report

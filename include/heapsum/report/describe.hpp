@@ -2,6 +2,8 @@
 // From ended paths to findings: names, conditions and heaps in the words of the source.
 #pragma once
 
+#include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -9,6 +11,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/report/findings.hpp>
+#include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
@@ -21,25 +24,54 @@ class DescribedPlaces {
  public:
   explicit DescribedPlaces(const syntax::Program& program)
       : program_(&program) {}  // which outlives them
+  /// With the names of a Java program, which outlive them too. `libraries`: as JavaView takes them.
+  DescribedPlaces(const syntax::Program& program, const std::optional<lower::JavaNames>& names,
+                  std::set<std::string> libraries = {});
+
   [[nodiscard]] const syntax::Program& program() const { return *program_; }
+  /// Null for Javalite.
+  [[nodiscard]] const JavaView* java() const { return java_ ? &*java_ : nullptr; }
+  /// "C.m"
+  [[nodiscard]] std::string entry() const;
   const PlaceInSource& operator[](syntax::ExprId where);
+  /// True for code that is not the user's, or that is about something generated. Reports for people leave it out.
+  bool is_internal(syntax::ExprId where);
+  /// Returns the expression that a decision of this kind tests there.
+  const std::string& subject(syntax::ExprId where, DecisionKind kind);
 
  private:
+  struct Described {
+    PlaceInSource place;
+    bool is_internal = false;
+    std::map<DecisionKind, std::string> subjects{};
+  };
+  Described& described(syntax::ExprId where);
+
   const syntax::Program* program_;
-  std::unordered_map<syntax::ExprId, PlaceInSource> described_{};
+  std::optional<JavaView> java_{};
+  std::unordered_map<syntax::ExprId, Described> described_{};
 };
+
+/// If the path fails inside a library, returns the user's call that led there.
+std::optional<syntax::ExprId> library_call(const JavaView& java, const guard::Terms& terms,
+                                           const semantics::Config& ended);
+/// The same for an input that takes the path.
+std::optional<syntax::ExprId> library_call(const JavaView& java, const semantics::InputHeap& input,
+                                           const semantics::Config& ended);
 
 PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
                      const semantics::Config& ended);
 
 /// A value in a state of a concrete run.
-std::string describe(const syntax::Program& program, const guard::Terms& terms,
+std::string describe(const DescribedPlaces& places, const guard::Terms& terms,
                      const semantics::Config& c, const semantics::Value& v);
 /// What a concrete run changed in the objects of its input, which it keeps: "this.head: null → new Node #1".
-std::vector<std::string> changes(const syntax::Program& program, const guard::Terms& terms,
+std::vector<std::string> changes(const DescribedPlaces& places, const guard::Terms& terms,
                                  const semantics::Config& c);
 
 HeapLiteral describe(const syntax::Program& program, const semantics::InputHeap& input);
+/// The same, with its Java form if the program is Java.
+HeapLiteral describe(const DescribedPlaces& places, const semantics::InputHeap& input);
 /// Names to classes and fields; the error names what the program does not have or has otherwise.
 Result<semantics::InputHeap, std::string> resolve(const syntax::Program& program,
                                                   const HeapLiteral& literal);

@@ -103,13 +103,24 @@ struct Decision {
   std::string method{};     // dispatch: what runs
   std::string of{};         // handler: the class that it catches · uncaught: that of the exception
   std::uint32_t flows = 0;  // join: so many came together here
+  std::string subject{};  // the expression that is tested: the receiver, the divisor, the condition
 };
+
+/// "this.head is not null"
+std::string sentence(const Decision& decision);
 
 /// Of the flows that came together on a path, the shortest, the shortest first: what each says beyond the conditions before.
 struct FlowsThatMet {
   std::size_t condition = 0;  // of the path's, the one that says so
   std::uint32_t flows = 0;    // all of them
   std::vector<std::vector<std::string>> cases;
+};
+
+/// A concrete input of a Java program, in Java's terms.
+struct JavaInput {
+  /// Access paths and their values: s and "ab". What is not named is null, false or 0.
+  std::vector<std::pair<std::string, std::string>> assignments;
+  HeapPicture picture;
 };
 
 /// A concrete input heap. Object 0 is `this`, if there is one.
@@ -133,6 +144,7 @@ struct HeapLiteral {
   Named arguments;  // by parameter
   Named statics;    // by name C.f
   bool has_this = true;
+  std::optional<JavaInput> java{};  // for people; it is not part of the JSON form
 };
 
 using semantics::OutcomeKind;
@@ -140,7 +152,7 @@ using semantics::OutcomeKind;
 struct PathFinding {
   std::uint64_t number = 0;  // from 1, depth first
   OutcomeKind outcome = OutcomeKind::returned;
-  std::string value;                   // returned: the value, one case or "see heap"
+  std::string value;                   // returned: the value; empty for a void method
   std::string printed{};               // by a Java program in concrete mode
   std::string exception;               // uncaught exception: its class
   std::string bound;                   // cut: "k", "unwind of method C.m", "unwind of loop"
@@ -152,6 +164,7 @@ struct PathFinding {
   std::vector<Decision> decisions;
   HeapPicture heap;
   std::optional<HeapLiteral> witness;
+  std::optional<PlaceInSource> thrown_at{};  // in a library, to which `where` led
 };
 
 struct Options {

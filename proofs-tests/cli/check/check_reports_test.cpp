@@ -56,7 +56,7 @@ TEST(Check, SarifHasWhatItMustHave) {
     EXPECT_EQ(result.contains("codeFlows"), result["kind"] == "fail");
     ++kinds[result["kind"]];
   }
-  EXPECT_EQ(kinds, (std::map<std::string, int>{{"fail", 1}, {"open", 2}}));
+  EXPECT_EQ(kinds, (std::map<std::string, int>{{"fail", 1}}));
   EXPECT_FALSE(run["invocations"][0]["toolExecutionNotifications"].empty());
 }
 
@@ -65,7 +65,7 @@ TEST(Check, FingerprintsOutliveAChangeOfLines) {
   const auto print = [&](const std::string& text) {
     const ScratchFile file(text);
     const ToolRun run = heapsum({"check", file.name(), "--report", "sarif"});
-    return json::parse(run.out)["runs"][0]["results"][0]["partialFingerprints"].dump();
+    return json::parse(run.out)["runs"][0]["results"][0]["partialFingerprints"]["property/v1"];
   };
   EXPECT_EQ(print(program(body)), print("; a line more\n" + program(body)));
   EXPECT_NE(print(program(body)), print(program("(assert (i != 8))")));
@@ -89,6 +89,8 @@ TEST(Check, JUnitHasACaseForEachProperty) {
     }
     std::map<std::string, std::size_t> wanted;
     for (const json& property : found["properties"]) ++wanted[property["standing"]];
+    for (const json& method : found["methods"])
+      if (method["verdict"] == "inconclusive") ++wanted["open"];
     EXPECT_EQ(cases, wanted);
     EXPECT_EQ(suite.get<std::size_t>("<xmlattr>.failures"), wanted["fail"]);
   }
@@ -113,7 +115,7 @@ TEST(Check, TextHasLinesThatEditorsMatch) {
       0U)
       << run.out;
   EXPECT_NE(run.out.find("Cell.run(x, y) with x = this, y = this"), std::string::npos);
-  EXPECT_NE(run.out.find("7:10 null check: no (x $ c := 1)"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("7:10: x is not null"), std::string::npos) << run.out;
   EXPECT_EQ(heapsum({"check", "examples/questions/two-writes.javalite", "-q"}).out, "");
 }
 

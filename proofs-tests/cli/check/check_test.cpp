@@ -196,7 +196,7 @@ TEST(Check, AMethodWithoutAnObjectIsInconclusive) {
   EXPECT_EQ(found["methods"][1]["reasons"][0], "there is no object of A to call it on");
   const ScratchFile file(text);
   const ToolRun shown = heapsum({"check", file.name(), "--class", "A"});
-  EXPECT_NE(shown.out.find("A.g  inconclusive  not looked at"), std::string::npos) << shown.out;
+  EXPECT_NE(shown.out.find("A.g  inconclusive  not checked"), std::string::npos) << shown.out;
   const ScratchFile alone("(((abstract class A () ((int g 1))) (class B () ((int f 1)))) (B f))");
   const ToolRun none = heapsum({"testgen", alone.name(), "--class", "A", "--no-run"});
   EXPECT_EQ(none.exit_code, 2) << none.out;

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "grounds.hpp"
+#include "java/origins.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 
@@ -142,7 +143,7 @@ Settings for_one_round(Settings settings) {
 
 std::string complaint(const programs::Targets& targets, const Settings& settings) {
   if (settings.calls && !targets.java)
-    return "heapsum: error: --calls: it is for Java, where a class says who makes its objects\n";
+    return "heapsum: error: --calls: it is for Java, because Javalite has no constructors\n";
   for (const programs::Target& target : targets.methods)
     if (const auto bounds = task::bounds_of(settings.how, target.program); !bounds)
       return bounds.error();
@@ -165,6 +166,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
   f.file = targets.file;
+  f.sources = source_files(targets, f);
   f.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   return f;
 }

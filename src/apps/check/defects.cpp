@@ -27,11 +27,12 @@ constexpr std::uint64_t kDeepSteps = 3'000'000;  // to fill the stack of Java
 
 class Confirmer {
  public:
-  Confirmer(const task::Task& task, task::Desk& desk, const Java& java)
-      : task_(task),
-        program_(task.program()),
-        entry_(syntax::entry_name(program_)),
-        desk_(desk),
+  Confirmer(const Explored& explored, const Java& java)
+      : explored_(explored),
+        task_(explored.task),
+        program_(task_.program()),
+        entry_(explored.places.entry()),
+        desk_(explored.desk),
         java_(java) {}
 
   /// The first of the paths that is confirmed, else the first whose collections can be built.
@@ -50,9 +51,8 @@ class Confirmer {
       if (has_hung_) break;  // the next would as well
     }
     if (first) return all_.unconfirmed.push_back(std::move(*first));
-    all_.doubts.push_back(
-        fmt::format("{} was seen to fail only with keys that add and put do not place so",
-                    report::shown(place_of(task_, site.where))));
+    all_.doubts.push_back(fmt::format("{} fails only on collections that add and put cannot build",
+                                      report::shown(explored_.place_of(site.where))));
   }
 
   /// Of the paths on which a recursion was cut, some go on without an end.
@@ -74,7 +74,7 @@ class Confirmer {
       return d;
     }
     fails_on(d, *input);
-    lead(d, *input, path.steps + kMoreSteps);
+    lead(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
     if (d.unconfirmed.empty() && java_.machine != nullptr)
       replay_in_java(d, site, *input,
@@ -86,7 +86,7 @@ class Confirmer {
     const report::PathFinding found = desk_.describe(path);
     report::Defect d{.kind = found.outcome,
                      .exception = found.exception,
-                     .where = place_of(task_, site.where),
+                     .where = explored_.place_of(site.where),
                      .entry = entry_,
                      .call = {},
                      .condition = found.condition,
@@ -97,26 +97,28 @@ class Confirmer {
                      .unconfirmed = {},
                      .values = {},
                      .refused = {}};
-    for (report::Decision& decision : d.decisions)
-      decision.where = task::as_written(task_.target, decision.where);
-    d.call = fmt::format("{}({})", d.entry, fmt::join(parameters(), ", "));
+    // The steps inside a clause are those of the code that was generated for it.
+    std::erase_if(d.decisions, [&](const report::Decision& step) {
+      return task::as_written(task_.target, step.where).text != step.where.text;
+    });
+    d.call = fmt::format("{}({})", d.entry, fmt::join(parameters(found.heap), ", "));
     return d;
   }
 
   void fails_on(report::Defect& d, const semantics::InputHeap& input) {
-    d.input = report::describe(program_, input);
+    d.input = report::describe(explored_.places, input);
     const std::string values = report::in_one_line(*d.input);
     if (!values.empty()) d.call += " with " + values;
-    d.heap = drawn(task_, input);
+    d.heap = d.input->java ? d.input->java->picture : drawn(task_, input);
   }
 
   /// What fails in a library is shown where the user's code led there.
-  void lead(report::Defect& d, const semantics::InputHeap& input, std::uint64_t most_steps) const {
-    if (!task_.target.java || task_.target.code) return;
-    const auto call = led_there(task_.target, input, most_steps);
+  void lead(report::Defect& d, const semantics::InputHeap& input, const Config& path) const {
+    const report::JavaView* java = explored_.places.java();
+    const auto call = java != nullptr ? report::library_call(*java, input, path) : std::nullopt;
     if (!call) return;
     d.thrown_at = d.where;
-    d.where = place_of(task_, *call);
+    d.where = explored_.place_of(*call);
   }
 
   bool overflows(const Config& path) {
@@ -132,7 +134,7 @@ class Confirmer {
       report::Defect d = described(site, path);
       d.kind = OutcomeKind::exception;
       d.exception = "StackOverflowError";
-      d.condition = {"the input is the one that is shown"};
+      d.condition = {"the input is this counterexample"};
       fails_on(d, one);
       d.replayed_on = "the concrete machine";
       replay_in_java(d, site, one, "java.lang.StackOverflowError");
@@ -156,7 +158,7 @@ class Confirmer {
     d.replayed_on = "the concrete machine";
     if (!task_.target.code) {
       d.unconfirmed = contradiction(program_, input, site, most_steps);
-      if (has_values(site)) d.values = values_at(program_, input, site, most_steps);
+      if (has_values(site)) d.values = values_at(explored_.places, input, site, most_steps);
       return;
     }
     const syntax::Program& code = *task_.target.code;
@@ -167,7 +169,7 @@ class Confirmer {
       d.unconfirmed =
           "the contracts of callees admit it, but their code does not: " + d.unconfirmed;
     else if (has_values(site))
-      d.values = values_at(code, same.value(), site, most_steps);
+      d.values = values_at({code, task_.target.java}, same.value(), site, most_steps);
   }
 
   void replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
@@ -177,9 +179,13 @@ class Confirmer {
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
     has_hung_ = end.kind == jvm::Ending::Kind::timed_out;
-    if (end.kind == jvm::Ending::Kind::absent) {
-      d.replayed_on += "; no Java virtual machine: " + end.why;
+    if (end.kind == jvm::Ending::Kind::absent || end.kind == jvm::Ending::Kind::no_cage) {
+      // The concrete machine has reproduced it. A machine that cannot run a JVM must not turn that into a pass.
+      const bool is_absent = end.kind == jvm::Ending::Kind::absent;
+      d.why_no_jvm = (is_absent ? "no Java virtual machine: " : "no sandbox for a JVM: ") + end.why;
+      d.replayed_on += "; " + d.why_no_jvm;
     } else if (jvm::shows(end, thrown, program_, site.where)) {
+      d.is_on_jvm = true;
       d.replayed_on += " and a Java virtual machine";
     } else {
       d.unconfirmed = "on a Java virtual machine " + jvm::worded(end) + parting(end, input);
@@ -204,12 +210,16 @@ class Confirmer {
                        at->before.line, at->at.file, at->at.line);
   }
 
-  std::vector<std::string> parameters() const {
+  /// The roots of a picture are the receiver and the parameters, with the source's names.
+  std::vector<std::string> parameters(const report::HeapPicture& heap) const {
     std::vector<std::string> names;
-    for (const syntax::Parameter& p : program_[program_.entry].parameters) names.push_back(p.name);
+    const std::size_t first = program_.has_this() ? 1 : 0;
+    for (std::size_t i = 0; i < program_[program_.entry].parameters.size(); ++i)
+      names.push_back(heap.roots[first + i].name);
     return names;
   }
 
+  const Explored& explored_;
   const task::Task& task_;
   const syntax::Program& program_;
   const std::string entry_;
@@ -221,16 +231,17 @@ class Confirmer {
 
 }  // namespace
 
-Defects defects_of(const task::Task& task, task::Desk& desk, const Ledger& ledger, const Java& java,
-                   Recursions recursions) {
-  Confirmer confirmer(task, desk, java);
-  for (const auto& [site, paths] : ledger.failures()) confirmer.confirm(site, paths);
-  if (java.machine != nullptr && recursions == Recursions::tried) confirmer.overflow(ledger);
-  return confirmer.take();
+report::PlaceInSource Explored::place_of(syntax::ExprId at) const {
+  return task::as_written(task.target, places[at]);
 }
 
-report::PlaceInSource place_of(const task::Task& task, syntax::ExprId at) {
-  return task::as_written(task.target, report::describe(task.program(), at));
+Defects defects_of(const Explored& explored, const Java& java, Recursions recursions) {
+  Confirmer confirmer(explored, java);
+  for (const auto& [origin, paths] : explored.ledger.failures())
+    confirmer.confirm(origin.first, paths);
+  if (java.machine != nullptr && recursions == Recursions::tried)
+    confirmer.overflow(explored.ledger);
+  return confirmer.take();
 }
 
 }  // namespace heapsum::check

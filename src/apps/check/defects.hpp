@@ -23,10 +23,17 @@ struct Defects {
 /// Whether recursions that were cut are tried on a virtual machine for a StackOverflowError.
 enum class Recursions : std::uint8_t { left, tried };
 
-Defects defects_of(const task::Task& task, task::Desk& desk, const Ledger& ledger, const Java& java,
-                   Recursions recursions);
+/// The exploration of one method.
+struct Explored {
+  const task::Task& task;
+  task::Desk& desk;
+  report::DescribedPlaces& places;
+  const Ledger& ledger;
 
-/// As the user wrote it.
-report::PlaceInSource place_of(const task::Task& task, syntax::ExprId at);
+  /// As the user wrote it.
+  [[nodiscard]] report::PlaceInSource place_of(syntax::ExprId at) const;
+};
+
+Defects defects_of(const Explored& explored, const Java& java, Recursions recursions);
 
 }  // namespace heapsum::check

@@ -1,13 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger.hpp"
 
+#include <algorithm>
+
+#include <heapsum/report/describe.hpp>
+
 namespace heapsum::check {
 
 using semantics::OutcomeKind;
 
 void Ledger::look_at(const semantics::History& history) {
-  for (const semantics::Event& event : history.events())
+  for (const semantics::Event& event : history.events()) {
     for (const Site& site : check::looked_at(program_, event)) looked_at_.insert(site);
+    if (event.kind == semantics::Event::Kind::branch)
+      for (const Site& site : assertions_.tested_by(event.where)) looked_at_.insert(site);
+  }
+}
+
+/// Finding the call takes a concrete run, so it is done for a few of the paths that end alike.
+std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantics::Config& failed) {
+  if (java_ == nullptr || java_->is_users(site.where)) return Origin(site, std::nullopt);
+  const std::vector<semantics::Event> events = failed.history.events();
+  const auto own = std::find_if(events.rbegin(), events.rend(), [&](const semantics::Event& e) {
+    return semantics::is_decision(e) && java_->is_users(e.where);
+  });
+  const auto last = own == events.rend() ? std::nullopt : std::optional(own->where);
+  if (++alike_[{site, last, static_cast<std::size_t>(own - events.rbegin())}] > 2 * kPathsKept)
+    return {};
+  const auto call = report::library_call(*java_, terms_, failed);
+  return Origin(site, call ? call : last);
 }
 
 void Ledger::see(const semantics::Config& ended) {
@@ -23,7 +44,9 @@ void Ledger::see(const semantics::Config& ended) {
   if (!semantics::is_error(outcome.kind) || is_allowed(program_, outcome.where)) return;
   const Site site{outcome.kind, outcome.where};
   looked_at_.insert(site);
-  std::vector<semantics::Config>& kept = failures_[site];
+  const std::optional<Origin> origin = origin_of(site, ended);
+  if (!origin) return;
+  std::vector<semantics::Config>& kept = failures_[*origin];
   if (kept.size() < kPathsKept) kept.push_back(ended);
 }
 

@@ -4,10 +4,16 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include <heapsum/apps/check/sites.hpp>
+#include <heapsum/report/java_view.hpp>
+
+#include "java/assertions.hpp"
 
 namespace heapsum::check {
 
@@ -17,14 +23,20 @@ class Ledger {
   /// confirm than that of another.
   static constexpr std::size_t kPathsKept = 3;
 
-  explicit Ledger(const syntax::Program& program) : program_(program) {}
+  /// A site, and for one inside a library the user's call that led there.
+  using Origin = std::pair<Site, std::optional<syntax::ExprId>>;
+
+  /// `java` is null for Javalite.
+  Ledger(const syntax::Program& program, const guard::Terms& terms, const report::JavaView* java)
+      : program_(program), terms_(terms), java_(java), assertions_(program) {}
 
   void see(const semantics::Config& ended);
   /// What a state that is about to be joined has done.
   void look_at(const semantics::History& history);
 
   [[nodiscard]] const std::set<Site>& looked_at() const { return looked_at_; }
-  [[nodiscard]] const std::map<Site, std::vector<semantics::Config>>& failures() const {
+  [[nodiscard]] const Assertions& assertions() const { return assertions_; }
+  [[nodiscard]] const std::map<Origin, std::vector<semantics::Config>>& failures() const {
     return failures_;
   }
   /// Paths that were cut in a recursion, by the call; some of each.
@@ -38,9 +50,17 @@ class Ledger {
   [[nodiscard]] std::uint64_t paths() const { return paths_; }
 
  private:
+  /// Returns nothing if enough paths like this one were seen.
+  std::optional<Origin> origin_of(const Site& site, const semantics::Config& failed);
+
   const syntax::Program& program_;
+  const guard::Terms& terms_;
+  const report::JavaView* java_;
+  Assertions assertions_;
+  /// Counts paths by their site, their last event in the user's code, and the number of events after that.
+  std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t>, std::size_t> alike_;
   std::set<Site> looked_at_;
-  std::map<Site, std::vector<semantics::Config>> failures_;
+  std::map<Origin, std::vector<semantics::Config>> failures_;
   std::set<syntax::ExprId> unsupported_;
   std::map<syntax::ExprId, std::vector<semantics::Config>> deep_;
   std::uint64_t paths_ = 0, excluded_ = 0;

@@ -6,15 +6,17 @@
 #include <iterator>
 #include <map>
 #include <new>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include <heapsum/base/match.hpp>
 #include <heapsum/programs/drivers.hpp>
+#include <heapsum/report/describe.hpp>
 
+#include "java/origins.hpp"
 #include "method.hpp"
 
 namespace heapsum::check {
@@ -22,7 +24,6 @@ namespace heapsum::check {
 namespace {
 
 using report::Defect;
-using report::HeapLiteral;
 using task::Clock;
 
 constexpr Work kAtMost = 5'000'000;  // for the calls that may lead into a method
@@ -39,28 +40,11 @@ bool is_same(const Defect& a, const Defect& by_calls) {
           (by_calls.thrown_at && is_same(a.where, *by_calls.thrown_at)));
 }
 
-std::string written(const HeapLiteral& input, const HeapLiteral::Value& value) {
-  const auto of_object = [&](std::size_t at) {
-    const HeapLiteral::Object& object = input.objects.at(at);
-    for (const auto& [name, held] : object.fields)
-      if (name == "value" && !std::holds_alternative<std::size_t>(held))
-        return written(input, held);
-    return fmt::format("some {}", object.of);
-  };
-  return std::visit(match{[](HeapLiteral::Null) -> std::string { return "null"; },
-                          [&](std::size_t at) -> std::string { return of_object(at); },
-                          [](bool b) -> std::string { return b ? "true" : "false"; },
-                          [](std::int64_t n) { return fmt::format("{}", n); },
-                          [](const HeapLiteral::Constant& c) { return c.literal; },
-                          [](double d) { return fmt::format("{}", d); }},
-                    value);
-}
-
-/// A parameter that is not in the input is 0.
-std::string argument(const HeapLiteral& input, const std::string& parameter) {
-  for (const auto& [name, value] : input.arguments)
-    if (name == parameter) return written(input, value);
-  return "0";
+/// Returns the value as Java writes it; nothing if the input does not name it.
+std::optional<std::string> value_of(const report::JavaInput& input, const std::string& path) {
+  for (const auto& [name, value] : input.assignments)
+    if (name == path) return value;
+  return {};
 }
 
 class Makers {
@@ -82,7 +66,7 @@ class Makers {
  private:
   std::vector<Defect*> defects_of(const programs::Target& t) {
     std::vector<Defect*> all;
-    const std::string entry = syntax::entry_name(t.program);
+    const std::string entry = report::DescribedPlaces(t.program, t.java).entry();
     const bool has_object = !t.java->entry_is_static || t.java->entry_method == "<init>";
     for (Defect& d : findings_.defects)
       if (d.entry == entry && has_object) all.push_back(&d);
@@ -117,9 +101,9 @@ class Makers {
       is_whole &= has_budget() && tell(drivers, method, n, java, wanted);
     for (Defect* d : wanted)
       if (!is_made(d))
-        d->not_made =
-            fmt::format("not by a constructor and up to {} calls{}", *settings_.calls,
-                        is_whole ? "" : ", as far as the limits on work and time allowed");
+        d->not_made = fmt::format(
+            "not reached by a constructor followed by up to {} calls{}", *settings_.calls,
+            is_whole ? "" : ", as far as the limits on work and time allowed");
   }
 
   [[nodiscard]] bool has_budget() const {
@@ -135,23 +119,23 @@ class Makers {
     left_.spend(found.work);
     for (Defect* d : wanted)
       for (const Defect& by_calls : found.defects)
-        if (d->made_by.empty() && by_calls.input && is_same(*d, by_calls))
-          d->made_by = calls_of(drivers, method, calls, *by_calls.input);
+        if (d->made_by.empty() && by_calls.input && by_calls.input->java && is_same(*d, by_calls))
+          d->made_by = calls_of(drivers, method, calls, *by_calls.input->java);
     return !found.is_stopped;
   }
 
   /// With what earlier calls left in static fields, where that is not 0.
   static std::vector<std::string> calls_of(const programs::Drivers& drivers, std::size_t method,
-                                           std::size_t calls, const HeapLiteral& input) {
+                                           std::size_t calls, const report::JavaInput& input) {
     std::vector<std::string> all;
-    for (const auto& [name, value] : input.statics)
-      if (const std::string held = written(input, value);
-          held != "0" && held != "false" && held != "null")
-        all.push_back(fmt::format("{} = {}", name, held));
-    std::ranges::move(
-        drivers.calls(method, calls,
-                      [&](const std::string& parameter) { return argument(input, parameter); }),
-        std::back_inserter(all));
+    for (const report::FieldPicture& field : input.picture.statics)
+      if (const auto value = value_of(input, field.name))
+        all.push_back(fmt::format("{} = {}", field.name, *value));
+    std::ranges::move(drivers.calls(method, calls,
+                                    [&](const std::string& parameter) {
+                                      return value_of(input, parameter).value_or("0");
+                                    }),
+                      std::back_inserter(all));
     return all;
   }
 
@@ -165,7 +149,7 @@ class Makers {
     const cage::Patience patience{end_ ? *end_ + kForLateReplays : Clock::time_point::max(),
                                   how.budget.cancel};
     try {
-      return check_method(task, {java, patience, kForReplay}, {}, reporter);
+      return check_method(task, {java, patience, kForReplay, libraries_}, {}, reporter);
     } catch (const std::bad_alloc&) {
       CheckedMethod nothing;
       nothing.is_stopped = true;
@@ -177,6 +161,7 @@ class Makers {
   const Settings& settings_;
   report::CheckFindings& findings_;
   const task::Deadline end_;
+  const std::set<std::string> libraries_ = library_classes(targets_);
   task::Budget left_{};  // for the method at hand
 };
 

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/engine.hpp>
-#include <heapsum/syntax/origin.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 
@@ -38,7 +37,8 @@ class MethodRun {
         beyond_(beyond),
         reporter_(reporter),
         desk_(task),
-        ledger_(program_) {}
+        places_(program_, task.target.java, java.libraries),
+        ledger_(program_, desk_.terms(), places_.java()) {}
 
   CheckedMethod run() {
     describe(can_fail(program_) ? explored() : explore::Result{});
@@ -56,7 +56,7 @@ class MethodRun {
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
     };
-    hooks.on_progress = reporter_.exploring(syntax::entry_name(program_));
+    hooks.on_progress = reporter_.exploring(places_.entry());
     hooks.keep = desk_.keep();
     hooks.is_enough = [&](const explore::Result& so_far) {
       return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
@@ -74,10 +74,10 @@ class MethodRun {
 
   void describe(const explore::Result& result) {
     report::MethodCheck& m = checked_.method;
-    m.entry = syntax::entry_name(program_);
+    m.entry = places_.entry();
     m.reasons = task::reasons(task_, result);
     for (const syntax::ExprId at : ledger_.unsupported()) {
-      const report::PlaceInSource where = place_of(task_, at);
+      const report::PlaceInSource where = explored_.place_of(at);
       m.reasons.push_back(fmt::format("{}: {}", report::shown(where), where.text));
     }
     m.complete = result.complete();
@@ -100,8 +100,8 @@ class MethodRun {
   void confirm() {
     if (!ledger_.failures().empty())
       reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
-    Defects found = defects_of(task_, desk_, ledger_, java_,
-                               beyond_.most ? Recursions::left : Recursions::tried);
+    Defects found =
+        defects_of(explored_, java_, beyond_.most ? Recursions::left : Recursions::tried);
     checked_.defects = std::move(found.confirmed);
     checked_.unconfirmed = std::move(found.unconfirmed);
     confirmed_ = std::move(found.failing);
@@ -151,12 +151,12 @@ class MethodRun {
     const bool all_shown = checked_.unconfirmed.empty();
     const bool whole = m.reasons.empty() && all_shown;
     const bool accepted = is_accepted_ && all_shown;
-    for (const Site& site : all_sites()) {
-      const auto failed = confirmed_.find(site);
-      checked_.properties.push_back(
-          {site.kind, failed == confirmed_.end() ? place_of(task_, site.where) : failed->second,
-           standing(site, whole || accepted)});
-    }
+    for (const auto& [site, where] : confirmed_)
+      checked_.properties.push_back({site.kind, where, Standing::fail});
+    for (const Site& site : sites(program_))
+      if (!confirmed_.contains(site) && is_listed(site))
+        checked_.properties.push_back(
+            {site.kind, explored_.place_of(site.where), standing(site, whole || accepted)});
     if (const std::size_t n = checked_.unconfirmed.size(); n > 0)
       m.reasons.push_back(
           fmt::format("{} unconfirmed", n == 1 ? "1 defect is" : fmt::format("{} defects are", n)));
@@ -166,21 +166,20 @@ class MethodRun {
                                           : Verdict::inconclusive;
   }
 
-  /// Those in the file of the entry; of what the program takes from elsewhere, those that fail.
-  std::set<Site> all_sites() const {
-    std::set<Site> all;
-    for (const auto& [site, where] : confirmed_) all.insert(site);
-    const std::string home = file_of(program_[program_.entry].body);
-    for (const Site& site : sites(program_))
-      if (!syntax::is_lowered(program_) || file_of(site.where) == home) all.insert(site);
-    return all;
+  /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
+  bool is_listed(const Site& site) {
+    if (places_.java() == nullptr) return true;
+    if (file_of(site.where) != file_of(program_[program_.entry].body)) return false;
+    if (std::holds_alternative<syntax::Assert>(program_[site.where].node)) return true;
+    if (ledger_.assertions().is_unreachable(site.where)) return false;
+    const bool is_in_clause = explored_.place_of(site.where).text != places_[site.where].text;
+    return is_in_clause || !places_.is_internal(site.where);
   }
   std::string file_of(syntax::ExprId at) const {
     return program_.source.file_at(program_[at].where.begin);
   }
 
   Standing standing(const Site& site, bool is_settled) const {
-    if (confirmed_.contains(site)) return Standing::fail;
     if (shown_.shows(site)) return Standing::pass;
     if (!is_settled) return Standing::open;
     return ledger_.looked_at().contains(site) ? Standing::pass : Standing::not_reached;
@@ -192,7 +191,9 @@ class MethodRun {
   const Beyond beyond_;
   task::Reporter& reporter_;
   task::Desk desk_;
+  report::DescribedPlaces places_;
   Ledger ledger_;
+  const Explored explored_{task_, desk_, places_, ledger_};
   Failing confirmed_{};  // and where they are shown
   std::set<Site> overflows_{};
   CheckedMethod checked_{};

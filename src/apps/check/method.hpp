@@ -5,6 +5,8 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include <heapsum/cage/run.hpp>
@@ -37,6 +39,7 @@ struct Java {
   jvm::Machine* machine = nullptr;      // null: the program is no Java, or nobody trusts it
   cage::Patience patience{};            // for all replays
   std::chrono::milliseconds at_most{};  // a call
+  std::set<std::string> libraries{};    // classes beyond the JDK's that are not the user's
 };
 
 /// What is said of bounds.

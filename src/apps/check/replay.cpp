@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/concrete.hpp>
+#include <heapsum/report/describe.hpp>
 
 namespace heapsum::check {
 
@@ -15,8 +16,7 @@ using semantics::Config;
 using semantics::OutcomeKind;
 
 std::string place(const syntax::Program& program, syntax::ExprId where) {
-  const Place at = program.source.place(program[where].where.begin);
-  return fmt::format("{}:{}", at.line, at.column);
+  return report::shown(report::describe(program, where));
 }
 
 /// The same place of the source, in two programs.

@@ -8,7 +8,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/report/describe.hpp>
+
 #include "bounds/raising.hpp"
+#include "java/origins.hpp"
 
 namespace heapsum::check {
 
@@ -35,7 +38,8 @@ class Checker {
         settings_(settings),
         end_(task::deadline_of(settings.how.budget.timeout_seconds, Clock::now() - targets.took)),
         reporter_(settings.on_progress, targets_.size()),
-        java_(java) {
+        java_(java),
+        libraries_(library_classes(targets)) {
     if (java_ != nullptr) java_->use(targets.java->place().class_path);
   }
 
@@ -206,8 +210,9 @@ class Checker {
     task.bounds.forces_closed_rounds &= !beyond.is_last_resort;
     try {
       return check_method(
-          task, {java_, patience_, std::chrono::ceil<std::chrono::milliseconds>(at_most_)}, beyond,
-          reporter_);
+          task,
+          {java_, patience_, std::chrono::ceil<std::chrono::milliseconds>(at_most_), libraries_},
+          beyond, reporter_);
     } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
       CheckedMethod nothing;
       nothing.method = without_memory(task);
@@ -217,7 +222,7 @@ class Checker {
 
   static report::MethodCheck without_memory(const task::Task& task) {
     report::MethodCheck m;
-    m.entry = syntax::entry_name(task.program());
+    m.entry = report::DescribedPlaces(task.program(), task.target.java).entry();
     m.verdict = Verdict::inconclusive;
     m.reasons = {"memory ran out, and nothing is known of the method"};
     m.options = task::shown_options(task);
@@ -229,6 +234,7 @@ class Checker {
   const Deadline end_;
   task::Reporter reporter_;
   jvm::Machine* java_;
+  const std::set<std::string> libraries_;
   cage::Patience patience_{};
   Clock::duration at_most_ = kLongest;  // a call in Java
 };

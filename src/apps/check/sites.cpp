@@ -8,7 +8,7 @@
 #include <heapsum/syntax/operators.hpp>
 #include <heapsum/syntax/origin.hpp>
 
-#include "recursion.hpp"
+#include "bounds/recursion.hpp"
 
 namespace heapsum::check {
 

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "stack.hpp"
 
-#include <algorithm>
-
-#include <heapsum/explore/concrete.hpp>
-#include <heapsum/jvm/names.hpp>
+#include <cstdint>
 
 namespace heapsum::check {
 
@@ -25,21 +22,6 @@ bool is_whole_number(syntax::Type type) {
 }
 
 }  // namespace
-
-std::optional<syntax::ExprId> led_there(const programs::Target& target, const InputHeap& input,
-                                        std::uint64_t most_steps) {
-  const syntax::Program& program = target.program;
-  const auto all = explore::calls_at_error(program, input, most_steps);
-  const auto is_seen = [&](const explore::Active& a) {
-    return program.source.place(program[a.at].where.begin).line > 0;
-  };
-  const auto first = std::ranges::find_if(all, is_seen);
-  const auto own = std::ranges::find_if(all, [&](const explore::Active& a) {
-    return is_seen(a) && jvm::is_of_program(program, *target.java, a.in);
-  });
-  if (own == all.end() || own == first) return {};
-  return own->at;
-}
 
 std::vector<InputHeap> small_ones(const syntax::Program& program, const InputHeap& like) {
   InputHeap small = like;

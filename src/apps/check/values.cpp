@@ -56,8 +56,8 @@ std::vector<ExprId> parts(const syntax::Program& program, ExprId condition) {
 /// What expressions come to: the value that is handed to the continuation that they were evaluated under.
 class Watch {
  public:
-  Watch(const syntax::Program& program, std::vector<ExprId> parts)
-      : program_(program), parts_(std::move(parts)) {}
+  Watch(const report::DescribedPlaces& places, std::vector<ExprId> parts)
+      : places_(places), parts_(std::move(parts)) {}
 
   void see(const guard::Terms& terms, const Config& c) {
     if (const auto* eval = std::get_if<semantics::Eval>(&c.control)) {
@@ -69,7 +69,7 @@ class Watch {
     if (value == nullptr) return;
     const auto at = open_.find(c.kont.depth());
     if (at == open_.end()) return;
-    texts_[at->second] = report::describe(program_, terms, c, value->value);
+    texts_[at->second] = report::describe(places_, terms, c, value->value);
     open_.erase(at);
   }
 
@@ -79,14 +79,14 @@ class Watch {
       const auto known = texts_.find(part);
       if (known == texts_.end()) continue;
       std::string line =
-          fmt::format("{} is {}", report::describe(program_, part).text, known->second);
+          fmt::format("{} is {}", report::describe(places_.program(), part).text, known->second);
       if (std::ranges::find(all, line) == all.end()) all.push_back(std::move(line));
     }
     return all;
   }
 
  private:
-  const syntax::Program& program_;
+  const report::DescribedPlaces& places_;
   std::vector<ExprId> parts_;
   std::map<std::size_t, ExprId> open_{};  // by the depth of the continuation
   std::map<ExprId, std::string> texts_{};
@@ -94,14 +94,15 @@ class Watch {
 
 }  // namespace
 
-std::vector<std::string> values_at(const syntax::Program& program,
+std::vector<std::string> values_at(const report::DescribedPlaces& places,
                                    const semantics::InputHeap& input, const Site& site,
                                    std::uint64_t most_steps) {
+  const syntax::Program& program = places.program();
   std::vector<std::string> lines;
   if (site.kind == OutcomeKind::frame) {
     explore::follow_concretely(program, input, most_steps, {},
                                [&](const guard::Terms& terms, const Config& c) {
-                                 lines = report::changes(program, terms, c);
+                                 lines = report::changes(places, terms, c);
                                });
     return lines;
   }
@@ -114,7 +115,7 @@ std::vector<std::string> values_at(const syntax::Program& program,
   const ExprId condition = std::get<syntax::Assert>(program[*clause].node).condition;
   if (site.kind == OutcomeKind::precondition)
     lines.push_back(fmt::format("(requires {}) is false", report::describe(program, *clause).text));
-  Watch watch(program, parts(program, condition));
+  Watch watch(places, parts(program, condition));
   explore::follow_concretely(
       program, input, most_steps,
       [&](const guard::Terms& terms, const Config& c) { watch.see(terms, c); },

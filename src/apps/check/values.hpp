@@ -7,14 +7,14 @@
 #include <vector>
 
 #include <heapsum/apps/check/sites.hpp>
-#include <heapsum/report/findings.hpp>
+#include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::check {
 
 /// One line each, of a run from the input that ends at the site. None where the site is no clause.
-std::vector<std::string> values_at(const syntax::Program& program,
+std::vector<std::string> values_at(const report::DescribedPlaces& places,
                                    const semantics::InputHeap& input, const Site& site,
                                    std::uint64_t most_steps);
 

@@ -42,13 +42,9 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
   target.program.watches_writes = true;
   target.program.unwatched_statics.clear();
   const task::Task task = task::task_of(target, settings.how).value();
-  report::EffectsFindings made{
-      .head = {task::tool_version(), task::solver_version(), target.file,
-               syntax::entry_name(target.program), task::shown_options(task)},
-      .paths = {},
-      .tail = {}};
+  report::EffectsFindings made{.head = task::head_of(task), .paths = {}, .tail = {}};
   std::uint64_t number = 0;
-  report::DescribedPlaces places(task.program());
+  report::DescribedPlaces places(task.program(), task.target.java);
   task::Hooks hooks;
   hooks.on_progress = on_progress;
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {

@@ -12,6 +12,7 @@
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/syntax/origin.hpp>
+#include <heapsum/task/clauses.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "lines.hpp"
@@ -28,13 +29,14 @@ constexpr std::uint64_t kMoreSteps = 10'000;  // of a run on an input, than its 
 
 class Beside {
  public:
-  explicit Beside(const task::Task& task) : task_(task), lines_(task.program()) {}
+  explicit Beside(const task::Task& task)
+      : task_(task), lines_(task.program()), places_(task.program(), task.target.java) {}
 
   void look_at(const Config& ended, task::Desk& desk) {
     next_ = {.start = at_start(ended, desk)};
     witness_.reset();
     const auto input = desk.input_of(ended);
-    if (input) witness_ = report::describe(task_.program(), *input);
+    if (input) witness_ = report::describe(places_, *input);
     // Beyond a cut the input's run goes on.
     if (!input || ended.outcome().kind == OutcomeKind::cut) {
       next_.lines = lines_.of(decided(ended));
@@ -46,6 +48,11 @@ class Beside {
 
   void put_to(report::PathFinding& path, report::PathsOnPage& page) {
     path.witness = std::move(witness_);
+    // A clause is shown as it was written, without the steps of the code that was generated for it.
+    if (path.where) path.where = task::as_written(task_.target, *path.where);
+    std::erase_if(path.decisions, [&](const report::Decision& step) {
+      return task::as_written(task_.target, step.where).text != step.where.text;
+    });
     page.beside(std::move(next_));
   }
 
@@ -67,6 +74,7 @@ class Beside {
 
   const task::Task& task_;
   Lines lines_;
+  report::DescribedPlaces places_;
   BesidePath next_{};
   std::optional<report::HeapLiteral> witness_{};
 };

@@ -12,8 +12,6 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/report/describe.hpp>
 
-#include "naming.hpp"
-
 namespace heapsum::report {
 
 namespace {
@@ -28,11 +26,7 @@ class OneLine {
   std::string text() {
     if (heap_.has_this && !heap_.objects.empty()) reach(0, "this");
     for (const auto& [name, value] : heap_.arguments) say(name, value, true);
-    for (const auto& [name, value] : heap_.statics)
-      if (const std::string method = method_of_answers(name); !method.empty())
-        say_answers(method, value);
-      else
-        say(name, value, false);
+    for (const auto& [name, value] : heap_.statics) say(name, value, false);
     for (std::size_t at = 0; at < queue_.size(); ++at)
       for (const auto& [field, value] : heap_.objects[queue_[at]].fields)
         say(names_[queue_[at]] + (field.starts_with('[') ? "" : ".") + field, value, false);
@@ -40,20 +34,6 @@ class OneLine {
   }
 
  private:
-  /// What the calls of the method answer, from the first on.
-  void say_answers(const std::string& method, const CallValue& first) {
-    const CallValue* list = &first;
-    for (std::size_t n = 1; list != nullptr && std::holds_alternative<std::size_t>(*list); ++n) {
-      const HeapLiteral::Object& call = heap_.objects[std::get<std::size_t>(*list)];
-      list = nullptr;
-      for (const auto& [field, value] : call.fields)
-        if (field == "value")
-          say(name_of_call(n, method), value, true);
-        else
-          list = &value;
-    }
-  }
-
   void reach(std::size_t object, const std::string& name) {
     names_[object] = name;
     queue_.push_back(object);
@@ -68,8 +48,6 @@ class OneLine {
                      if (always) put("null");
                    },
                    [&](std::size_t object) {
-                     if (heap_.objects[object].of.ends_with('?'))
-                       return say_answers(name, value);  // of a mock
                      const auto known = names_.find(object);
                      if (known != names_.end()) return put(known->second);
                      put(fmt::format("new {}", heap_.objects[object].of));
@@ -140,6 +118,20 @@ const Defect* defect_of(const CheckFindings& findings, const Property& p) {
   return at == findings.defects.end() ? nullptr : &*at;
 }
 
-std::string in_one_line(const HeapLiteral& heap) { return OneLine(heap).text(); }
+std::string shown(const CheckFindings& findings, const PlaceInSource& where) {
+  if (where.file.empty()) return fmt::format("{}:{}", findings.file, shown(where));
+  const auto source = findings.sources.find(where.file);
+  return source == findings.sources.end()
+             ? shown(where)
+             : shown({where.line, where.column, {}, source->second.path});
+}
+
+std::string in_one_line(const HeapLiteral& heap) {
+  if (!heap.java) return OneLine(heap).text();
+  std::vector<std::string> parts;
+  for (const auto& [path, value] : heap.java->assignments)
+    parts.push_back(fmt::format("{} = {}", path, value));
+  return fmt::format("{}", fmt::join(parts, ", "));
+}
 
 }  // namespace heapsum::report

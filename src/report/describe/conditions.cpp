@@ -10,6 +10,8 @@
 
 #include <heapsum/report/describe.hpp>
 
+#include "java/java_names.hpp"
+
 namespace heapsum::report {
 
 using guard::Formula;
@@ -17,14 +19,14 @@ using semantics::Event;
 
 namespace {
 
-std::string class_test(const syntax::Program& program, const Event& e, const std::string& left) {
+std::string class_test(const syntax::Program& program, const Naming& naming, const Event& e,
+                       const std::string& left) {
   if (const auto* cast = std::get_if<syntax::Cast>(&program[e.where].node))
-    return fmt::format("{} {} {}", left, e.result ? "fits" : "does not fit",
-                       program[cast->of].name);
+    return fmt::format("{} {} {}", left, e.result ? "fits" : "does not fit", naming.type(cast->of));
   if (std::holds_alternative<syntax::WriteElement>(program[e.where].node))
     return fmt::format("{} {} an element of the array", left, e.result ? "may be" : "cannot be");
   return fmt::format("{} {} {}", left, e.result ? "instanceof" : "not instanceof",
-                     program[std::get<syntax::InstanceOf>(program[e.where].node).of].name);
+                     naming.type(std::get<syntax::InstanceOf>(program[e.where].node).of));
 }
 
 /// What flows that were joined have in common, in a few words: the invariant that is assumed, or where they met.
@@ -33,10 +35,11 @@ std::string joined(const syntax::Program& program, const Event& e, std::span<con
     const bool fails = std::ranges::any_of(events, [&](const Event& other) {
       return other.where == e.where && other.kind == Event::Kind::branch && !other.result;
     });
-    return (fails ? "not " : "") + describe(program, assumed->condition).text;
+    const std::string condition = describe(program, assumed->condition).text;
+    return (fails ? "not " : "") + (condition.empty() ? "the input is valid" : condition);
   }
   const PlaceInSource met = describe(program, e.where);
-  return fmt::format("one of {} flows that met at {}  {}", e.target, shown(met), met.text);
+  return fmt::format("one of {} flows merged at {}  {}", e.target, shown(met), met.text);
 }
 
 /// In names; empty where it takes a formula.
@@ -47,18 +50,28 @@ std::string in_names(const syntax::Program& program, const Naming& naming, const
   const std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
     return left + (e.result ? " = null" : " != null");
-  if (e.kind == Event::Kind::class_test && !left.empty()) return class_test(program, e, left);
+  if (e.kind == Event::Kind::class_test && !left.empty())
+    return class_test(program, naming, e, left);
   if (e.kind == Event::Kind::dispatch && !left.empty())
-    return fmt::format("{} runs {}", left, method_name(program, e));
+    return fmt::format("{} runs {}", left,
+                       method_name(program, naming, syntax::MethodId(e.target)));
   if (e.kind == Event::Kind::handler && !left.empty())
     return fmt::format("{} {} {}", left, e.result ? "instanceof" : "not instanceof",
-                       class_name(program, e));
+                       class_name(program, naming, e));
   if (e.kind == Event::Kind::uncaught && !left.empty())
-    return fmt::format("{} is a {}", left, class_name(program, e));
+    return fmt::format("{} is a {}", left, class_name(program, naming, e));
   const std::string right = naming.operand(e.right);
   if (e.kind == Event::Kind::equality && !left.empty() && !right.empty())
     return left + (e.result ? " = " : " != ") + right;
   return {};
+}
+
+/// True if the event asks whether an object is of a class that lowering generated.
+bool tests_generated_class(const syntax::Program& program, const JavaView* java, const Event& e) {
+  if (java == nullptr || e.kind != Event::Kind::class_test) return false;
+  const auto* test = std::get_if<syntax::InstanceOf>(&program[e.where].node);
+  return test != nullptr && !syntax::is_array(program, test->of) &&
+         java->internal_name(test->of).empty();
 }
 
 /// One that says itself in names, or a formula as conjuncts that are shown one by one.
@@ -130,12 +143,17 @@ class Conditions {
   }
 
   void add(const syntax::Program& program, const Event& e) {
+    if (naming_.is_internal(e) || tests_generated_class(program, naming_.java(), e)) return;
     Condition c{.event = &e, .text = in_names(program, naming_, e, events_)};
     if (c.text.empty()) {
       for (const Formula f : waiting_) known_.add(f);
       waiting_.clear();
       c.text = naming_.formula(e.added, known_);
       c.conjuncts = naming_.conjuncts_shown(e.added, known_);
+      if (std::erase_if(c.conjuncts, [&](Formula f) { return naming_.is_internal(f); }) > 0) {
+        if (c.conjuncts.empty()) return;
+        c.text = naming_.conjunction({c.conjuncts.begin(), c.conjuncts.end()}, known_);
+      }
     }
     const auto says_it = [&](const Condition& x) {
       return x.event->kind == Event::Kind::join && x.text == c.text;
@@ -167,14 +185,15 @@ class Conditions {
 
 }  // namespace
 
-std::string method_name(const syntax::Program& program, const Event& e) {
-  const syntax::Method& m = program[syntax::MethodId(e.target)];
-  return fmt::format("{}.{}", program[m.owner].name, m.name);
+std::string method_name(const syntax::Program& program, const Naming& naming, syntax::MethodId id) {
+  const syntax::Method& m = program[id];
+  return fmt::format("{}.{}", naming.type(m.owner),
+                     naming.java() != nullptr ? java_member(program, m.name) : m.name);
 }
 
-std::string class_name(const syntax::Program& program, const Event& e) {
-  if (e.kind == Event::Kind::uncaught) return program[syntax::ClassId(e.target)].name;
-  return std::get<syntax::Try>(program[e.where].node).handlers[e.target].class_name;
+std::string class_name(const syntax::Program& program, const Naming& naming, const Event& e) {
+  if (e.kind == Event::Kind::uncaught) return naming.type(syntax::ClassId(e.target));
+  return naming.type(std::get<syntax::Try>(program[e.where].node).handlers[e.target].of);
 }
 
 std::vector<std::string> conditions(const syntax::Program& program, const Naming& naming,

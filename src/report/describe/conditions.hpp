@@ -24,9 +24,10 @@ struct LeastConditions {
 LeastConditions least_conditions(const syntax::Program& program, const Naming& naming,
                                  std::span<const semantics::Event> events);
 
-/// What a dispatch runs: "C.m".
-std::string method_name(const syntax::Program& program, const semantics::Event& e);
+/// "C.m"
+std::string method_name(const syntax::Program& program, const Naming& naming, syntax::MethodId id);
 /// The class that a handler asks for, or that of an exception.
-std::string class_name(const syntax::Program& program, const semantics::Event& e);
+std::string class_name(const syntax::Program& program, const Naming& naming,
+                       const semantics::Event& e);
 
 }  // namespace heapsum::report

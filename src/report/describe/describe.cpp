@@ -7,11 +7,8 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
-#include <heapsum/base/unicode.hpp>
-#include <heapsum/syntax/print.hpp>
 
 #include "conditions.hpp"
-#include "java/java_text.hpp"
 #include "naming.hpp"
 #include "picture.hpp"
 
@@ -23,8 +20,6 @@ using semantics::Bound;
 using semantics::Config;
 using semantics::Event;
 using semantics::OutcomeKind;
-
-constexpr std::size_t kLongestText = 72;
 
 DecisionKind decision_kind(Event::Kind kind) {
   switch (kind) {
@@ -44,14 +39,14 @@ DecisionKind decision_kind(Event::Kind kind) {
   HS_CHECK(false);
 }
 
-std::string bound_word(const syntax::Program& program, const semantics::Outcome& o) {
+std::string bound_word(const syntax::Program& program, const Naming& naming,
+                       const semantics::Outcome& o) {
   switch (o.bound) {
     case Bound::inputs: return "bounds on the input heap";
     case Bound::iterations: return "unwind of the loop";
     case Bound::calls: {
       const auto& call = std::get<syntax::Invoke>(program[o.where].node);
-      const syntax::Method& m = program[call.target];
-      return fmt::format("unwind of {}.{}", program[m.owner].name, m.name);
+      return "unwind of " + method_name(program, naming, call.target);
     }
     case Bound::lengths: return "length of arrays";
     case Bound::depth: return "depth of calls";
@@ -63,58 +58,89 @@ std::string bound_word(const syntax::Program& program, const semantics::Outcome&
   return {};
 }
 
+/// Java has no null check of `this`, of a class or of a new object, and javac generates arrays that it fills itself.
+bool is_step_of_source(DescribedPlaces& places, const Event& e) {
+  if (places.java() == nullptr || e.kind == Event::Kind::join) return true;
+  if (places.is_internal(e.where)) return false;
+  const bool is_null_check = e.kind == Event::Kind::null_check;
+  const bool always_passes = is_null_check ? !e.result : e.kind == Event::Kind::bounds && e.result;
+  if (!e.forced || !always_passes) return true;
+  const std::string& subject = places.subject(e.where, decision_kind(e.kind));
+  return !subject.empty() && subject != "this" && !subject.starts_with("new ") &&
+         !subject.ends_with(".class");
+}
+
+bool is_part_of(const Decision& test, const Decision& branch) {
+  return (test.kind == DecisionKind::equality || test.kind == DecisionKind::class_test) &&
+         branch.kind == DecisionKind::branch && test.subject == branch.subject;
+}
+
+std::vector<Decision> decisions(DescribedPlaces& places, const Naming& naming,
+                                const std::vector<Event>& events) {
+  const syntax::Program& program = places.program();
+  std::vector<Decision> all;
+  for (const Event& e : events) {
+    if (is_of_input(e) || !is_step_of_source(places, e)) continue;
+    Decision d{decision_kind(e.kind), e.result, places[e.where]};
+    d.subject = places.subject(e.where, d.kind);
+    if (e.kind == Event::Kind::handler || e.kind == Event::Kind::uncaught)
+      d.of = class_name(program, naming, e);
+    if (e.kind == Event::Kind::join) d.flows = e.target;
+    if (e.kind == Event::Kind::dispatch)
+      d.method = method_name(program, naming, syntax::MethodId(e.target));
+    if (places.java() != nullptr && !all.empty() && is_part_of(all.back(), d)) all.pop_back();
+    all.push_back(std::move(d));
+  }
+  return all;
+}
+
 }  // namespace
 
-std::string shown(const PlaceInSource& where) {
-  if (where.file.empty()) return fmt::format("{}:{}", where.line, where.column);
-  return where.line == 0 ? where.file : fmt::format("{}:{}", where.file, where.line);
-}
-
-PlaceInSource describe(const syntax::Program& program, syntax::ExprId where) {
-  const Place place = program.source.place(program[where].where.begin);
-  const auto written = program.written.find(where);
-  const bool is_written = written != program.written.end();
-  std::string text = is_written                   ? written->second
-                     : is_of_java(program, where) ? java_text(program, where, kLongestText)
-                                                  : syntax::print(program, where);
-  return {place.line, place.column, abbreviated(std::move(text), kLongestText),
-          program.source.file_at(program[where].where.begin)};
-}
-
-const PlaceInSource& DescribedPlaces::operator[](syntax::ExprId where) {
-  const auto [place, added] = described_.try_emplace(where);
-  if (added) place->second = describe(*program_, where);
-  return place->second;
+std::string sentence(const Decision& d) {
+  const auto either = [&](std::string_view yes, std::string_view no) {
+    return fmt::format("{} {}", d.subject, d.result ? yes : no);
+  };
+  switch (d.kind) {
+    case DecisionKind::equality:
+    case DecisionKind::branch: return either("is true", "is false");
+    case DecisionKind::null_check: return either("is null", "is not null");
+    case DecisionKind::class_test: return either("holds", "does not hold");
+    case DecisionKind::zero_check: return either("is zero", "is not zero");
+    case DecisionKind::bounds: return either("is within bounds", "is out of bounds");
+    case DecisionKind::dispatch: return fmt::format("{} runs {}", d.subject, d.method);
+    case DecisionKind::handler:
+      return fmt::format("the exception is {}caught as {}", d.result ? "" : "not ", d.of);
+    case DecisionKind::uncaught: return fmt::format("{} is not caught", d.of);
+    case DecisionKind::join: return fmt::format("{} flows are merged", d.flows);
+  }
+  return {};
 }
 
 PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
                      const Config& ended) {
   const syntax::Program& program = places.program();
-  const Naming naming(program, terms, ended);
+  const Naming naming(program, terms, ended, places.java());
   const semantics::Outcome& outcome = ended.outcome();
   PathFinding path;
   path.number = number;
   path.outcome = outcome.kind;
-  if (outcome.kind == OutcomeKind::exception) path.exception = program[outcome.of].name;
-  path.bound = outcome.kind == OutcomeKind::cut ? bound_word(program, outcome) : std::string();
+  if (outcome.kind == OutcomeKind::exception) path.exception = naming.type(outcome.of);
+  path.bound =
+      outcome.kind == OutcomeKind::cut ? bound_word(program, naming, outcome) : std::string();
   const bool placed = outcome.kind != OutcomeKind::returned && outcome.bound != Bound::inputs;
   if (placed) path.where = places[outcome.where];
+  if (const auto call =
+          places.java() != nullptr ? library_call(*places.java(), terms, ended) : std::nullopt)
+    path.thrown_at = std::exchange(path.where, places[*call]);
   path.certain = !ended.is_unsure();
   path.heaps_left_out = !ended.heaps_left_out.is_false() || !ended.arrays_left_out.is_false();
   const std::vector<Event> events = ended.history.events();
   LeastConditions said = least_conditions(program, naming, events);
   path.condition = std::move(said.texts);
   path.met = std::move(said.met);
-  for (const Event& e : events) {
-    if (is_of_input(e)) continue;
-    path.decisions.push_back({decision_kind(e.kind), e.result, places[e.where]});
-    if (e.kind == Event::Kind::handler || e.kind == Event::Kind::uncaught)
-      path.decisions.back().of = class_name(program, e);
-    if (e.kind == Event::Kind::join) path.decisions.back().flows = e.target;
-    if (e.kind == Event::Kind::dispatch) path.decisions.back().method = method_name(program, e);
-  }
+  path.decisions = decisions(places, naming, events);
   path.heap = picture(program, naming, ended);
-  if (outcome.kind == OutcomeKind::returned) path.value = in_one_line(path.heap.roots.back().cases);
+  if (has_result(naming, ended)) path.value = in_one_line(path.heap.roots.back().cases);
   return path;
 }
 

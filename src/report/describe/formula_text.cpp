@@ -111,6 +111,8 @@ std::string Naming::conjunction(const std::vector<Said>& all, const guard::Settl
 
 /// As show_atom would, if the table had the comparison.
 std::string Naming::show(const TermBound& bound, Budget& left) const {
+  if (bound.kind == TermBound::Kind::equal)
+    if (std::string java = java_equation(bound.term, bound.value, true); !java.empty()) return java;
   const std::string term = show(bound.term, true, left);
   const std::string number = guard::literal_text(literal_like(bound.term, bound.value));
   switch (bound.kind) {
@@ -127,9 +129,9 @@ std::string Naming::show(Formula f, bool nested, Budget& left) const {
   if (f.is_constant()) return f.is_true() ? "true" : "false";
   if (left.atoms <= 0 || left.depth <= 0) return kMore;
   if (const auto named = formula_names_.find(f); named != formula_names_.end())
-    return path(named->second);
+    return boolean(named->second, true);
   if (const auto named = formula_names_.find(!f); named != formula_names_.end())
-    return "not " + path(named->second);
+    return boolean(named->second, false);
   if (terms_.node(f).kind != FormulaKind::conjunction) {
     --left.atoms;
     return show_atom(f, left);
@@ -172,23 +174,25 @@ std::string Naming::show_pick(guard::ChoiceId c, std::uint32_t value, bool picke
   if (at == kinds_.end()) return "?";
   const semantics::Object& object = config_.heap[semantics::Location::input(at->second)];
   return fmt::format("{} is {} {}", input_names_[at->second], picked ? "a" : "no",
-                     program_[object.kind->classes[value]].name);
+                     type(object.kind->classes[value]));
 }
 
 std::string Naming::show_atom(Formula f, Budget& left) const {
   const guard::FormulaNode& n = terms_.node(f);
   switch (n.kind) {
     case FormulaKind::pick: return show_pick(guard::ChoiceId(n.a), n.b, !f.negated());
-    case FormulaKind::symbol:
-      return (f.negated() ? "not " : "") + path(config_.inputs.bools[n.a].name);
+    case FormulaKind::symbol: return boolean(config_.inputs.bools[n.a].name, !f.negated());
     case FormulaKind::less:
       if (n.left.is_float()) return show_related(f, "<", left);
       return show(n.left, true, left) + (f.negated() ? " >= " : " < ") + show(n.right, true, left);
     case FormulaKind::equal: {
       // A literal reads better on the right.
       const bool swap = n.left.is_literal();
-      return show(swap ? n.right : n.left, true, left) + (f.negated() ? " != " : " = ") +
-             show(swap ? n.left : n.right, true, left);
+      const NumberTerm term = swap ? n.right : n.left, other = swap ? n.left : n.right;
+      if (other.is_literal())
+        if (std::string java = java_equation(term, other.value(), !f.negated()); !java.empty())
+          return java;
+      return show(term, true, left) + (f.negated() ? " != " : " = ") + show(other, true, left);
     }
     case FormulaKind::same: return show_related(f, "is", left);
     case FormulaKind::truth:
@@ -227,6 +231,8 @@ std::string Naming::show(NumberTerm t, bool nested, Budget& left) const {
     return path(named->second);
   if (left.atoms <= 0 || left.depth <= 0) return kMore;
   const guard::NumberNode& n = terms_.node(t);
+  if (std::string character = latin_character(unsigned_byte(t)); !character.empty())
+    return character;
   if (left.known != nullptr && n.kind == NumberKind::if_then_else)
     if (const std::optional<bool> known = left.known->value(n.condition))
       return show(*known ? n.left : n.right, nested, left);

@@ -106,7 +106,7 @@ class Resolver {
     if (!found || (at->is_made() && !is_array))
       return fail(fmt::format("the program has no class '{}'", of));
     if (at->kind != syntax::Class::Kind::concrete && !is_array)
-      return fail(fmt::format("there are no objects of '{}', only of classes below it", of));
+      return fail(fmt::format("there are no objects of '{}', only of its subclasses", of));
     const syntax::ClassId id(static_cast<std::size_t>(at - program_.classes.begin()));
     InputHeap::Object object = semantics::default_object(program_, id);
     if (is_array) add_elements(object, literal_.objects[i]);

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/semantics/unknown.hpp>
+#include "java/java_names.hpp"
 
 namespace heapsum::report {
 
@@ -20,25 +20,27 @@ namespace {
 std::string after_call(const std::string& what, std::uint32_t number) {
   return number == 1 ? what : fmt::format("{}#{}", what, number);
 }
-constexpr std::string_view kCall = "?", kCallsOf = ".calls-of-";
 constexpr std::size_t kMostRepeated = 6;  // beyond, this.head.next.next… is this.head.next{7}
 }  // namespace
-
-std::string method_of_answers(const std::string& static_field) {
-  const std::size_t at = static_field.find(kCallsOf);
-  if (at == std::string::npos) return {};
-  return static_field.substr(0, at) + "." + static_field.substr(at + kCallsOf.size());
-}
 
 std::string name_of_call(std::size_t number, const std::string& method) {
   return fmt::format("call {} of {}", number, method);
 }
 
 Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
-               const semantics::Config& c)
-    : program_(program), terms_(terms), config_(c), settled_(terms, c.path) {
+               const semantics::Config& c, const JavaView* java)
+    : program_(program), terms_(terms), config_(c), java_(java), settled_(terms, c.path) {
   for (std::size_t i = 0; i < c.inputs.references.size(); ++i)
     references_[c.inputs.references[i].choice] = i;
+  for (std::size_t i = 0; i < c.inputs.term_names.size(); ++i) {
+    const semantics::TermName& named = c.inputs.term_names[i];
+    if (const auto* t = std::get_if<guard::NumberTerm>(&named.term)) {
+      integer_names_.emplace(*t, named.name);
+    } else {
+      formula_names_.emplace(std::get<guard::Formula>(named.term), named.name);
+    }
+  }
+  if (java != nullptr) prepare_java();
   std::map<std::string, int> used;
   const auto classes_at = classes_by_name();
   for (std::size_t i = 0; i < c.heap.input_count(); ++i) {
@@ -51,14 +53,6 @@ Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
     if (const int before = used[text]++; before > 0) text += fmt::format(" ({})", before + 1);
     input_names_.push_back(std::move(text));
     if (const auto& kind = c.heap[Location::input(i)].kind) kinds_[kind->choice] = i;
-  }
-  for (std::size_t i = 0; i < c.inputs.term_names.size(); ++i) {
-    const semantics::TermName& named = c.inputs.term_names[i];
-    if (const auto* t = std::get_if<guard::NumberTerm>(&named.term)) {
-      integer_names_.emplace(*t, named.name);
-    } else {
-      formula_names_.emplace(std::get<guard::Formula>(named.term), named.name);
-    }
   }
 }
 
@@ -80,9 +74,13 @@ std::vector<syntax::ClassId> Naming::classes(Location l) const {
   return all;
 }
 
+std::string Naming::type(syntax::ClassId of) const {
+  return java_ != nullptr ? java_->type(of) : program_[of].name;
+}
+
 std::string Naming::class_of(Location l) const {
   std::vector<std::string> names;
-  for (const syntax::ClassId of : classes(l)) names.push_back(program_[of].name);
+  for (const syntax::ClassId of : classes(l)) names.push_back(type(of));
   return fmt::format("{}", fmt::join(names, " | "));
 }
 
@@ -91,24 +89,37 @@ std::string Naming::path(const AccessPathPtr& p) const {
   for (const auto* at = p.get(); at != nullptr && !paths_.contains(at); at = at->base.get())
     hops.push_back(at);
   for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop) paths_.emplace(*hop, extended(**hop));
-  return p ? text(paths_.at(p.get())) : std::string();
+  if (!p) return {};
+  const PathText& found = paths_.at(p.get());
+  if (found.visibility == Visibility::internal) ++internals_shown_;
+  return text(found);
 }
 
-/// A call of a method that answers anything, from which a list of such answers is made.
-std::optional<Naming::PathText> Naming::call(const semantics::AccessPath& p) const {
-  const syntax::Type type = syntax::field(program_, p.owner, p.field).type.resolved;
-  const bool is_call = type.is_reference() && semantics::is_list_of_answers(program_, type.of);
-  const bool is_answer = semantics::is_list_of_answers(program_, p.owner);
-  if (!is_call && !is_answer) return {};
-  if (p.base->statics)
-    return PathText{method_of_answers(syntax::field_name(program_, p.owner, p.field)),
-                    std::string(kCall), 1};
-  const PathText& before = paths_.at(p.base.get());
-  if (!is_answer)  // of a mock
-    return PathText{text(before) + "." + syntax::field_name(program_, p.owner, p.field),
-                    std::string(kCall), 1};
-  if (is_call) return PathText{before.start, std::string(kCall), before.times + 1};
-  return PathText{text(before), {}, 0};
+std::string Naming::boolean(const AccessPathPtr& p, bool holds) const {
+  std::string name = path(p);
+  if (holds) return name;
+  if (paths_.at(p.get()).visibility != Visibility::equation) return "not " + name;
+  return name.insert(name.rfind(" = ") + 1, "!");
+}
+
+bool Naming::is_internal(guard::Formula f) const {
+  if (java_ == nullptr) return false;
+  const std::size_t before = internals_shown_;
+  static_cast<void>(formula(f));
+  return internals_shown_ != before;
+}
+
+bool Naming::is_internal(const semantics::Event& e) const {
+  if (java_ == nullptr) return false;
+  AccessPathPtr name = e.left.origin();
+  if (e.kind == semantics::Event::Kind::choice) {
+    name = config_.inputs.references[e.reference].name;
+  } else if (const Location l = e.left.location(); e.left.is_certain() && l.is_symbolic()) {
+    name = config_.inputs.symbolic[l.index()].name;
+  } else if (e.left.is_certain() && l.is_input()) {
+    name = config_.heap.input(l).name;
+  }
+  return !path(name).empty() && paths_.at(name.get()).visibility != Visibility::shown;
 }
 
 /// The path one hop further, where the way to it is known already.
@@ -116,9 +127,16 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
   if (p.statics) return {{}, {}, 0};
   if (p.call > 0) return {after_call(program_[p.owner].name, p.call), {}, 0};
   if (p.constant) return {program_.constants[*p.constant].literal, {}, 0};
-  if (!p.base) return {program_[program_.entry].local_names[p.root.index()], {}, 0};
-  if (const auto answer = call(p)) return *answer;
-  const std::string field = syntax::field_name(program_, p.owner, p.field);
+  if (!p.base) {
+    const std::string& root = program_[program_.entry].local_names[p.root.index()];
+    return {java_ != nullptr ? java_variable(root) : root, {}, 0};
+  }
+  std::string field = syntax::field_name(program_, p.owner, p.field);
+  if (java_ != nullptr && p.base->call == 0) {
+    const JavaField in_java = last_field(p);
+    if (auto hop = java_hop(p, in_java)) return *std::move(hop);
+    field = in_java.text;
+  }
   const PathText& before = paths_.at(p.base.get());
   if (p.base->statics) return {field, {}, 0};
   if (field.starts_with('[')) return {text(before) + field, {}, 0};
@@ -138,8 +156,8 @@ std::string Naming::object(Location l) const {
   if (l.is_null()) return "null";
   if (l.is_uninitialised()) return "?";
   if (l.is_symbolic()) return symbolic(config_.inputs.symbolic[l.index()]);
-  if (!l.is_input())
-    return fmt::format("new {} #{}", program_[config_.heap[l].of].name, l.index() + 1);
+  if (std::string value = java_value(l); !value.empty()) return value;
+  if (!l.is_input()) return fmt::format("new {} #{}", type(config_.heap[l].of), l.index() + 1);
   return input_names_[l.index()];
 }
 
@@ -147,8 +165,7 @@ std::string Naming::object(Location l) const {
 std::string Naming::symbolic(const semantics::SymbolicReference& s) const {
   if (s.known == semantics::SymbolicReference::Known::all) return object(s.location);
   const bool may_be_null = s.known == semantics::SymbolicReference::Known::nothing;
-  return fmt::format("{} ({}some {})", path(s.name), may_be_null ? "null or " : "",
-                     program_[s.of].name);
+  return fmt::format("{} ({}some {})", path(s.name), may_be_null ? "null or " : "", type(s.of));
 }
 
 std::string Naming::operand(const semantics::Reference& r) const {
@@ -176,7 +193,7 @@ std::string Naming::pick(std::size_t reference, std::uint32_t target, bool picke
   const bool fresh = at.is_input() && config_.heap.input(at).name == r.name;
   const char* verb = picked ? "is" : "is not";
   if (fresh && fresh_targets(r) > 1)
-    return fmt::format("{} {} a fresh {}", name, verb, program_[config_.heap[at].of].name);
+    return fmt::format("{} {} a fresh {}", name, verb, type(config_.heap[at].of));
   if (fresh) return fmt::format("{} {} fresh", name, verb);
   return fmt::format("{} {} {}", name, picked ? "=" : "!=", object(at));
 }

@@ -13,19 +13,39 @@
 #include <heapsum/guard/settled.hpp>
 #include <heapsum/semantics/config.hpp>
 
+#include "java/java_values.hpp"
 #include "least.hpp"
 
 namespace heapsum::report {
 
-/// "Verifier.nondetInt" of the static field whose list has what its calls answer; empty: it is another field.
-std::string method_of_answers(const std::string& static_field);
 /// "call 2 of Verifier.nondetInt"
 std::string name_of_call(std::size_t number, const std::string& method);
 
 /// The words of one state. Formulas are shown with at most some dozen atoms; what is beyond is "…".
 class Naming {
  public:
-  Naming(const syntax::Program& program, const guard::Terms& terms, const semantics::Config& c);
+  /// `java` is null for Javalite.
+  Naming(const syntax::Program& program, const guard::Terms& terms, const semantics::Config& c,
+         const JavaView* java = nullptr);
+
+  [[nodiscard]] const JavaView* java() const { return java_; }
+  [[nodiscard]] std::string type(syntax::ClassId of) const;
+  /// Empty for a field that reports leave out.
+  [[nodiscard]] std::string field(syntax::ClassId of, syntax::FieldSlot slot) const;
+  /// True for a Java object that is shown by its value or name alone: a string, a box, an enum constant.
+  [[nodiscard]] bool is_value(semantics::Location l) const;
+  struct Elements {
+    bool is_map = false;  // each key is followed by its value
+    std::vector<semantics::Value> values{};
+  };
+  /// The elements of a JDK collection whose structure does not depend on the input.
+  [[nodiscard]] std::optional<Elements> elements(semantics::Location l) const;
+  /// The quoted content of such a StringBuilder; else empty.
+  [[nodiscard]] std::string built_string(semantics::Location l) const;
+  /// True if the formula mentions something that Java does not have.
+  [[nodiscard]] bool is_internal(guard::Formula f) const;
+  /// True if the event is about a reference that Java does not have, or one that only backs another object's value.
+  [[nodiscard]] bool is_internal(const semantics::Event& e) const;
 
   [[nodiscard]] std::string path(const semantics::AccessPathPtr& p) const;
   /// What an object may be of on the path.
@@ -59,17 +79,44 @@ class Naming {
   [[nodiscard]] std::string pick(std::size_t reference, std::uint32_t target, bool picked) const;
 
  private:
+  static constexpr std::string_view kCall = "?";  // as a PathText's field: the n-th call of `start`
+  /// backing: an array or list that holds another object's value · equation: the text is `x = C.F`.
+  enum class Visibility : std::uint8_t { shown, backing, equation, internal };
   /// start.field.field…: a long list has long paths, so the last field is counted, not repeated.
   struct PathText {
     std::string start, field;
     std::size_t times;
+    Visibility visibility = Visibility::shown;
   };
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
   [[nodiscard]] std::size_t fresh_targets(const semantics::InputReference& r) const;
-  [[nodiscard]] std::optional<PathText> call(const semantics::AccessPath& p) const;
   [[nodiscard]] PathText extended(const semantics::AccessPath& p) const;
   [[nodiscard]] static std::string text(const PathText& p);
+  [[nodiscard]] std::string boolean(const semantics::AccessPathPtr& p, bool holds) const;
+
+  // In java/java_naming.cpp.
+  void prepare_java();
+  [[nodiscard]] const semantics::AccessPath* name_of(guard::NumberTerm t) const;
+  [[nodiscard]] JavaField last_field(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::optional<bool> is_latin(const semantics::AccessPathPtr& string) const;
+  [[nodiscard]] std::optional<PathText> inside_array(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::optional<PathText> java_hop(const semantics::AccessPath& p,
+                                                 const JavaField& field) const;
+  /// Returns b for `b & 255`, also if that is converted to a char; else a literal.
+  [[nodiscard]] guard::NumberTerm unsigned_byte(guard::NumberTerm t) const;
+  /// "s.charAt(0)" if the term is the byte of that character; else empty.
+  [[nodiscard]] std::string latin_character(guard::NumberTerm byte) const;
+  [[nodiscard]] syntax::ClassId declared_class(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::string enum_constant(const semantics::AccessPathPtr& p,
+                                          std::int64_t ordinal) const;
+  /// Java's form of `t = value` or of its negation; empty if it has no form of its own.
+  [[nodiscard]] std::string java_equation(guard::NumberTerm t, std::int64_t value,
+                                          bool holds) const;
+  [[nodiscard]] bool is_known(semantics::Location l) const;
+  /// "ab" with its quotes, 7, Color.RED; empty for other objects.
+  [[nodiscard]] std::string java_value(semantics::Location l) const;
+
   struct Budget {
     int atoms;
     int depth;
@@ -92,7 +139,12 @@ class Naming {
   const syntax::Program& program_;
   const guard::Terms& terms_;
   const semantics::Config& config_;
+  const JavaView* java_;
   guard::Settled settled_;
+  std::optional<JavaValues> values_{};
+  std::map<const semantics::AccessPath*, bool>
+      is_latin_{};                           // by string, as the path condition says
+  mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
   mutable std::unordered_map<const semantics::AccessPath*, PathText> paths_;
   std::vector<std::string> input_names_;               // of the input objects; no two alike
   std::map<guard::ChoiceId, std::size_t> references_;  // choice → index into Inputs::references

@@ -4,12 +4,15 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include <heapsum/base/match.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/unknown.hpp>
-#include <heapsum/syntax/origin.hpp>
 #include <heapsum/syntax/print.hpp>
+
+#include "java/java_names.hpp"
 
 namespace heapsum::report {
 
@@ -24,18 +27,16 @@ using semantics::Value;
 class Painter {
  public:
   Painter(const syntax::Program& program, const Naming& naming, const Config& c)
-      : program_(program), naming_(naming), config_(c) {}
+      : program_(program), naming_(naming), config_(c), java_(naming.java()) {}
 
   HeapPicture paint() {
     const syntax::Method& entry = program_[program_.entry];
     if (program_.has_this())
-      root("this", {program_[program_.entry_owner].name, FieldKind::reference},
-           (*config_.roots)[0]);
+      root("this", {naming_.type(program_.entry_owner), FieldKind::reference}, (*config_.roots)[0]);
     for (std::size_t i = 0; i < entry.parameters.size(); ++i)
-      root(entry.parameters[i].name, shape(entry.parameters[i].type), (*config_.roots)[i + 1]);
-    const semantics::Outcome& outcome = config_.outcome();
-    if (outcome.kind == semantics::OutcomeKind::returned)
-      root("result", shape(entry.result), outcome.value);
+      root(java_ != nullptr ? java_variable(entry.parameters[i].name) : entry.parameters[i].name,
+           shape(entry.parameters[i].type), (*config_.roots)[i + 1]);
+    if (has_result(naming_, config_)) root("result", shape(entry.result), config_.outcome().value);
     if (program_.statics)
       statics(config_.heap[std::get<Reference>(config_.roots->back()).location()]);
     objects_.walk([&](Location l, std::size_t number) { fields(l, number); });
@@ -47,9 +48,11 @@ class Painter {
     std::string type;
     FieldKind kind;
   };
-  static Shape shape(const syntax::TypeName& type) {
-    if (type.resolved.kind == syntax::Type::Kind::boolean) return {type.name, FieldKind::truth};
-    return {type.name, type.resolved.is_number() ? FieldKind::number : FieldKind::reference};
+  [[nodiscard]] Shape shape(const syntax::TypeName& type) const {
+    std::string name = java_ != nullptr ? java_->type(type.resolved) : type.name;
+    if (type.resolved.kind == syntax::Type::Kind::boolean)
+      return {std::move(name), FieldKind::truth};
+    return {std::move(name), type.resolved.is_number() ? FieldKind::number : FieldKind::reference};
   }
   FieldPicture field(std::string name, Shape shape, const Value& v) {
     return {std::move(name), std::move(shape.type), shape.kind, cases(v), false, false};
@@ -62,10 +65,35 @@ class Painter {
   void statics(const semantics::Object& holder) {
     const auto& declared = program_[holder.of].fields;
     for (std::size_t f = 0; f < declared.size(); ++f) {
-      picture_.statics.push_back(
-          field(declared[f].name, shape(declared[f].type), holder.fields[f]));
-      picture_.statics.back().is_blank = syntax::is_lowered(program_) && is_blank(holder.fields[f]);
+      const semantics::FieldSlot slot(f);
+      std::string name = naming_.field(holder.of, slot);
+      if (name.empty() || is_enum_constant(name, holder.fields[f])) continue;
+      const Value& value = holder.fields[shown_slot(holder.of, slot).index()];
+      picture_.statics.push_back(field(std::move(name), shape(declared[f].type), value));
+      picture_.statics.back().is_blank = java_ != nullptr && is_blank(value);
     }
+  }
+
+  /// Before the first step, the value of a Java static field that earlier calls assign is in another field.
+  [[nodiscard]] semantics::FieldSlot shown_slot(syntax::ClassId of,
+                                                semantics::FieldSlot slot) const {
+    const bool is_start =
+        config_.outcome().bound == semantics::Bound::inputs && config_.kont.empty();
+    if (java_ == nullptr || !is_start) return slot;
+    const std::string name = java_->field(of, slot).text;
+    for (std::size_t f = 0; f < program_[of].fields.size(); ++f)
+      if (const JavaField other = java_->field(of, semantics::FieldSlot(f));
+          other.role == JavaField::Role::initial_value && other.text == name)
+        return semantics::FieldSlot(f);
+    return slot;
+  }
+
+  /// "Color.RED: Color.RED" would say nothing.
+  [[nodiscard]] bool is_enum_constant(const std::string& name, const Value& v) const {
+    const auto* r = std::get_if<Reference>(&v);
+    return java_ != nullptr && r != nullptr && r->is_certain() && r->location().is_object() &&
+           !r->location().is_input() && naming_.is_value(r->location()) &&
+           naming_.object(r->location()) == name;
   }
 
   static bool is_blank(const Value& v) {
@@ -103,17 +131,34 @@ class Painter {
   }
 
   void fields(Location l, std::size_t object) {
+    if (const auto all = naming_.elements(l)) return elements(*all, object);
+    if (std::string text = naming_.built_string(l); !text.empty())
+      return picture_.objects[object].fields.push_back(
+          {"toString()", "String", FieldKind::reference, {{"", std::move(text), std::nullopt}}});
     const semantics::Object& known = config_.heap[l];
     for (std::size_t f = 0; f < known.fields.size(); ++f) {
       const semantics::FieldSlot slot(f);
       if (!has_field(l, f)) continue;
-      FieldPicture seen =
-          field(syntax::field_name(program_, known.of, slot),
-                shape(syntax::field(program_, known.of, slot).type), known.fields[f]);
+      std::string name = naming_.field(known.of, slot);
+      if (name.empty()) continue;
+      FieldPicture seen = field(
+          std::move(name), shape(syntax::field(program_, known.of, slot).type), known.fields[f]);
       const auto* r = std::get_if<Reference>(&known.fields[f]);
       seen.of_input = l.is_input() && r != nullptr && r->of_input();
       picture_.objects[object].fields.push_back(std::move(seen));
     }
+  }
+
+  void elements(const Naming::Elements& all, std::size_t object) {
+    const std::size_t size = all.values.size() / (all.is_map ? 2 : 1);
+    std::vector<FieldPicture> lines{
+        {"size", "int", FieldKind::number, {{"", std::to_string(size), std::nullopt}}}};
+    for (std::size_t i = 0; i < all.values.size(); ++i) {
+      std::string name = all.is_map ? fmt::format("{}[{}]", i % 2 == 0 ? "key" : "value", i / 2)
+                                    : fmt::format("[{}]", i);
+      lines.push_back(field(std::move(name), {"Object", FieldKind::reference}, all.values[i]));
+    }
+    picture_.objects[object].fields = std::move(lines);
   }
 
   std::vector<Case> cases(const Value& v) {
@@ -140,7 +185,7 @@ class Painter {
       if (holds == false) continue;
       Case one{holds == true ? "" : naming_.formula(guard, naming_.settled()), naming_.object(l),
                std::nullopt};
-      if (l.is_object() && !is_constant(l)) one.object = visit(l);
+      if (l.is_object() && !is_constant(l) && !naming_.is_value(l)) one.object = visit(l);
       all.push_back(std::move(one));
     }
     return all;
@@ -154,11 +199,17 @@ class Painter {
   const syntax::Program& program_;
   const Naming& naming_;
   const Config& config_;
+  const JavaView* java_;
   semantics::BreadthFirst<Location> objects_;
   HeapPicture picture_;
 };
 
 }  // namespace
+
+bool has_result(const Naming& naming, const Config& ended) {
+  return ended.outcome().kind == semantics::OutcomeKind::returned &&
+         (naming.java() == nullptr || !naming.java()->is_entry_void());
+}
 
 HeapPicture picture(const syntax::Program& program, const Naming& naming, const Config& ended) {
   return Painter(program, naming, ended).paint();

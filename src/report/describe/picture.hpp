@@ -8,6 +8,8 @@
 
 namespace heapsum::report {
 
+/// True if the path returned from a method that is not void. The last root of its picture is then the result.
+bool has_result(const Naming& naming, const semantics::Config& ended);
 HeapPicture picture(const syntax::Program& program, const Naming& naming,
                     const semantics::Config& ended);
 /// "null", "this.head if a | null if b".

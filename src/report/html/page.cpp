@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/escape.hpp>
+
 #include "document.hpp"
 #include "json/json_parts.hpp"
 #include "packed.hpp"
@@ -19,20 +21,6 @@ namespace {
 /// Nothing is loaded from anywhere, whatever is in the page.
 constexpr std::string_view kPolicy =
     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:";
-
-/// As text of the page; what is no UTF-8 is replaced.
-std::string html_escaped(const std::string& text) {
-  std::string made;
-  for (const char c : nlohmann::json::parse(text_of(text)).get<std::string>()) {
-    if (c == '<')
-      made += "&lt;";
-    else if (c == '&')
-      made += "&amp;";
-    else
-      made += c;
-  }
-  return made;
-}
 
 /// JSON that may stand in an element: what would end it is written otherwise.
 std::string in_element(const std::string& json) {
@@ -75,7 +63,7 @@ Page::Page(std::ostream& out, const std::string& title, const std::vector<PageSo
                   "<meta name=\"viewport\" content=\"width=device-width\">\n"
                   "<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">\n"
                   "<title>{} · heapsum</title>\n<style>\n{}</style>\n</head>\n<body>\n{}",
-                  kPolicy, html_escaped(title), assets::kStyle, assets::kBody));
+                  kPolicy, xml_escaped(title), assets::kStyle, assets::kBody));
   nlohmann::json all = nlohmann::json::array();
   for (const PageSource& source : sources)
     all.push_back({{"name", source.name}, {"at", source.at}, {"text", source.text}});
@@ -87,7 +75,12 @@ Page::~Page() = default;
 std::unique_ptr<PathsOnPage> Page::paths() { return paths_on(*document_); }
 
 void Page::add(const CheckFindings& findings, const std::vector<PageTest>& tests) {
-  document_->json("check", json_of(findings));
+  // A heap literal of Java has the names of the lowered program. The page has the call and the picture instead.
+  CheckFindings shown = findings;
+  for (auto* defects : {&shown.defects, &shown.unconfirmed})
+    for (Defect& d : *defects)
+      if (d.input && d.input->java) d.input.reset();
+  document_->json("check", json_of(shown));
   nlohmann::json all = nlohmann::json::array();
   for (const PageTest& test : tests) all.push_back({{"file", test.file}, {"text", test.text}});
   document_->json("tests", text_of(all));

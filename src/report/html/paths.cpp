@@ -36,7 +36,8 @@ constexpr std::size_t kLongestInRow = 240;  // bytes of a text
 /// Places with what happens there, in the order in which paths come to them.
 class PlaceTable {
  public:
-  std::size_t number(std::string_view kind, const PlaceInSource& where) {
+  std::size_t number(std::string_view kind, const PlaceInSource& where,
+                     std::string_view subject = {}) {
     const auto [at, is_new] = numbers_.try_emplace(
         {std::string(kind), where.line, where.column, where.file, where.text}, numbers_.size());
     if (!is_new) return at->second;
@@ -45,6 +46,8 @@ class PlaceTable {
     line.open('{');
     line.key("kind");
     line.text(kind);
+    line.key("subject");
+    line.text(subject.empty() ? where.text : subject);
     line.key("where");
     write(where, line);
     line.close('}');
@@ -168,7 +171,7 @@ class Paths final : private Waiting, public PathsOnPage {
     row.truth(path.certain);
     std::vector<std::size_t> steps;
     for (const Decision& d : path.decisions)
-      steps.push_back(2 * places_.number(word(d.kind), d.where) + (d.result ? 1 : 0));
+      steps.push_back(2 * places_.number(word(d.kind), d.where, d.subject) + (d.result ? 1 : 0));
     row.text(as_letters(steps));
     row.text(as_letters({beside_.lines.begin(), beside_.lines.end()}));
     row.close(']');

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "java_names.hpp"
 
+#include <algorithm>
+
 namespace heapsum::report {
 
 namespace {
@@ -16,11 +18,52 @@ std::string_view without(std::string_view prefix, std::string_view name) {
   return name;
 }
 
+/// Numbers that tell names apart begin at 2; this$0 and val$1 are javac's.
+std::string_view without_number(std::string_view name) {
+  const std::size_t dash = name.rfind('-');
+  if (dash == std::string_view::npos) return name;
+  const std::string_view end = name.substr(dash + 1);
+  return is_number(end) && end != "0" && end != "1" ? name.substr(0, dash) : name;
+}
+
+std::string with_dollars(std::string_view name) {
+  std::string written(without("j-", name));
+  std::ranges::replace(written, '-', '$');
+  return written;
+}
+
 }  // namespace
 
-std::string java_member(std::string_view name) {
-  name = without("j-", name);
-  return std::string(name.substr(0, name.find('-')));
+std::string java_variable(std::string_view name) { return with_dollars(without_number(name)); }
+
+std::string java_member(const syntax::Program& program, std::string_view name) {
+  name = without_number(name);
+  if (name.find('-') == std::string_view::npos) return std::string(name);
+  if (const std::size_t of = name.find("-of-"); of != std::string_view::npos)
+    return with_dollars(name.substr(0, of));
+  std::size_t longest = 0;
+  for (const syntax::Class& c : program.classes)
+    if (name.ends_with("-" + c.name) && name != "j-" + c.name)
+      longest = std::max(longest, c.name.size() + 1);
+  return with_dollars(name.substr(0, name.size() - longest));
+}
+
+std::string_view java_primitive(syntax::Type::Kind kind) {
+  using Kind = syntax::Type::Kind;
+  switch (kind) {
+    case Kind::boolean: return "boolean";
+    case Kind::integer: return "int";
+    case Kind::long_integer: return "long";
+    case Kind::byte: return "byte";
+    case Kind::short_integer: return "short";
+    case Kind::character: return "char";
+    case Kind::float_number: return "float";
+    case Kind::double_number: return "double";
+    case Kind::null:
+    case Kind::object:
+    case Kind::never: break;
+  }
+  return "Object";
 }
 
 std::string java_type(std::string_view name) {

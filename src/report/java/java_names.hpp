@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-// Java's names for Javalite's, where lowering (docs/java.md) added something to them.
+// Java's names for those of a lowered program (docs/java.md), as far as their spelling tells. Lowering writes '$' as '-', and
+// appends a class or a number to a name that is taken. JavaView has the exact names of classes and fields.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include <heapsum/syntax/ast.hpp>
+
 namespace heapsum::report {
 
-/// "next" of next-Node, "new" of j-new: of fields, methods and variables.
-std::string java_member(std::string_view name);
+/// "x" for x-2, "a$b" for a-b, "new" for j-new.
+std::string java_variable(std::string_view name);
+/// The same for a field or method, which may also end with a class: "next" for next-Node.
+std::string java_member(const syntax::Program& program, std::string_view name);
 /// "Outer.Inner" of Outer-Inner, "int[]" of (array int).
 std::string java_type(std::string_view name);
+/// "boolean", "int", …
+std::string_view java_primitive(syntax::Type::Kind kind);
 /// Lowering made the variable: it holds what an instruction left on the stack.
 bool is_temporary(std::string_view variable);
 

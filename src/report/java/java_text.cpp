@@ -16,6 +16,8 @@
 #include "java_constant.hpp"
 #include "java_flow.hpp"
 #include "java_names.hpp"
+#include "nodes.hpp"
+#include "source_names.hpp"
 
 namespace heapsum::report {
 
@@ -23,35 +25,23 @@ namespace {
 
 using namespace syntax;
 
-std::string_view type_word(Type::Kind kind) {
-  switch (kind) {
-    case Type::Kind::boolean: return "boolean";
-    case Type::Kind::long_integer: return "long";
-    case Type::Kind::byte: return "byte";
-    case Type::Kind::short_integer: return "short";
-    case Type::Kind::character: return "char";
-    case Type::Kind::float_number: return "float";
-    case Type::Kind::double_number: return "double";
-    case Type::Kind::integer:
-    case Type::Kind::null:
-    case Type::Kind::object:
-    case Type::Kind::never: break;
-  }
-  return "int";
-}
-
 /// What stands for what is not shown.
 constexpr std::string_view kLeftOut = "...";
 /// Deeper expressions are left out: they would be too long in any case.
-constexpr std::size_t kDeepestText = 40;
+constexpr std::size_t kDeepestText = 40, kLongestJava = 72;
 
 class JavaText {
  public:
-  JavaText(const Program& program, std::size_t longest) : program_(program), longest_(longest) {}
+  JavaText(const Program& program, const JavaView* java)
+      : program_(program), names_(program, java) {}
 
-  std::string of(ExprId at) {
+  JavaExpression of(ExprId at) {
     put(at, Level::any);
-    return std::move(out_);
+    return {std::move(out_), names_.saw_internal()};
+  }
+  JavaExpression of(ExprId at, const std::string& name) {
+    variable(name, at, Level::any);
+    return {std::move(out_), names_.saw_internal()};
   }
 
  private:
@@ -67,7 +57,7 @@ class JavaText {
 
   /// In brackets where it binds less than `least`.
   JavaText& put(ExprId at, Level least) {
-    if (depth_ == kDeepestText || out_.size() > longest_) return put(kLeftOut);
+    if (depth_ == kDeepestText || out_.size() > kLongestJava) return put(kLeftOut);
     ++depth_;
     std::visit([&](const auto& e) { node(at, e, least); }, program_[at].node);
     --depth_;
@@ -98,20 +88,10 @@ class JavaText {
     put(")");
   }
 
-  /// What the variable held where it is read: it is written shortly before.
-  [[nodiscard]] std::optional<ExprId> held(std::string_view variable, ExprId read) const {
-    constexpr std::size_t kNear = 2000;
-    for (std::size_t i = read.index(); i-- > 0 && read.index() - i < kNear;)
-      if (const auto* e = as<Assign>(ExprId(i)); e != nullptr && e->variable == variable)
-        return e->value;
-    return {};
-  }
-
   void variable(const std::string& name, ExprId at, Level least) {
     if (!is_temporary(name)) {
-      const bool is_class = !name.empty() && name[0] >= 'A' && name[0] <= 'Z';
-      put(is_class ? java_type(name) : java_member(name));
-    } else if (const auto value = held(name, at)) {
+      put(names_.variable(name));
+    } else if (const auto value = held_by(program_, name, at)) {
       put(*value, least);
     } else {
       put(kLeftOut);
@@ -147,14 +127,14 @@ class JavaText {
   }
   void node(ExprId, const Decimal& e, Level) { put(float_text(e.bits, e.format)); }
   void node(ExprId, const Text& e, Level) { put(e.literal); }
-  void node(ExprId, const New& e, Level) { put("new ").put(java_type(e.class_name)).put("()"); }
+  void node(ExprId, const New& e, Level) { put("new ").put(names_.type(e.class_name)).put("()"); }
   void node(ExprId, const ReadField& e, Level) {
-    put(e.object, Level::primary).put(".").put(java_member(e.field));
+    put(e.object, Level::primary).put(".").put(names_.field(e.field));
   }
   void node(ExprId at, const WriteField& e, Level least) {
     bracketed(Level::assignment, least, [&] {
       variable(e.variable, at, Level::primary);
-      put(".").put(java_member(e.field)).put(" = ").put(e.value, Level::assignment);
+      put(".").put(names_.field(e.field)).put(" = ").put(e.value, Level::assignment);
     });
   }
   void node(ExprId at, const Assign& e, Level least) {
@@ -213,10 +193,12 @@ class JavaText {
   void node(ExprId, const Invoke& e, Level least) {
     switch (kind_of_call(e.method)) {
       case JavaCall::constructor: return constructor(e);
-      case JavaCall::initialiser: return void(put("static { ... } of ").put(e.object, Level::any));
+      case JavaCall::initialiser:
+        names_.note_internal();
+        return void(put("static { ... } of ").put(e.object, Level::any));
       case JavaCall::of_super: put("super"); break;
       case JavaCall::on_anything:
-        put(e.arguments[0], Level::primary).put(".").put(java_member(e.method));
+        put(e.arguments[0], Level::primary).put(".").put(names_.method(e));
         return list(e.arguments, 1);
       case JavaCall::of_enum:
       case JavaCall::kept: return void(put(e.arguments[0], Level::primary));
@@ -225,10 +207,11 @@ class JavaText {
       case JavaCall::constant: return void(put(java_constant(program_, e)));
       case JavaCall::method:
         if (const auto parts = concatenated(e); parts.size() > 1) return sum(parts, least);
+        if (names_.passes_argument_on(e)) return void(put(e.arguments[0], Level::primary));
         put(e.object, Level::primary);
         break;
     }
-    put(".").put(java_member(e.method));
+    put(".").put(names_.method(e));
     list(e.arguments);
   }
   /// new StringBuilder().append(a).append(b).toString() is what lowering makes of a + b.
@@ -236,7 +219,7 @@ class JavaText {
     if (e.method != "toString") return {};
     std::vector<ExprId> parts;
     const auto* call = as<Invoke>(e.object);
-    for (; call != nullptr && java_member(call->method) == "append";
+    for (; call != nullptr && java_member(program_, call->method) == "append";
          call = as<Invoke>(call->object))
       parts.insert(parts.begin(), call->arguments[0]);
     const auto* made = call == nullptr ? nullptr : made_by(call->object);
@@ -256,7 +239,7 @@ class JavaText {
   void constructor(const Invoke& e) {
     const auto* made = made_by(e.object);
     if (made != nullptr)
-      put("new ").put(java_type(made->class_name));
+      put("new ").put(names_.type(made->class_name));
     else
       put("super");
     list(e.arguments);
@@ -268,19 +251,19 @@ class JavaText {
   void node(ExprId, const Assume& e, Level) { put("assume ").put(e.condition, Level::any); }
   void node(ExprId, const InstanceOf& e, Level least) {
     bracketed(Level::relation, least, [&] {
-      put(e.object, Level::relation).put(" instanceof ").put(java_type(e.class_name));
+      put(e.object, Level::relation).put(" instanceof ").put(names_.type(e.class_name));
     });
   }
   void node(ExprId, const Cast& e, Level least) {
-    prefix(fmt::format("({}) ", java_type(e.class_name)), e.object, least);
+    prefix(fmt::format("({}) ", names_.type(e.class_name)), e.object, least);
   }
   void node(ExprId, const Convert& e, Level least) {
     // Java converts constants by itself.
     if (e.implicit || as<syntax::Integer>(e.operand) != nullptr) return void(put(e.operand, least));
-    prefix(fmt::format("({}) ", type_word(e.to)), e.operand, least);
+    prefix(fmt::format("({}) ", java_primitive(e.to)), e.operand, least);
   }
   void node(ExprId, const NewArray& e, Level) {
-    const std::string type = java_type(e.type.name);
+    const std::string type = names_.type(e.type.name);
     const std::size_t brackets = type.find('[');
     put("new ").put(type.substr(0, brackets)).put("[").put(e.length, Level::any).put("]");
     put(std::string_view(type).substr(brackets + 2));
@@ -319,7 +302,7 @@ class JavaText {
   }
 
   const Program& program_;
-  std::size_t longest_;
+  SourceNames names_;
   std::string out_{};
   std::size_t depth_ = 0;
 };
@@ -330,8 +313,13 @@ bool is_of_java(const Program& program, ExprId at) {
   return syntax::is_lowered(program) && !program.source.file_at(program[at].where.begin).empty();
 }
 
-std::string java_text(const Program& program, ExprId at, std::size_t longest) {
-  return JavaText(program, longest).of(at);
+JavaExpression java_text(const Program& program, const JavaView* java, ExprId at) {
+  return JavaText(program, java).of(at);
+}
+
+JavaExpression java_text(const Program& program, const JavaView* java, ExprId at,
+                         const std::string& variable) {
+  return JavaText(program, java).of(at, variable);
 }
 
 }  // namespace heapsum::report

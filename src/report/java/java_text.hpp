@@ -5,13 +5,22 @@
 
 #include <string>
 
+#include <heapsum/report/java_view.hpp>
 #include <heapsum/syntax/ast.hpp>
 
 namespace heapsum::report {
 
+struct JavaExpression {
+  std::string text;          // of about 72 bytes at most
+  bool is_internal = false;  // it mentions something that lowering or a compiler generated
+};
+
 /// The expression is not of a Javalite text.
 bool is_of_java(const syntax::Program& program, syntax::ExprId at);
-/// No longer than about `longest` bytes.
-std::string java_text(const syntax::Program& program, syntax::ExprId at, std::size_t longest);
+/// Without a view, names are read from their spelling.
+JavaExpression java_text(const syntax::Program& program, const JavaView* java, syntax::ExprId at);
+/// The same for a variable that the expression `at` writes through.
+JavaExpression java_text(const syntax::Program& program, const JavaView* java, syntax::ExprId at,
+                         const std::string& variable);
 
 }  // namespace heapsum::report

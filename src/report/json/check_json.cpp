@@ -20,6 +20,7 @@ json json_of(const Defect& d) {
   if (!d.exception.empty()) result["exception"] = d.exception;
   if (d.thrown_at) result["thrown_at"] = part(*d.thrown_at);
   if (d.input) result["input"] = part(*d.input);
+  if (!d.heap.roots.empty() || !d.heap.statics.empty()) result["heap"] = part(d.heap);
   if (!d.replayed_on.empty()) result["replayed_on"] = d.replayed_on;
   if (!d.unconfirmed.empty()) result["because"] = d.unconfirmed;
   if (!d.made_by.empty()) result["made_by"] = d.made_by;

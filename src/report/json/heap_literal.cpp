@@ -158,8 +158,9 @@ class Reader {
     if (value.is_string()) return object(place, value);
     if (value.is_number_integer()) return integer(place, value);
     if (value.is_number_float()) return Given(value.get<double>());
-    fail(fmt::format("{}: {} is no value; values are ids of objects, null, true, false and numbers",
-                     place, value.is_structured() ? value.type_name() : to_text(value)));
+    fail(fmt::format(
+        "{}: {} is not a value; values are ids of objects, null, true, false and numbers", place,
+        value.is_structured() ? value.type_name() : to_text(value)));
     return {};
   }
 

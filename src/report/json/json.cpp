@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include <heapsum/report/check.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "json_parts.hpp"
@@ -85,6 +86,10 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   to.key("outcome");
   to.text(word(path.outcome));
   write_if_any("printed", path.printed, to);
+  if (path.thrown_at) {
+    to.key("thrown_at");
+    report::write(*path.thrown_at, to);
+  }
   if (path.outcome == OutcomeKind::returned) {
     to.key("value");
     to.text(path.value);
@@ -96,6 +101,10 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   if (path.witness) {
     to.key("witness");
     report::write(*path.witness, to);
+  }
+  if (path.witness && path.witness->java) {
+    to.key("witness_in_java");
+    to.text(in_one_line(*path.witness));
   }
   to.close('}');
   return number_at;

@@ -81,6 +81,10 @@ void write(const Decision& d, JsonLine& to) {
   }
   to.key("result");
   to.truth(d.result);
+  if (!d.subject.empty()) {
+    to.key("subject");
+    to.text(d.subject);
+  }
   to.key("where");
   write(d.where, to);
   to.close('}');

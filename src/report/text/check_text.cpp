@@ -33,8 +33,11 @@ class CheckText {
       : f_(f), style_(style), ink_(style.color), out_(out) {}
 
   void write() {
-    for (const Defect& d : f_.defects) defect(d, ink_.bad("error"));
-    for (const Defect& d : f_.unconfirmed) defect(d, ink_.warning("warning") + ": unconfirmed");
+    for (const auto* all : {&f_.defects, &f_.unconfirmed})
+      for (const Defect& d : *all) {
+        defect(d);
+        out_ << '\n';
+      }
     if (style_.verbose) write_proved(f_.grounds, out_);
     for (const FoundInvariants& i : f_.invariants) found(i);
     methods();
@@ -44,15 +47,35 @@ class CheckText {
     fmt::print(out_, "{}\n", in_color(f_.verdict));
   }
 
+  void defect(const Defect& d) {
+    const std::string severity =
+        d.unconfirmed.empty() ? ink_.bad("error") : ink_.warning("warning") + ": unconfirmed";
+    const std::string kind = with_exception(d.kind, d.exception);
+    fmt::print(out_, "{}: {}: {}: {}\n", ink_.bold(place(d.where)), severity, kind, d.where.text);
+    if (const auto& at = d.thrown_at)
+      lines("thrown",
+            {fmt::format("at {}{}{}", shown(*at), at->text.empty() ? "" : ": ", at->text)});
+    if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
+    lines("values", d.values);
+    lines("call", {d.call});
+    lines("when", conditions(d));
+    if (d.input && !d.input->java) literal(*d.input);
+    if (!d.made_by.empty())
+      lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
+    if (!d.not_made.empty()) lines("calls", {d.not_made});
+    replay(d);
+    if (!d.refused.empty())
+      lines("sandbox", {fmt::format("refused {}", fmt::join(d.refused, ", "))});
+    if (style_.trace) trace(d.decisions);
+  }
+
  private:
   std::string in_color(Verdict v) const {
     const std::string text = word(v);
     if (v == Verdict::safe || v == Verdict::within_bounds) return ink_.good(text);
     return v == Verdict::violation ? ink_.bad(text) : ink_.warning(text);
   }
-  std::string place(const PlaceInSource& where) const {
-    return where.file.empty() ? fmt::format("{}:{}", f_.file, shown(where)) : shown(where);
-  }
+  std::string place(const PlaceInSource& where) const { return shown(f_, where); }
 
   void lines(const char* label, const std::vector<std::string>& texts) {
     constexpr std::size_t kMargin = 10;
@@ -66,24 +89,16 @@ class CheckText {
       }
   }
 
-  void defect(const Defect& d, const std::string& severity) {
-    const std::string kind = with_exception(d.kind, d.exception);
-    fmt::print(out_, "{}: {}: {}: {}\n", ink_.bold(place(d.where)), severity, kind, d.where.text);
-    if (d.thrown_at)
-      lines("thrown", {fmt::format("at {}: {}", place(*d.thrown_at), d.thrown_at->text)});
-    if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
-    lines("values", d.values);
-    lines("call", {d.call});
-    lines("when", conditions(d));
-    if (d.input) literal(*d.input);
-    if (!d.made_by.empty()) lines("reached", {fmt::format("by {}", fmt::join(d.made_by, "; "))});
-    if (!d.not_made.empty()) lines("reached", {d.not_made});
-    const bool in_part = d.replayed_on.find("; no ") != std::string::npos;
-    if (in_part || (style_.verbose && !d.replayed_on.empty()))
-      lines("replay", {"met by " + d.replayed_on});
-    if (!d.refused.empty()) lines("cage", {fmt::format("refused {}", fmt::join(d.refused, ", "))});
-    if (style_.trace) trace(d.decisions);
-    out_ << '\n';
+  /// Says where the counterexample was run, unless that is the usual for Javalite.
+  void replay(const Defect& d) {
+    if (!d.unconfirmed.empty() || d.replayed_on.empty()) return;
+    if (d.is_on_jvm)
+      lines("replay", {"this counterexample was reproduced on a JVM"});
+    else if (!d.why_no_jvm.empty())
+      lines("replay",
+            {"this counterexample was reproduced on the concrete machine only; " + d.why_no_jvm});
+    else if (style_.verbose)
+      lines("replay", {"this counterexample was reproduced on the concrete machine"});
   }
 
   /// Those that a glance takes in, unless all are wished for: the input below is one that has them all.
@@ -117,14 +132,8 @@ class CheckText {
 
   void trace(const std::vector<Decision>& decisions) {
     std::vector<std::string> steps;
-    for (const Decision& d : decisions) {
-      const std::string result = !d.method.empty() ? d.method
-                                 : !d.of.empty()   ? d.of
-                                 : d.result        ? "yes"
-                                                   : "no";
-      steps.push_back(
-          fmt::format("{}  {}: {}  {}", shown(d.where), word(d.kind), result, d.where.text));
-    }
+    for (const Decision& d : decisions)
+      steps.push_back(fmt::format("{}: {}", shown(d.where), sentence(d)));
     if (!steps.empty()) lines("trace", steps);
   }
 
@@ -146,7 +155,7 @@ class CheckText {
   }
 
   std::string looked_at(const MethodCheck& m) const {
-    if (m.options.mode.empty()) return "not looked at";
+    if (m.options.mode.empty()) return "not checked";
     return fmt::format("{}; {}", bounds(m), counted_paths(m));
   }
 
@@ -156,7 +165,8 @@ class CheckText {
   }
 
   void found(const FoundInvariants& of) {
-    fmt::print(out_, "{} keeps{}\n", of.of, of.verdict == Verdict::safe ? "" : ", within bounds");
+    fmt::print(out_, "Class invariants of {}{}:\n", of.of,
+               of.verdict == Verdict::safe ? "" : ", within bounds");
     for (const std::string& condition : of.conditions)
       fmt::print(out_, "  invariant {}\n", condition);
     if (style_.verbose) lines("because", of.reasons);
@@ -178,23 +188,31 @@ class CheckText {
           margin = "    ";
         }
       }
-      if (m.induction) induction(*m.induction);
+      if (m.induction) induction(*m.induction, m.verdict);
     }
   }
 
-  /// What it shows is good to know; that it shows nothing, only where somebody wants to know everything.
-  void induction(const Induction& i) {
+  /// "for any number of iterations, by induction on 1 loop"
+  static std::string extent_of_proof(const Induction& i) {
+    const std::string loops = counted(i.loops.size(), "loop");
+    const std::string recursions = counted(i.recursions.size(), "recursion");
+    if (i.loops.empty() && i.recursions.empty()) return "for inputs of any size";
+    if (i.recursions.empty()) return "for any number of iterations, by induction on " + loops;
+    if (i.loops.empty()) return "for any depth of calls, by induction on " + recursions;
+    return fmt::format("without bounds, by induction on {} and {}", loops, recursions);
+  }
+
+  /// An induction that proves nothing is mentioned only in a verbose report.
+  void induction(const Induction& i, Verdict verdict) {
     using Shows = Induction::Shows;
-    std::vector<std::string> on;
-    if (!i.loops.empty()) on.push_back(counted(i.loops.size(), "loop"));
-    if (!i.recursions.empty()) on.push_back(counted(i.recursions.size(), "recursion"));
-    const std::string proof = on.empty() ? "a proof without bounds"
-                                         : fmt::format("induction on {}", fmt::join(on, " and "));
-    if (i.shows == Shows::all) fmt::print(out_, "  + {} shows what the bounds leave out\n", proof);
-    if (i.shows == Shows::part)
-      fmt::print(out_, "  + {} shows some of the properties that the bounds leave open\n", proof);
+    const char* subject = i.shows == Shows::part          ? "some properties are "
+                          : verdict == Verdict::violation ? "the other properties are "
+                                                          : "";
+    if (i.shows != Shows::nothing)
+      fmt::print(out_, "  + {}proved {}\n", subject, extent_of_proof(i));
     if (!style_.verbose) return;
-    if (i.shows == Shows::nothing) fmt::print(out_, "  + induction shows nothing: {}\n", i.why_not);
+    if (i.shows == Shows::nothing)
+      fmt::print(out_, "  + induction proves nothing: {}\n", i.why_not);
     for (const Induction::Loop& loop : i.loops) loop_proof(loop);
     for (const Induction::Recursion& r : i.recursions) {
       fmt::print(out_, "    {} calls itself; {}\n", r.method,
@@ -204,12 +222,12 @@ class CheckText {
   }
   void loop_proof(const Induction::Loop& loop) {
     fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.text);
-    invariants(loop.rounds == 0 ? "" : counted(loop.rounds, "round") + " assumed; ",
+    invariants(loop.rounds == 0 ? "" : counted(loop.rounds, "iteration") + " assumed; ",
                loop.invariants);
   }
   void invariants(std::string text, const std::vector<std::string>& all) {
-    text += all.empty() ? "nothing is known of what it changes"
-                        : fmt::format("invariants {}", fmt::join(all, ", "));
+    text +=
+        all.empty() ? "no invariant was found" : fmt::format("invariants {}", fmt::join(all, ", "));
     for (const std::string& part : wrapped(text, kLineWidth - 6)) out_ << "      " << part << '\n';
   }
   std::string padded_verdict(Verdict v) const {
@@ -258,6 +276,11 @@ class CheckText {
 };
 
 }  // namespace
+
+void write_text(const CheckFindings& findings, const Defect& defect, std::ostream& out) {
+  const CheckStyle plain;
+  CheckText(findings, plain, out).defect(defect);
+}
 
 void write_text(const CheckFindings& findings, const CheckStyle& style, std::ostream& out) {
   CheckText(findings, style, out).write();

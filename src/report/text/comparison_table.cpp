@@ -181,7 +181,7 @@ void write_questions(const Comparison& all, std::ostream& out) {
   for (const std::string& name : answerers(c))
     table.add_count_if_any("", name,
                            [&](const Figures& f) { return count_of(f.stats.queries, name); });
-  out << "\nquestions to the solver, by who answered\n\n";
+  out << "\nsolver queries, by stage\n\n";
   table.write(out);
 }
 

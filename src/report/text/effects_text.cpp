@@ -37,7 +37,7 @@ class EffectsText {
       is_all = false;
     }
     for (const EffectObject& o : p.objects)
-      if (o.fate == Fate::made) line("  makes", made(o)), is_all = false;
+      if (o.fate == Fate::made) line("  creates", made(o)), is_all = false;
     for (const EffectObject& o : p.objects)
       if (o.fate == Fate::lost) line("  loses", o.name), is_all = false;
     if (is_all) line("  changes", "nothing");
@@ -54,7 +54,8 @@ class EffectsText {
   }
 
   static std::string ending(const PathFinding& path) {
-    if (path.outcome == OutcomeKind::returned) return "returned " + path.value;
+    if (path.outcome == OutcomeKind::returned)
+      return path.value.empty() ? "returned" : "returned " + path.value;
     if (path.outcome == OutcomeKind::cut) return fmt::format("cut by {}, so far", path.bound);
     const std::string what = with_exception(path.outcome, path.exception);
     return path.where ? fmt::format("{} at {}", what, place_text(*path.where)) : what;

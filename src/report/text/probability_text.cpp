@@ -47,7 +47,7 @@ class ProbabilityText {
     estimate();
     for (const std::string& remark : found_.remarks) out_ << "note: " << remark << "\n";
     if (found_.reasons.empty()) return;
-    out_ << "not all is known:\n";
+    out_ << "the result is incomplete:\n";
     for (const std::string& reason : found_.reasons) out_ << "  - " << reason << "\n";
   }
 

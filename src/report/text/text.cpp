@@ -17,6 +17,7 @@ namespace {
 
 /// Empty where it ends in s.
 std::string_view plural_of(OutcomeKind outcome) {
+  if (outcome == OutcomeKind::division_by_zero) return "divisions by zero";
   return outcome == OutcomeKind::index_out_of_bounds ? "indices out of bounds" : std::string_view{};
 }
 
@@ -107,7 +108,7 @@ void write_stats(const Stats& stats, const Ink& ink, std::ostream& out) {
   FigureTable table(out);
   table.row("states", grouped(stats.states));
   table.row("steps", grouped(stats.steps));
-  if (!stats.joins.empty()) table.title("states that met");
+  if (!stats.joins.empty()) table.title("merged states");
   table.rows(stats.joins);
   if (!stats.search.empty()) table.title("inputs that satisfy the invariant");
   table.rows(stats.search);
@@ -119,13 +120,13 @@ void write_stats(const Stats& stats, const Ink& ink, std::ostream& out) {
             fmt::format("{:.1f}", static_cast<double>(stats.peak_memory_bytes) / 1e6));
   std::map<std::string, std::uint64_t> by_answerer = stats.queries;
   const auto total = by_answerer.extract("total");
-  table.row("questions to the solver, by answerer", total.empty() ? "0" : grouped(total.mapped()));
+  table.row("solver queries, by stage", total.empty() ? "0" : grouped(total.mapped()));
   table.rows(by_answerer);
   if (stats.queries.contains("parts") && stats.queries.at("parts") > 0) {
-    table.title("parts of numbers, by answerer");
+    table.title("numeric constraint sets, by stage");
     table.rows(stats.parts);
   }
-  if (!stats.slowest.empty()) table.title("slowest questions: seconds, by whom, conjuncts, at");
+  if (!stats.slowest.empty()) table.title("slowest queries: seconds, stage, conjuncts, location");
   for (const SlowQuestion& q : stats.slowest)
     out << fmt::format("    {:7.3f}  {:9} {:5}  {}\n", q.seconds, q.answerer, q.conjuncts, q.where);
   table.title("rules, by how often they fired");

@@ -20,6 +20,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/check.hpp>
+
 namespace heapsum::report {
 
 namespace {
@@ -163,7 +165,8 @@ std::string result_text(const PathFinding& path) {
 
 std::string outcome_text(const PathFinding& path, const Ink& ink) {
   const std::string place = path.where ? " at " + place_text(*path.where) : "";
-  if (path.outcome == OutcomeKind::returned) return ink.good("returned") + " " + result_text(path);
+  if (path.outcome == OutcomeKind::returned)
+    return ink.good("returned") + (path.value.empty() ? "" : " " + result_text(path));
   if (path.outcome == OutcomeKind::cut)
     return ink.warning("cut") + fmt::format(" by {}{}", path.bound, place);
   if (path.outcome == OutcomeKind::excluded) return ink.faint("excluded by an assumption") + place;
@@ -172,6 +175,9 @@ std::string outcome_text(const PathFinding& path, const Ink& ink) {
 
 void write_witness(const HeapLiteral& witness, const Ink& ink, std::ostream& out) {
   Block block("witness", ink, out);
+  if (witness.java)
+    for (const std::string& line : wrapped(in_one_line(witness), kLineWidth - kIndent))
+      block.line(line);
   const std::string text = to_json(witness);
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
@@ -254,7 +260,7 @@ bool leaves_guards_out(const FieldPicture& field, const TextStyle& style) {
 }
 
 std::string place_text(const PlaceInSource& where) {
-  return fmt::format("{}  {}", shown(where), where.text);
+  return where.text.empty() ? shown(where) : fmt::format("{}  {}", shown(where), where.text);
 }
 
 bool shows_heap(const PathFinding& path, const TextStyle& style) {
@@ -269,7 +275,8 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   const std::string title = ink.bold(kTitle);
   out << '\n' << title << "  " << outcome_text(path, ink) << '\n';
   if (!path.certain)
-    out << ink.warning("  rests on a question that the solver could not answer") << '\n';
+    out << ink.warning("  depends on a query that the solver could not decide") << '\n';
+  if (path.thrown_at) Block("thrown", ink, out).line("at " + place_text(*path.thrown_at));
   Block when("when", ink, out);
   write_conditions(path, when);
   if (shows_heap(path, style)) {

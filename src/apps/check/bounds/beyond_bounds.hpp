@@ -24,7 +24,8 @@ struct BeyondBounds {
   }
 };
 
-using Failing = std::map<Site, report::PlaceInSource>;
+/// A site in a library has one entry for each of the user's calls that fail there.
+using Failing = std::multimap<Site, report::PlaceInSource>;
 
 /// Where the program has a loop or a recursion, a part of the time is for induction.
 void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget);

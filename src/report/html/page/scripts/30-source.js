@@ -69,61 +69,81 @@ function lineFacts(run) {
 }
 
 const sideWords = {
-  "branch": ["true", "false"], "equality": ["equal", "different"], "null check": ["null", "not null"],
-  "class test": ["yes", "no"], "zero check": ["zero", "not zero"], "bounds": ["within", "outside"],
+  "branch": ["is true", "is false"], "equality": ["is true", "is false"], "null check": ["is null", "is not null"],
+  "class test": ["holds", "does not hold"], "zero check": ["is zero", "is not zero"], "bounds": ["is within bounds", "is out of bounds"],
 };
 
 /** Of what should not happen, the side on which it does. */
 const wrongSides = { "null check": 0, "zero check": 0, "bounds": 1 };
 
-/** One decision: how many paths took which side; each side shows them. Checks that nothing fails say nothing. */
-function sideMarks(run, number, [yes, no]) {
-  const place = run.places[number];
-  const words = sideWords[place.kind];
-  const wrong = wrongSides[place.kind];
-  if (!words || (wrong !== undefined && [yes, no][wrong] === 0)) return [];
-  const one = (word, count, result) => count === 0
-    ? make("span", { class: "mark never", title: `${place.kind} ${place.where.text}: on no path ${word}` }, `never ${word}`)
-    : make("button", { type: "button", class: "mark side", title: `${place.kind} ${place.where.text}: ${word} on ${plural(count, "path")}; show them`,
-        onclick: () => onlyPaths({ step: 2 * number + result }) }, `${word} ${grouped(count)}`);
-  return [one(words[0], yes, 1), one(words[1], no, 0)].filter((_, side) => wrong === undefined || side === wrong);
+const mostChips = 3;
+/** Which chips a line keeps, the most important first. */
+const ranks = { failure: 0, end: 1, decision: 2, open: 3, check: 4, other: 5 };
+
+/** A chip names an expression, and says something of it. */
+function chip(rank, subject, colour, ...says) {
+  const element = make("span", { class: `mark ${colour}` }, make("code", { class: "subject", title: subject }, shortened(subject, 26)), says);
+  return { rank, subject, element };
 }
 
-function endMark(run, number, count) {
+const chipButton = (text, title, onclick) => make("button", { type: "button", title, onclick }, text);
+
+/** One decision: how many paths took which side; each side shows them. A check that never fails has no chip. */
+function decisionChip(run, number, [yes, no]) {
+  const { kind, subject } = run.places[number];
+  const words = sideWords[kind], wrong = wrongSides[kind];
+  if (!words || (wrong !== undefined && [yes, no][wrong] === 0)) return null;
+  const side = (count, at) => {
+    const word = words[at].replace(/^is /, "");
+    return count === 0 ? make("span", { class: "never" }, `never ${word}`)
+      : chipButton(`${word} ${grouped(count)}`, `${subject} ${words[at]} on ${plural(count, "path")}; show them`, () => onlyPaths({ step: 2 * number + 1 - at }));
+  };
+  const sides = [yes, no].map(side).filter((_, at) => wrong === undefined || at === wrong);
+  return chip(wrong === undefined ? ranks.decision : ranks.check, subject, "side", sides);
+}
+
+function endChip(run, number, count) {
   const { kind, where } = run.places[number];
   const [sign, colour] = signOf(kind);
-  return make("button", { type: "button", class: `mark ${colour}`, title: `${kind} ${where.text} ends ${plural(count, "path")}; show them`,
-    onclick: () => onlyPaths({ end: number }) }, `${sign} ${kind} ${grouped(count)}`);
+  return chip(colour === "bad" ? ranks.failure : ranks.end, where.text, colour,
+    chipButton(`${sign} ${kind} ${grouped(count)}`, `${plural(count, "path")} end here; show them`, () => onlyPaths({ end: number })));
 }
 
-/** Properties of one line of the same kind and standing. */
-function propertyMark([{ kind, standing, where }, ...others]) {
+function propertyChip({ kind, standing, where }) {
   const [sign, colour] = signOf(standing);
-  const words = { pass: `no ${kind}`, fail: `fails: ${kind}`, open: `open: ${kind}`, "not reached": `not reached: ${kind}` }[standing];
-  const texts = [where, ...others.map((one) => one.where)].map((one) => one.text).join("; ");
-  return make("button", { type: "button", class: `mark ${colour}`, title: `${standing}: ${kind} ${texts}; show the verdicts`,
-    onclick: () => showTab("verdicts") }, `${sign} ${words}${others.length ? ` ×${others.length + 1}` : ""}`);
+  const words = standing === "fail" ? kind : `open: ${kind}`;
+  return chip(standing === "fail" ? ranks.failure : ranks.open, where.text, colour,
+    chipButton(`${sign} ${words}`, "Show the verdicts", () => showTab("verdicts")));
 }
 
-/** The marks of each line's properties. */
-function propertyMarks() {
+/** By line, the properties that fail or are open. */
+function propertiesByLine() {
   const lines = new Map();
   for (const property of found.check?.properties ?? []) {
-    if (!isHome(property.where)) continue;
-    const kinds = lines.get(property.where.line) ?? new Map();
-    const key = `${property.kind} ${property.standing}`;
-    lines.set(property.where.line, kinds.set(key, [...(kinds.get(key) ?? []), property]));
+    if (!isHome(property.where) || !["fail", "open"].includes(property.standing)) continue;
+    if (!lines.has(property.where.line)) lines.set(property.where.line, []);
+    lines.get(property.where.line).push(property);
   }
-  return new Map([...lines].map(([line, kinds]) => [line, [...kinds.values()].map(propertyMark)]));
+  return lines;
+}
+
+/** A failing property has no chip beside the one of the paths that end in it, nor a test beside the one of its branch. */
+function chipsOf(run, line, properties) {
+  const ends = [...(line?.ends ?? [])].filter(([number]) => run.places[number].kind !== "returned");
+  const isEnd = ({ kind, where }) => ends.some(([number]) => run.places[number].kind === kind && run.places[number].where.text === where.text);
+  const decided = [...(line?.decisions ?? [])].map(([number, counts]) => decisionChip(run, number, counts))
+    .filter((one) => one && !(one.rank === ranks.check && ends.length));
+  const bySubject = new Map(decided.map((one) => [`${one.rank} ${one.subject}`, one]));
+  return [...ends.map(([number, count]) => endChip(run, number, count)), ...bySubject.values(), ...properties.filter((one) => !isEnd(one)).map(propertyChip)];
 }
 
 /** Numbers and marks of all lines, for the method that is looked at. */
 function markLines() {
   const run = view.run;
   const facts = run ? lineFacts(run) : [];
-  const properties = propertyMarks();
+  const properties = propertiesByLine();
   const likely = likelyLines();
-  sourceRows.forEach(({ row, reach, marks }, at) => {
+  sourceRows.forEach(({ row, marks }, at) => {
     const line = facts[at];
     const button = make(line?.reach ? "button" : "span", { class: "reach", type: line?.reach ? "button" : null });
     if (line?.reach) {
@@ -133,10 +153,10 @@ function markLines() {
     }
     row.querySelector(".reach").replaceWith(button);
     row.classList.toggle("untouched", run !== null && run.size > 0 && !line?.reach);
-    const decided = [...(line?.decisions ?? [])].map(([number, counts]) => sideMarks(run, number, counts));
-    const ends = [...(line?.ends ?? [])].filter(([number]) => run.places[number].kind !== "returned");
-    marks.replaceChildren(...decided.flat(), ...ends.map(([number, count]) => endMark(run, number, count)),
-      ...(properties.get(at + 1) ?? []), ...(likely.get(at + 1) ?? []));
+    const chips = [...chipsOf(run, line, properties.get(at + 1) ?? []), ...(likely.get(at + 1) ?? [])].sort((a, b) => a.rank - b.rank);
+    const more = chips.slice(mostChips).map(({ subject, element }) => `${subject}: ${[...element.children].slice(1).map((part) => part.textContent).join(", ")}`);
+    marks.replaceChildren(...chips.slice(0, mostChips).map((one) => one.element),
+      ...(more.length ? [make("span", { class: "more", title: more.join("\n") }, `+${more.length}`)] : []));
   });
 }
 

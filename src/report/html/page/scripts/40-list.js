@@ -49,7 +49,7 @@ function showChips() {
     onclick: () => { Object.assign(filter, what); refilter(); markChosenLine(); } }, text, " ✕");
   const side = (step) => {
     const place = run.places[step >> 1];
-    return `${placeText(place.where)} ${place.kind}: ${sideWords[place.kind][1 - (step & 1)]}`;
+    return `${placeText(place.where)}: ${place.subject} ${sideWords[place.kind][1 - (step & 1)]}`;
   };
   list.chips.replaceChildren(
     make("span", {}, shown.length === run.size ? plural(run.size, "path") : `${grouped(shown.length)} of ${plural(run.size, "path")}`,
@@ -80,7 +80,7 @@ function onlyPaths(what) {
 function endText(run, path) {
   const where = run.places[run.place[path]]?.where;
   const label = run.label[path];
-  if (run.outcome[path] === "returned") return label || "nothing";
+  if (run.outcome[path] === "returned") return label;
   return [label, where ? `${placeText(where)}  ${where.text}` : ""].filter(Boolean).join(" · ");
 }
 
@@ -105,7 +105,7 @@ function drawRows(all = false) {
   list.spacer.style.height = `${shown.length * rowHeight}px`;
   const rows = [];
   for (let at = first; at < last; ++at) rows.push(rowElement(run, at));
-  list.spacer.replaceChildren(...(rows.length ? rows : [make("p", { class: "empty" }, run.size ? "No path is like that." : "There is no path.")]));
+  list.spacer.replaceChildren(...(rows.length ? rows : [make("p", { class: "empty" }, run.size ? "No path matches the filter." : "There is no path.")]));
   list.rows.setAttribute("aria-activedescendant", shown.length ? `row-${chosen}` : "");
 }
 

@@ -16,7 +16,7 @@ function boxesOf(heap, marks) {
   const linesOf = (fields) => fields.flatMap((field) => field.cases.map((one, at) => lineOf(field, one, at)));
   const boxes = heap.objects.map((object) => ({ title: object.name, of: object.class, made: !object.input, gone: object.gone, lines: linesOf(object.fields) }));
   const call = { title: "call", of: "", isCall: true, lines: linesOf(heap.roots) };
-  const known = (heap.statics ?? []).filter((field) => field.cases.some((one) => !["null", "0", "false"].includes(one.value)));
+  const known = (heap.statics ?? []).filter((field) => field.cases.some((one) => !["null", "0", "false", "?"].includes(one.value)));
   const all = [call, ...(known.length ? [{ title: "static fields", of: "", isCall: true, lines: linesOf(known) }] : []), ...boxes];
   const before = all.length - boxes.length;
   for (const box of all) for (const line of box.lines) if (line.target !== undefined) line.to = all[line.target + before];
@@ -192,14 +192,4 @@ function compared(start, end, isChanged) {
     return was !== undefined && isChanged(object, field, was) ? { ...field, before: was } : field;
   }) }));
   return [{ ...start, objects: start.objects.map((object) => ({ ...object, gone: !still.has(object.name) })) }, { ...end, objects }];
-}
-
-/** A heap literal, as --witness prints it, as a heap. */
-function heapOfLiteral(literal) {
-  const ids = Object.keys(literal.objects);
-  const one = (name, value) => ({ name, type: "", cases: [typeof value === "string" && literal.objects[value]
-    ? { guard: "true", value, object: ids.indexOf(value) } : { guard: "true", value: String(value) }] });
-  const fields = (all) => Object.entries(all ?? {}).map(([name, value]) => one(name, value));
-  return { roots: [...(literal.this ? [one("this", literal.this)] : []), ...fields(literal.arguments)], statics: fields(literal.statics),
-    objects: ids.map((id) => ({ name: id, class: literal.objects[id].class, input: true, exists: "true", fields: fields(literal.objects[id].fields) })) };
 }

@@ -1,25 +1,27 @@
-// One path: its condition, its steps through the source, its heaps.
+// One path: its condition, its heaps, its steps through the source.
 
 const pathView = { element: null, steps: [], heaps: null, at: 0 };
 
-const resultWords = (step) => {
-  const words = sideWords[step.kind];
-  if (words) return words[step.result ? 0 : 1];
-  if (step.kind === "dispatch") return `runs ${step.method}`;
-  if (step.kind === "join") return `${step.flows} flows`;
-  if (step.kind === "handler") return step.result ? `catches ${step.class}` : `is no ${step.class}`;
-  return step.class ? step.class : step.result ? "yes" : "no";
-};
+/** A step as a sentence: `this.head` is not null. */
+function stepWords(step) {
+  const subject = make("code", {}, step.subject ?? step.where.text), words = sideWords[step.kind];
+  if (words) return [subject, " ", make("b", {}, words[step.result ? 0 : 1])];
+  if (step.kind === "dispatch") return [subject, " runs ", make("code", {}, step.method)];
+  if (step.kind === "join") return [`${step.flows} flows are merged`];
+  if (step.kind === "handler") return [`the exception is ${step.result ? "" : "not "}caught as `, make("code", {}, step.class)];
+  return [make("code", {}, step.class), " is not caught"];
+}
 
 function stepList(path) {
   pathView.steps = path.decisions.map((step) => step.where);
-  const entry = (where, kind, text, result, at) => make("li", {}, make("button", { type: "button", onclick: () => goToStep(at) },
-    make("span", { class: "nr" }, String(at + 1)), make("span", { class: "at", title: placeText(where) }, isHome(where) && where.file ? `line ${where.line}` : placeText(where)), make("span", { class: "kind soft" }, kind),
-    make("code", {}, text), make("span", { class: "result" }, result)));
-  const rows = path.decisions.map((step, at) => entry(step.where, step.kind, step.where.text, resultWords(step), at));
+  const entry = (where, words, at) => make("li", {}, make("button", { type: "button", onclick: () => goToStep(at) },
+    make("span", { class: "nr" }, String(at + 1)), make("span", { class: "at", title: placeText(where) }, isHome(where) && where.file ? `line ${where.line}` : placeText(where)),
+    make("span", { class: "words" }, words)));
+  const rows = path.decisions.map((step, at) => entry(step.where, stepWords(step), at));
   if (path.where) {
     pathView.steps.push(path.where);
-    rows.push(entry(path.where, "end", path.where.text, path.outcome, rows.length));
+    const thrown = path.thrown_at ? `, thrown at ${placeText(path.thrown_at)}` : "";
+    rows.push(entry(path.where, [make("code", {}, path.where.text), " ends the path: ", make("b", {}, path.outcome), thrown], rows.length));
   }
   pathView.list = make("ol", { class: "steps", "aria-label": "Steps" }, rows);
   return pathView.list;
@@ -78,7 +80,7 @@ function heapSection({ path, start, changed: places }) {
     pathView.walkHeaps = (by) => { if (pathView.one) walk.move(by); else choose(true); };
     tools.push(together, single, walk.element);
     if (!cases.isWhole) tools.push(make("span", { class: "soft" }, `the first ${cases.all.length}; there are more`));
-    if (cases.hasNumbers) tools.push(make("span", { class: "soft" }, "guards on numbers are taken as they stand; whether they fit together was not looked at"));
+    if (cases.hasNumbers) tools.push(make("span", { class: "soft" }, "guards on numbers are not checked against each other"));
   }
   drawPathHeaps();
   return make("section", {}, make("h3", {}, "Heap"), make("div", { class: "bar-line" }, tools), box);
@@ -94,6 +96,10 @@ function inputSection(path) {
   if (!path.witness) return null;
   const text = literalText(path.witness);
   const subject = view.run.document.subject;
+  if (path.witness_in_java !== undefined)
+    return make("section", {}, make("h3", {}, "An input that takes it"), path.witness_in_java ? codeBox(path.witness_in_java, "the input") : null,
+      make("p", { class: "soft" }, "Whatever is not named is null, false or 0. ",
+        make("button", { type: "button", onclick: () => savedFile("input.json", "application/json", [text]) }, "Save for --heap")));
   return make("section", {}, make("h3", {}, "An input that takes it"), codeBox(text, "the input"),
     make("p", { class: "soft" }, "Saved as input.json, it is replayed by "), codeBox(`heapsum run ${subject.file} --entry ${subject.entry} --mode concrete --heap input.json`, "the command"));
 }
@@ -113,13 +119,13 @@ function stepSection(path) {
   const walk = (by) => make("button", { type: "button", "aria-label": by < 0 ? "Previous step" : "Next step", onclick: () => goToStep(view.step + by) }, by < 0 ? "‹" : "›");
   const back = walk(-1), on = walk(1);
   pathView.walk = [[back, () => 0], [on, () => count - 1]];
-  return make("section", {}, make("div", { class: "bar-line" }, make("h3", {}, "Steps"), count ? [back, on] : null, make("span", { class: "soft" }, count ? "each shows its line" : "it decides nothing")), count ? rows : null);
+  return make("section", {}, make("div", { class: "bar-line" }, make("h3", {}, "Steps"), count ? [back, on] : null, make("span", { class: "soft" }, count ? "A click on a step shows its line." : "The path has no decisions.")), count ? rows : null);
 }
 
 function pathNotes(path) {
   const notes = [];
-  if (!path.certain) notes.push("It rests on a question that the solver could not answer: it may not be there.");
-  if (path.heaps_left_out) notes.push("The bounds left larger inputs out of it.");
+  if (!path.certain) notes.push("This path depends on a query that the solver could not decide, so it may be infeasible.");
+  if (path.heaps_left_out) notes.push("The bounds left larger inputs out of this path.");
   return notes.map((text) => make("p", { class: "note" }, text));
 }
 
@@ -134,10 +140,10 @@ async function openPath(path) {
   const conjuncts = known ? known.path.condition : run.condition[path].split(" and ").filter(Boolean);
   pathView.steps = [];
   pathView.heaps = pathView.walkHeaps = null;
-  const parts = known ? [pathNotes(known.path), stepSection(known.path), heapSection(known), inputSection(known.path)]
+  const parts = known ? [heapSection(known), pathNotes(known.path), stepSection(known.path), inputSection(known.path)]
     : [make("p", { class: "note" }, "The page has no room for the steps and heaps of this path. ", make("code", {}, `heapsum run … --path ${run.number[path]}`), " shows it.")];
   pathView.element.replaceChildren(pathTools(chosen), title, make("section", {}, make("h3", {}, "Condition"), conjuncts.length
-    ? make("ul", { class: "conjuncts" }, conjuncts.map((text) => make("li", {}, text))) : make("p", {}, "Every input goes this way.")), ...parts.flat().filter(Boolean));
+    ? make("ul", { class: "conjuncts", tabindex: "0", "aria-label": "Condition" }, conjuncts.map((text) => make("li", {}, text))) : make("p", {}, "Every input takes this path.")), ...parts.flat().filter(Boolean));
   byId("list").hidden = true;
   pathView.element.hidden = false;
   pathView.element.scrollTop = 0;

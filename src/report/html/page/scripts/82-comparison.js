@@ -61,7 +61,7 @@ function comparisonPanel() {
   return [
     make("section", {}, make("h3", {}, "Paths and seconds against k"), make("div", { class: "curves" },
       curve(rows, "Paths", (figures) => figures.paths.complete), curve(rows, "Seconds", (figures) => figures.seconds))),
-    make("section", {}, make("h3", {}, "Table"), comparisonTable(found.comparison)),
+    make("section", { class: "comparison" }, make("h3", {}, "Table"), comparisonTable(found.comparison)),
     reasons.length ? make("section", {}, make("h3", {}, "Not every input is covered"), reasonList(reasons)) : null,
   ].filter(Boolean);
 }

@@ -11,8 +11,9 @@ function likelyLines() {
   const marks = new Map();
   for (const place of found.probability?.places ?? []) {
     if (!isHome(place.where)) continue;
-    const side = place.kind === "line" ? "" : `${place.side ? "true" : "false"} `;
-    const mark = make("span", { class: "mark side", title: `${place.where.text}: reached by ${place.reach} of the inputs, ${place.hits} visits expected` }, `${side}${percent(place.reach)}`);
+    const side = place.kind === "line" ? "reached " : `${place.side ? "true" : "false"} `;
+    const mark = chip(ranks.other, place.kind === "line" ? "line" : place.where.text, "side",
+      make("span", { title: `reached by ${place.reach} of the inputs, ${place.hits} visits expected` }, `${side}${percent(place.reach)}`));
     marks.set(place.where.line, [...(marks.get(place.where.line) ?? []), mark]);
   }
   return marks;
@@ -42,10 +43,10 @@ function probabilityPanel() {
   return [
     make("section", {}, make("h3", {}, `Of ${all.inputs} inputs`), reliabilityBar(all.reliability)),
     ...all.reasons.map((text) => make("p", { class: "note" }, text)),
-    make("section", {}, make("h3", {}, "Outcomes"), table([{ text: "Outcome" }, { text: "Value or place" }, { text: "Inputs", figure: true }, { text: "Probability", figure: true }, { text: "Paths", figure: true }],
+    make("section", {}, make("h3", {}, "Outcomes"), table([{ text: "Outcome" }, { text: "Value or location" }, { text: "Inputs", figure: true }, { text: "Probability", figure: true }, { text: "Paths", figure: true }],
       all.outcomes.map((one) => [badge(one.outcome), one.value ?? (one.where ? make("code", {}, `${placeText(one.where)} ${one.where.text}`) : ""), one.inputs, make("span", { title: one.probability }, percent(one.probability)), grouped(one.paths)]), "Outcomes")),
     make("section", {}, make("div", { class: "bar-line" }, make("h3", {}, "Paths"), make("label", {}, "Order ", sort)), paths),
-    places.length ? make("section", {}, make("h3", {}, "Places"), table([{ text: "Kind" }, { text: "Place" }, { text: "Text" }, { text: "Side" }, { text: "Reached by", figure: true }, { text: "Visits expected", figure: true }], places, "Places")) : null,
+    places.length ? make("section", {}, make("h3", {}, "Locations"), table([{ text: "Kind" }, { text: "Location" }, { text: "Text" }, { text: "Side" }, { text: "Reached by", figure: true }, { text: "Visits expected", figure: true }], places, "Places")) : null,
     all.remarks.length ? make("section", {}, make("h3", {}, "Remarks"), reasonList(all.remarks)) : null,
   ].filter(Boolean);
 }

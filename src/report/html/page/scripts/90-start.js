@@ -15,7 +15,7 @@ function runPanel() {
     make("section", {}, make("h3", {}, reasons.length ? "Not every input is covered" : "Every input is covered"), reasonList(reasons) ?? make("p", {}, "No bound and no limit left anything out.")),
     complete ? null : make("p", { class: "note" }, "The exploration was stopped before its end."),
     make("section", {}, make("h3", {}, "Figures"), table([{ text: "Figure" }, { text: "Value", figure: true }],
-      Object.entries({ ...stats.paths.by_outcome, cut: stats.paths.cut, excluded: stats.paths.excluded, states: stats.states, steps: stats.steps, "questions to the solver": stats.queries.total,
+      Object.entries({ ...stats.paths.by_outcome, cut: stats.paths.cut, excluded: stats.paths.excluded, states: stats.states, steps: stats.steps, "solver queries": stats.queries.total,
         seconds: seconds(stats.seconds), "seconds in solvers": seconds(stats.solver_seconds), "peak memory, MB": (stats.peak_memory_bytes / 1e6).toFixed(1) }).map(([key, value]) => row(key, typeof value === "number" ? grouped(value) : value)), "Figures")),
     make("section", {}, make("h3", {}, "Options"), table([{ text: "Option" }, { text: "Value" }], Object.entries(options).map(([key, value]) => row(key, value)), "Options")),
     make("section", {}, make("h3", {}, "Data"), make("p", {}, "All paths as ", make("code", {}, "--format json"), " writes them: "),
@@ -77,6 +77,15 @@ function pageKey(event) {
   event.preventDefault();
 }
 
+/** Runs and verdicts are in the same order. Names would not tell overloaded methods apart. */
+const verdictOf = (run) => found.check?.methods[run.at]?.verdict;
+
+/** The defect that the page of a class opens on. */
+function firstDefect() {
+  const isClass = found.runs.length !== 1 || Boolean(source?.at);
+  return isClass && !location.hash ? found.check?.defects[0] : undefined;
+}
+
 function showFacts() {
   const head = view.run?.document ?? found.comparison ?? found.probability;
   const about = view.run?.document.options;
@@ -86,11 +95,11 @@ function showFacts() {
     facts.push(about.mode, `k ${about.k ?? "none"}`, `unwind ${about.unwind ?? "none"}`);
     facts.push(plural(view.run.total + view.run.leftOut.rows, "path"), view.run.document.reasons.length ? "not every input is covered" : "every input is covered");
   }
-  if (found.check) facts.push(badge(found.check.verdict));
+  if (found.check) facts.unshift(badge(view.run ? verdictOf(view.run) : found.check.verdict));
   byId("facts").replaceChildren(...facts.map((fact) => (typeof fact === "string" ? make("span", {}, fact) : make("span", {}, fact))));
 }
 
-async function lookAt(run) {
+async function lookAt(run, onMarked = () => {}) {
   view.run = run;
   view.path = null;
   Object.assign(filter, { line: null, step: null, end: null, outcome: "", text: "" });
@@ -100,10 +109,11 @@ async function lookAt(run) {
   refilter();
   byId("panel-run").replaceChildren(...runPanel());
   const update = () => { showOutcomes(); refilter(true); };
-  await run.readRows(() => { if (view.run === run) update(); });
+  await (run.reading ??= run.readRows(() => { if (view.run === run) update(); }));
   if (view.run !== run) return;
   update();
   markLines();
+  onMarked();
   document.body.dataset.ready = "true";
   const wanted = location.hash.match(/^#(\d+)\.(\d+)$/);
   if (wanted && Number(wanted[1]) === run.at) {
@@ -124,6 +134,7 @@ function start() {
   showSource();
   addTab("source", "Source", []);
   tabs[0].button.classList.add("source-tab");
+  document.body.classList.toggle("one-pane", Boolean(found.comparison));  // the table needs the whole width
   if (view.run) {
     pathView.element = make("div", { class: "path-view", id: "path", hidden: true });
     addTab("paths", "Paths", [make("div", { id: "list", class: "list" }, listPanel()), pathView.element], "paths");
@@ -132,7 +143,8 @@ function start() {
   if (found.comparison) addTab("comparison", "Comparison", comparisonPanel());
   if (found.probability) addTab("probability", "Likelihood", probabilityPanel());
   if (view.run) addTab("run", "Exploration", []);
-  showTab(tabs[1].id);
+  const defect = firstDefect();
+  showTab(defect ? "verdicts" : tabs[1].id);
   byId("tabs").addEventListener("keydown", tabKey);
   document.addEventListener("keydown", pageKey);
   byId("theme").addEventListener("click", () => setTheme(document.documentElement.dataset.theme === "dark" ? "light" : "dark"));
@@ -143,14 +155,16 @@ function start() {
   addEventListener("afterprint", () => { setTheme(theme); if (view.run) drawRows(); });
   if (found.runs.length > 1) {
     byId("method-choice").hidden = false;
-    byId("method").append(...found.runs.map((run) => make("option", { value: String(run.at) }, `${run.entry} (${plural(run.total, "path")})`)));
+    byId("method").append(...found.runs.map((run) => make("option", { value: String(run.at) }, `${run.entry} (${[verdictOf(run), plural(run.total, "path")].filter(Boolean).join(", ")})`)));
     byId("method").addEventListener("change", () => lookAt(found.runs[Number(byId("method").value)]));
   }
-  if (!view.run) { showFacts(); markLines(); document.body.dataset.ready = "true"; return; }
+  const pointAtDefect = () => { if (defect && isHome(defect.where)) pointAt(defect.where.line); };
+  if (!view.run) { showFacts(); markLines(); pointAtDefect(); document.body.dataset.ready = "true"; return; }
   const wanted = location.hash.match(/^#(\d+)\./);
-  const first = found.runs[wanted ? Number(wanted[1]) : 0] ?? found.runs[0];
+  const failing = found.runs.find((run) => run.entry === defect?.entry && verdictOf(run) === "violation");
+  const first = (wanted ? found.runs[Number(wanted[1])] : failing) ?? found.runs[0];
   byId("method").value = String(first.at);
-  lookAt(first);
+  lookAt(first, pointAtDefect);
 }
 
 start();

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+// The members of Naming that know Java: access paths into the JDK's objects, and objects that read as values.
+#include <fmt/format.h>
+
+#include "describe/naming.hpp"
+#include "java_constant.hpp"
+
+namespace heapsum::report {
+
+namespace {
+
+using semantics::AccessPath;
+using semantics::Location;
+
+constexpr std::string_view kJavaString = "java/lang/String";
+constexpr std::string_view kJavaEnum = "java/lang/Enum";
+
+std::size_t number_of(Location l) { return 2 * l.index() + (l.is_input() ? 0 : 1); }
+Location location_of(std::size_t n) {
+  return n % 2 == 0 ? Location::input(n / 2) : Location::made(n / 2);
+}
+
+HeapCell cell_of(const semantics::Config& c, HeapSlot at) {
+  const semantics::Fields& fields = c.heap[location_of(at.object)].fields;
+  if (at.slot.index() >= fields.size()) return {};
+  const semantics::Value& value = fields[at.slot.index()];
+  if (const auto* term = std::get_if<guard::NumberTerm>(&value))
+    return term->is_literal() ? HeapCell{HeapCell::Kind::number, 0, term->value()} : HeapCell{};
+  const auto* reference = std::get_if<semantics::Reference>(&value);
+  if (reference == nullptr || !reference->is_certain()) return {};
+  if (reference->location().is_null()) return {HeapCell::Kind::null};
+  if (!reference->location().is_object()) return {};
+  return {HeapCell::Kind::object, number_of(reference->location())};
+}
+
+bool is_coder(const JavaField& field) {
+  return field.is(kJavaString, "coder") || field.is("java/lang/AbstractStringBuilder", "coder");
+}
+
+}  // namespace
+
+void Naming::prepare_java() {
+  const semantics::Config& c = config_;
+  values_.emplace(*java_, KnownHeap{[&c](std::size_t n) { return c.heap[location_of(n)].of; },
+                                    [&c](HeapSlot at) { return cell_of(c, at); }});
+  for (const guard::Formula conjunct : c.path.conjuncts()) {
+    if (conjunct.is_constant()) continue;
+    const guard::FormulaNode n = terms_.node(conjunct);
+    if (n.kind != guard::FormulaKind::equal || n.left.is_literal() == n.right.is_literal())
+      continue;
+    const auto [term, literal] =
+        n.left.is_literal() ? std::pair(n.right, n.left) : std::pair(n.left, n.right);
+    const AccessPath* name = name_of(term);
+    if (name != nullptr && literal.value() == 0 && is_coder(last_field(*name)))
+      is_latin_.emplace(name->base.get(), !conjunct.negated());
+  }
+}
+
+const AccessPath* Naming::name_of(guard::NumberTerm t) const {
+  if (t.is_literal()) return nullptr;
+  if (const auto named = integer_names_.find(t); named != integer_names_.end())
+    return named->second.get();
+  const guard::NumberNode& n = terms_.node(t);
+  return n.kind == guard::NumberKind::symbol ? config_.inputs.ints[n.symbol].name.get() : nullptr;
+}
+
+JavaField Naming::last_field(const AccessPath& p) const {
+  return p.base ? java_->field(p.owner, p.field) : JavaField{};
+}
+
+/// Whether the string at the path has one byte for a character; nothing if the path condition leaves that open.
+std::optional<bool> Naming::is_latin(const AccessPathPtr& string) const {
+  if (const auto at = is_latin_.find(string.get()); at != is_latin_.end()) return at->second;
+  // Two reads of one field make two equal paths.
+  const auto is_equal = [](const AccessPath* a, const AccessPath* b) {
+    for (; a->base && b->base; a = a->base.get(), b = b->base.get())
+      if (a->field != b->field) return false;
+    return !a->base && !b->base && a->root == b->root && a->statics == b->statics;
+  };
+  for (const auto& [other, latin] : is_latin_)
+    if (is_equal(other, string.get())) return latin;
+  return {};
+}
+
+/// The length or an element of an array that a string or an ArrayList owns.
+std::optional<Naming::PathText> Naming::inside_array(const AccessPath& p) const {
+  const JavaField array = last_field(*p.base);
+  const bool is_length = p.field == syntax::kLength;
+  const auto holder = [&] { return text(paths_.at(p.base->base.get())); };
+  if (array.is("java/util/ArrayList", "elementData") && !java_->is_about_jdk()) {
+    if (is_length) return PathText{holder() + ".elementData.length", {}, 0, Visibility::internal};
+    return PathText{fmt::format("{}.get({})", holder(), syntax::element_index(p.field)), {}, 0};
+  }
+  const auto latin = array.is(kJavaString, "value") ? is_latin(p.base->base) : std::nullopt;
+  if (!latin) return {};
+  if (is_length)
+    return PathText{holder() + (*latin ? ".length()" : ".getBytes(UTF_16LE).length"), {}, 0};
+  const std::size_t index = syntax::element_index(p.field);
+  return PathText{*latin ? fmt::format("(byte) {}.charAt({})", holder(), index)
+                         : fmt::format("{}.getBytes(UTF_16LE)[{}]", holder(), index),
+                  {},
+                  0};
+}
+
+/// Returns nothing for a hop that reads as in Javalite, with the field's Java name.
+std::optional<Naming::PathText> Naming::java_hop(const AccessPath& p,
+                                                 const JavaField& field) const {
+  using Role = JavaField::Role;
+  const PathText& before = paths_.at(p.base.get());
+  const auto of_holder = [&](std::string_view start, std::string_view end,
+                             Visibility visibility = Visibility::shown) {
+    return PathText{fmt::format("{}{}{}", start, text(before), end), {}, 0, visibility};
+  };
+  if (java_->is_result_list(p.owner))
+    return field.name == "next"
+               ? PathText{before.start, std::string(kCall), before.times + 1, Visibility::backing}
+               : of_holder("", "");
+  switch (field.role) {
+    case Role::results:
+      return PathText{p.base->statics ? field.text : text(before) + "." + field.text,
+                      std::string(kCall), 1, Visibility::backing};
+    case Role::stands_for: return of_holder("", " = " + field.text, Visibility::equation);
+    case Role::pooled: return of_holder("isPooled(", ")");
+    case Role::internal:
+      return p.base->statics ? PathText{"unknown()", {}, 0, Visibility::internal}
+                             : of_holder("unknown(", ")", Visibility::internal);
+    case Role::declared:
+    case Role::initial_value: break;
+  }
+  if (syntax::is_array(program_, p.owner)) return inside_array(p);
+  if (is_coder(field)) return of_holder("(", ".isLatin1() ? 0 : 1)");
+  if (field.is(kJavaString, "value") ||
+      (field.is("java/util/ArrayList", "elementData") && !java_->is_about_jdk()))
+    return of_holder("", "." + field.name, Visibility::backing);
+  if (field.owner == kJavaEnum && !p.base->statics) return of_holder("", "." + field.name + "()");
+  if (const std::string_view method = unboxing_method(field.owner);
+      !method.empty() && field.name == "value")
+    return of_holder("", fmt::format(".{}()", method));
+  return {};
+}
+
+guard::NumberTerm Naming::unsigned_byte(guard::NumberTerm t) const {
+  if (java_ == nullptr || t.is_literal()) return {};
+  const guard::NumberNode& n = terms_.node(t);
+  if (n.kind == guard::NumberKind::convert && n.type == guard::NumberType::uint16)
+    return unsigned_byte(n.left);
+  const auto mask = guard::NumberTerm::literal(0xff);
+  if (n.kind != guard::NumberKind::bit_and || (n.left != mask && n.right != mask)) return {};
+  return n.left == mask ? n.right : n.left;
+}
+
+std::string Naming::latin_character(guard::NumberTerm byte) const {
+  const AccessPath* p = java_ != nullptr ? name_of(byte) : nullptr;
+  if (p == nullptr || !p->base || !syntax::is_array(program_, p->owner) ||
+      p->field == syntax::kLength || !last_field(*p->base).is(kJavaString, "value") ||
+      is_latin(p->base->base) != true)
+    return {};
+  return fmt::format("{}.charAt({})", path(p->base->base), syntax::element_index(p->field));
+}
+
+/// The class that is declared for the value at the path.
+syntax::ClassId Naming::declared_class(const AccessPath& p) const {
+  if (p.base) return syntax::field(program_, p.owner, p.field).type.resolved.of;
+  if (p.root.index() == 0) return program_.entry_owner;
+  return program_[program_.entry].parameters[p.root.index() - 1].type.resolved.of;
+}
+
+std::string Naming::enum_constant(const AccessPathPtr& p, std::int64_t ordinal) const {
+  for (std::size_t i = 0; i < config_.heap.input_count(); ++i)
+    if (const Location l = Location::input(i); config_.heap.input(l).name == p)
+      if (const auto all = classes(l); all.size() == 1) return java_->constant(all[0], ordinal);
+  return java_->constant(declared_class(*p), ordinal);
+}
+
+std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool holds) const {
+  if (java_ == nullptr) return {};
+  const char* sign = holds ? "=" : "!=";
+  const auto is_character = [&](const std::string& character) {
+    return fmt::format("{} {} {}", character, sign,
+                       char_literal(static_cast<char16_t>(value & 0xff)));
+  };
+  if (const std::string c = latin_character(t); !c.empty() && value >= -128 && value < 128)
+    return is_character(c);
+  if (const std::string c = latin_character(unsigned_byte(t));
+      !c.empty() && value >= 0 && value < 256)
+    return is_character(c);
+  const AccessPath* p = name_of(t);
+  const JavaField field = p != nullptr ? last_field(*p) : JavaField{};
+  if (is_coder(field)) {
+    if (value != 0 && !holds) ++internals_shown_;  // no string is like that
+    return fmt::format("{}{}.isLatin1()", (value == 0) == holds ? "" : "not ", path(p->base));
+  }
+  const std::string constant =
+      field.is(kJavaEnum, "ordinal") ? enum_constant(p->base, value) : std::string();
+  return constant.empty() ? constant : fmt::format("{} {} {}", path(p->base), sign, constant);
+}
+
+/// The fields of an allocated object, or of any object of a concrete run, hold all that there is to know of it.
+bool Naming::is_known(Location l) const {
+  return values_ && l.is_object() &&
+         (!l.is_input() ||
+          (config_.inputs.references.size() == 0 && config_.inputs.ints.size() == 0 &&
+           config_.inputs.symbolic.size() == 0 && l.index() >= semantics::given_inputs(program_)));
+}
+
+std::string Naming::java_value(Location l) const {
+  if (!is_known(l)) return {};
+  const auto box = values_->boxed(number_of(l));
+  if (!box) return values_->literal(number_of(l)).value_or("");
+  const semantics::Value& held = config_.heap[l].fields[box->slot.index()];
+  if (const auto* term = std::get_if<guard::NumberTerm>(&held)) return integer(*term);
+  const auto* truth = std::get_if<guard::Formula>(&held);
+  return truth != nullptr ? formula(*truth, settled_) : std::string();
+}
+
+bool Naming::is_value(Location l) const {
+  if (java_ == nullptr || (l.is_input() && l.index() < semantics::given_inputs(program_)))
+    return false;
+  const syntax::ClassId of = config_.heap[l].of;
+  const std::string_view name = java_->internal_name(of);
+  if (name == kJavaString || name == "java/lang/Class" || !unboxing_method(name).empty())
+    return true;
+  if (!java_->extends(of, kJavaEnum)) return false;
+  for (std::size_t i = 0; !l.is_input() && i < config_.heap[l].fields.size(); ++i)
+    if (const JavaField field = java_->field(of, syntax::FieldSlot(i));
+        field.role == JavaField::Role::declared && field.owner != kJavaEnum)
+      return false;
+  return true;
+}
+
+std::optional<Naming::Elements> Naming::elements(Location l) const {
+  const auto all = is_known(l) ? values_->collection(number_of(l)) : std::nullopt;
+  if (!all) return {};
+  Elements found{.is_map = all->kind == JavaCollection::Kind::map};
+  for (const HeapSlot& at : all->elements) {
+    const semantics::Fields& fields = config_.heap[location_of(at.object)].fields;
+    if (at.slot.index() >= fields.size()) return {};
+    found.values.push_back(fields[at.slot.index()]);
+  }
+  return found;
+}
+
+std::string Naming::built_string(Location l) const {
+  return is_known(l) ? values_->built_string(number_of(l)).value_or("") : std::string();
+}
+
+std::string Naming::field(syntax::ClassId of, syntax::FieldSlot slot) const {
+  if (java_ == nullptr) return syntax::field_name(program_, of, slot);
+  const JavaField found = java_->field(of, slot);
+  const bool is_shown = found.role == JavaField::Role::declared && !is_coder(found) &&
+                        found.owner != kJavaEnum && !found.name.starts_with('$');
+  const bool is_static = program_[of].kind == syntax::Class::Kind::statics;
+  return is_shown && (!is_static || java_->is_users(found.owner)) ? found.text : std::string();
+}
+
+}  // namespace heapsum::report

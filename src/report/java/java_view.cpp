@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/report/java_view.hpp>
+
+#include <algorithm>
+#include <cctype>
+
+#include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/lower/lower.hpp>
+#include <heapsum/syntax/children.hpp>
+
+#include "java_constant.hpp"
+#include "java_names.hpp"
+#include "nodes.hpp"
+
+namespace heapsum::report {
+
+using syntax::ClassId;
+using syntax::ExprId;
+using syntax::FieldSlot;
+
+JavaView::JavaView(const syntax::Program& program, const lower::JavaNames& names,
+                   std::set<std::string> libraries)
+    : program_(program), names_(names), libraries_(std::move(libraries)) {
+  for (const auto& [lowered, name] : names.classes) lowered_classes_.emplace(name, lowered);
+  for (const auto& [lowered, member] : names.fields)
+    field_names_.emplace(lowered.second, member.name);
+}
+
+std::string JavaView::entry() const {
+  return type(program_.entry_owner) + "." +
+         (program_.entry_called.empty() ? names_.entry_method : program_.entry_called);
+}
+
+bool JavaView::is_entry_void() const {
+  return names_.entry_descriptor.ends_with(")V") && names_.entry_method != "<init>";
+}
+
+bool JavaView::is_about_jdk() const { return classfile::is_of_the_runtime(names_.entry_owner); }
+
+std::string_view JavaView::internal_name(ClassId of) const {
+  const auto at = names_.classes.find(program_[of].name);
+  return at == names_.classes.end() ? std::string_view() : at->second;
+}
+
+bool JavaView::extends(ClassId of, std::string_view name) const {
+  return internal_name(of) == name || std::ranges::any_of(program_[of].is_a, [&](ClassId super) {
+           return internal_name(super) == name;
+         });
+}
+
+/// A class has as much of its qualified name as lowering needed to tell it from the others.
+std::string JavaView::class_text(const std::string& name) const {
+  if (name.find("$$Lambda") != std::string::npos) return "lambda";
+  const std::size_t package = name.rfind('/') + 1;
+  std::string text = name;
+  std::size_t simple = package;
+  for (std::size_t at = package + 1; at + 1 < name.size(); ++at) {
+    if (name[at] != '$') continue;
+    const auto next = static_cast<unsigned char>(name[at + 1]);
+    const bool is_nested =
+        std::isupper(next) != 0 ||
+        (std::isdigit(next) == 0 && lowered_classes_.contains(name.substr(0, at)));
+    if (!is_nested) continue;
+    text[at] = '.';
+    simple = at + 1;
+  }
+  std::ranges::replace(text, '/', '.');
+  const auto lowered = lowered_classes_.find(name);
+  if (lowered == lowered_classes_.end()) return text.substr(simple);
+  std::string_view spelled = lowered->second;
+  if (spelled.starts_with("Class-")) spelled.remove_prefix(std::string_view("Class-").size());
+  if (spelled.size() <= name.size() - simple) return text.substr(simple);
+  return spelled.size() <= name.size() - package ? text.substr(package) : text;
+}
+
+std::string JavaView::type(syntax::Type of) const {
+  return of.kind == syntax::Type::Kind::object ? type(of.of) : std::string(java_primitive(of.kind));
+}
+
+std::string JavaView::type(ClassId of) const {
+  if (syntax::is_array(program_, of)) return type(syntax::element_type(program_, of)) + "[]";
+  const std::string name(internal_name(of));
+  return name.empty() ? "Object" : class_text(name);
+}
+
+std::string JavaView::type(const std::string& lowered) const {
+  const auto at = names_.classes.find(lowered);
+  return at == names_.classes.end() ? java_type(lowered) : class_text(at->second);
+}
+
+JavaField JavaView::declared_in(const std::string& lowered_class,
+                                const std::string& lowered_field) const {
+  using Role = JavaField::Role;
+  const std::pair key(lowered_class, lowered_field);
+  if (const auto at = names_.stands_for.find(key); at != names_.stands_for.end()) {
+    const auto& [owner, name] = at->second;
+    if (name.empty()) return {.role = Role::pooled};
+    return {.role = Role::stands_for, .text = class_text(owner) + "." + name};
+  }
+  const auto at = names_.fields.find(key);
+  if (at == names_.fields.end()) return {};
+  const auto& [owner, name] = at->second;
+  return {names_.left_by_earlier_calls.contains(key) ? Role::initial_value : Role::declared, owner,
+          name, name};
+}
+
+JavaField JavaView::results_field(syntax::Type of) const {
+  const std::string_view list =
+      of.kind == syntax::Type::Kind::object ? internal_name(of.of) : std::string_view();
+  if (list.empty()) return {};
+  for (const lower::JavaNames::Unknown& unknown : names_.unknown)
+    if (unknown.list == list)
+      return {.role = JavaField::Role::results,
+              .text = class_text(unknown.owner) + "." + unknown.method};
+  for (const lower::JavaNames::Stub& stub : names_.stubs)
+    for (const lower::JavaNames::Answer& answer : stub.answers)
+      if (answer.list == list) return {.role = JavaField::Role::results, .text = answer.method};
+  return {};
+}
+
+bool JavaView::is_result_list(ClassId of) const {
+  return results_field({syntax::Type::Kind::object, of}).role == JavaField::Role::results;
+}
+
+JavaField JavaView::look_up(ClassId of, FieldSlot slot) const {
+  const syntax::Class& holder = program_[of];
+  const syntax::Field& declared = holder.fields[slot.index()];
+  if (declared.is_gap()) return {};
+  if (JavaField results = results_field(declared.type.resolved);
+      results.role == JavaField::Role::results && !is_result_list(of))
+    return results;
+  if (holder.kind == syntax::Class::Kind::statics) {
+    const std::size_t dot = declared.name.find('.');
+    JavaField found = declared_in(declared.name.substr(0, dot), declared.name.substr(dot + 1));
+    if (!found.name.empty()) found.text = class_text(found.owner) + "." + found.name;
+    return found;
+  }
+  if (holder.kind == syntax::Class::Kind::family) {
+    for (std::size_t i = 0; i < program_.classes.size(); ++i)
+      if (const ClassId member(i);
+          member != of && program_[member].family == of && syntax::has_slot(program_, member, slot))
+        return field(member, slot);
+    return {};
+  }
+  for (const syntax::Class* c = &holder;; c = &program_[c->extends->resolved]) {
+    JavaField found = declared_in(c->name, declared.name);
+    if (found.role != JavaField::Role::internal || !c->extends) return found;
+  }
+}
+
+const std::vector<JavaField>& JavaView::fields(ClassId of) const {
+  if (const auto known = fields_.find(of); known != fields_.end()) return known->second;
+  std::vector<JavaField> all;
+  for (std::size_t i = 0; i < program_[of].fields.size(); ++i)
+    all.push_back(look_up(of, FieldSlot(i)));
+  if (!program_[of].is_made()) {
+    // A subclass may declare a field with the name of an inherited one.
+    std::set<std::string> taken;
+    for (auto one = all.rbegin(); one != all.rend(); ++one)
+      if (one->role == JavaField::Role::declared && !taken.insert(one->name).second)
+        one->text += " (" + class_text(one->owner) + ")";
+  }
+  return fields_.emplace(of, std::move(all)).first->second;
+}
+
+JavaField JavaView::field(ClassId of, FieldSlot slot) const {
+  if (syntax::is_array(program_, of))
+    return {.role = JavaField::Role::declared, .text = syntax::field_name(program_, of, slot)};
+  const std::vector<JavaField>& all = fields(of);
+  return slot.index() < all.size() ? all[slot.index()] : JavaField{};
+}
+
+std::optional<FieldSlot> JavaView::slot(ClassId of, std::string_view name) const {
+  if (syntax::is_array(program_, of)) return {};
+  const std::vector<JavaField>& all = fields(of);
+  const auto at = std::ranges::find(all, name, &JavaField::name);
+  if (at == all.end()) return {};
+  return FieldSlot(static_cast<std::size_t>(at - all.begin()));
+}
+
+std::string JavaView::field_named(const std::string& lowered) const {
+  if (const auto at = field_names_.find(lowered); at != field_names_.end()) return at->second;
+  return lowered == "length" ? lowered : std::string();
+}
+
+/// A constant with a body has a subclass of its enum.
+std::optional<ClassId> JavaView::enum_of(ClassId of) const {
+  if (program_[of].kind == syntax::Class::Kind::family) {
+    const auto member = std::ranges::find_if(program_.classes, [&](const syntax::Class& c) {
+      return c.family == of && c.kind == syntax::Class::Kind::concrete;
+    });
+    if (member == program_.classes.end()) return {};
+    of = ClassId(static_cast<std::size_t>(member - program_.classes.begin()));
+  }
+  while (const auto& super = program_[of].extends) {
+    if (internal_name(super->resolved) == "java/lang/Enum") return of;
+    of = super->resolved;
+  }
+  return {};
+}
+
+std::string JavaView::constant(ClassId of, std::int64_t ordinal) const {
+  const std::optional<ClassId> type_of_constant = enum_of(of);
+  if (!type_of_constant) return {};
+  if (!constants_) {
+    constants_.emplace();
+    for (const NamedOrdinal& made : constructor_calls_with_ordinals(program_))
+      if (const std::optional<ClassId> in = enum_of(made.of))
+        constants_->emplace(std::pair(*in, made.ordinal), type(*in) + "." + made.name);
+  }
+  const auto at = constants_->find({*type_of_constant, ordinal});
+  return at == constants_->end() ? std::string() : at->second;
+}
+
+bool JavaView::is_users(std::string_view name) const {
+  if (name.empty() || name.starts_with("heapsum/")) return false;
+  return classfile::is_of_the_runtime(name) ? is_about_jdk()
+                                            : !libraries_.contains(std::string(name));
+}
+
+bool JavaView::is_users(ExprId at) const {
+  if (users_.empty()) {
+    users_.resize(program_.exprs.size());
+    std::vector<ExprId> pending;
+    for (const syntax::Method& method : program_.methods)
+      if (method.kind != syntax::Method::Kind::abstract && is_users(internal_name(method.owner)) &&
+          !is_in_model(program_, method.body))
+        pending.push_back(method.body);
+    while (!pending.empty()) {
+      const ExprId next = pending.back();
+      pending.pop_back();
+      users_[next.index()] = true;
+      for (const ExprId part : syntax::children(program_[next].node)) pending.push_back(part);
+    }
+  }
+  return at.index() < users_.size() && users_[at.index()];
+}
+
+}  // namespace heapsum::report

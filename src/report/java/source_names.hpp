@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// The names in one expression of a lowered program, as its source has them.
+#pragma once
+
+#include <string>
+
+#include <heapsum/report/java_view.hpp>
+
+#include "java_names.hpp"
+#include "nodes.hpp"
+
+namespace heapsum::report {
+
+/// Remembers whether any of the names was generated. Without a view it goes by their spelling.
+class SourceNames {
+ public:
+  SourceNames(const syntax::Program& program, const JavaView* java)
+      : program_(program), java_(java) {}
+
+  [[nodiscard]] bool saw_internal() const { return saw_internal_; }
+  void note_internal() { saw_internal_ = true; }
+
+  [[nodiscard]] std::string type(const std::string& name) const {
+    return java_ != nullptr ? java_->type(name) : java_type(name);
+  }
+
+  /// A variable, or the class of a static member.
+  std::string variable(const std::string& name) {
+    if (!name.empty() && name[0] >= 'A' && name[0] <= 'Z') return type(name);
+    std::string written = java_variable(name);
+    saw_internal_ |= written.ends_with('$');  // of the code that checks contracts
+    return written;
+  }
+
+  std::string field(const std::string& name) {
+    std::string written = java_ != nullptr ? java_->field_named(name) : java_member(program_, name);
+    saw_internal_ |= written.empty() || written.starts_with('$');
+    return written.empty() ? name.substr(0, name.find_first_of("-!")) : written;
+  }
+
+  std::string method(const syntax::Invoke& call) {
+    const std::string written = java_member(program_, call.method);
+    if (java_ != nullptr)
+      saw_internal_ |= java_->internal_name(program_[call.target].owner).starts_with("heapsum/Jml");
+    if (!is_generated(call)) return written;
+    saw_internal_ = true;
+    return written.substr(0, written.find('$'));
+  }
+
+  /// True for a generated method that assumes something of its first argument, and returns it.
+  [[nodiscard]] bool passes_argument_on(const syntax::Invoke& call) const {
+    return call.of_class && !call.arguments.empty() && is_generated(call) &&
+           program_[call.target].result.resolved.is_reference();
+  }
+
+ private:
+  [[nodiscard]] bool is_generated(const syntax::Invoke& call) const {
+    const syntax::Method& callee = program_[call.target];
+    return callee.kind != syntax::Method::Kind::abstract && is_in_model(program_, callee.body) &&
+           java_member(program_, call.method).find('$') != std::string::npos;
+  }
+
+  const syntax::Program& program_;
+  const JavaView* java_;
+  bool saw_internal_ = false;
+};
+
+}  // namespace heapsum::report

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/report/escape.hpp>
+
+#include "utf8.hpp"
+
+namespace heapsum::report {
+
+namespace {
+
+bool is_control(char c) {
+  return static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t' && c != '\r';
+}
+
+/// Replaces what XML cannot hold. The other formats need that too, because they are converted to SVG or to a spreadsheet.
+std::string printable(std::string_view text) {
+  std::string result;
+  while (!text.empty()) {
+    const Utf8Sequence next = static_cast<unsigned char>(text[0]) < 0x80
+                                  ? Utf8Sequence{1, !is_control(text[0])}
+                                  : utf8_sequence(text);
+    const std::string_view character = text.substr(0, next.length);
+    const bool is_kept = next.whole && character != "\xEF\xBF\xBE" && character != "\xEF\xBF\xBF";
+    result += is_kept ? character : kReplacement;
+    text.remove_prefix(next.length);
+  }
+  return result;
+}
+
+}  // namespace
+
+std::string dot_escaped(std::string_view text) {
+  constexpr std::size_t kLongestPiece = 4000;  // Graphviz reads at most 16 384 bytes at once
+  std::string result;
+  std::size_t piece = 0;
+  for (const char c : printable(text)) {
+    if (result.size() - piece > kLongestPiece && static_cast<unsigned char>(c) >> 6U != 2) {
+      result += "\\\n";
+      piece = result.size();
+    }
+    switch (c) {
+      case '"': result += "\\\""; break;
+      case '\\': result += "\\\\"; break;
+      case '&': result += "&amp;"; break;  // labels may have entities
+      case '\n': result += "\\n"; break;
+      case '\r':
+      case '\t': result += ' '; break;
+      default: result += c;
+    }
+  }
+  return result;
+}
+
+std::string xml_escaped(std::string_view text) {
+  std::string result;
+  for (const char c : printable(text)) {
+    switch (c) {
+      case '&': result += "&amp;"; break;
+      case '<': result += "&lt;"; break;
+      case '>': result += "&gt;"; break;
+      case '"': result += "&quot;"; break;
+      case '\n': result += "&#10;"; break;
+      case '\r': result += "&#13;"; break;
+      case '\t': result += "&#9;"; break;
+      default: result += c;
+    }
+  }
+  return result;
+}
+
+std::string csv_cell(std::string_view text) {
+  std::string cell = printable(text);
+  const std::size_t first = cell.find_first_not_of(" \t\r\n");
+  const bool is_formula = first != std::string::npos && cell != "-" &&
+                          std::string_view("=+-@").find(cell[first]) != std::string_view::npos;
+  if (is_formula) cell.insert(0, "'");
+  // Some locales separate cells by semicolons or tabs.
+  if (cell.find_first_of(",;\t\"\r\n") == std::string::npos) return cell;
+  std::string quoted = "\"";
+  for (const char c : cell) quoted.append(c == '"' ? 2 : 1, c);
+  return quoted + '"';
+}
+
+std::string gnuplot_string(std::string_view text) {
+  std::string quoted = "'";
+  for (const char c : printable(text))
+    quoted.append(c == '\'' ? 2 : 1, static_cast<unsigned char>(c) < ' ' ? ' ' : c);
+  return quoted + "'";
+}
+
+}  // namespace heapsum::report
