@@ -152,7 +152,7 @@ TEST(Identity, IsNotShownAsAField) {
   const Compiled lists("examples/invariants/DoublyLinked.java");
   const ToolRun run =
       heapsum({"check", lists.path("DoublyLinked.class"), "--k", "2", "--replay", "off"});
-  EXPECT_NE(run.out.find("\"size\": 1"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("this.size = 1"), std::string::npos) << run.out;
   EXPECT_EQ(run.out.find("number!"), std::string::npos) << run.out;
 }
 

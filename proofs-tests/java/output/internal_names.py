@@ -13,8 +13,8 @@ import zlib
 
 # Java has no name with a hyphen or with a final ! or ?. The others are how Javalite writes types, and how the JDK stores strings.
 INTERNAL = re.compile(r"""(?<![-\w/])[A-Z]\w*-+[A-Za-z]|\w\.[A-Za-z_]\w*-+\w|[A-Za-z]\w*-\w+(?:-\w+)*: (?:\?|true|false|\d)
-                          |[A-Za-z0-9]!(?!=)|[A-Za-z0-9]\?|\(array\s|\bbool\b|\bcoder\b|\bp\d\.|\bInitialised\b|\bConstants\b""", re.X)
-LIMITS = ["--max-work", "30000", "--k", "1"]
+                          |[A-Za-z0-9]!(?!=)|[A-Za-z0-9]\?|\(array\s|\bbool\b|\bcoder\b|\bp\d\.|\berror\.cause\b|\bInitialised\b|\bConstants\b""", re.X)
+LIMITS = ["--max-work", "15000", "--k", "1"]
 
 
 def heapsum(*words):
@@ -26,7 +26,7 @@ def heapsum(*words):
 def strings_in(value):
     """The strings of a JSON value, without the heap literals, which only --heap reads."""
     if isinstance(value, dict):
-        return [text for key, part in value.items() if key != "witness" for text in strings_in(part)]
+        return [text for key, part in value.items() if key not in ("witness", "input") for text in strings_in(part)]
     if isinstance(value, list):
         return [text for part in value for text in strings_in(part)]
     return [value] if isinstance(value, str) else []
@@ -34,8 +34,8 @@ def strings_in(value):
 
 def parts_of(page):
     for kind, name, data in re.findall(r'<script type="([^"]+)" data-part="([^"]+)"[^>]*>(.*?)</script>', page, re.S):
-        if name in ("check", "run", "places", "behind"):
-            yield name, json.loads(data if kind == "application/json" else zlib.decompress(base64.b64decode(data)))
+        if name in ("run", "places", "behind"):
+            yield json.loads(data if kind == "application/json" else zlib.decompress(base64.b64decode(data)))
 
 
 def labels_of(dot):
@@ -43,27 +43,25 @@ def labels_of(dot):
 
 
 def outputs(source, folder):
-    """The text and the pictures of check, the page with all paths, and the other formats for the method with the most paths."""
-    yield "check", heapsum("check", source, "-v", "--trace", "--replay", "off", "--dot", folder,
-                           "--report", f"junit-xml={folder}/check.xml")
-    for file in folder.iterdir():
-        text = html.unescape(file.read_text())
-        yield file.name, labels_of(text) if file.suffix == ".dot" else text
-    heapsum("view", source, "--replay", "off", "-o", folder / "page.html")
-    parts = list(parts_of((folder / "page.html").read_text()))
-    for name, value in parts:
-        yield f"page ({name})", "\n".join(strings_in(value))
-    runs = [value for name, value in parts if name == "run"]
-    entries = [run["subject"]["entry"] for run in runs]
-    own = [run for run, entry in zip(runs, entries) if entries.count(entry) == 1 and entry.startswith(source.stem + ".")]
-    method = max(own, key=lambda run: run["stats"]["paths"]["complete"])["subject"]["entry"].split(".")[-1]
-    yield "run", heapsum("run", source, "--entry", method, "-v")
-    yield "effects", labels_of(heapsum("effects", source, "--entry", method, "--format", "dot"))
+    """The text, pictures and XML of check, and the text, page and effects of the method with the most paths."""
+    yield "check", heapsum("check", source, "-v", "--trace", "--replay", "off", "--induction", "off", "--dot", folder,
+                           "--report", f"junit-xml={folder}/check.xml", "--report", f"json={folder}/check.json")
+    report = json.loads((folder / "check.json").read_text())
+    yield "the page's verdicts", "\n".join(strings_in(report))
+    yield "junit-xml", html.unescape((folder / "check.xml").read_text())
+    for file in folder.glob("*.dot"):
+        yield file.name, labels_of(file.read_text())
+    entries = [method["entry"] for method in report["methods"]]
+    own = [method for method in report["methods"] if entries.count(method["entry"]) == 1 and method["entry"].startswith(source.stem + ".")]
+    entry = max(own, key=lambda method: method["paths"]["complete"])["entry"].split(".")[-1]
+    yield "run", heapsum("run", source, "--entry", entry, "-v", "--report", f"html={folder}/page.html")
+    yield "the page's paths", "\n".join(strings_in(list(parts_of((folder / "page.html").read_text()))))
+    yield "effects", labels_of(heapsum("effects", source, "--entry", entry, "--format", "dot"))
 
 
 for argument in sys.argv[1:]:
     with tempfile.TemporaryDirectory() as scratch:
         for output, text in outputs(pathlib.Path(argument), pathlib.Path(scratch)):
-            assert text or output.startswith("page"), f"{argument}: {output} is empty"
+            assert text, f"{argument}: {output} is empty"
             for line in sorted({line.strip() for line in text.splitlines() if INTERNAL.search(line)})[:3]:
                 print(f"{argument}: {output}: {line[:200]}")

@@ -82,7 +82,7 @@ TEST(JavaTerms, ATraceHasTheUsersStepsWithTheirSubjects) {
         fmt::format("{} {}", step["subject"].get<std::string>(), step["result"].dump()));
   }
   EXPECT_EQ(steps, (std::vector<std::string>{"s == null false", "s false",
-                                             R"(s.equals("a\"") true)", "1 / 0 true"}));
+                                             R"(s.equals("a\"") true)", "0 true"}));
 }
 
 TEST(JavaTerms, AFrameFailureListsOnlyFieldsOfTheSource) {

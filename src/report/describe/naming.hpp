@@ -32,8 +32,10 @@ class Naming {
   [[nodiscard]] std::string type(syntax::ClassId of) const;
   /// Empty for a field that reports leave out.
   [[nodiscard]] std::string field(syntax::ClassId of, syntax::FieldSlot slot) const;
-  /// True for a Java object that is shown by its value or name alone: a string, a box, an enum constant.
+  /// True for a Java object that is shown without its fields: a string, a box, an enum constant.
   [[nodiscard]] bool is_value(semantics::Location l) const;
+  /// "ab" with its quotes, 7, Color.RED; empty for other objects.
+  [[nodiscard]] std::string java_value(semantics::Location l) const;
   struct Elements {
     bool is_map = false;  // each key is followed by its value
     std::vector<semantics::Value> values{};
@@ -114,8 +116,6 @@ class Naming {
   [[nodiscard]] std::string java_equation(guard::NumberTerm t, std::int64_t value,
                                           bool holds) const;
   [[nodiscard]] bool is_known(semantics::Location l) const;
-  /// "ab" with its quotes, 7, Color.RED; empty for other objects.
-  [[nodiscard]] std::string java_value(semantics::Location l) const;
 
   struct Budget {
     int atoms;

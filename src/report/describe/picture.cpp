@@ -131,6 +131,7 @@ class Painter {
   }
 
   void fields(Location l, std::size_t object) {
+    if (naming_.is_value(l)) return;
     if (const auto all = naming_.elements(l)) return elements(*all, object);
     if (std::string text = naming_.built_string(l); !text.empty())
       return picture_.objects[object].fields.push_back(
@@ -185,14 +186,15 @@ class Painter {
       if (holds == false) continue;
       Case one{holds == true ? "" : naming_.formula(guard, naming_.settled()), naming_.object(l),
                std::nullopt};
-      if (l.is_object() && !is_constant(l) && !naming_.is_value(l)) one.object = visit(l);
+      if (l.is_object() && !is_constant(l)) one.object = visit(l);
       all.push_back(std::move(one));
     }
     return all;
   }
 
-  /// A string that the program has is told by its text alone.
+  /// A string that the program has is told by its text alone, and so is a value of Java that does not depend on the input.
   [[nodiscard]] bool is_constant(Location l) const {
+    if (naming_.is_value(l)) return !l.is_input() || !naming_.java_value(l).empty();
     return l.is_input() && semantics::constant_at(program_, l.index()) != nullptr;
   }
 

@@ -3,13 +3,16 @@
 #include <heapsum/report/describe.hpp>
 
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/lower/lower.hpp>
+#include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/print.hpp>
 
+#include "java/java_names.hpp"
 #include "java/java_text.hpp"
 #include "java/nodes.hpp"
 
@@ -38,6 +41,28 @@ PlaceInSource located(const syntax::Program& program, ExprId at, std::string tex
   const Place place = program.source.place(program[at].where.begin);
   return {place.line, place.column, std::move(text),
           program.source.file_at(program[at].where.begin)};
+}
+
+/// True inside the handler that lowering puts around a static initialiser, which makes an ExceptionInInitializerError.
+/// The source's own handlers are inside blocks.
+bool is_in_generated_handler(const syntax::Program& program, ExprId at) {
+  std::vector<std::pair<ExprId, bool>> pending;  // and whether it is in a handler
+  for (const syntax::Method& method : program.methods)
+    if (kind_of_call(method.name) == JavaCall::initialiser)
+      pending.emplace_back(method.body, false);
+  while (!pending.empty()) {
+    const auto [next, is_in_handler] = pending.back();
+    pending.pop_back();
+    if (next == at) return is_in_handler;
+    if (const auto* attempt = as<syntax::Try>(program, next)) {
+      for (const syntax::Catch& handler : attempt->handlers)
+        pending.emplace_back(handler.body, true);
+    } else if (as<syntax::Blocks>(program, next) == nullptr) {
+      for (const ExprId part : syntax::children(program[next].node))
+        pending.emplace_back(part, is_in_handler);
+    }
+  }
+  return false;
 }
 
 /// An expression, or a variable by its name; an empty name stands for the class of a static member.
@@ -102,6 +127,8 @@ DescribedPlaces::Described& DescribedPlaces::described(ExprId where) {
   const auto [at, added] = described_.try_emplace(where);
   if (added) {
     JavaExpression shown = expression(*program_, java(), where);
+    shown.is_internal |=
+        java_ && java_->is_users(where) && is_in_generated_handler(*program_, where);
     at->second = {located(*program_, where, std::move(shown.text)), shown.is_internal};
   }
   return at->second;

@@ -154,8 +154,9 @@ function markLines() {
     row.querySelector(".reach").replaceWith(button);
     row.classList.toggle("untouched", run !== null && run.size > 0 && !line?.reach);
     const chips = [...chipsOf(run, line, properties.get(at + 1) ?? []), ...(likely.get(at + 1) ?? [])].sort((a, b) => a.rank - b.rank);
-    const more = chips.slice(mostChips).map(({ subject, element }) => `${subject}: ${[...element.children].slice(1).map((part) => part.textContent).join(", ")}`);
-    marks.replaceChildren(...chips.slice(0, mostChips).map((one) => one.element),
+    const kept = chips.filter((one, at) => one.rank !== ranks.open || chips[at - 1]?.rank !== ranks.open).slice(0, mostChips);  // one open property is enough
+    const more = chips.filter((one) => !kept.includes(one)).map(({ subject, element }) => `${subject}: ${[...element.children].slice(1).map((part) => part.textContent).join(", ")}`);
+    marks.replaceChildren(...kept.map((one) => one.element),
       ...(more.length ? [make("span", { class: "more", title: more.join("\n") }, `+${more.length}`)] : []));
   });
 }
