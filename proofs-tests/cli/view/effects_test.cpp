@@ -45,7 +45,7 @@ TEST(Effects, SayWhatIsWrittenAndWhatIsMade) {
   const std::string text = shown("Queue.push", {"--mode", "lazy"});
   EXPECT_TRUE(has(text, "this.head: null → new Node")) << text;
   EXPECT_TRUE(has(text, "this.size: this.size → 1 + this.size")) << text;
-  EXPECT_TRUE(has(text, "makes")) << text;
+  EXPECT_TRUE(has(text, "creates")) << text;
   EXPECT_FALSE(has(text, "loses")) << text;
 }
 

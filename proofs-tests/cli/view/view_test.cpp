@@ -60,8 +60,9 @@ TEST(Page, RowsAgreeWithWhatIsBehindThem) {
     EXPECT_EQ(row[1], path["outcome"]);
     EXPECT_EQ(row[2] == -1, !path.contains("where"));
     if (row[2] != -1) {
-      EXPECT_EQ(places[row[2].get<std::size_t>()],
-                (json{{"kind", path["outcome"]}, {"where", path["where"]}}));
+      EXPECT_EQ(places[row[2].get<std::size_t>()], (json{{"kind", path["outcome"]},
+                                                         {"where", path["where"]},
+                                                         {"subject", path["where"]["text"]}}));
     }
     std::string condition;
     for (const json& part : path["condition"])
@@ -76,7 +77,10 @@ TEST(Page, RowsAgreeWithWhatIsBehindThem) {
       const std::size_t step = steps[d];
       const json& decision = path["decisions"][d];
       EXPECT_EQ(step % 2 == 1, decision["result"].get<bool>());
-      EXPECT_EQ(places[step / 2], (json{{"kind", decision["kind"]}, {"where", decision["where"]}}));
+      EXPECT_EQ(places[step / 2],
+                (json{{"kind", decision["kind"]},
+                      {"where", decision["where"]},
+                      {"subject", decision.value("subject", decision["where"]["text"])}}));
     }
   }
 }
