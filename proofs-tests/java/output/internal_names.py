@@ -13,7 +13,8 @@ import zlib
 
 # Java has no name with a hyphen or with a final ! or ?. The others are how Javalite writes types, and how the JDK stores strings.
 INTERNAL = re.compile(r"""(?<![-\w/])[A-Z]\w*-+[A-Za-z]|\w\.[A-Za-z_]\w*-+\w|[A-Za-z]\w*-\w+(?:-\w+)*: (?:\?|true|false|\d)
-                          |[A-Za-z0-9]!(?!=)|[A-Za-z0-9]\?|\(array\s|\bbool\b|\bcoder\b|\bp\d\.|\berror\.cause\b|\bInitialised\b|\bConstants\b""", re.X)
+                          |[A-Za-z0-9]!(?!=)|[A-Za-z0-9]\?|\(array\s|\bbool\b
+                          |\bcoder\b|\bp\d\.|\berror\.cause\b|\bInitialised\b|\bConstants\b""", re.X)
 LIMITS = ["--max-work", "15000", "--k", "1"]
 
 
@@ -52,7 +53,8 @@ def outputs(source, folder):
     for file in folder.glob("*.dot"):
         yield file.name, labels_of(file.read_text())
     entries = [method["entry"] for method in report["methods"]]
-    own = [method for method in report["methods"] if entries.count(method["entry"]) == 1 and method["entry"].startswith(source.stem + ".")]
+    own = [method for method in report["methods"]
+           if entries.count(method["entry"]) == 1 and method["entry"].startswith(source.stem + ".")]
     entry = max(own, key=lambda method: method["paths"]["complete"])["entry"].split(".")[-1]
     yield "run", heapsum("run", source, "--entry", entry, "-v", "--report", f"html={folder}/page.html")
     yield "the page's paths", "\n".join(strings_in(list(parts_of((folder / "page.html").read_text()))))

@@ -10,6 +10,7 @@ namespace heapsum::report {
 namespace {
 
 using semantics::AccessPath;
+using semantics::AccessPathPtr;
 using semantics::Location;
 
 constexpr std::string_view kJavaString = "java/lang/String";
@@ -199,8 +200,8 @@ std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool 
 bool Naming::is_known(Location l) const {
   return values_ && l.is_object() &&
          (!l.is_input() ||
-          (config_.inputs.references.size() == 0 && config_.inputs.ints.size() == 0 &&
-           config_.inputs.symbolic.size() == 0 && l.index() >= semantics::given_inputs(program_)));
+          (config_.inputs.references.empty() && config_.inputs.ints.empty() &&
+           config_.inputs.symbolic.empty() && l.index() >= semantics::given_inputs(program_)));
 }
 
 std::string Naming::java_value(Location l) const {

@@ -156,9 +156,11 @@ const std::vector<JavaField>& JavaView::fields(ClassId of) const {
   if (!program_[of].is_made()) {
     // A subclass may declare a field with the name of an inherited one.
     std::set<std::string> taken;
-    for (auto one = all.rbegin(); one != all.rend(); ++one)
-      if (one->role == JavaField::Role::declared && !taken.insert(one->name).second)
-        one->text += " (" + class_text(one->owner) + ")";
+    for (std::size_t i = all.size(); i-- > 0;) {
+      JavaField& one = all[i];
+      if (one.role == JavaField::Role::declared && !taken.insert(one.name).second)
+        one.text += " (" + class_text(one.owner) + ")";
+    }
   }
   return fields_.emplace(of, std::move(all)).first->second;
 }

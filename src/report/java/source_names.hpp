@@ -39,7 +39,7 @@ class SourceNames {
   }
 
   std::string method(const syntax::Invoke& call) {
-    const std::string written = java_member(program_, call.method);
+    std::string written = java_member(program_, call.method);
     if (java_ != nullptr)
       saw_internal_ |= java_->internal_name(program_[call.target].owner).starts_with("heapsum/Jml");
     if (!is_generated(call)) return written;
