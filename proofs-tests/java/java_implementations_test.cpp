@@ -132,9 +132,9 @@ TEST(JavaImplementations, ThatCannotBeAreRefused) {
   refused("List=", 1, "is not of the form TYPE=CLASS");
   refused("Lists=ArrayList", 2, "there is no class Lists");
   refused("List=ArrayLists", 2, "there is no class ArrayLists");
-  refused("List=HashMap", 2, "an object of class HashMap is no List");
-  refused("List=AbstractList", 2, "an object of class AbstractList is no List");
-  refused("ArrayList=ArrayList", 2, "is no interface or abstract class");
+  refused("List=HashMap", 2, "HashMap is not a concrete subtype of List");
+  refused("List=AbstractList", 2, "AbstractList is not a concrete subtype of List");
+  refused("ArrayList=ArrayList", 2, "is not an interface or abstract class");
   const ToolRun javalite =
       heapsum({"check", "examples/lists/contains.javalite", "--implementation", "List=ArrayList"});
   EXPECT_EQ(javalite.exit_code, 1);

@@ -7,7 +7,7 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/operators.hpp>
 
-#include "recursion.hpp"
+#include "bounds/recursion.hpp"
 
 namespace heapsum::check {
 

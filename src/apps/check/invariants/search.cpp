@@ -143,12 +143,12 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     const std::optional<Settings> how = for_a_round(settings, used);
     if (!how || is_cancelled(settings)) {
       made.verdict = report::Verdict::inconclusive;
-      made.reasons = {fmt::format("the time was over after {} rounds", rounds)};
+      made.reasons = {fmt::format("the time was over after {} passes", rounds)};
       return made;
     }
     if (how->how.budget.work() == 0) {
       made.verdict = report::Verdict::inconclusive;
-      made.reasons = {fmt::format("--max-work {} was reached after {} rounds",
+      made.reasons = {fmt::format("--max-work {} was reached after {} passes",
                                   how->how.budget.max_work.value_or(0), rounds)};
       return made;
     }
