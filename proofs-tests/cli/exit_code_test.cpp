@@ -125,7 +125,7 @@ TEST(BadInput, HeapsThatAreNone) {
   refused(R"({"this": "o0", "objects": {"o0": {"class": "List", "fields": {"head": 1.5}}}})",
           "'List.head' must be null or an object of class 'Node'");
   refused(R"({"this": "o0", "objects": {"o0": {"class": "List", "fields": {"head": [1.5]}}}})",
-          "objects.o0.fields.head: array is no value");
+          "objects.o0.fields.head: array is not a value");
   refused(
       R"({"this": "o0", "objects": {"o0": {"class": "List", "fields": {"head": 18446744073709551615}}}})",
       "does not fit");

@@ -238,17 +238,17 @@ disagreement after 9 steps: their states part
   lazy     null
   summary  this | this.f | this.g
 
-lazy came there by
+lazy got there by
   3:20  null check is false  (this $ f)
   read  this.f = null
   3:46  null check is false  (this $ g)
   read  this.g = null
 
-summary came there by
+summary got there by
   3:20  null check is false  (this $ f)
   3:46  null check is false  (this $ g)
 
-a heap that shows it
+a counterexample
   {"this": "o0", "arguments": {}, "objects": {
   "o0": {"class": "A", "fields": {"f": null, "g": null, "n": 0}}}}
 

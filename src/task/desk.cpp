@@ -45,7 +45,7 @@ Desk::Desk(const Task& task)
       solver_(solver::make_chain(terms_, chain_options(task))),
       settler_(solver::make_chain(terms_, chain_options(task))),
       machine_(task.explored_program(), task.settings.mode.policy, task.bounds, terms_, *solver_),
-      places_(task.program()) {
+      places_(task.program(), task.target.java) {
   machine_.limit(
       explore::machine_limits(path_limits(task.settings.limits, task.program()), task.program()));
   if (!task.searched_for) return;

@@ -58,7 +58,7 @@ class Exploration {
     report::PathFinding path = desk.describe(ended);
     if (!wish_.witness) return path;
     if (const auto input = desk.input_of(ended))
-      path.witness = report::describe(task_.program(), *input);
+      path.witness = report::describe({task_.program(), task_.target.java}, *input);
     return path;
   }
 
@@ -186,8 +186,8 @@ class Exploration {
 }  // namespace
 
 report::Head head_of(const Task& task) {
-  return {tool_version(), solver_version(), task.target.file, syntax::entry_name(task.program()),
-          shown_options(task)};
+  return {tool_version(), solver_version(), task.target.file,
+          report::DescribedPlaces(task.program(), task.target.java).entry(), shown_options(task)};
 }
 
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,

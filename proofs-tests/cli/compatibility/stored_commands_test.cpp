@@ -63,6 +63,20 @@ void expect_kept(const json& old, const json& now, const std::string& path, Valu
   }
 }
 
+/// A stored report without the entries that were wrong: SARIF results that are no findings, and in
+/// Java the steps and properties of code that heapsum generates for JML.
+json corrected(const std::string& name, json report) {
+  if (name == "check.sarif")
+    std::erase_if(report["runs"][0]["results"].get_ref<json::array_t&>(),
+                  [](const json& result) { return result["kind"] != "fail"; });
+  if (name == "check-jml.json") {
+    report["defects"][0]["decisions"].clear();
+    std::erase_if(report["properties"].get_ref<json::array_t&>(),
+                  [](const json& property) { return property["kind"] == "uncaught exception"; });
+  }
+  return report;
+}
+
 /// New columns come last.
 void expect_columns_kept(const std::string& old, const std::string& now) {
   const Words before = lines_of(old), after = lines_of(now);
@@ -87,7 +101,7 @@ void expect_same_end(const json& command) {
   if (name.ends_with(".csv"))
     expect_columns_kept(old, run.out);
   else
-    expect_kept(json::parse(old), json::parse(run.out), name, Values::free);
+    expect_kept(corrected(name, json::parse(old)), json::parse(run.out), name, Values::free);
 }
 
 TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {

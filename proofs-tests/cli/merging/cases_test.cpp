@@ -44,10 +44,10 @@ Words meetings_of(const std::string& text) {
 TEST(Cases, AreToldTheShortestFirst) {
   const Words found = meetings_of(merged(kTwoMeetings).out);
   ASSERT_EQ(found.size(), 7U);
-  EXPECT_TRUE(found[0].starts_with("one of 3 flows that met at 1:"));
+  EXPECT_TRUE(found[0].starts_with("one of 3 flows merged at 1:"));
   EXPECT_EQ(Words(found.begin() + 1, found.begin() + 4),
             (Words{"- x < 0", "- x >= 0 and x < 10", "- x >= 10"}));
-  EXPECT_TRUE(found[4].starts_with("one of 2 flows that met at 1:"));
+  EXPECT_TRUE(found[4].starts_with("one of 2 flows merged at 1:"));
   EXPECT_EQ(Words(found.begin() + 5, found.end()), (Words{"- p", "- not p"}));
 }
 
@@ -67,7 +67,7 @@ TEST(Cases, OfFlowsThatMetBeforeAreThoseOfBoth) {
                                          "  true))))) (A m))")
                                       .out);
   ASSERT_EQ(found.size(), 4U);
-  EXPECT_TRUE(found[0].starts_with("one of 3 flows that met at 1:"));
+  EXPECT_TRUE(found[0].starts_with("one of 3 flows merged at 1:"));
   EXPECT_EQ(Words(found.begin() + 1, found.end()),
             (Words{"- not p", "- p and q", "- p and not q"}));
 }

@@ -17,8 +17,7 @@ bool has(const std::string& text, const std::string& words) {
 TEST(JavaInputs, WhatIsAssumedIsSaid) {
   HS_NEEDS_JDK();
   const std::string said = heapsum({"check", "examples/invariants/Ring.java", "-v"}).out;
-  EXPECT_TRUE(has(said, "Proved from the code of Ring") &&
-              has(said, "\n  size <= items.length\n"))
+  EXPECT_TRUE(has(said, "Proved from the code of Ring") && has(said, "\n  size <= items.length\n"))
       << said;
 }
 
@@ -52,7 +51,7 @@ TEST(JavaInputs, NoDefectIsToldThatNeedsAMisplacedKey) {
   EXPECT_EQ(found["unconfirmed"].size(), 0U);
   EXPECT_EQ(found["methods"].size(), 5U);
   for (const auto& m : found["methods"])
-    EXPECT_TRUE(has(m["reasons"].dump(), "only with keys")) << m;
+    EXPECT_TRUE(has(m["reasons"].dump(), "only on collections")) << m;
   HS_NEEDS_JUNIT();
   const ToolRun run = heapsum({"testgen", source, "--class", "Keyed", "-o", folder.path("out")});
   EXPECT_TRUE(has(run.out, "KeyedTest.java") && !has(run.out, "KeyedDefectTest.java")) << run.out;

@@ -110,11 +110,12 @@ EnumerationTail enumerated(const programs::Target& target, const Settings& setti
   const std::size_t given = semantics::given_inputs(task.program());
   EnumerationTail tail;
   std::uint64_t number = 0;
+  const report::DescribedPlaces places(task.program(), target.java);
   const auto on_structure = [&](const semantics::Heap& found) {
     ++tail.by_objects[found.input_count() - given];
     if (settings.shown && number >= *settings.shown) return;
     semantics::InputHeap heap = explore::input_of(task.program(), found);
-    writer.structure(++number, report::describe(task.program(), heap));
+    writer.structure(++number, report::describe(places, heap));
     if (hooks.on_shown) hooks.on_shown(std::move(heap));
   };
   tail.census = explore::each_structure(task.program(), within, budget(task),
