@@ -51,12 +51,14 @@ Outcomes Engine::of(State s, ExprId at, const syntax::WriteField& e) {
   return with(std::move(s), e.value, [&](State one, const Value& v) {
     if (e.of_class) {
       const CellName cells = field_cells(program_, *program_.statics, e.slot);
+      note_write(one, cells, objects_.statics(), NumberTerm{});
       store_.write(one, cells, objects_.statics(), NumberTerm{}, v);
       return value(std::move(one), v);
     }
     const NumberTerm object = number(one.variables[e.object.index()]);
     const ClassId of = facts_.declared.in(callers_.back())[e.object.index()].of;
     return dereferenced(std::move(one), at, object, [&](State side) {
+      note_write(side, cells_of(of, e.slot), object, NumberTerm{});
       store_.write(side, cells_of(of, e.slot), object, NumberTerm{}, v);
       return value(std::move(side), v);
     });
@@ -112,6 +114,7 @@ Outcomes Engine::of(State s, ExprId at, const syntax::WriteElement& e) {
       const Formula fits = may_fail ? may_store(array, number(v)) : guard::yes();
       return decided(std::move(side), fits, [&](State known, bool is) {
         if (!is) return raise(std::move(known), OutcomeKind::array_store, at);
+        note_write(known, cells, array, number(i));
         store_.write(known, cells, array, number(i), v);
         return value(std::move(known), v);
       });

@@ -205,7 +205,11 @@ Outcomes Engine::entered(State s, ExprId at, MethodId m, const std::vector<Value
     give_up_for_good(fmt::format("{} has no code", method.name));
     return {};
   }
-  const std::ptrdiff_t active = std::ranges::count(callers_, m);
+  if (std::optional<Outcomes> ends = by_rule(s, at, m, values)) return *std::move(ends);
+  // Nested quantifiers call the same methods again, without being a recursion.
+  const auto since = std::find(callers_.rbegin(), callers_.rend(), facts_.primitives.each);
+  const std::ptrdiff_t active = std::count(callers_.rbegin(), since, m);
+  if ((active >= kMostActivations || facts_.recursions.contains(m)) && loses_instance()) return {};
   if (active >= kMostActivations && !facts_.recursions.contains(m)) {
     // All begins again after a change, which may end this cycle of calls at another method.
     if (s.is_assumed() || facts_.invariants.has_changed()) return {};

@@ -6,6 +6,7 @@ namespace heapsum::induction {
 guard::Verdict Decisions::ask(const State& s, Formula f) {
   if (f.is_false()) return {.answer = guard::Answer::unsat, .model = {}, .reason = {}};
   if (f.is_true()) return {.answer = guard::Answer::sat, .model = s.path.model(), .reason = {}};
+  if (facts_ != nullptr) return {};
   return oracle_.ask(s.path, f);
 }
 
@@ -31,6 +32,7 @@ std::pair<std::optional<State>, std::optional<State>> Decisions::fork(State s, F
 
 void Decisions::learn(State& s, Formula f) {
   if (f.is_true()) return;
+  if (facts_ != nullptr) return facts_->push_back(f);
   if (s.path.model() && evaluator_.holds(f, s.path.model())) {
     s.path = s.path.with_fact(f, s.path.model());
     return;

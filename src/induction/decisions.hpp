@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include <heapsum/guard/model.hpp>
 #include <heapsum/guard/oracle.hpp>
@@ -24,6 +25,8 @@ class Decisions {
   [[nodiscard]] bool may_hold(const State& s, Formula f);
   /// f is true of all that the state stands for.
   void learn(State& s, Formula f);
+  /// While `facts` is not null, no query is made: each side of a decision may be, and what is learnt goes there.
+  void collect_into(std::vector<Formula>* facts) { facts_ = facts; }
 
  private:
   guard::Verdict ask(const State& s, Formula f);
@@ -31,6 +34,7 @@ class Decisions {
   guard::Terms& terms_;
   guard::Oracle& oracle_;
   guard::Evaluator evaluator_;
+  std::vector<Formula>* facts_ = nullptr;
 };
 
 }  // namespace heapsum::induction

@@ -57,6 +57,7 @@ void Engine::run() {
                  NumberTerm::literal(static_cast<std::int32_t>(program_.constants[i].length)));
   for (const Outcome& end : eval(std::move(s), entry.body))
     if (const auto* x = std::get_if<Thrown>(&end.how)) fails(end.state, x->kind, x->at);
+  settle_doubts();
 }
 
 std::uint64_t Engine::hard_questions() const {
@@ -96,7 +97,11 @@ bool Engine::is_in_source(ExprId at) const {
 
 /// On a round that is assumed to go well nothing fails.
 void Engine::fails(const State& s, OutcomeKind kind, ExprId at) {
-  if (!s.is_assumed()) open_.insert({kind, at});
+  if (s.is_assumed() || instances_ != nullptr) return;
+  if (s.quantified.empty() && frames_.empty())
+    open_.insert({kind, at});
+  else
+    doubts_.emplace_back(Failure{kind, at}, s);
 }
 
 Outcomes Engine::raise(State s, OutcomeKind kind, ExprId at) {
@@ -204,7 +209,8 @@ Outcomes Engine::of(State s, ExprId, const syntax::Convert& e) {
 
 // ---- what is not followed -----------------------------------------------------------------------
 Outcomes Engine::of(State s, ExprId, const syntax::Unsupported& e) {
-  if (!s.is_assumed()) give_up_for_good(fmt::format("what comes next is not known: {}", e.what));
+  if (!loses_instance() && !s.is_assumed())
+    give_up_for_good(fmt::format("what comes next is not known: {}", e.what));
   return {};
 }
 Outcomes Engine::of(State, ExprId, const syntax::Old&) {
@@ -213,10 +219,6 @@ Outcomes Engine::of(State, ExprId, const syntax::Old&) {
 }
 Outcomes Engine::of(State, ExprId, const syntax::Fresh&) {
   give_up_for_good("a contract speaks of new objects");
-  return {};
-}
-Outcomes Engine::of(State, ExprId, const syntax::Unchanged&) {
-  give_up_for_good("a contract says what is changed");
   return {};
 }
 Outcomes Engine::of(State, ExprId, const syntax::CallByContract&) {

@@ -15,6 +15,7 @@
 #include <heapsum/solver/chain.hpp>
 #include <heapsum/syntax/block_order.hpp>
 
+#include "clauses/clauses.hpp"
 #include "invariants.hpp"
 #include "recursion/recursion.hpp"
 
@@ -22,9 +23,10 @@ namespace heapsum::induction {
 
 /// What all evaluations of one proof know of the program.
 struct Facts {
-  explicit Facts(const syntax::Program& p);
+  Facts(const syntax::Program& p, const Primitives& known);
 
   const syntax::Program& program;
+  const Primitives& primitives;
   Declared declared;
   WritesOf writes;
   Invariants invariants;
@@ -38,6 +40,7 @@ struct Facts {
 
  private:
   Loop found(const LoopName& name);
+  [[nodiscard]] bool calls_loop_head(ExprId code) const;
 };
 
 /// What a proof may still cost, in all its attempts. It is counted, so that a busy machine gives the same answers.
@@ -149,6 +152,29 @@ class Engine {
   void check(State& s, const Loop& loop, const Variables& at_entry);
   void assume(State& s, const Loop& loop, const Variables& at_entry);
 
+  Outcomes at_cut(State s);
+
+  // ---- what the clauses of contracts call (clauses/quantifiers.cpp)
+  std::optional<Outcomes> by_rule(State& s, ExprId at, syntax::MethodId m,
+                                  const std::vector<Value>& values);
+  Outcomes each(State s, ExprId at, const std::vector<Value>& values);
+  Outcomes total(State s, ExprId at, const std::vector<Value>& values);
+  Outcomes at_any_index(State s, const Quantified& q, syntax::MethodId m);
+  Outcomes snapshot(State s, ExprId at, syntax::MethodId m, NumberTerm array);
+
+  // ---- failures that quantifiers or frames may refute (clauses/instances.cpp, clauses/frames.cpp)
+  void settle_doubts();
+  bool is_refuted(const State& s, Formula frames);
+  std::optional<Formula> instance(const Quantified& q, syntax::MethodId m, NumberTerm index,
+                                  const Value& value);
+  void instantiate(const std::set<NumberTerm>& indices);
+  void relate_sums(const Quantified& a, const Quantified& b);
+  NumberTerm summand(const Quantified& q, NumberTerm index);
+  /// An instance that needs a loop, a recursion or code that is not known is left out.
+  bool loses_instance();
+  void note_write(const State& s, const CellName& name, NumberTerm object, NumberTerm index);
+  Formula kept_frames();
+
   // ---- ends
   Outcomes raise(State s, semantics::OutcomeKind kind, ExprId at);
   void fails(const State& s, semantics::OutcomeKind kind, ExprId at);
@@ -182,6 +208,10 @@ class Engine {
   Work& work_;
   std::uint64_t asked_ = 0;  // of the hard questions, those that are taken off the work
   std::set<Failure> open_{};
+  std::vector<std::pair<Failure, State>> doubts_{};
+  Instances* instances_ = nullptr;  // not null while instances are evaluated
+  std::vector<HeapWrite> writes_{};
+  std::vector<FrameClaim> frames_{};
   std::optional<std::string> why_not_{};
   bool is_hopeless_ = false;
 };

@@ -28,6 +28,7 @@ struct Loop {
   ExprId first{};  // that is evaluated each round
   Writes writes{};
   std::vector<ExprId> parts{};
+  bool has_cut = false;  // it calls Primitives::loop_head, outside of the loops in it
 };
 
 /// Of variables x and y. Entry: what x had when the loop was entered.

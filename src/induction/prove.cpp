@@ -15,8 +15,9 @@ constexpr int kMostTries = 40;  // until the invariants that are left are induct
 /// One number of rounds.
 class Attempt {
  public:
-  Attempt(const syntax::Program& program, const Limits& limits, std::uint32_t rounds, Work& work)
-      : facts_(program), limits_(limits), rounds_(rounds), work_(work) {}
+  Attempt(const syntax::Program& program, const Primitives& primitives, const Limits& limits,
+          std::uint32_t rounds, Work& work)
+      : facts_(program, primitives), limits_(limits), rounds_(rounds), work_(work) {}
 
   /// What may still fail; nothing: why_not() says why.
   std::optional<std::set<Failure>> open() {
@@ -35,11 +36,16 @@ class Attempt {
 
   [[nodiscard]] const std::optional<std::string>& why_not() const { return why_not_; }
   [[nodiscard]] bool is_hopeless() const { return is_hopeless_; }
+  /// More rounds would change nothing.
+  [[nodiscard]] bool has_only_written_invariants() const {
+    return !facts_.loops.empty() && facts_.recursions.empty() &&
+           std::ranges::all_of(facts_.loops, [](const auto& one) { return one.second.has_cut; });
+  }
 
   std::vector<LoopProof> loops() {
     std::vector<LoopProof> all;
     for (const auto& [name, loop] : facts_.loops) {
-      LoopProof proof{.head = loop.first, .rounds = rounds_};
+      LoopProof proof{.head = loop.first, .rounds = loop.has_cut ? 0 : rounds_};
       for (const Candidate& c : facts_.invariants.of(loop, facts_.declared.in(loop.in)))
         if (facts_.invariants.is_of_source(loop, c))
           proof.invariants.push_back(
@@ -72,12 +78,12 @@ std::set<Failure> in_both(const std::set<Failure>& a, const std::set<Failure>& b
 
 }  // namespace
 
-Proof prove(const syntax::Program& program, const Limits& limits) {
+Proof prove(const syntax::Program& program, const Limits& limits, const Primitives& primitives) {
   Proof proof;
   Work work{limits.steps, limits.hard};
   std::optional<std::set<Failure>> left;
   for (std::uint32_t rounds = 0; rounds <= limits.rounds && (!left || !left->empty()); ++rounds) {
-    Attempt attempt(program, limits, rounds, work);
+    Attempt attempt(program, primitives, limits, rounds, work);
     const auto open = attempt.open();
     if (!open && !left) proof.why_not = attempt.why_not();
     if (attempt.is_hopeless() || (!open && left)) break;
@@ -88,6 +94,7 @@ Proof prove(const syntax::Program& program, const Limits& limits) {
       proof.recursions = attempt.recursions();
     }
     left = left ? in_both(*left, *open) : *open;
+    if (attempt.has_only_written_invariants()) break;
   }
   if (left) proof.open.assign(left->begin(), left->end());
   return proof;

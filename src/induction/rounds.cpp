@@ -11,8 +11,8 @@ namespace heapsum::induction {
 using Kind = Phase::Kind;
 
 // ---- what is known of loops ---------------------------------------------------------------------
-Facts::Facts(const syntax::Program& p)
-    : program(p), declared(p), writes(p, declared), invariants(p) {
+Facts::Facts(const syntax::Program& p, const Primitives& known)
+    : program(p), primitives(known), declared(p), writes(p, declared), invariants(p) {
   for (std::size_t i = 0; i < p.methods.size(); ++i) {
     std::vector<ExprId> waiting;
     if (p.methods[i].kind != syntax::Method::Kind::abstract) waiting.push_back(p.methods[i].body);
@@ -34,18 +34,35 @@ const syntax::BlockOrder& Facts::order(ExprId blocks) {
   return orders.emplace(blocks, syntax::BlockOrder(program, blocks)).first->second;
 }
 
+bool Facts::calls_loop_head(ExprId code) const {
+  std::vector<ExprId> waiting{code};
+  while (primitives.loop_head && !waiting.empty()) {
+    const syntax::Node& node = program[waiting.back()].node;
+    waiting.pop_back();
+    const auto* call = std::get_if<syntax::Invoke>(&node);
+    if (call != nullptr && call->target == primitives.loop_head) return true;
+    if (std::holds_alternative<syntax::While>(node)) continue;
+    for (const ExprId part : syntax::children(node)) waiting.push_back(part);
+  }
+  return false;
+}
+
 Loop Facts::found(const LoopName& name) {
   Loop loop{.name = name, .in = owners.at(name.at), .first = {}};
   if (const auto* e = std::get_if<syntax::While>(&program[name.at].node)) {
     loop.first = e->condition;
     loop.parts = {e->condition, e->body};
+    loop.has_cut = calls_loop_head(e->condition) || calls_loop_head(e->body);
   } else {
     const auto& blocks = std::get<syntax::Blocks>(program[name.at].node).blocks;
     const syntax::BlockOrder& how = order(name.at);
     loop.first = blocks[name.head].body;
-    for (std::uint32_t b = 0; b < blocks.size(); ++b)
-      if (std::ranges::binary_search(how.loops_around(b), name.head))
-        loop.parts.push_back(blocks[b].body);
+    for (std::uint32_t b = 0; b < blocks.size(); ++b) {
+      if (!std::ranges::binary_search(how.loops_around(b), name.head)) continue;
+      loop.parts.push_back(blocks[b].body);
+      if (how.loops_around(b) == how.loops_around(name.head) && calls_loop_head(blocks[b].body))
+        loop.has_cut = true;
+    }
   }
   loop.writes = writes.code(loop.in, loop.parts);
   return loop;
@@ -82,10 +99,15 @@ void Engine::assume(State& s, const Loop& loop, const Variables& at_entry) {
 }
 
 void Engine::begin(Visit& v, State s, const Loop& loop) {
+  if (loses_instance()) return;
   const auto at_entry = std::make_shared<const Variables>(s.variables);
   const bool is_assumed = s.is_assumed();
   if (!is_assumed) check(s, loop, *at_entry);
-  if (rounds_ > 0) {
+  if (loop.has_cut) {
+    State first = s;
+    first.phases.push_back({v.at, loop.name.head, Kind::to_cut, 0, at_entry, true});
+    v.waiting.emplace_back(std::move(first), loop.name.head);
+  } else if (rounds_ > 0) {
     State base = s;
     base.phases.push_back({v.at, loop.name.head, Kind::base, rounds_, at_entry});
     v.waiting.emplace_back(std::move(base), loop.name.head);
@@ -94,8 +116,8 @@ void Engine::begin(Visit& v, State s, const Loop& loop) {
   const SlotTypes& types = facts_.declared.in(loop.in);
   for (const syntax::LocalSlot x : loop.writes.variables)
     s.variables[x.index()] = objects_.unknown_of(types[x.index()], false);
-  const Kind kind = rounds_ > 0 ? Kind::assumed : Kind::last;
-  s.phases.push_back({v.at, loop.name.head, kind, rounds_, at_entry});
+  const Kind kind = rounds_ > 0 || loop.has_cut ? Kind::assumed : Kind::last;
+  s.phases.push_back({v.at, loop.name.head, kind, rounds_, at_entry, loop.has_cut});
   assume(s, loop, *at_entry);
   v.waiting.emplace_back(std::move(s), loop.name.head);
 }
@@ -104,6 +126,8 @@ void Engine::begin(Visit& v, State s, const Loop& loop) {
 void Engine::again(Visit& v, State s, const Loop& loop) {
   Phase& phase = s.phases.back();
   const auto at_entry = phase.at_entry;
+  if (phase.has_cut && phase.kind != Kind::last)
+    return give_up_for_good("an iteration of a loop does not pass its invariants");
   if (phase.kind == Kind::assumed) {
     if (--phase.left == 0) phase.kind = Kind::last;
     assume(s, loop, *at_entry);
@@ -112,8 +136,18 @@ void Engine::again(Visit& v, State s, const Loop& loop) {
   }
   if (!s.is_assumed()) check(s, loop, *at_entry);
   Phase& now = s.phases.back();
-  if (now.kind == Kind::base && --now.left > 0)
+  if (now.has_cut) now.kind = Kind::to_cut;
+  if (now.has_cut || (now.kind == Kind::base && --now.left > 0))
     v.waiting.emplace_back(std::move(s), loop.name.head);
+}
+
+/// An arrival has passed the written invariants, and the step stands for what follows; or the step has assumed them.
+Outcomes Engine::at_cut(State s) {
+  if (!s.phases.empty() && s.phases.back().has_cut) {
+    if (s.phases.back().kind == Kind::to_cut) return {};
+    s.phases.back().kind = Kind::last;
+  }
+  return value(std::move(s), guard::yes());
 }
 
 void Engine::arrive(Visit& v, State s, std::uint32_t target) {

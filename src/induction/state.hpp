@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -40,23 +41,38 @@ struct Content {
 
 /// The cells of one name, as far as they are known.
 struct Cells {
-  std::vector<Content> before;   // read, of objects that were there when they became unknown
+  std::uint32_t epoch = 0;       // a new one begins each time that they become unknown
   std::vector<Content> written;  // since then, oldest first
   std::uint32_t new_from = 0;    // objects made after that many have what is new objects have
   bool is_of_input = true;       // nothing was written before
 };
 using Heap = std::map<CellName, std::shared_ptr<const Cells>>;
 
+/// The values that were read from cells as they were when an epoch began.
+using Reads =
+    std::map<std::pair<CellName, std::uint32_t>, std::shared_ptr<const std::vector<Content>>>;
+
+/// A call of Primitives::each that gave true, or of Primitives::total.
+struct Quantified {
+  ExprId at{};
+  NumberTerm first, last, function;
+  Value value;  // each: what the function gives everywhere. total: the sum
+  Heap heap;
+  Formula guard{};  // it holds where this does
+};
+
 using Variables = std::vector<Value>;  // by slot
 
 /// A loop that the state is in.
 struct Phase {
-  enum class Kind : std::uint8_t { base, assumed, last };
+  /// to_cut: of a loop with written invariants, from its head up to the call that follows them.
+  enum class Kind : std::uint8_t { base, assumed, last, to_cut };
   ExprId loop{};           // (while …) or (blocks …)
   std::uint32_t head = 0;  // of blocks
   Kind kind = Kind::base;
   std::uint32_t left = 0;  // rounds: of base and assumed
   std::shared_ptr<const Variables> at_entry{};
+  bool has_cut = false;
 };
 
 struct State {
@@ -64,6 +80,9 @@ struct State {
   Heap heap{};
   guard::Path path{};
   std::vector<Phase> phases{};  // of all activations, the innermost last
+  Reads reads{};
+  std::vector<std::shared_ptr<const Quantified>> quantified{};
+  std::vector<NumberTerm> witnesses{};  // at which quantifiers are false
 
   [[nodiscard]] bool is_assumed() const {
     for (const Phase& p : phases)

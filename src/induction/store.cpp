@@ -48,16 +48,21 @@ Formula Store::equal(const Value& a, const Value& b) {
 }
 
 Value Store::read(State& s, const CellName& name, NumberTerm object, NumberTerm index, Type type) {
-  const std::vector<Content> written = cells(s, name).written;
+  return read(s, name, cells(s, name), {object, index, {}}, type);
+}
+
+Value Store::read(State& s, const CellName& name, const Cells& known, const Content& place,
+                  Type type) {
+  const std::vector<Content>& written = known.written;
   std::vector<std::pair<Formula, const Value*>> later;  // the newest first
   for (auto w = written.rbegin(); w != written.rend(); ++w) {
-    const Formula here = is_at(*w, object, index);
+    const Formula here = is_at(*w, place.object, place.index);
     if (here.is_false()) continue;
     later.emplace_back(here, &w->value);
     if (here.is_true()) break;
   }
   const bool is_written = !later.empty() && later.back().first.is_true();
-  Value v = is_written ? *later.back().second : before(s, name, object, index, type);
+  Value v = is_written ? *later.back().second : before(s, name, known, place, type);
   for (auto w = later.rbegin(); w != later.rend(); ++w) v = if_then_else(w->first, *w->second, v);
   return v;
 }
@@ -71,48 +76,68 @@ bool Store::starts_with_default(const Cells& known, const CellName& name, Number
   return semantics::is_for_books(program_, program_[name.of].fields[name.slot]);
 }
 
-Value Store::before(State& s, const CellName& name, NumberTerm object, NumberTerm index,
+Value Store::before(State& s, const CellName& name, const Cells& known, const Content& place,
                     Type type) {
-  std::map<NumberTerm, Value> known;  // cases share parts
+  std::map<NumberTerm, Value> done;  // cases share parts
   const std::function<Value(NumberTerm)> of = [&](NumberTerm t) {
     if (t.is_literal() || terms_.node(t).kind != guard::NumberKind::if_then_else)
-      return of_one(s, name, t, index, type);
-    const auto found = known.find(t);
-    if (found != known.end()) return found->second;
+      return of_one(s, name, known, {t, place.index, {}}, type);
+    const auto found = done.find(t);
+    if (found != done.end()) return found->second;
     const guard::NumberNode n = terms_.node(t);
     const Value a = of(n.left);
-    return known.emplace(t, if_then_else(n.condition, a, of(n.right))).first->second;
+    return done.emplace(t, if_then_else(n.condition, a, of(n.right))).first->second;
   };
-  return of(object);
+  return of(place.object);
 }
 
-Value Store::of_one(State& s, const CellName& name, NumberTerm object, NumberTerm index,
+Value Store::of_one(State& s, const CellName& name, const Cells& known, const Content& place,
                     Type type) {
-  const Cells& known = cells(s, name);
-  if (starts_with_default(known, name, object)) return default_of(type);
-  for (const Content& c : known.before)
-    if (c.object == object && c.index == index) return c.value;
-  return discovered(s, name, known, {object, index, {}}, type);
+  if (const auto copy = snapshots_.find(place.object);
+      copy != snapshots_.end() && name.kind == CellName::Kind::element)
+    return read(s, name, copy->second.cells, {copy->second.array, place.index, {}}, type);
+  if (starts_with_default(known, name, place.object)) return default_of(type);
+  const Reads& reads = shared_ != nullptr ? *shared_ : s.reads;
+  if (const auto earlier = reads.find({name, known.epoch}); earlier != reads.end())
+    for (const Content& c : *earlier->second)
+      if (c.object == place.object && c.index == place.index) return c.value;
+  return discovered(s, name, known, place, type);
 }
 
 /// Where it is an older unknown's cell, it has what that has.
-Value Store::discovered(State& s, const CellName& name, Cells cells, const Content& place,
+Value Store::discovered(State& s, const CellName& name, const Cells& known, const Content& place,
                         Type type) {
   Content found = place;
-  found.value = objects_.unknown_of(type, cells.is_of_input);
+  found.value = objects_.unknown_of(type, known.is_of_input);
   const bool is_length = name.kind == CellName::Kind::length;
   if (is_length)
     decisions_.learn(s, terms_.less_equal(NumberTerm{}, std::get<NumberTerm>(found.value)));
-  std::size_t compared = 0;
-  for (auto c = cells.before.rbegin(); c != cells.before.rend() && compared < kMostCompared; ++c) {
+  auto& earlier = (shared_ != nullptr ? *shared_ : s.reads)[{name, known.epoch}];
+  std::vector<Content> all = earlier ? *earlier : std::vector<Content>{};
+  std::size_t compared = shared_ != nullptr ? kMostCompared : 0;
+  for (auto c = all.rbegin(); c != all.rend() && compared < kMostCompared; ++c) {
     const Formula here = is_at(*c, place.object, place.index);
     if (here.is_false()) continue;
     ++compared;
     decisions_.learn(s, terms_.implies(here, equal(c->value, found.value)));
   }
-  cells.before.push_back(found);
-  s.heap[name] = std::make_shared<const Cells>(std::move(cells));
+  all.push_back(found);
+  earlier = std::make_shared<const std::vector<Content>>(std::move(all));
   return found.value;
+}
+
+std::vector<Formula> Store::agreement(const Reads& reads) {
+  std::vector<Formula> all;
+  for (const auto& [name, contents] : reads)
+    for (auto a = contents->begin(); a != contents->end(); ++a)
+      for (auto b = contents->begin(); b != a; ++b)
+        if (const Formula here = is_at(*b, a->object, a->index); !here.is_false())
+          all.push_back(terms_.implies(here, equal(b->value, a->value)));
+  return all;
+}
+
+void Store::snapshot(const State& s, const CellName& name, NumberTerm array, NumberTerm copy) {
+  snapshots_.emplace(copy, Snapshot{cells(s, name), array});
 }
 
 void Store::write(State& s, const CellName& name, NumberTerm object, NumberTerm index,
@@ -125,6 +150,7 @@ void Store::write(State& s, const CellName& name, NumberTerm object, NumberTerm 
 void Store::forget(State& s, const Writes& writes) {
   for (const auto& [name, how] : writes.cells) {
     Cells now;
+    now.epoch = ++epochs_;
     if (how == Writes::How::of_new) now = cells(s, name);
     now.is_of_input = false;
     if (how == Writes::How::any) now.new_from = objects_.made();

@@ -21,14 +21,28 @@ class Store {
   /// What the writes may change is unknown from now on.
   void forget(State& s, const Writes& writes);
 
+  /// The elements of `copy`, which nothing writes, are those that the array has now.
+  void snapshot(const State& s, const CellName& name, NumberTerm array, NumberTerm copy);
+  /// While `reads` is not null, all states share it, and their reads are not compared with each other.
+  void share(Reads* reads) { shared_ = reads; }
+  /// "Two reads of one cell gave one value", for each pair.
+  std::vector<Formula> agreement(const Reads& reads);
+
   Value if_then_else(Formula condition, const Value& a, const Value& b);
 
  private:
-  Value before(State& s, const CellName& name, NumberTerm object, NumberTerm index,
+  struct Snapshot {
+    Cells cells;
+    NumberTerm array;
+  };
+
+  Value read(State& s, const CellName& name, const Cells& known, const Content& place,
+             syntax::Type type);
+  Value before(State& s, const CellName& name, const Cells& known, const Content& place,
                syntax::Type type);
-  Value of_one(State& s, const CellName& name, NumberTerm object, NumberTerm index,
+  Value of_one(State& s, const CellName& name, const Cells& known, const Content& place,
                syntax::Type type);
-  Value discovered(State& s, const CellName& name, Cells cells, const Content& place,
+  Value discovered(State& s, const CellName& name, const Cells& known, const Content& place,
                    syntax::Type type);
   [[nodiscard]] bool starts_with_default(const Cells& cells, const CellName& name,
                                          NumberTerm object) const;
@@ -40,6 +54,9 @@ class Store {
   guard::Terms& terms_;
   Objects& objects_;
   Decisions& decisions_;
+  std::uint32_t epochs_ = 0;
+  std::map<NumberTerm, Snapshot> snapshots_{};  // by copy
+  Reads* shared_ = nullptr;
 };
 
 /// Zero, false or null.

@@ -11,6 +11,16 @@ public final class Jml {
 
   @SuppressWarnings("serial") public static final class Unassumed extends RuntimeException {}
 
+  /** The lowered program asserts the condition here, so that one that holds is a property too. */
+  public static boolean asserted(boolean condition) { return condition; }
+
+  /** It follows the invariants of a loop, where induction cuts the loop. */
+  public static void loopHead() {}
+
+  // The lowered program ends a path at these, as unsupported.
+  public static RuntimeException unrepresented() { throw new Unassumed(); }
+  static RuntimeException tooLarge() { throw new Unassumed(); }
+
   /** Unknown; a virtual machine is not asked. */
   public static int anyInt() { return 0; }
 
@@ -71,32 +81,32 @@ public final class Jml {
   public static final class Old<T> {
     T value;
     Throwable thrown;
-    public T get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public T get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
   public static final class OldInt {
     int value;
     Throwable thrown;
-    public int get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public int get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
   public static final class OldLong {
     long value;
     Throwable thrown;
-    public long get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public long get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
   public static final class OldFloat {
     float value;
     Throwable thrown;
-    public float get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public float get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
   public static final class OldDouble {
     double value;
     Throwable thrown;
-    public double get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public double get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
   public static final class OldBoolean {
     boolean value;
     Throwable thrown;
-    public boolean get() throws Throwable { if (thrown != null) throw thrown; return value; }
+    public boolean get() { if (thrown != null) throw sneaky(thrown); return value; }
   }
 
   public static <T> Old<T> old(ToObject<T> of) {
@@ -135,11 +145,25 @@ public final class Jml {
     try {
       return clause.get();
     } catch (Throwable t) {
-      throw Jml.<RuntimeException>unchecked(t);
+      throw sneaky(t);
     }
   }
+  public static RuntimeException sneaky(Throwable t) { return Jml.<RuntimeException>unchecked(t); }
   @SuppressWarnings("unchecked")
   private static <E extends Throwable> E unchecked(Throwable t) throws E { throw (E) t; }
+
+  /** Copies of arrays that nothing writes. */
+  public static final class Snapshot {
+    public static <T> T[] of(T[] all) { return all.clone(); }
+    public static boolean[] of(boolean[] all) { return all.clone(); }
+    public static byte[] of(byte[] all) { return all.clone(); }
+    public static short[] of(short[] all) { return all.clone(); }
+    public static char[] of(char[] all) { return all.clone(); }
+    public static int[] of(int[] all) { return all.clone(); }
+    public static long[] of(long[] all) { return all.clone(); }
+    public static float[] of(float[] all) { return all.clone(); }
+    public static double[] of(double[] all) { return all.clone(); }
+  }
 
   // Arrays of arrays, with their elements.
   public static <T> T[][] copy(T[][] rows) {
@@ -179,51 +203,175 @@ public final class Jml {
     return true;
   }
 
-  // Numbers from `low` up to but without `high`; with it, where the name ends in To.
-  public interface OfInt { boolean test(int i) throws Throwable; }
-  public interface IntOfInt { int get(int i) throws Throwable; }
+  // Exact arithmetic, where javac has to pick the width.
+  public static long add(int a, int b) { return (long) a + b; }
+  public static long add(long a, long b) {
+    long sum = a + b;
+    if (((a ^ sum) & (b ^ sum)) < 0) throw tooLarge();
+    return sum;
+  }
+  public static float add(float a, float b) { return a + b; }
+  public static double add(double a, double b) { return a + b; }
+  public static String add(String a, Object b) { return a + b; }
+  public static String add(Object a, String b) { return a + b; }
+  public static String add(String a, String b) { return a + b; }
+  public static long subtract(int a, int b) { return (long) a - b; }
+  public static long subtract(long a, long b) {
+    long difference = a - b;
+    if (((a ^ b) & (a ^ difference)) < 0) throw tooLarge();
+    return difference;
+  }
+  public static float subtract(float a, float b) { return a - b; }
+  public static double subtract(double a, double b) { return a - b; }
+  public static long multiply(int a, int b) { return (long) a * b; }
+  public static long multiply(long a, long b) { return product(a, b).toLong(); }
+  public static float multiply(float a, float b) { return a * b; }
+  public static double multiply(double a, double b) { return a * b; }
+  public static long divide(int a, int b) { return (long) a / b; }
+  public static long divide(long a, long b) {
+    if (a == Long.MIN_VALUE & b == -1) throw tooLarge();
+    return a / b;
+  }
+  public static float divide(float a, float b) { return a / b; }
+  public static double divide(double a, double b) { return a / b; }
 
-  public static boolean forAll(int low, int high, OfInt test) throws Throwable {
-    for (int i = low; i < high; i++) if (!test.test(i)) return false;
+  // The value as Java computes it, where that is the exact one.
+  public static int fit(int plain, long exact) {
+    if (plain != exact) throw tooLarge();
+    return plain;
+  }
+  public static long fit(long plain, long exact) {
+    if (plain != exact) throw tooLarge();
+    return plain;
+  }
+  public static float fit(float plain, float exact) { return exact; }
+  public static double fit(double plain, double exact) { return exact; }
+  public static String fit(String plain, String exact) { return exact; }
+  public static int index(int plain, long exact) { return plain == exact ? plain : -1; }
+
+  /** An integer of 128 bits. Its sums and comparisons do not branch. */
+  public static final class Big {
+    public final long high, low;
+
+    Big(long high, long low) { this.high = high; this.low = low; }
+    public Big add(Big b) {
+      long sum = low + b.low;
+      return new Big(high + b.high + ((low & b.low | (low | b.low) & ~sum) >>> 63), sum);
+    }
+    public Big subtract(Big b) {
+      long difference = low - b.low;
+      return new Big(high - b.high - ((~low & b.low | (~low | b.low) & difference) >>> 63), difference);
+    }
+    /** Negative, zero or positive. */
+    public long compare(Big b) {
+      Big difference = subtract(b);
+      return difference.high | (difference.low | -difference.low) >>> 63;
+    }
+    /** The sum of two such numbers can be compared. */
+    public Big checked() {
+      if (high >> 60 != high >> 63) throw tooLarge();
+      return this;
+    }
+    public long toLong() {
+      if (high != low >> 63) throw tooLarge();
+      return low;
+    }
+  }
+  public static Big big(long n) { return new Big(n >> 63, n); }
+  public static Big product(long a, long b) {
+    if (a == (int) a && b == (int) b) return big(a * b);
+    long middle = (a >> 32) * (b & 0xFFFFFFFFL) + ((a & 0xFFFFFFFFL) * (b & 0xFFFFFFFFL) >>> 32);
+    long carry = (middle & 0xFFFFFFFFL) + (a & 0xFFFFFFFFL) * (b >> 32);
+    return new Big((a >> 32) * (b >> 32) + (middle >> 32) + (carry >> 32), a * b);
+  }
+
+  // Quantifiers over integers. E lets a body throw what the method around it does not declare.
+  public interface OfInt<E extends Throwable> { boolean test(int i) throws E; }
+  public interface LongOfInt<E extends Throwable> { long get(int i) throws E; }
+  public interface DoubleOfInt<E extends Throwable> { double get(int i) throws E; }
+
+  @SuppressWarnings("unchecked")
+  static boolean testAt(OfInt<?> test, int i) { return ((OfInt<RuntimeException>) test).test(i); }
+  @SuppressWarnings("unchecked")
+  static long valueAt(LongOfInt<?> value, int i) { return ((LongOfInt<RuntimeException>) value).get(i); }
+
+  // Induction has a rule for each of these two, so their meaning must stay.
+  static boolean each(int first, int last, OfInt<?> test, boolean wanted) {
+    for (int i = first; i <= last; i++) {
+      if (testAt(test, i) != wanted) return false;
+      if (i == Integer.MAX_VALUE) break;
+    }
     return true;
   }
-  public static boolean forAllTo(int low, int high, OfInt test) throws Throwable {
-    for (int i = low; i <= high; i++) if (!test.test(i)) return false;
-    return true;
+  static long total(int first, int last, LongOfInt<?> value) {
+    long sum = 0;
+    for (int i = first; i <= last; i++) {
+      sum += valueAt(value, i);
+      if (i == Integer.MAX_VALUE) break;
+    }
+    return sum;
   }
-  public static boolean exists(int low, int high, OfInt test) throws Throwable {
-    for (int i = low; i < high; i++) if (test.test(i)) return true;
-    return false;
+
+  /** The ints from low + up to high + down, where these sums are exact. */
+  public static Range range(int low, int up, int high, int down) {
+    if (up > 0 && low > Integer.MAX_VALUE - up || down < 0 && high < Integer.MIN_VALUE - down) return new Range(0, -1);
+    return new Range(up < 0 && low < Integer.MIN_VALUE - up ? Integer.MIN_VALUE : low + up,
+        down > 0 && high > Integer.MAX_VALUE - down ? Integer.MAX_VALUE : high + down);
   }
-  public static boolean existsTo(int low, int high, OfInt test) throws Throwable {
-    for (int i = low; i <= high; i++) if (test.test(i)) return true;
-    return false;
+  public static Range range(long low, int up, long high, int down) {
+    long first = add(low, up), last = add(high, down);
+    if (first > Integer.MAX_VALUE | last < Integer.MIN_VALUE) return new Range(0, -1);
+    return new Range(first < Integer.MIN_VALUE ? Integer.MIN_VALUE : (int) first,
+        last > Integer.MAX_VALUE ? Integer.MAX_VALUE : (int) last);
   }
-  public static int numberOf(int low, int high, OfInt test) throws Throwable {
-    int n = 0;
-    for (int i = low; i < high; i++) if (test.test(i)) n++;
-    return n;
+  /** For a variable that is wider than an int. */
+  public static Range wideRange(long low, int up, long high, int down) {
+    long first = add(low, up), last = add(high, down);
+    return first > last ? new Range(0, -1) : new Range(fit((int) first, first), fit((int) last, last));
   }
-  public static int numberOfTo(int low, int high, OfInt test) throws Throwable {
-    int n = 0;
-    for (int i = low; i <= high; i++) if (test.test(i)) n++;
-    return n;
-  }
-  public static int sum(int low, int high, IntOfInt value) throws Throwable {
-    int n = 0;
-    for (int i = low; i < high; i++) n += value.get(i);
-    return n;
-  }
-  public static int sumTo(int low, int high, IntOfInt value) throws Throwable {
-    int n = 0;
-    for (int i = low; i <= high; i++) n += value.get(i);
-    return n;
+
+  public static final class Range {
+    final int first, last;
+
+    Range(int first, int last) { this.first = first; this.last = last; }
+    public boolean forAll(OfInt<Throwable> test) { return each(first, last, test, true); }
+    public boolean exists(OfInt<Throwable> test) { return !each(first, last, test, false); }
+    /** Of values that fit an int. */
+    public long sum(LongOfInt<Throwable> value) { return total(first, last, value); }
+    public long checkedSum(LongOfInt<Throwable> value) {
+      long sum = 0;
+      for (long i = first; i <= last; i++) sum = add(sum, valueAt(value, (int) i));
+      return sum;
+    }
+    @SuppressWarnings("unchecked")
+    public double checkedSum(DoubleOfInt<Throwable> value) {
+      double sum = 0;
+      for (long i = first; i <= last; i++) sum += ((DoubleOfInt<RuntimeException>) (DoubleOfInt<?>) value).get((int) i);
+      return sum;
+    }
+    public long product(LongOfInt<Throwable> value) {
+      long all = 1;
+      for (long i = first; i <= last; i++) all = multiply(all, valueAt(value, (int) i));
+      return all;
+    }
+    public long max(LongOfInt<Throwable> value) { return extreme(value, Long.MIN_VALUE, true); }
+    public long min(LongOfInt<Throwable> value) { return extreme(value, Long.MAX_VALUE, false); }
+    public int maxInt(LongOfInt<Throwable> value) { return (int) extreme(value, Integer.MIN_VALUE, true); }
+    public int minInt(LongOfInt<Throwable> value) { return (int) extreme(value, Integer.MAX_VALUE, false); }
+
+    private long extreme(LongOfInt<Throwable> value, long best, boolean isMax) {
+      for (long i = first; i <= last; i++) {
+        long next = valueAt(value, (int) i);
+        if (isMax ? next > best : next < best) best = next;
+      }
+      return best;
+    }
   }
 
   // Objects that fields lead to.
   public interface Next<T> { Object[] of(T object) throws Throwable; }
   public interface Of<T> { boolean test(T object) throws Throwable; }
-  public interface IntOf<T> { int get(T object) throws Throwable; }
+  public interface LongOf<T> { long get(T object) throws Throwable; }
 
   @SuppressWarnings("unchecked")
   public static <T> Reach<T> reach(T start, Next<T> next) throws Throwable {
@@ -270,16 +418,17 @@ public final class Jml {
       for (Item at = first; at != null; at = at.next) if (test.test((T) at.object)) return true;
       return false;
     }
+    /** Of values that fit an int. */
     @SuppressWarnings("unchecked")
-    public int numberOf(Of<T> test) throws Throwable {
-      int n = 0;
-      for (Item at = first; at != null; at = at.next) if (test.test((T) at.object)) n++;
+    public long sum(LongOf<T> value) throws Throwable {
+      long n = 0;
+      for (Item at = first; at != null; at = at.next) n += value.get((T) at.object);
       return n;
     }
     @SuppressWarnings("unchecked")
-    public int sum(IntOf<T> value) throws Throwable {
-      int n = 0;
-      for (Item at = first; at != null; at = at.next) n += value.get((T) at.object);
+    public long checkedSum(LongOf<T> value) throws Throwable {
+      long n = 0;
+      for (Item at = first; at != null; at = at.next) n = Jml.add(n, value.get((T) at.object));
       return n;
     }
   }

@@ -77,6 +77,7 @@ class WovenReader {
     const auto caret = std::ranges::find_if(c.below, is_caret);
     std::optional<std::uint32_t> from;
     if (caret != c.below.end()) from = origin(starts_[c.line - 1] + caret->find('^'));
+    if (clause != nullptr && clause->file != source_.name()) clause = nullptr;
     if (clause == nullptr && !from) return {};
     const std::uint32_t at = from ? *from : clause->where.begin;
     Diagnostic d{{at, end_of_word(at)}, c.message, {}};

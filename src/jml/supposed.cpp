@@ -12,7 +12,8 @@ namespace heapsum::jml {
 namespace {
 
 bool has_constructor(const TypeOutline& type) {
-  return std::ranges::any_of(type.methods, &MethodOutline::is_constructor);
+  return std::ranges::any_of(
+      type.methods, [](const MethodOutline& m) { return m.is_constructor() && !m.is_implicit; });
 }
 
 /// What stands before the last bracket of the type.

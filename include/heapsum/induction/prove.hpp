@@ -11,6 +11,9 @@
 // A run that leaves the loop in its round n leaves it on the base where n <= r, else in the last round of the step. An
 // invariant that some arrival does not satisfy is dropped, and all begins again [donaldson] [houdini].
 //
+// A loop with written invariants asserts them at its head and then calls Primitives::loop_head. Each arrival at the head is
+// followed up to that call. The step assumes that the code up to the call does not fail, and follows one iteration.
+//
 //   at a call of a method that calls itself, below r activations of it, sets C and R of invariants given:
 //     the arguments satisfy C; the body is evaluated once, on any arguments that satisfy C and any value of what it writes
 //     each call of the method in there satisfies C and is not followed; each result satisfies R
@@ -32,6 +35,16 @@
 #include <heapsum/syntax/ast.hpp>
 
 namespace heapsum::induction {
+
+/// Static methods that have a proof rule of their own. The caller promises that their code means this.
+struct Primitives {
+  std::optional<syntax::MethodId> each{};       // (first, last, p, b): test_at(p, i) = b for all i
+  std::optional<syntax::MethodId> test_at{};    // (p, i)
+  std::optional<syntax::MethodId> total{};      // (first, last, f): the sum of value_at(f, i)
+  std::optional<syntax::MethodId> value_at{};   // (f, i): a long
+  std::optional<syntax::MethodId> loop_head{};  // (): does nothing; it follows a loop's invariants
+  std::vector<syntax::MethodId> snapshots{};    // (a): a copy of an array, which is never written
+};
 
 struct Limits {
   std::uint32_t rounds = 2;      // at most, that a step assumes
@@ -70,6 +83,7 @@ struct Proof {
   std::vector<RecursionProof> recursions{};
 };
 
-Proof prove(const syntax::Program& program, const Limits& limits);
+Proof prove(const syntax::Program& program, const Limits& limits,
+            const Primitives& primitives = {});
 
 }  // namespace heapsum::induction

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Contracts in the comments of a Java source, as code of the same source: read docs/jml.md for what is read of JML.
+// Weaving turns the JML comments of Java sources into code of the same sources (docs/jml.md).
 //
-//   auto woven = weave(source, {});   // nothing: no contracts in it
+//   auto woven = weave({source}, {});   // empty: the source has no contracts
 //
-// The woven source has, for each method m with a contract, a method m$contract of the same type that assumes what m may
+// The woven source has, for each method m with an obligation, a method m$contract of the same type that assumes what m may
 // assume, calls m, and asserts what m promises. Each clause is a line of its own, whose number is beyond the end of the
-// user's file: `clauses` says what the line stands for.
+// user's files: `clauses` says what the line stands for.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/base/source.hpp>
+#include <heapsum/jml/options.hpp>
 
 namespace heapsum::jml {
 
@@ -30,23 +31,42 @@ inline constexpr std::string_view kCompanion = "$Spec$";
 /// The contract of a constructor.
 inline constexpr std::string_view kNewContract = "new$contract";
 
+/// Begins the names of the methods that invariants become; those of non-null fields go on with "field".
+inline constexpr std::string_view kInvariant = "invariant$";
+inline constexpr std::string_view kNonNullField = "invariant$field";
+
 struct Clause {
   Place place;
-  std::string text;  // as the user wrote it: "ensures \\result >= 0"
-  Span where{};      // in the user's file
+  std::string text;    // as the user wrote it: "ensures \\result >= 0"
+  Span where{};        // in the user's file
+  std::string file{};  // the name of that source
 };
 
-/// A part of a contract that says nothing here.
+/// The consequence of leaving a part of a contract out.
+enum class Lost : std::uint8_t {
+  promise,     // the method is held to less
+  check,       // so is each method that runs it
+  assumption,  // in addition, inputs that the contract forbids are explored
+};
+
+/// A part of a contract that is not checked.
 struct NotChecked {
-  std::string type, method;  // "Outer$Inner", "m"; empty: of all methods
-  std::string what;          // "List.java:12:7: not checked: \\max"
+  std::string type, method;  // "Outer$Inner", "m"; an empty method: all methods
+  std::string what;          // "List.java:12:7: not checked: \\real"
+  Lost lost = Lost::promise;
+  std::string location{};                       // "List.java:12:7"
+  std::uint32_t first_line = 0, last_line = 0;  // of the method
 };
 
-/// A method that the source declares; clauses may call the pure ones.
+/// A row of the table of obligations: a method or constructor that runs on objects of a type.
 struct Declared {
-  std::string type, name;
+  std::string type, name;  // a constructor has the simple name of its type
   std::size_t parameters;
-  bool is_pure;
+  bool is_pure;                   // by its own modifier or by that of a method that it overrides
+  bool promises = false;          // a written clause says something about how it ends
+  bool is_inherited = false;      // its code is in a supertype, which has fewer obligations
+  bool assumes_non_null = false;  // of a parameter, by default
+  std::vector<std::string> admits{};  // unchecked exceptions that only a broad `throws` admits
 };
 
 // What is known of a method for those that call it. Clauses are methods of its class, given its arguments and what
@@ -105,7 +125,8 @@ struct Woven {
   std::vector<Declared> methods;
   std::vector<Callee> callees;
   std::vector<Region> regions;
-  std::string package;  // "p/q", or empty
+  std::vector<std::string> with_invariants;  // the types that have written ones: "Outer$Inner"
+  std::string package;                       // "p/q", or empty
   /// Where parts of the text stand in the user's file; ascending.
   struct Origin {
     std::size_t at, length;
@@ -118,20 +139,26 @@ struct Woven {
   }
 };
 
-enum class Null : std::uint8_t {
-  by_annotation,
-  by_default
-};  // by_default: nullable is what nothing else is said of
+struct Options {
+  Null null = Null::by_annotation;
+  Exits exits = Exits::in_turn;
+  Math math = Math::bigint;
+};
 
-/// What the invariants of a receiver and of arguments do where a method has ended.
-/// in_turn: each is asserted, where those before it are true.
-/// apart: one is asserted, and nobody knows which, so that none hides another; it does not matter what the method threw.
-/// none: nothing; the method ends as it does without a contract.
-enum class Exits : std::uint8_t { in_turn, apart, none };
+/// Weaves sources that may extend and use each other, and returns one result for each. It returns none if no source has a
+/// contract. Fails with messages for people: each has its location.
+Result<std::vector<Woven>, std::string> weave(const std::vector<Source>& sources,
+                                              const Options& options);
 
-/// Fails with messages for people: each has its place in the source.
-Result<std::optional<Woven>, std::string> weave(const Source& source, Null null,
-                                                Exits exits = Exits::in_turn);
+/// The types that a source may take from other sources, as paths below a source root: "p/q/C".
+struct Uses {
+  std::string package;  // "p/q", or empty
+  std::vector<std::string> supertypes, others;
+};
+Uses uses_of(std::string_view text);
+
+/// Warnings about comments that look like JML and are not read as JML, ready to print.
+std::string warnings(const Source& source);
 
 /// What a specification file needs to know of the classes that it is about.
 struct Specified {
@@ -141,16 +168,12 @@ struct Specified {
 };
 /// The same of a .jml file, which declares members of a compiled class. The text is no copy: it has a companion for each type, which
 /// extends it (class_files.hpp). All its lines are `clauses`.
-Result<Woven, std::string> weave_specification(const Source& source, Null null,
+Result<Woven, std::string> weave_specification(const Source& source, const Options& options,
                                                const Specified& of);
 
 /// It has comments of JML.
 bool has_contracts(std::string_view text);
 
-/// An invariant that nobody wrote, of a type of the source: "Outer$Inner", "size >= 0".
-struct Supposed {
-  std::string type, condition;
-};
 /// The source with these invariants before the last bracket of their types, in the same line. A class without a constructor has
 /// the one there that javac makes for it, so that there is one to look at.
 std::string with_supposed(std::string_view text, const std::vector<Supposed>& supposed);

@@ -125,7 +125,17 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
     made.lines.emplace_back("// left out: every clause, not all paths were explored");
     return made;
   }
-  for (std::string& line : paths.lines()) made.lines.push_back(std::move(line));
+  const std::vector<std::string> lines = paths.lines();
+  // The clauses say what the code computes, which wraps around.
+  const auto computes = [](const std::string& line) {
+    const auto is_operator = [](char c, char next) {
+      return (next == ' ' && (c == '+' || c == '*' || c == '/')) ||
+             (c == '-' && (next < '0' || next > '9'));
+    };
+    return line.starts_with("//@") && std::ranges::adjacent_find(line, is_operator) != line.end();
+  };
+  if (std::ranges::any_of(lines, computes)) made.lines.emplace_back("//@ spec_java_math");
+  made.lines.insert(made.lines.end(), lines.begin(), lines.end());
   return made;
 }
 

@@ -35,8 +35,11 @@ Callee callee(const Driver& what) {
   const bool has_frames = !cases.empty() && std::ranges::all_of(cases, [](const ContractCase& c) {
     return c.frame.has_value();
   });
+  // A caller cannot assert the invariants of an enclosing object.
+  const bool has_outer = std::ranges::any_of(
+      what.of_parameters, [](const auto& p) { return p.parameter.ends_with(".this"); });
   Callee made{what.of.name, what.method.name, what.method.parameters.size(), what.line,
-              what.pure || has_frames};
+              (what.pure || has_frames) && !has_outer};
   for (const ContractCase& c : cases) made.cases.push_back(case_of(c));
   if (what.pure)
     for (CalleeCase& c : made.cases) c.modifies.clear();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "clause_writer.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,53 +10,58 @@ namespace heapsum::jml {
 
 namespace {
 
-Text olds(const Translated& t) {
-  Text all;
-  for (const Text& old : t.old) all.add(joined(old, " "));
-  return all;
+Lost lost_without(ClauseKind kind) {
+  switch (kind) {
+    case ClauseKind::ensures:
+    case ClauseKind::signals:
+    case ClauseKind::signals_only:
+    case ClauseKind::assignable:
+    case ClauseKind::constraint:
+    case ClauseKind::initially:
+    case ClauseKind::represents: return Lost::promise;
+    case ClauseKind::assert_that:
+    case ClauseKind::unreachable:
+    case ClauseKind::loop_invariant:
+    case ClauseKind::decreases:
+    case ClauseKind::loop_writes: return Lost::check;
+    case ClauseKind::requires_that:
+    case ClauseKind::invariant:
+    case ClauseKind::assume:
+    case ClauseKind::set:
+    case ClauseKind::ghost: break;
+  }
+  return Lost::assumption;
 }
 
-std::string in_order(const std::string& parameters, const std::string& last) {
-  return parameters.empty() ? last : parameters + ", " + last;
+bool binds_pattern(const Tree& t) {
+  return (t.kind == Tree::Kind::instance_of && !t.variables.empty()) ||
+         std::ranges::any_of(t.parts, binds_pattern);
 }
 
-/// What the clause is about beside the arguments: "int result$", "E e", or nothing.
-std::string extra_parameter(const Said& s, const MethodOutline* m) {
-  if (s.kind == Said::Kind::signals)
-    return s.exception + " " + (s.variable.empty() ? "thrown$" : s.variable);
-  const bool has_result =
-      s.kind == Said::Kind::ensures && !m->is_constructor() && m->result != "void";
-  return has_result ? m->result + " " + kResult : "";
-}
-std::string name_of(const std::string& parameter) {
-  return "(" + (parameter.empty() ? "" : parameter.substr(parameter.rfind(' ') + 1)) + ")";
+/// A constructor has no object at entry, so such a clause is static and gets the object later.
+bool is_about_new_object(const Said& s, const Shape& shape) {
+  return s.kind == ClauseKind::ensures && shape.method->is_constructor() &&
+         std::ranges::any_of(s.words, [](const Token& t) {
+           return t.is("\\old") || t.is("\\pre") || t.is("\\not_modified");
+         });
 }
 
 }  // namespace
 
-std::string_view word_of(Said::Kind kind) {
-  switch (kind) {
-    case Said::Kind::requires_that: return "requires";
-    case Said::Kind::ensures: return "ensures";
-    case Said::Kind::signals: return "signals";
-    case Said::Kind::signals_only: return "signals_only";
-    case Said::Kind::assignable: return "assignable";
-    case Said::Kind::invariant: return "invariant";
-    case Said::Kind::assert_that: return "assert";
-    case Said::Kind::assume: return "assume";
-  }
-  return {};
-}
-
 std::string head_of(const Shape& shape) {
   const MethodOutline* m = shape.method;
-  std::string head = shape.is_static                                   ? "static "
-                     : shape.type.kind == TypeOutline::Kind::interface ? "default "
-                                                                       : "";
-  if (m != nullptr) head += m->type_parameters + " ";
-  if (shape.is_static && m != nullptr && m->is_constructor() && m->type_parameters.empty())
-    head += shape.type.type_parameters + " ";
-  return head;
+  std::string head = shape.is_static                                   ? "public static "
+                     : shape.type.kind == TypeOutline::Kind::interface ? "public default "
+                                                                       : "public ";
+  if (m == nullptr) return head;
+  std::string variables = m->type_parameters;
+  if (shape.is_static && m->is_constructor() && !shape.type.type_parameters.empty()) {
+    const std::string& of_type = shape.type.type_parameters;
+    variables = variables.empty()
+                    ? of_type
+                    : of_type.substr(0, of_type.size() - 1) + "," + variables.substr(1);
+  }
+  return head + variables + " ";
 }
 
 std::string ClauseWriter::name(const std::string& prefix) {
@@ -63,73 +69,120 @@ std::string ClauseWriter::name(const std::string& prefix) {
 }
 
 std::string ClauseWriter::text(const Said& s, Stretch part) const {
-  const std::string_view all = ledger_.source().text();
   std::string words = std::string(word_of(s.kind)) + " ";
-  if (s.kind == Said::Kind::signals)
+  if (s.kind == ClauseKind::signals)
     words += fmt::format("({}{}{}) ", s.exception, s.variable.empty() ? "" : " ", s.variable);
-  if (part.is_empty()) return words + "true";
-  const std::uint32_t begin = s.words[part.begin].where.begin;
-  return words + std::string(all.substr(begin, s.words[part.end - 1].where.end - begin));
+  if (part.is_empty()) return s.kind == ClauseKind::signals ? words + "true" : words;
+  return words + std::string(ledger_.source().text_of(
+                     {s.words[part.begin].where.begin, s.words[part.end - 1].where.end}));
 }
 
-std::vector<ClauseMethod> ClauseWriter::methods(const Said& s, const Shape& shape, Made& into) {
-  std::vector<ClauseMethod> made;
-  const Stretch all{0, s.words.size()};
-  const std::vector<Stretch> parts = s.words.empty() ? std::vector{all} : conjuncts(s.words, all);
-  for (const Stretch& part : parts)
-    if (auto one = method(s, part, shape, into)) made.push_back(std::move(*one));
-  return made;
+std::uint32_t ClauseWriter::line(const Said& s, Stretch part) {
+  if (part.is_empty()) return ledger_.add(s.where, text(s, part));
+  return ledger_.add({part.begin == 0 ? s.where.begin : s.words[part.begin].where.begin,
+                      s.words[part.end - 1].where.end},
+                     text(s, part));
 }
 
-std::optional<ClauseMethod> ClauseWriter::method(const Said& s, Stretch part, const Shape& shape,
-                                                 Made& into) {
-  const MethodOutline* m = shape.method;
-  Context context{s.kind, m != nullptr && !m->is_constructor() && m->result != "void", false, {}};
-  if (m != nullptr)
-    for (const Variable& p : m->parameters) context.parameters.insert(p.name);
-  if (part.is_empty() && !s.words.empty()) {
-    ledger_.wrong({{s.where, "a part of the clause says nothing", {}}});
+std::vector<const Tree*> ClauseWriter::conjuncts(const Tree& tree) {
+  std::vector<const Tree*> all;
+  const Tree* rest = &tree;
+  if (!binds_pattern(tree))
+    for (; rest->is("&&"); rest = rest->parts.data()) all.push_back(&rest->parts[1]);
+  all.push_back(rest);
+  std::ranges::reverse(all);
+  return all;
+}
+
+void ClauseWriter::left_out(const Said& s, Skipped what, const Context& context) {
+  what.lost = lost_without(s.kind);
+  // The heading of a model method is not a method that runs.
+  const bool is_of_type = s.kind == ClauseKind::represents;
+  ledger_.not_checked(what, {&context.type, is_of_type ? nullptr : context.method});
+}
+
+std::optional<Tree> ClauseWriter::parsed(const Said& s, const Tokens& words,
+                                         const Context& context) {
+  if (auto outside = unsupported_in(words)) {
+    left_out(s, *std::move(outside), context);
     return {};
   }
-  Translated t =
-      part.is_empty() ? Translated{"true", {}, {}, {}, {}, {}} : translated(s.words, part, context);
-  if (m != nullptr && m->is_constructor() && !t.old.empty())
-    t.not_checked.push_back({s.where, "\\old in the contract of a constructor", {}});
-  ledger_.wrong(t.wrong);
-  ledger_.not_checked(t.not_checked, shape.type.name, m == nullptr ? "" : m->name);
-  if (!t.wrong.empty() || !t.not_checked.empty()) return {};
-  const Span where = part.is_empty()
-                         ? s.where
-                         : Span{s.words[part.begin].where.begin, s.words[part.end - 1].where.end};
-  const bool is_first = part.begin == 0;
-  ClauseMethod made{name(shape.prefix),
-                    ledger_.add(is_first ? Span{s.where.begin, where.end} : where, text(s, part)),
-                    !t.old.empty(),
-                    s.exception,
-                    t.asks_fresh,
-                    s.is_private};
-  write(s, shape, t, made, into);
-  return made;
+  Parsed found = parse_expression(words);
+  if (words.empty()) found.why_not.where = s.where;
+  if (!found.tree && s.has_semicolon) ledger_.wrong({found.why_not});
+  if (!found.tree && !s.has_semicolon)  // it may be prose
+    left_out(s, {s.where, fmt::format("{}: {}", word_of(s.kind), found.why_not.message)}, context);
+  return std::move(found.tree);
 }
 
-void ClauseWriter::write(const Said& s, const Shape& shape, const Translated& t,
-                         const ClauseMethod& made, Made& into) {
-  const MethodOutline* m = shape.method;
-  const std::string head = head_of(shape);
-  const std::string variable = extra_parameter(s, m);
-  std::string parameters = m == nullptr ? "" : m->parameter_list();
-  if (made.at_entry) {
-    into.push_back({joined(head + after_type(*m, s.exception) + " " + made.name + "(" + parameters +
-                               ") throws Throwable { ",
-                           olds(t), "return " + name_of(variable) + " -> (", t.text, "); }"),
-                    made.line});
-    return;
+std::optional<Translated> ClauseWriter::java(const Said& s, const Tokens& words, const Tree& tree,
+                                             const Context& context, Placed placed) {
+  Translated t = translated(words, tree, context, placed);
+  ledger_.wrong(t.wrong);
+  if (!t.not_checked.empty()) left_out(s, t.not_checked[0], context);
+  if (!t.is_whole()) return {};
+  return t;
+}
+
+std::optional<Translated> ClauseWriter::java(const Said& s, const Tokens& words,
+                                             const Context& context) {
+  const std::optional<Tree> tree = parsed(s, words, context);
+  return tree ? java(s, words, *tree, context, Placed::inline_code) : std::nullopt;
+}
+
+std::vector<ClauseMethod> ClauseWriter::methods(const Said& s, const Shape& shape, Made& into,
+                                                const std::string& shown) {
+  Context context{types_, shape.type, shape.method, s.kind};
+  if (!s.variable.empty()) context.locals[s.variable] = {s.exception};
+  if (is_about_new_object(s, shape)) context.self = kResult;
+  std::vector<ClauseMethod> all;
+  const auto add = [&](const Translated& t, Stretch part) {
+    const ClauseMethod& made = all.emplace_back(ClauseMethod{
+        name(shape.prefix), shown.empty() ? line(s, part) : ledger_.add(s.where, shown),
+        !t.old.empty() || !context.self.empty(), s.exception, t.asks_fresh, s.is_private,
+        shape.is_static});
+    into.push_back({method_text(s, shape, t, made), made.line});
+  };
+  if (s.words.empty()) {
+    add({{"true"}}, {});
+  } else if (const std::optional<Tree> tree = parsed(s, s.words, context)) {
+    for (const Tree* part : conjuncts(*tree))
+      if (const auto t = java(s, s.words, *part, context, Placed::in_lambda)) add(*t, part->words);
   }
-  if (!variable.empty()) parameters = in_order(parameters, variable);
-  into.push_back(
-      {joined(head + "boolean " + made.name + "(" + parameters + ") throws Throwable { return (",
-              t.text, "); }"),
-       made.line});
+  return all;
+}
+
+Text ClauseWriter::method_text(const Said& s, const Shape& shape, const Translated& t,
+                               const ClauseMethod& made) {
+  const MethodOutline* m = shape.method;
+  const bool is_of_new = is_about_new_object(s, shape);
+  const std::string head = head_of({shape.type, m, {}, shape.is_static || is_of_new});
+  // What the clause is about beside the arguments.
+  std::string type = "void", variable;
+  if (s.kind == ClauseKind::signals) {
+    type = s.exception;
+    variable = s.variable.empty() ? "thrown$" : s.variable;
+  } else if (s.kind == ClauseKind::ensures && m->result != "void" &&
+             (is_of_new || !m->is_constructor())) {
+    type = is_of_new ? shape.type.simple + arguments_of(shape.type.type_parameters) : m->result;
+    variable = kResult;
+  }
+  std::string parameters = m == nullptr ? "" : m->parameter_list();
+  const Text body = joined("{ ", t.prologue, "return (", t.value.text, "); }");
+  if (made.at_entry) {
+    Text olds;
+    for (const Text& old : t.old) olds.add(joined(old, " "));
+    return joined(fmt::format("{}{} {}({}) throws Throwable {{ ", head, after_type(type), made.name,
+                              parameters),
+                  olds, "return (" + variable + ") -> ", body, "; }");
+  }
+  if (!variable.empty()) {
+    if (const std::size_t dots = parameters.find("..."); dots != std::string::npos)
+      parameters.replace(dots, 3, "[]");
+    parameters += fmt::format("{}{} {}", parameters.empty() ? "" : ", ", type, variable);
+  }
+  return joined(fmt::format("{}boolean {}({}) throws Throwable ", head, made.name, parameters),
+                body);
 }
 
 }  // namespace heapsum::jml

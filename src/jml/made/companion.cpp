@@ -65,10 +65,12 @@ class CompanionWriter {
     if (!is_interface)
       add(fmt::format("{}{}() throws Throwable {{}}", type.simple, kCompanion), type.where);
     for (const Variable& f : type.fields)
-      add(fmt::format("{0}{1} {2}{3}() {{ return {3}; }}", f.is_static ? "static " : "", f.type,
-                      kForJavac, f.name),
-          f.where);
-    for (const MethodOutline& m : type.methods) method(type, m);
+      if (f.kind == Variable::Kind::java)
+        add(fmt::format("{0}{1} {2}{3}() {{ return {3}; }}", f.is_static ? "static " : "", f.type,
+                        kForJavac, f.name),
+            f.where);
+    for (const MethodOutline& m : type.methods)
+      if (!m.is_implicit) method(type, m);
     if (const Made* lines = inserted_at(type.close))
       made_.insert(made_.end(), lines->begin(), lines->end());
     types_in(type.name + "$");
@@ -91,14 +93,14 @@ class CompanionWriter {
   /// One with a body is new, for clauses to call. Another is declared, so that it is looked for in the class.
   void method(const TypeOutline& type, const MethodOutline& m) {
     if (m.has_body) {
-      add("public " + heading(type, m, m.name) + " {", m.where);
+      add(heading(type, m, m.name) + " {", m.where);
       return copy({m.body, m.end});
     }
     const std::string code = (m.is_constructor() ? "new" : m.name) + std::string(kCode);
     add(heading(type, m, code) + " { throw null; }", m.where);
     const Made* asserted = inserted_at(m.body);
-    if (asserted == nullptr || !of_.guards_calls) return;
-    add("public " + heading(type, m, m.name) + " {", m.where);
+    if (m.is_constructor() || asserted == nullptr || !of_.guards_calls) return;
+    add(heading(type, m, m.name) + " {", m.where);
     made_.insert(made_.end(), asserted->begin(), asserted->end());
     add(fmt::format("{}{}({}); }}", m.result == "void" ? "" : "return ", code, m.argument_list()),
         m.where);

@@ -19,6 +19,7 @@ struct ClauseMethod {
   std::string exception{};  // of signals
   bool asks_fresh = false;  // it looks at what there was at entry
   bool is_private = false;  // of an invariant
+  bool is_static = false;
 };
 
 /// A location that may differ: methods of the class give its object and its index at entry, and make the part of them.
@@ -33,6 +34,7 @@ struct FramePart {
 struct ContractFrame {
   std::uint32_t line;
   std::vector<FramePart> parts;
+  std::vector<ClauseMethod> conditions{};  // what stays of arrays with a range
 };
 
 struct ContractCase {
@@ -50,13 +52,17 @@ struct Contract {
 };
 
 /// The type of what is called with a result: "heapsum.Jml.AfterInt".
-std::string after_type(const MethodOutline& m, const std::string& exception);
+std::string after_type(const std::string& result);
+/// The value of a variable that is not assigned yet.
+std::string initial_value(std::string_view type);
+/// A statement that checks the condition. It is a property whether it fails or not.
+Text assertion(const Text& condition);
 
 struct Driver {
   const TypeOutline& of;
   const MethodOutline& method;
   const Contract& contract;
-  std::vector<ClauseMethod> invariants;  // of the receiver
+  std::vector<ClauseMethod> invariants;  // of the receiver, and static ones
   struct OfParameter {
     std::string parameter, type;
     std::vector<ClauseMethod> invariants;
@@ -70,6 +76,7 @@ struct Driver {
   std::optional<std::uint32_t> pure{};  // it changes nothing
   Exits exits = Exits::in_turn;
   bool in_companion = false;
+  std::vector<ClauseMethod> constraints{};  // of the receiver; they take no arguments
 };
 
 /// The exceptions that the contract knows, each once.

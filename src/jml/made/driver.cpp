@@ -5,13 +5,15 @@
 
 #include <fmt/format.h>
 
+#include "clause_writer.hpp"
 #include "contract.hpp"
-#include "translate/expression.hpp"
 
 namespace heapsum::jml {
 
 namespace {
 
+/// exceptional_behavior admits it unless signals_only says otherwise.
+constexpr const char* kUnchecked = "RuntimeException";
 constexpr auto kAfter =
     std::to_array<std::pair<std::string_view, std::string_view>>({{"boolean", "Boolean"},
                                                                   {"byte", "Byte"},
@@ -22,15 +24,6 @@ constexpr auto kAfter =
                                                                   {"float", "Float"},
                                                                   {"double", "Double"},
                                                                   {"void", "Nothing"}});
-
-/// The value of a variable that is not assigned yet.
-std::string nothing(std::string_view type) {
-  if (type == "boolean") return "false";
-  const bool is_number =
-      std::ranges::find(kAfter, type, &std::pair<std::string_view, std::string_view>::first) !=
-      kAfter.end();
-  return is_number ? "0" : "null";
-}
 
 class Writer {
  public:
@@ -57,6 +50,10 @@ class Writer {
   void add(std::string text) { made_.push_back({Text(std::move(text)), what_.line}); }
   void add(std::string text, std::uint32_t line) { made_.push_back({Text(std::move(text)), line}); }
 
+  void asserts(const std::string& condition, std::uint32_t line) {
+    made_.push_back({assertion(condition), line});
+  }
+
   /// The variable, as of the type in which javac finds the clauses of its class, "Outer$Inner".
   [[nodiscard]] std::string with_clauses(const std::string& variable, const std::string& of) const {
     if (!what_.in_companion) return variable;
@@ -75,18 +72,16 @@ class Writer {
 
   void header() {
     const MethodOutline& m = what_.method;
-    std::string of_type = m.type_parameters;
-    if (is_constructor_ && of_type.empty()) of_type = what_.of.type_parameters;
-    const bool is_static = m.is_static || is_constructor_;
-    add(fmt::format("public {}{} {} {}({}) throws Throwable {{", is_static ? "static " : "",
-                    of_type, result_,
+    add(fmt::format("{}{} {}({}) throws Throwable {{",
+                    head_of({what_.of, &m, {}, m.is_static || is_constructor_}), result_,
                     is_constructor_ ? std::string(kNewContract) : m.name + std::string(kContract),
                     m.parameter_list()));
   }
 
   void assume() {
     for (const ClauseMethod& i : what_.invariants)
-      if (!is_constructor_) add(fmt::format("heapsum.Jml.assume({}());", i.name), i.line);
+      if (!is_constructor_ || i.is_static)
+        add(fmt::format("heapsum.Jml.assume({}());", i.name), i.line);
     for (const std::string& p : what_.non_null)
       add(fmt::format("heapsum.Jml.assume({} != null);", p));
     for (const Driver::OfParameter& of : what_.of_parameters)
@@ -147,23 +142,35 @@ class Writer {
 
   /// However it ends.
   void frames() {
-    if (what_.pure) add("assert heapsum.Jml.unchanged(null);", *what_.pure);
-    for (std::size_t c = 0; c < what_.contract.cases.size(); ++c)
-      if (const auto& frame = what_.contract.cases[c].frame)
-        add(in_case(c, fmt::format("heapsum.Jml.unchanged({})", parts(*frame))), frame->line);
+    for (const ClauseMethod& c : what_.constraints)
+      asserts(c.at_entry ? fmt::format("at${}.test()", c.name) : c.name + "()", c.line);
+    if (what_.pure) asserts("heapsum.Jml.unchanged(null)", *what_.pure);
+    for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) {
+      const auto& frame = what_.contract.cases[c].frame;
+      if (!frame) continue;
+      in_case(c, fmt::format("heapsum.Jml.unchanged({})", parts(*frame)), frame->line);
+      for (const ClauseMethod& e : frame->conditions)
+        in_case(c, fmt::format("at${}.test()", e.name), e.line);
+    }
   }
 
   void old_values() {
+    for (const ClauseMethod& c : what_.constraints)
+      if (c.at_entry) add(fmt::format("final var at${0} = {0}();", c.name), c.line);
     for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) {
       const ContractCase& of = what_.contract.cases[c];
-      for (const auto* list : {&of.ensures, &of.signals})
-        for (const ClauseMethod& e : *list) {
-          if (!e.at_entry) continue;
-          const std::string call = fmt::format("{}({})", e.name, given());
-          add(fmt::format("final {} at${} = {};", after_type(what_.method, e.exception), e.name,
-                          is_divided() ? fmt::format("case{}$ ? {} : null", c, call) : call),
-              e.line);
-        }
+      old_values(c, of.ensures);
+      old_values(c, of.signals);
+      if (of.frame) old_values(c, of.frame->conditions);
+    }
+  }
+  void old_values(std::size_t c, const std::vector<ClauseMethod>& clauses) {
+    for (const ClauseMethod& e : clauses) {
+      const std::string call = fmt::format("{}({})", e.name, given());
+      if (e.at_entry)
+        add(fmt::format("final var at${} = {};", e.name,
+                        is_divided() ? fmt::format("case{}$ ? {} : null", c, call) : call),
+            e.line);
     }
   }
 
@@ -176,7 +183,7 @@ class Writer {
     const std::string assigned = returns_ ? "result$ = " + call + ";" : call + ";";
     if (caught_.empty())
       return add(returns_ ? fmt::format("final {} {}", result_, assigned) : assigned);
-    if (returns_) add(fmt::format("{} result$ = {};", result_, nothing(result_)));
+    if (returns_) add(fmt::format("{} result$ = {};", result_, initial_value(result_)));
     add("Throwable thrown$ = null;");
     std::string text;
     for (std::size_t i = 0; i < caught_.size(); ++i) text += "try { ";
@@ -188,27 +195,27 @@ class Writer {
   }
 
   /// The clause of a case, where the case applies.
-  [[nodiscard]] std::string in_case(std::size_t c, const std::string& condition) const {
-    return is_divided() ? fmt::format("assert !case{}$ || ({});", c, condition)
-                        : fmt::format("assert {};", condition);
+  void in_case(std::size_t c, const std::string& condition, std::uint32_t line) {
+    made_.push_back(
+        {joined(is_divided() ? fmt::format("if (case{}$) ", c) : "", assertion(condition)), line});
   }
 
   void after_exception() {
     add("if (thrown$ != null) {");
     for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) {
       const ContractCase& of = what_.contract.cases[c];
-      if (of.returns_only) add(in_case(c, "false"), *of.returns_only);
+      if (of.returns_only) in_case(c, "false", *of.returns_only);
       for (const ClauseMethod& s : of.signals) {
         const std::string thrown = fmt::format("({}) thrown$", s.exception);
         const std::string test = s.at_entry ? fmt::format("at${}.test({})", s.name, thrown)
                                             : fmt::format("{}({}{}{})", s.name, given(),
                                                           given().empty() ? "" : ", ", thrown);
-        add(in_case(c, fmt::format("!(thrown$ instanceof {}) || {}", s.exception, test)), s.line);
+        in_case(c, fmt::format("!(thrown$ instanceof {}) || {}", s.exception, test), s.line);
       }
       if (of.only_line)
-        add(in_case(c, is_allowed(of.only)), *of.only_line);
+        in_case(c, is_allowed(of.only), *of.only_line);
       else if (what_.others && !of.returns_only)
-        add(in_case(c, is_allowed(named_by(of))), *what_.others);
+        in_case(c, is_allowed(named_by(of)), *what_.others);
     }
     if (!is_constructor_) invariants();
     frames();
@@ -220,6 +227,7 @@ class Writer {
   [[nodiscard]] std::vector<std::string> named_by(const ContractCase& of) const {
     std::vector<std::string> all = what_.contract.throws;
     for (const ClauseMethod& s : of.signals) all.push_back(s.exception);
+    if (of.throws_only) all.emplace_back(kUnchecked);
     return all;
   }
 
@@ -231,18 +239,18 @@ class Writer {
   }
 
   void after_return() {
-    if (what_.non_null_result) add("assert result$ != null;", *what_.non_null_result);
+    if (what_.non_null_result) asserts("result$ != null", *what_.non_null_result);
     for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) {
       const ContractCase& of = what_.contract.cases[c];
-      if (of.throws_only) add(in_case(c, "false"), *of.throws_only);
+      if (of.throws_only) in_case(c, "false", *of.throws_only);
       for (const ClauseMethod& e : of.ensures) {
         const bool takes_result = returns_ && !is_constructor_;
         const std::string test =
-            e.at_entry ? fmt::format("at${}.test({})", e.name, takes_result ? "result$" : "")
+            e.at_entry ? fmt::format("at${}.test({})", e.name, returns_ ? "result$" : "")
                        : fmt::format("{}{}({}{}{})", on_, e.name, given(),
                                      takes_result && !given().empty() ? ", " : "",
                                      takes_result ? "result$" : "");
-        add(in_case(c, test), e.line);
+        in_case(c, test, e.line);
       }
     }
     invariants();
@@ -255,9 +263,7 @@ class Writer {
     if (is_apart) add("final int one$ = heapsum.Jml.anyInt();");
     std::size_t count = 0;
     const auto asserted = [&](const std::string& condition, std::uint32_t line) {
-      add(is_apart ? fmt::format("assert one$ != {} || {};", count++, condition)
-                   : fmt::format("assert {};", condition),
-          line);
+      asserts(is_apart ? fmt::format("one$ != {} || {}", count++, condition) : condition, line);
     };
     for (const ClauseMethod& i : what_.invariants)
       asserted(fmt::format("{}{}()", on_, i.name), i.line);
@@ -274,12 +280,20 @@ class Writer {
 
 }  // namespace
 
-std::string after_type(const MethodOutline& m, const std::string& exception) {
-  if (!exception.empty()) return fmt::format("heapsum.Jml.After<{}>", exception);
+std::string after_type(const std::string& result) {
   const auto at =
-      std::ranges::find(kAfter, m.result, &std::pair<std::string_view, std::string_view>::first);
-  return at == kAfter.end() ? fmt::format("heapsum.Jml.After<{}>", m.result)
+      std::ranges::find(kAfter, result, &std::pair<std::string_view, std::string_view>::first);
+  return at == kAfter.end() ? fmt::format("heapsum.Jml.After<{}>", result)
                             : fmt::format("heapsum.Jml.After{}", at->second);
+}
+
+std::string initial_value(std::string_view type) {
+  if (type == "boolean") return "false";
+  return Variable{std::string(type), {}, {}}.is_reference() ? "null" : "0";
+}
+
+Text assertion(const Text& condition) {
+  return joined("assert heapsum.Jml.asserted(", condition, ");");
 }
 
 std::vector<std::string> exceptions_of(const Contract& contract) {
@@ -291,6 +305,7 @@ std::vector<std::string> exceptions_of(const Contract& contract) {
   for (const ContractCase& c : contract.cases) {
     for (const ClauseMethod& s : c.signals) take(s.exception);
     for (const std::string& type : c.only) take(type);
+    if (c.throws_only && !c.only_line) take(kUnchecked);
     may_throw = may_throw || !c.returns_only;
   }
   if (may_throw)

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "members.hpp"
@@ -29,29 +31,45 @@ std::string flat(std::string_view text) {
 }  // namespace
 
 std::uint32_t Ledger::add(Span where, std::string text) {
-  clauses_.push_back({source_.place(where.begin), flat(text), where});
+  clauses_.push_back({source().place(where.begin), flat(text), where, source().name()});
   return first_ + static_cast<std::uint32_t>(clauses_.size()) - 1;
 }
 
 std::uint32_t Ledger::line(Span where) {
-  return is_specification() ? add(where, std::string(source_.line_at(where.begin)))
-                            : source_.place(where.begin).line;
+  return is_specification() ? add(where, std::string(source().line_at(where.begin)))
+                            : source().place(where.begin).line;
 }
 
-void Ledger::not_checked(const std::vector<Diagnostic>& all, const std::string& type,
-                         const std::string& method) {
-  for (const Diagnostic& d : all) {
-    const Place at = source_.place(d.where.begin);
-    not_checked_.push_back(
-        {type, method,
-         fmt::format("{}:{}:{}: not checked: {}", source_.name(), at.line, at.column, d.message)});
+void Ledger::wrong(const std::vector<Diagnostic>& all) {
+  for (const Diagnostic& d : all) wrong_ += render(d, source());
+}
+
+void Ledger::not_checked(const Skipped& what, const Owner& owner) {
+  const Place at = source().place(what.where.begin);
+  const std::string location = fmt::format("{}:{}:{}", source().name(), at.line, at.column);
+  NotChecked made{owner.type != nullptr ? owner.type->name : "", "",
+                  fmt::format("{}: not checked: {}", location, what.what), what.lost, location};
+  if (const MethodOutline* m = owner.method) {
+    made.method = m->name;
+    made.first_line = source().place(m->where.begin).line;
+    made.last_line = std::max(made.first_line, source().place(m->end).line);
+    of_method_[m].push_back(made);
+    // A stub assumes what its method promises.
+    if (m->is_abstract) made.lost = Lost::assumption;
   }
+  not_checked_[file_].push_back(std::move(made));
 }
 
-std::string Ledger::messages() const {
-  std::string all;
-  for (const Diagnostic& d : wrong_) all += render(d, source_);
-  return all;
+void Ledger::report(const Specification& s, const Owner& owner) {
+  wrong(s.wrong);
+  for (const Skipped& one : s.not_checked) not_checked(one, owner);
+}
+
+void Ledger::inherit(const MethodOutline& from, const Owner& heir) {
+  const auto gaps = of_method_.find(&from);
+  if (gaps == of_method_.end()) return;
+  for (const NotChecked& n : gaps->second)
+    not_checked_[file_].push_back({heir.type->name, heir.method->name, n.what, n.lost, n.location});
 }
 
 }  // namespace heapsum::jml

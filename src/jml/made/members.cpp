@@ -2,321 +2,305 @@
 #include "members.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
-#include <optional>
 #include <set>
-#include <string>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "bodies/body.hpp"
 #include "callee.hpp"
-#include "clause_writer.hpp"
 #include "frame.hpp"
 #include "precondition.hpp"
+#include "resolve/obligations.hpp"
+#include "type_clauses.hpp"
 
 namespace heapsum::jml {
 
 namespace {
 
-/// What the clauses of one type became.
-struct TypeContracts {
-  std::vector<ClauseMethod> invariants;  // its own
-  std::vector<Contract> methods;         // by method, its own
-  Made lines;
-};
+template <typename T>
+void append(std::vector<T>& all, std::vector<T> more) {
+  std::ranges::move(more, std::back_inserter(all));
+}
 
-bool are_same(const MethodOutline& a, const MethodOutline& b) {
-  return a.name == b.name &&
-         std::ranges::equal(a.parameters, b.parameters, {}, &Variable::type, &Variable::type);
+/// A written clause says something about how the method ends.
+bool makes_promises(const MethodOutline& m) {
+  const auto is_promise = [](const Said& s) { return s.kind != ClauseKind::requires_that; };
+  return !m.contract.not_checked.empty() ||
+         std::ranges::any_of(m.contract.cases, [&](const Case& c) {
+           return c.returns_only || c.throws_only || std::ranges::any_of(c.clauses, is_promise);
+         });
+}
+
+/// A static method of the class can call its constructors.
+bool can_be_driven(const TypeOutline& type) {
+  return type.is_static && type.kind != TypeOutline::Kind::enumeration && !type.is_abstract;
 }
 
 class Maker {
  public:
-  Maker(const Outline& outline, Null null, Exits exits, Ledger& ledger)
-      : outline_(outline),
+  Maker(const Types& types, Exits exits, Ledger& ledger)
+      : types_(types),
         exits_(exits),
-        is_non_null_(outline.has_jml && null == Null::by_annotation),
         ledger_(ledger),
-        writer_(ledger),
-        frames_(outline, ledger, writer_),
-        called_(called_names(ledger.source().text(), outline)) {}
+        writer_(types, ledger),
+        called_(called_names(types)),
+        made_(types.files().size()) {}
 
-  Members make() {
-    for (const TypeOutline& type : outline_.types) clauses(type);
-    for (std::size_t t = 0; t < outline_.types.size(); ++t) drivers(t);
-    for (std::size_t t = 0; t < outline_.types.size(); ++t) {
-      const TypeOutline& type = outline_.types[t];
-      Made& lines = made_[t].lines;
-      if (lines.empty()) continue;
+  std::vector<Members> make() {
+    for_each_type([&](const TypeOutline& type) { clauses(type); });
+    for_each_type([&](const TypeOutline& type) {
+      for (const Obligation& o : obligations_of(type, types_)) discharge(type, o);
+      Made& lines = lines_[&type];
+      if (lines.empty()) return;
       if (!type.has_semicolon)
         lines.insert(lines.begin(), {";", ledger_.line({type.close, type.close})});
-      inserted_.push_back({type.close, std::move(lines)});
-    }
-    return {std::move(inserted_), std::move(callees_)};
+      made_[type.file].inserted.push_back({type.close, std::move(lines)});
+    });
+    return std::move(made_);
   }
 
  private:
-  // ---- of a type ----------------------------------------------------------------------------------
+  void for_each_type(const auto& visit) {
+    for (const Outline& outline : types_.files())
+      for (const TypeOutline& type : outline.types) {
+        ledger_.turn_to(type.file);
+        if (type.kind != TypeOutline::Kind::annotation) visit(type);
+      }
+  }
+
+  // ---- clauses become methods ---------------------------------------------------------------------
   void clauses(const TypeOutline& type) {
-    TypeContracts& made = made_.emplace_back();
-    if (type.kind == TypeOutline::Kind::annotation) return;
-    const std::string_view text = ledger_.source().text();
-    Specification of_type = read_specification(text, type.annotations, Where::before_member);
-    for (const Case& c : of_type.cases)
-      for (const Said& s : c.clauses)
-        of_type.wrong.push_back(
-            {s.where, fmt::format("'{}' stands before no method", word_of(s.kind)), {}});
-    report(of_type, type.name, "");
-    for (const Variable& f : type.fields)
-      if (!f.is_static && is_non_null(f)) field(type, f, made);
-    invariants(type, of_type.invariants, made);
-    for (const MethodOutline& m : type.methods) method(type, m, made);
-  }
-
-  void report(const Specification& s, const std::string& type, const std::string& method) {
-    ledger_.wrong(s.wrong);
-    ledger_.not_checked(s.not_checked, type, method);
-  }
-
-  [[nodiscard]] bool is_non_null(const Variable& v) const {
-    return v.is_reference() &&
-           (v.nullness == Nullness::non_null || (is_non_null_ && v.nullness == Nullness::usual));
-  }
-
-  void invariants(const TypeOutline& type, const std::vector<Said>& all, TypeContracts& made) {
-    for (const Said& s : all) {
-      const Shape shape{type, nullptr, fmt::format("invariant${}", made_.size() - 1), s.is_static};
-      for (ClauseMethod& one : writer_.methods(s, shape, made.lines))
-        made.invariants.push_back(std::move(one));
+    of_types_[&type] = type_clauses(type, types_, writer_, ledger_, lines_[&type]);
+    if (of_types_[&type].has_written_invariant)
+      made_[type.file].with_invariants.push_back(type.name);
+    for (const MethodOutline& m : type.methods) {
+      ledger_.report(m.contract, {&type, &m});
+      for (const Case& c : m.contract.cases) cases_[&m].push_back(contract_case(type, m, c));
+      append(made_[type.file].inserted, woven_body({&type, &m}, types_, writer_, ledger_));
     }
   }
 
-  void field(const TypeOutline& type, const Variable& f, TypeContracts& made) {
-    ClauseMethod one{writer_.name(fmt::format("invariant${}", made_.size() - 1)),
-                     ledger_.add(f.where, fmt::format("non_null {}", f.name))};
-    made.lines.push_back(
-        {Text(fmt::format("{}boolean {}() {{ return this.{} != null; }}",
-                          type.kind == TypeOutline::Kind::interface ? "default " : "", one.name,
-                          f.name)),
-         one.line});
-    made.invariants.push_back(std::move(one));
-  }
-
-  void method(const TypeOutline& type, const MethodOutline& m, TypeContracts& made) {
-    const Specification s =
-        read_specification(ledger_.source().text(), m.annotations, Where::before_member);
-    report(s, type.name, m.name);
-    invariants(type, s.invariants, made);
-    Contract contract{{}, m.throws};
-    ++methods_;
-    for (const Case& c : s.cases) contract.cases.push_back(contract_case(type, m, c, made.lines));
-    made.methods.push_back(std::move(contract));
-    in_body(type, m);
-  }
-
-  ContractCase contract_case(const TypeOutline& type, const MethodOutline& m, const Case& c,
-                             Made& into) {
+  ContractCase contract_case(const TypeOutline& type, const MethodOutline& m, const Case& c) {
+    Made& into = lines_[&type];
+    const bool is_static_at_entry = m.is_static || m.is_constructor();
     ContractCase made;
     if (c.returns_only) made.returns_only = ledger_.add(*c.returns_only, "normal_behavior");
     if (c.throws_only) made.throws_only = ledger_.add(*c.throws_only, "exceptional_behavior");
     for (const Said& s : c.clauses) {
-      Shape shape{type, &m, fmt::format("{}${}", word_of(s.kind), methods_), m.is_static};
-      if (s.kind == Said::Kind::requires_that || s.kind == Said::Kind::assignable)
-        shape.is_static = m.is_static || m.is_constructor();
-      switch (s.kind) {
-        case Said::Kind::requires_that:
-          append(made.requires_that, writer_.methods(s, shape, into));
-          break;
-        case Said::Kind::ensures: append(made.ensures, writer_.methods(s, shape, into)); break;
-        case Said::Kind::signals: append(made.signals, writer_.methods(s, shape, into)); break;
-        case Said::Kind::signals_only: signals_only(made, s); break;
-        case Said::Kind::assignable: frames_.add(s, shape, made, into); break;
-        case Said::Kind::invariant:
-        case Said::Kind::assert_that:
-        case Said::Kind::assume: break;
-      }
+      const Shape shape{type, &m, std::string(word_of(s.kind)),
+                        s.kind == ClauseKind::ensures ? m.is_static : is_static_at_entry};
+      if (s.kind == ClauseKind::signals_only)
+        signals_only(made, s);
+      else if (s.kind != ClauseKind::assignable)
+        append(s.kind == ClauseKind::ensures   ? made.ensures
+               : s.kind == ClauseKind::signals ? made.signals
+                                               : made.requires_that,
+               writer_.methods(s, shape, into));
     }
+    made.frame =
+        frame_of(c, {type, &m, "assignable", is_static_at_entry}, types_, writer_, ledger_, into);
     return made;
   }
 
-  template <typename T>
-  static void append(std::vector<T>& all, std::vector<T> more) {
-    std::ranges::move(more, std::back_inserter(all));
-  }
-
   void signals_only(ContractCase& made, const Said& s) {
-    for (const Stretch& one : split_at_top(s.words, {0, s.words.size()}, ",")) {
-      std::string type;
-      for (std::size_t i = one.begin; i < one.end; ++i) type += s.words[i].text;
-      if (type != "\\nothing") made.only.push_back(type);
-    }
+    for (const Stretch& one : split_at_top(s.words, {0, s.words.size()}, ","))
+      if (std::string type = written(s.words, one.begin, one.end); type != "\\nothing")
+        made.only.push_back(std::move(type));
     made.only_line = ledger_.add(s.where, writer_.text(s, {0, s.words.size()}));
   }
 
-  /// assert and assume, where they stand. Comments with nothing between them are one.
-  void in_body(const TypeOutline& type, const MethodOutline& m) {
-    const std::string_view text = ledger_.source().text();
-    for (std::size_t i = 0; i < m.in_body.size();) {
-      std::vector<Span> together{m.in_body[i++]};
-      while (i < m.in_body.size() &&
-             is_blank(text.substr(together.back().end, m.in_body[i].begin - together.back().end)))
-        together.push_back(m.in_body[i++]);
-      const Specification s = read_specification(text, together, Where::in_body);
-      report(s, type.name, m.name);
-      Made lines;
-      for (const Said& one : s.in_body) statement(type, m, one, lines);
-      if (!lines.empty()) inserted_.push_back({together.back().end, std::move(lines)});
-    }
-  }
-  static bool is_blank(std::string_view text) {
-    return text.find_first_not_of(" \t\r\n") == std::string_view::npos;
-  }
+  // ---- each obligation gets a method that assumes, calls and asserts ------------------------------
+  enum class Which : std::uint8_t { of_objects, of_classes };
 
-  void statement(const TypeOutline& type, const MethodOutline& m, const Said& s, Made& into) {
-    const Translated t = translated(s.words, {0, s.words.size()}, {s.kind, false, true, {}});
-    ledger_.wrong(t.wrong);
-    ledger_.not_checked(t.not_checked, type.name, m.name);
-    if (!t.wrong.empty() || !t.not_checked.empty()) return;
-    const std::uint32_t line = ledger_.add(s.where, writer_.text(s, {0, s.words.size()}));
-    std::string before = "{ ", after = "); }";
-    for (const std::string& name : t.captured)
-      before += fmt::format("final var {0}$ = {0}; ", name);
-    before += s.kind == Said::Kind::assume ? "heapsum.Jml.assume(" : "assert (";
-    if (std::ranges::find(s.words, Token::Kind::backslash, &Token::kind) != s.words.end()) {
-      before += "heapsum.Jml.holds(() -> ";
-      after = ")" + after;
-    }
-    into.push_back({joined(before, t.text, after), line});
-  }
-
-  // ---- methods that assume, call and assert ------------------------------------------------------
-  [[nodiscard]] std::optional<std::size_t> named(const std::string& simple) const {
-    const auto at = std::ranges::find(outline_.types, simple, &TypeOutline::simple);
-    if (at == outline_.types.end()) return {};
-    return static_cast<std::size_t>(at - outline_.types.begin());
-  }
-
-  /// It and what it is below in this file; those above first.
-  [[nodiscard]] std::vector<std::size_t> lineage(std::size_t type) const {
-    std::vector<std::size_t> all{type};
-    for (std::size_t i = 0; i < all.size(); ++i)
-      for (const std::string& name : outline_.types[all[i]].above)
-        if (const auto above = named(name); above && std::ranges::find(all, *above) == all.end())
-          all.push_back(*above);
-    std::ranges::reverse(all);
-    return all;
-  }
-
-  [[nodiscard]] std::vector<ClauseMethod> all_invariants(std::size_t type) const {
+  std::vector<ClauseMethod> inherited(const TypeOutline& type,
+                                      std::vector<ClauseMethod> TypeClauses::*clauses,
+                                      Which which) {
     std::vector<ClauseMethod> all;
-    for (const std::size_t t : lineage(type))
-      all.insert(all.end(), made_[t].invariants.begin(), made_[t].invariants.end());
-    return all;
-  }
-
-  [[nodiscard]] Contract whole(std::size_t type, const MethodOutline& m) const {
-    Contract all{{}, m.throws};
-    for (const std::size_t t : lineage(type)) {
-      if (t != type && (m.is_static || m.is_private || m.is_constructor())) continue;
-      for (std::size_t i = 0; i < outline_.types[t].methods.size(); ++i)
-        if (are_same(outline_.types[t].methods[i], m))
-          all.cases.insert(all.cases.end(), made_[t].methods[i].cases.begin(),
-                           made_[t].methods[i].cases.end());
+    for (const Ancestor& a : types_.lineage(type)) {
+      const bool has_statics = a.type == &type || a.type->kind != TypeOutline::Kind::interface;
+      for (const ClauseMethod& c : of_types_[a.type].*clauses)
+        if (c.is_static ? which == Which::of_classes && has_statics : which == Which::of_objects)
+          all.push_back(c);
     }
     return all;
   }
 
-  void drivers(std::size_t t) {
-    const TypeOutline& type = outline_.types[t];
-    if (type.kind == TypeOutline::Kind::annotation) return;
-    for (std::size_t i = 0; i < type.methods.size(); ++i) {
-      const MethodOutline& m = type.methods[i];
-      if (type.kind == TypeOutline::Kind::interface && !m.is_abstract) {
-        if (!made_[t].methods[i].cases.empty())
-          lacks(type, m, "the contract of a method of an interface with a body");
-        continue;
-      }
-      if (m.is_constructor() &&
-          (!type.is_static || type.kind == TypeOutline::Kind::enumeration || type.is_abstract)) {
-        if (!made_[t].methods[i].cases.empty())
-          lacks(type, m, "the contract of a constructor of an inner or abstract class or an enum");
-        continue;
-      }
-      if (m.is_abstract ? exits_ == Exits::in_turn : m.has_body != ledger_.is_specification())
-        one_driver(t, m);
+  void add_clauses_of_types(Driver& what) {
+    const MethodOutline& m = what.method;
+    if (m.is_helper) return;
+    for (const TypeOutline* in = &what.of; in != nullptr; in = types_.outer(*in))
+      for (ClauseMethod& c : inherited(*in, &TypeClauses::invariants, Which::of_classes))
+        if (std::ranges::count(what.invariants, c.name, &ClauseMethod::name) == 0)
+          what.invariants.push_back(std::move(c));
+    if (!m.is_constructor())
+      what.constraints = inherited(what.of, &TypeClauses::constraints, Which::of_classes);
+    for (const Variable& p : m.parameters)
+      if (const TypeOutline* of = types_.named(p.type, what.of)) add_object(p.name, *of, what);
+    if (m.is_static) return;
+    append(what.invariants, inherited(what.of, &TypeClauses::invariants, Which::of_objects));
+    if (m.is_constructor())
+      return append(what.invariants,
+                    inherited(what.of, &TypeClauses::initially, Which::of_objects));
+    append(what.constraints, inherited(what.of, &TypeClauses::constraints, Which::of_objects));
+    for (const TypeOutline* in = &what.of; !in->is_static && types_.outer(*in) != nullptr;) {
+      in = types_.outer(*in);
+      add_object(in->simple + ".this", *in, what);
     }
   }
 
-  void lacks(const TypeOutline& type, const MethodOutline& m, const std::string& what) {
-    ledger_.not_checked({{m.where, what, {}}}, type.name, m.name);
+  void add_object(const std::string& name, const TypeOutline& type, Driver& what) {
+    if (auto all = inherited(type, &TypeClauses::invariants, Which::of_objects); !all.empty())
+      what.of_parameters.push_back({name, type.name, std::move(all)});
   }
 
-  void one_driver(std::size_t t, const MethodOutline& m) {
-    const TypeOutline& type = outline_.types[t];
-    Contract contract = whole(t, m);
-    if (exits_ == Exits::apart) contract.throws = {"Throwable"};
-    if (exits_ == Exits::none && contract.cases.empty()) contract.throws.clear();
-    Driver what{type, m,  contract, {},
-                {},   {}, {},       ledger_.line(m.where),
-                {},   {}, exits_,   ledger_.is_specification()};
-    if (!m.is_helper && !m.is_static) what.invariants = all_invariants(t);
-    parameters(m, what);
-    promises(m, what);
-    Made& lines = made_[t].lines;
-    if (m.is_abstract)
-      return append(lines, mock(what, preconditions(what, ledger_, writer_, lines)));
-    if (contract.cases.empty() && what.invariants.empty() && what.of_parameters.empty() &&
-        what.non_null.empty() && !what.non_null_result && !what.pure)
-      return;
-    if (!m.is_constructor()) callees_.push_back(callee(what));
-    if (!m.is_constructor() && (ledger_.is_specification() || called_.contains(m.name)))
-      if (Made asserted = preconditions(what, ledger_, writer_, lines); !asserted.empty())
-        inserted_.push_back({m.body, std::move(asserted)});
-    append(lines, driver(what));
-  }
-
-  void parameters(const MethodOutline& m, Driver& what) const {
-    for (const Variable& p : m.parameters) {
-      if (is_non_null(p)) what.non_null.push_back(p.name);
-      const auto of = named(p.type.substr(0, p.type.find('<')));
-      if (!of || m.is_helper) continue;
-      if (auto invariants = all_invariants(*of); !invariants.empty())
-        what.of_parameters.push_back({p.name, outline_.types[*of].name, std::move(invariants)});
+  Contract contract_of(const TypeOutline& type, const Obligation& o) {
+    Contract all{{}, o.method.throws};
+    for (const MethodOutline* m : o.specified_by) {
+      append(all.cases, cases_[m]);
+      if (o.is_inherited || m != o.specified_by.back()) ledger_.inherit(*m, {&type, &o.method});
     }
+    if (exits_ == Exits::apart) all.throws = {"Throwable"};
+    if (exits_ == Exits::none && all.cases.empty()) all.throws.clear();
+    return all;
   }
 
   /// What is promised beside clauses.
-  void promises(const MethodOutline& m, Driver& what) {
-    const Variable result{m.result, "\\result", m.where, m.nullness};
-    if (!m.is_constructor() && is_non_null(result))
+  void add_promises(Driver& what) {
+    const MethodOutline& m = what.method;
+    for (const Variable& p : m.parameters)
+      if (p.is_reference() && p.nullness == Nullness::non_null) what.non_null.push_back(p.name);
+    if (m.nullness == Nullness::non_null)
       what.non_null_result = ledger_.add(m.where, "non_null \\result");
     const auto& cases = what.contract.cases;
-    const bool has_exceptions = std::ranges::any_of(
-        cases, [](const ContractCase& c) { return c.only_line || !c.signals.empty(); });
+    const bool has_exceptions = std::ranges::any_of(cases, [](const ContractCase& c) {
+      return c.only_line || c.throws_only || !c.signals.empty();
+    });
     if (cases.size() > 1 && has_exceptions)
       what.others =
           ledger_.add(m.where, fmt::format("signals_only what a case of {} names", m.name));
     if (m.is_pure) what.pure = ledger_.add(m.where, "pure");
   }
 
-  const Outline& outline_;
+  Declared row_of(const Obligation& o, const Driver& what) {
+    const MethodOutline& m = o.method;
+    Declared row{what.of.name, m.name, m.parameters.size(), m.is_pure};
+    row.is_inherited = o.is_inherited;
+    row.assumes_non_null = o.assumes_non_null;
+    row.promises =
+        std::ranges::any_of(o.specified_by, [](const auto* one) { return makes_promises(*one); }) ||
+        (m.is_pure && o.specified_by.size() > 1) ||
+        (!m.is_private && std::ranges::any_of(types_.lineage(what.of), [&](const Ancestor& a) {
+          return of_types_[a.type].has_written_invariant;
+        }));
+    const auto& cases = what.contract.cases;
+    const auto is_open = [](const ContractCase& c) { return !c.returns_only && !c.only_line; };
+    for (const std::string& type : m.throws)
+      if ((type == "Exception" || type == "Throwable" || type == "RuntimeException") &&
+          exits_ == Exits::in_turn && (cases.empty() || std::ranges::any_of(cases, is_open)))
+        row.admits.push_back(type);
+    return row;
+  }
+
+  void discharge(const TypeOutline& type, const Obligation& o) {
+    const MethodOutline& m = o.method;
+    if (m.is_implicit && ledger_.is_specification()) return;
+    const Contract contract = contract_of(type, o);
+    Driver what{type, m,  contract, {},
+                {},   {}, {},       ledger_.line(m.where),
+                {},   {}, exits_,   ledger_.is_specification()};
+    add_clauses_of_types(what);
+    add_promises(what);
+    Members& file = made_[type.file];
+    Made& lines = lines_[&type];
+    const bool has_gaps = ledger_.has_gaps(*o.specified_by.back());
+    const bool has_obligation = !contract.cases.empty() || !what.invariants.empty() ||
+                                !what.of_parameters.empty() || !what.non_null.empty() ||
+                                !what.constraints.empty() || what.non_null_result || what.pure ||
+                                has_gaps;
+    file.methods.push_back(row_of(o, what));
+    if (!has_obligation) file.methods.back().admits.clear();
+    if (m.is_abstract) {
+      if (exits_ == Exits::in_turn)
+        append(lines, mock(what, preconditions(what, ledger_, writer_, lines)));
+      return;
+    }
+    const bool has_code =
+        o.is_inherited || m.is_implicit || m.has_body != ledger_.is_specification();
+    if (!has_obligation || !has_code) return;
+    if (!o.is_inherited) guard_calls(what);
+    if (m.is_constructor() && !can_be_driven(type)) return in_constructor(what, has_gaps);
+    if (!m.is_constructor() && !o.is_inherited) file.callees.push_back(callee(what));
+    append(lines, driver(what));
+  }
+
+  /// A method asserts its precondition where it begins, so that each call is held to it.
+  void guard_calls(const Driver& what) {
+    const MethodOutline& m = what.method;
+    if (m.is_implicit ||
+        (ledger_.is_specification() ? m.is_constructor() : !called_.contains(m.name)))
+      return;
+    // The clauses of an inner class's constructor would be static members of it.
+    if (m.is_constructor() && !what.of.is_static) return;
+    Made asserted = preconditions(what, ledger_, writer_, lines_[&what.of]);
+    std::vector<Insertion>& all = made_[what.of.file].inserted;
+    if (!asserted.empty())
+      all.insert(all.begin(),
+                 {start_of_body(m, types_.files()[what.of.file].tokens), std::move(asserted)});
+  }
+
+  /// The constructor of an enum or inner class asserts the invariants itself. Those of an abstract class are asserted
+  /// by the constructors of its subclasses.
+  void in_constructor(const Driver& what, bool has_gaps) {
+    const TypeOutline& type = what.of;
+    const MethodOutline& m = what.method;
+    const auto lacks = [&](const char* text) {
+      ledger_.not_checked({m.where, text}, {&type, nullptr});
+    };
+    if (has_gaps || std::ranges::any_of(what.contract.cases, [&](const ContractCase& c) {
+          return !c.ensures.empty() || !c.signals.empty() || c.frame || !type.is_static;
+        }))
+      lacks("the contract of a constructor of an inner class, an abstract class or an enum");
+    std::vector<ClauseMethod> own = what.invariants;
+    std::erase_if(own, [](const ClauseMethod& c) { return c.is_static; });
+    if (type.is_abstract || own.empty() || exits_ != Exits::in_turn) return;
+    const Tokens& all = types_.files()[type.file].tokens;
+    const Tokens code = part_of(all, m.code);
+    const bool is_closed = type.is_static || type.is_private || m.is_private || m.is_implicit;
+    const bool returns = std::ranges::count(code, "return", &Token::text) > 0;
+    if (returns || (!is_closed && of_types_[&type].has_written_invariant))
+      lacks("that each call of this constructor establishes the invariants");
+    Made asserted = asserted_in_place(own);
+    if (m.is_implicit) {
+      lines_[&type].push_back({"{", what.line});
+      append(lines_[&type], std::move(asserted));
+      lines_[&type].push_back({"}", what.line});
+    } else if (!ledger_.is_specification()) {
+      // The body may end with a throw, behind which javac admits no statement.
+      asserted.insert(asserted.begin(), {"}", what.line});
+      std::vector<Insertion>& inserted = made_[type.file].inserted;
+      inserted.insert(inserted.begin(), {start_of_body(m, all), {{"if (true) {", what.line}}});
+      inserted.push_back({m.end - 1, std::move(asserted)});
+    }
+  }
+
+  const Types& types_;
   Exits exits_;
-  bool is_non_null_;
   Ledger& ledger_;
   ClauseWriter writer_;
-  FrameWriter frames_;
   std::set<std::string> called_;
-  std::vector<TypeContracts> made_{};  // by type
-  std::vector<Insertion> inserted_{};
-  std::vector<Callee> callees_{};
-  std::size_t methods_ = 0;
+  std::vector<Members> made_;  // by file
+  std::map<const TypeOutline*, TypeClauses> of_types_{};
+  std::map<const TypeOutline*, Made> lines_{};
+  std::map<const MethodOutline*, std::vector<ContractCase>> cases_{};
 };
 
 }  // namespace
 
-Members members(const Outline& outline, Null null, Exits exits, Ledger& ledger) {
-  return Maker(outline, null, exits, ledger).make();
+std::vector<Members> members(const Types& types, Exits exits, Ledger& ledger) {
+  return Maker(types, exits, ledger).make();
 }
 
 }  // namespace heapsum::jml

@@ -22,7 +22,7 @@ class MockWriter {
   }
 
   Made write(const Made& asserted) {
-    add("public " + heading(what_.of, with_answer_, what_.method.name + std::string(kMock)) + " {");
+    add(heading(what_.of, with_answer_, what_.method.name + std::string(kMock)) + " {");
     made_.insert(made_.end(), asserted.begin(), asserted.end());
     add("try {");
     for (std::size_t c = 0; c < what_.contract.cases.size(); ++c) before(c);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "precondition.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -32,7 +33,8 @@ class Preconditions {
     std::string any;
     for (const ContractCase& c : cases)
       any += fmt::format("{}{}", any.empty() ? "" : " || ", applies(c, given));
-    if (cases.size() > 1 && any.find("true") == std::string::npos) {
+    const auto is_free = [](const ContractCase& c) { return c.requires_that.empty(); };
+    if (cases.size() > 1 && std::ranges::none_of(cases, is_free)) {
       const std::uint32_t line = ledger_.add(
           what_.method.where, fmt::format("requires of a case of {}", what_.method.name));
       add(call(any, line), line);
@@ -49,7 +51,7 @@ class Preconditions {
   std::string call(const std::string& condition, std::uint32_t line) {
     const MethodOutline& m = what_.method;
     const std::string name = writer_.name("needs");
-    const Shape shape{what_.of, &m, {}, m.is_static};
+    const Shape shape{what_.of, &m, {}, m.is_static || m.is_constructor()};
     into_.push_back({Text(fmt::format("{}boolean {}({}) {{ return heapsum.Jml.holds(() -> {}); }}",
                                       head_of(shape), name, m.parameter_list(), condition)),
                      line});
@@ -65,15 +67,25 @@ class Preconditions {
 
 }  // namespace
 
-std::set<std::string> called_names(std::string_view text, const Outline& outline) {
-  std::set<std::uint32_t> declared;
-  for (const TypeOutline& t : outline.types)
-    for (const MethodOutline& m : t.methods) declared.insert(m.where.begin);
+std::set<std::string> called_names(const Types& types) {
   std::set<std::string> called;
-  const Tokens all = read_java(text);
-  for (std::size_t i = 0; i + 1 < all.size(); ++i)
-    if (all[i].is_word() && all[i + 1].is("(") && !declared.contains(all[i].where.begin))
-      called.emplace(all[i].text);
+  for (const Outline& outline : types.files()) {
+    std::set<std::uint32_t> declared;
+    for (const TypeOutline& t : outline.types) {
+      for (const MethodOutline& m : t.methods) declared.insert(m.where.begin);
+      for (const std::string& above : t.above) called.insert(erased(above));
+      if (t.kind == TypeOutline::Kind::enumeration) called.insert(t.simple);
+      if (std::ranges::count_if(t.methods, &MethodOutline::is_constructor) > 1)
+        called.insert(t.simple);
+    }
+    const Tokens& all = outline.tokens;
+    for (std::size_t i = 1; i + 1 < all.size(); ++i) {
+      const bool is_used = all[i + 1].is("(") || all[i - 1].is("::") || all[i + 1].is("::") ||
+                           (all[i + 1].is("<") && (all[i - 1].is("new") || all[i - 1].is(".")));
+      if (all[i].is_word() && is_used && !declared.contains(all[i].where.begin))
+        called.emplace(all[i].text);
+    }
+  }
   return called;
 }
 

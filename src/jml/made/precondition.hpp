@@ -4,15 +4,14 @@
 
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "clause_writer.hpp"
 #include "contract.hpp"
 
 namespace heapsum::jml {
 
-/// Names of methods that the source calls.
-std::set<std::string> called_names(std::string_view text, const Outline& outline);
+/// The names of the methods and constructors that the sources may call.
+std::set<std::string> called_names(const Types& types);
 
 /// Statements for the beginning of the body. What they call goes into the class.
 Made preconditions(const Driver& what, Ledger& ledger, ClauseWriter& writer, Made& into);

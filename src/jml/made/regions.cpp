@@ -21,7 +21,7 @@ class RegionReader {
         {type.name, method, p.name, objects(p), elements(p), std::optional(m.parameters.size())});
   }
   void astray(Span where) {
-    ledger_.wrong({{where, "'region' stands before no field and no parameter", {}}});
+    ledger_.wrong({{where, "'region' must precede a field or a parameter", {}}});
   }
 
   std::vector<Region> take() { return std::move(found_); }
@@ -33,11 +33,11 @@ class RegionReader {
   bool is_right(const Variable& v) {
     if (!v.region) return false;
     if (objects(v).empty())
-      return wrong(v, "'region' has a name behind it", "region nodes, or region table, entries");
-    if (!v.is_reference()) return wrong(v, fmt::format("'{}' holds no reference", v.name));
+      return wrong(v, "'region' needs a name", "region nodes, or region table, entries");
+    if (!v.is_reference()) return wrong(v, fmt::format("'{}' is not a reference", v.name));
     const bool is_array = v.type.ends_with("]") || v.type.ends_with("...");
     if (!elements(v).empty() && !is_array)
-      return wrong(v, fmt::format("'{}' is no array: it has no elements", v.name));
+      return wrong(v, fmt::format("'{}' is not an array: it has no elements", v.name));
     return true;
   }
   bool wrong(const Variable& v, std::string message, std::string hint = {}) {
@@ -57,7 +57,8 @@ std::vector<Region> regions(const Outline& outline, Ledger& ledger) {
   for (const TypeOutline& t : outline.types) {
     for (const Variable& f : t.fields) reader.field(t, f);
     for (const MethodOutline& m : t.methods)
-      for (const Variable& p : m.parameters) reader.parameter(t, m, p);
+      for (const Variable& p : m.parameters)
+        if (!m.is_implicit) reader.parameter(t, m, p);
   }
   return reader.take();
 }

@@ -3,6 +3,7 @@
 #include <array>
 #include <cctype>
 
+#include "comments.hpp"
 #include "token.hpp"
 
 namespace heapsum::jml {
@@ -29,6 +30,7 @@ class Lexer {
     while (at_ < end_) step();
     return std::move(found_);
   }
+  [[nodiscard]] const std::vector<Diagnostic>& warnings() const { return warnings_; }
 
  private:
   [[nodiscard]] bool sees(std::string_view what) const {
@@ -119,7 +121,13 @@ class Lexer {
     const std::size_t close = text_.find(is_line ? "\n" : "*/", at_ + 2);
     const std::size_t to = std::min<std::size_t>(
         close == std::string_view::npos ? end_ : close + (is_line ? 0 : 2), end_);
-    if (!in_annotation_ && next(2) == '@') return add(Token::Kind::annotation, to);
+    const Span where{static_cast<std::uint32_t>(at_), static_cast<std::uint32_t>(to)};
+    if (!in_annotation_) {
+      const bool follows = !found_.empty() && found_.back().kind == Token::Kind::annotation;
+      if (is_jml(text_, where, follows ? std::optional(found_.back().where) : std::nullopt))
+        return add(Token::Kind::annotation, to);
+      if (auto warning = warning_about(text_, where)) warnings_.push_back(*std::move(warning));
+    }
     at_ = to;
   }
 
@@ -128,6 +136,7 @@ class Lexer {
   bool in_annotation_;
   bool is_line_start_ = true;
   Tokens found_{};
+  std::vector<Diagnostic> warnings_{};
 };
 
 }  // namespace
@@ -137,11 +146,58 @@ Tokens read_java(std::string_view text) {
 }
 
 Tokens read_annotation(std::string_view text, Span where) {
-  Span inner{where.begin + 3, where.end};
+  const std::size_t marker = marker_of(text.substr(where.begin, where.end - where.begin));
+  Span inner{where.begin + static_cast<std::uint32_t>(marker) + 1, where.end};
   const bool is_block = text[where.begin + 1] == '*';
   if (is_block && text.substr(inner.begin, inner.end - inner.begin).ends_with("*/")) inner.end -= 2;
   while (is_block && inner.end > inner.begin && text[inner.end - 1] == '@') --inner.end;
-  return Lexer(text, inner, true).all();
+  Tokens all = read_words(text, inner);
+  if (!all.empty()) all[0].begins_comment = true;
+  return all;
+}
+
+Tokens read_words(std::string_view text, Span where) { return Lexer(text, where, true).all(); }
+
+std::vector<Diagnostic> misread_comments(std::string_view text) {
+  Lexer lexer(text, {0, static_cast<std::uint32_t>(text.size())}, false);
+  lexer.all();
+  return lexer.warnings();
+}
+
+bool is_quantifier(const Token& t) {
+  return t.is("\\forall") || t.is("\\exists") || t.is("\\num_of") || t.is("\\sum") ||
+         t.is("\\product") || t.is("\\max") || t.is("\\min");
+}
+
+std::vector<Stretch> split_at_top(const Tokens& words, Stretch in, std::string_view by) {
+  std::vector<Stretch> parts{{in.begin, in.end}};
+  for (std::size_t i = in.begin; i < in.end; ++i) {
+    if (words[i].opens()) {
+      i = closing(words, i, in.end);
+    } else if (words[i].is(by)) {
+      parts.back().end = i;
+      parts.push_back({i + 1, in.end});
+    }
+  }
+  return parts;
+}
+
+Tokens part_of(const Tokens& words, Stretch in) {
+  Tokens part;
+  for (std::size_t i = in.begin; i < std::min(in.end, words.size()); ++i) part.push_back(words[i]);
+  return part;
+}
+
+std::string written(const Tokens& all, std::size_t begin, std::size_t end) {
+  std::string text;
+  for (std::size_t i = begin; i < std::min(end, all.size()); ++i) {
+    if (all[i].kind == Token::Kind::annotation) continue;
+    const bool follows_word = !text.empty() && (goes_on(text.back()) || text.back() == '>');
+    if (all[i].is_word() && follows_word) text += " ";
+    text += all[i].text;
+    if (all[i].is("?") || all[i].is("&")) text += " ";
+  }
+  return text;
 }
 
 std::size_t closing(const Tokens& all, std::size_t open) { return closing(all, open, all.size()); }

@@ -2,267 +2,300 @@
 #include "specification.hpp"
 
 #include <algorithm>
-#include <array>
-#include <optional>
+#include <iterator>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include <heapsum/base/spelling.hpp>
+#include "clause_end.hpp"
 
 namespace heapsum::jml {
 
 namespace {
 
 using Kind = Said::Kind;
+using Role = Keyword::Role;
 
-constexpr auto kClauses = std::to_array<std::pair<std::string_view, Kind>>({
-    {"requires", Kind::requires_that},
-    {"pre", Kind::requires_that},
-    {"ensures", Kind::ensures},
-    {"post", Kind::ensures},
-    {"signals", Kind::signals},
-    {"exsures", Kind::signals},
-    {"signals_only", Kind::signals_only},
-    {"assignable", Kind::assignable},
-    {"modifies", Kind::assignable},
-    {"modifiable", Kind::assignable},
-    {"invariant", Kind::invariant},
-    {"assert", Kind::assert_that},
-    {"assume", Kind::assume},
-});
+constexpr std::size_t kLongestClause = 20'000;  // tokens, with `old` declarations substituted
 
-/// Of these the outline or the case knows, or they change nothing here.
-constexpr auto kJmlModifiers = std::to_array<std::string_view>(
-    {"public", "private", "protected", "static", "instance", "final", "pure", "helper", "nullable",
-     "non_null", "spec_public", "spec_protected", "behavior", "behaviour", "nullable_by_default"});
-
-/// JML outside of the part; what each goes up to.
-constexpr auto kUpToSemicolon = std::to_array<std::string_view>(
-    {"constraint",   "initially",      "axiom",      "represents", "in",
-     "maps",         "model",          "ghost",      "diverges",   "when",
-     "measured_by",  "accessible",     "captures",   "callable",   "working_space",
-     "duration",     "monitors_for",   "readable",   "writable",   "set",
-     "maintaining",  "loop_invariant", "decreasing", "decreases",  "loop_modifies",
-     "loop_assigns", "unreachable",    "debug",      "hence_by",   "forall",
-     "old",          "returns",        "breaks",     "continues",  "choose",
-     "depends",      "refining"});
-constexpr auto kAlone = std::to_array<std::string_view>({"code_java_math",
-                                                         "code_safe_math",
-                                                         "code_bigint_math",
-                                                         "spec_java_math",
-                                                         "spec_safe_math",
-                                                         "spec_bigint_math",
-                                                         "code",
-                                                         "model_program",
-                                                         "implies_that",
-                                                         "for_example",
-                                                         "example",
-                                                         "normal_example",
-                                                         "exceptional_example",
-                                                         "uninitialized",
-                                                         "query",
-                                                         "secret",
-                                                         "peer",
-                                                         "rep",
-                                                         "readonly",
-                                                         "non_null_by_default",
-                                                         "immutable",
-                                                         "extract",
-                                                         "skip_esc",
-                                                         "skip_rac",
-                                                         "no_state",
-                                                         "strictly_pure"});
-
-std::optional<Kind> clause(std::string_view word) {
-  const auto at = std::ranges::find(kClauses, word, &std::pair<std::string_view, Kind>::first);
-  return at == kClauses.end() ? std::nullopt : std::optional(at->second);
-}
-
-std::string meant(std::string_view word) {
-  std::vector<std::string_view> all;
-  for (const auto& [name, kind] : kClauses) all.push_back(name);
-  for (const auto* list : {&kJmlModifiers}) all.insert(all.end(), list->begin(), list->end());
-  all.insert(all.end(),
-             {"also", "normal_behavior", "exceptional_behavior", "loop_invariant", "region"});
-  const std::string_view near = nearest(word, all);
-  return near.empty() ? std::string{} : fmt::format("did you mean '{}'?", near);
-}
+/// A case that is being read, with its `old` declarations.
+struct OpenCase {
+  Case so_far{};
+  std::map<std::string_view, Tokens> olds{};
+  bool is_begun = false;
+};
 
 class SpecificationReader {
  public:
   SpecificationReader(std::string_view text, const std::vector<Span>& annotations, Where where)
       : where_(where) {
-    for (const Span a : annotations) {
-      if (text[a.begin + 2] != '@') continue;
-      const Tokens more = read_annotation(text, a);
-      all_.insert(all_.end(), more.begin(), more.end());
-    }
+    for (const Span a : annotations)
+      std::ranges::move(read_annotation(text, a), std::back_inserter(all_));
   }
 
   Specification read() {
     while (at_ < all_.size()) step();
+    end_case();
+    std::ranges::move(modifiers_, std::back_inserter(found_.modifiers));
     return std::move(found_);
   }
 
  private:
-  void wrong(Span where, std::string message, std::string hint = {}) {
-    found_.wrong.push_back({where, std::move(message), std::move(hint)});
+  void wrong(Span where, std::string message) {
+    found_.wrong.push_back({where, std::move(message), {}});
   }
-  void skipped(Span where, std::string_view what) {
-    found_.not_checked.push_back({where, std::string(what), {}});
+  void skipped(Span where, std::string what, Lost lost) {
+    const bool is_run = where_ == Where::in_body && lost == Lost::promise;
+    found_.not_checked.push_back({where, std::move(what), is_run ? Lost::check : lost});
+  }
+  [[nodiscard]] bool sees(std::size_t ahead, std::string_view what) const {
+    return at_ + ahead < all_.size() && all_[at_ + ahead].is(what);
   }
 
   Case& current() {
-    if (found_.cases.empty() || begins_) found_.cases.emplace_back();
-    begins_ = false;
-    return found_.cases.back();
+    case_.is_begun = true;
+    return case_.so_far;
+  }
+  void end_case() {
+    if (case_.is_begun) found_.cases.push_back(std::move(case_.so_far));
+    case_ = around_.empty() ? OpenCase{} : around_.back();
+    case_.is_begun = false;
   }
 
   void step() {
-    const Token& t = all_[at_];
-    if (t.is(";") || t.is("{|") || t.is("{") || t.is("|") || t.is("}") || t.is("|}")) {
-      if (t.is("{") && at_ + 1 < all_.size() && all_[at_ + 1].is("|"))
-        skipped(t.where, "nested cases {| |}"), at_ = all_.size();
+    const Token t = all_[at_];
+    if (t.is("{") && sees(1, "|")) {
+      around_.push_back(case_);
+      at_ += 2;
+    } else if (t.is("|") && sees(1, "}")) {
+      if (!around_.empty()) around_.pop_back();
+      end_case();
+      at_ += 2;
+    } else if (t.is(";")) {
       ++at_;
-    } else if (t.is("also")) {
-      begins_ = !found_.cases.empty();
-      ++at_;
-    } else if (t.is("normal_behavior") || t.is("normal_behaviour")) {
-      current().returns_only = t.where, ++at_;
-    } else if (t.is("exceptional_behavior") || t.is("exceptional_behaviour")) {
-      current().throws_only = t.where, ++at_;
-    } else if (is_one_of(t.text, kJmlModifiers)) {
-      is_static_ = is_static_ || t.is("static");
-      is_private_ = is_private_ || t.is("private");
-      ++at_;
-    } else if (t.is("region") && where_ == Where::before_member) {
-      at_ += at_ + 2 < all_.size() && all_[at_ + 2].is(",") ? 4 : 2;  // the outline has it
-    } else if (const auto kind = clause(plain(t.text))) {
-      read_clause(*kind);
+    } else if (const Keyword* k = keyword_of(t.text)) {
+      known(*k, t);
     } else {
-      outside(t);
+      const std::string_view near = nearest_keyword(t.text);
+      const std::string hint = near.empty() ? "" : fmt::format("; did you mean '{}'?", near);
+      skipped(take_clause(Kind::assume).where,
+              fmt::format("unknown JML keyword '{}'{}", t.text, hint), Lost::assumption);
     }
   }
 
-  /// "requires_redundantly" says what "requires" does.
-  static std::string_view plain(std::string_view word) {
-    constexpr std::string_view kAgain = "_redundantly";
-    return word.ends_with(kAgain) ? word.substr(0, word.size() - kAgain.size()) : word;
-  }
-
-  void outside(const Token& t) {
-    if (is_one_of(t.text, kAlone)) {
-      skipped(t.where, t.text);
-      ++at_;
-    } else if (is_one_of(plain(t.text), kUpToSemicolon)) {
-      const std::size_t end = semicolon();
-      skipped({t.where.begin, all_[std::min(end, all_.size() - 1)].where.end}, t.text);
-      at_ = end + 1;
-    } else {
-      wrong(t.where, fmt::format("'{}' is no word of JML", t.text), meant(t.text));
-      at_ = semicolon() + 1;
+  void known(const Keyword& k, const Token& t) {
+    const std::string word(t.text);
+    switch (k.role) {
+      case Role::clause: return clause(k.kind);
+      case Role::modifier: modifiers_.push_back(t.text); break;
+      case Role::unchecked_modifier: skipped(t.where, word, Lost::promise); break;
+      case Role::unchecked_promise: return skipped(take_clause({}).where, word, Lost::promise);
+      case Role::unchecked_assumption:
+        return skipped(take_clause({}).where, word, Lost::assumption);
+      case Role::without_obligation: take_clause({}); return;
+      case Role::also: end_case(); break;
+      case Role::normal_behavior: current().returns_only = t.where; break;
+      case Role::exceptional_behavior: current().throws_only = t.where; break;
+      case Role::ghost: return member(JmlMember::Kind::ghost_field);
+      case Role::model: return member(JmlMember::Kind::model_field);
+      case Role::old: return old_declaration();
+      case Role::in:
+      case Role::maps: return groups(k.role);
+      case Role::region: return region();
     }
+    ++at_;
   }
 
-  [[nodiscard]] std::size_t semicolon() const {
-    std::size_t depth = 0;
-    for (std::size_t i = at_; i < all_.size(); ++i) {
-      const bool counts = all_[i].kind == Token::Kind::symbol;
-      if (counts && (all_[i].is("(") || all_[i].is("[") || all_[i].is("{"))) ++depth;
-      if (counts && depth > 0 && (all_[i].is(")") || all_[i].is("]") || all_[i].is("}"))) --depth;
-      if (counts && all_[i].is(";") && depth == 0) return i;
-    }
-    return all_.size();
+  /// Takes the keyword, the tokens behind it, and their semicolon.
+  Said take_clause(Kind kind) {
+    const std::size_t begin = at_, end = clause_end(all_, at_);
+    const bool has_semicolon = end < all_.size() && all_[end].is(";");
+    at_ = has_semicolon ? end + 1 : end;
+    Said said{
+        kind, {all_[begin].where.begin, all_[at_ - 1].where.end}, part_of(all_, {begin + 1, end})};
+    said.has_semicolon = has_semicolon;
+    return said;
   }
 
-  [[nodiscard]] std::size_t next_semicolon() const {
-    const auto from = all_.begin() + static_cast<std::ptrdiff_t>(at_);
-    return static_cast<std::size_t>(std::ranges::find(from, all_.end(), ";", &Token::text) -
-                                    all_.begin());
+  /// The modifiers since the last clause, but for those that only a method can have.
+  std::vector<std::string_view> take_modifiers() {
+    std::vector<std::string_view> own;
+    for (const std::string_view m : std::exchange(modifiers_, {}))
+      (m.ends_with("_by_default") || m.ends_with("_math") || m.ends_with("pure") ? found_.modifiers
+                                                                                 : own)
+          .push_back(m);
+    return own;
   }
 
-  void read_clause(Kind kind) {
+  void clause(Kind kind) {
     const Token word = all_[at_];
-    std::size_t end = semicolon();
-    if (end == all_.size()) end = next_semicolon();  // in brackets that nothing closes
-    if (end == all_.size()) {
-      wrong(word.where, fmt::format("'{}' has no ';' at its end", word.text));
-      at_ = end;
-      return;
-    }
-    Said said{kind, {word.where.begin, all_[end].where.end}, {}};
-    const auto from = all_.begin() + static_cast<std::ptrdiff_t>(at_) + 1;
-    said.words.assign(from, all_.begin() + static_cast<std::ptrdiff_t>(end));
-    at_ = end + 1;
+    Said said = take_clause(kind);
     if (kind == Kind::signals && !take_exception(said)) return;
-    if (said.words.empty() && kind != Kind::signals)
-      return wrong(word.where, fmt::format("'{}' says nothing", word.text));
+    const bool may_be_empty = kind == Kind::signals || kind == Kind::unreachable;
+    if (said.words.empty() && !may_be_empty)
+      return wrong(word.where, fmt::format("'{}' needs an expression", word.text));
     if (said.words.size() == 1 && said.words[0].is("\\not_specified")) return;
-    if (!is_balanced(said)) return;
+    if (auto bracket = unbalanced(said.words)) return found_.wrong.push_back(*std::move(bracket));
     keep(std::move(said), word);
   }
 
   void keep(Said said, const Token& word) {
-    const bool is_statement = said.kind == Kind::assert_that || said.kind == Kind::assume;
+    if (said.kind == Kind::assignable && !found_.in_body.empty()) said.kind = Kind::loop_writes;
+    const bool is_statement = said.kind >= Kind::assert_that;
     if (is_statement != (where_ == Where::in_body)) {
-      if (is_statement) return wrong(word.where, fmt::format("'{}' stands in a body", word.text));
-      return skipped(said.where, fmt::format("{} in a body", word.text));
+      const char* where = is_statement ? "outside of" : "inside";
+      return skipped(said.where, fmt::format("{} {} a method body", word.text, where),
+                     Lost::promise);
     }
     if (is_statement) {
       found_.in_body.push_back(std::move(said));
-    } else if (said.kind == Kind::invariant) {
-      said.is_static = std::exchange(is_static_, false);
-      said.is_private = std::exchange(is_private_, false);
-      found_.invariants.push_back(std::move(said));
+    } else if (said.kind >= Kind::invariant) {
+      const std::vector<std::string_view> modifiers = take_modifiers();
+      said.is_static = is_one_of("static", modifiers);
+      said.is_private = is_one_of("private", modifiers);
+      found_.of_type.push_back(std::move(said));
     } else {
+      const bool is_after = said.kind == Kind::ensures || said.kind == Kind::signals;
+      said.words = with_olds(said.words, is_after ? "\\old" : "");
       current().clauses.push_back(std::move(said));
     }
   }
 
+  /// "old T x = e;": x stands for ((T) (e)) in the rest of the case.
+  void old_declaration() {
+    const Said said = take_clause({});
+    const Tokens& words = said.words;
+    const auto is =
+        static_cast<std::size_t>(std::ranges::find(words, "=", &Token::text) - words.begin());
+    if (is < 2 || is + 1 >= words.size() || unbalanced(words))
+      return wrong(said.where, "an old declaration has the form: old T x = e;");
+    const Token open{Token::Kind::symbol, said.where, "("}, close{open.kind, said.where, ")"};
+    Tokens value{open};
+    std::ranges::copy(part_of(words, {0, is - 1}), std::back_inserter(value));
+    value.insert(value.end(), {close, open});
+    std::ranges::copy(with_olds(part_of(words, {is + 1, words.size()}), ""),
+                      std::back_inserter(value));
+    value.push_back(close);
+    case_.olds[words[is - 1].text] = std::move(value);
+  }
+
+  Tokens with_olds(const Tokens& words, std::string_view function) {
+    Tokens all;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      const Span where = words[i].where;
+      const auto old = case_.olds.find(words[i].text);
+      if (old == case_.olds.end() || (i > 0 && words[i - 1].is(".")) ||
+          (i + 1 < words.size() && words[i + 1].is("("))) {
+        all.push_back(words[i]);
+        continue;
+      }
+      if (all.size() + old->second.size() > kLongestClause) {
+        wrong(where, "the clause is too long with its old declarations substituted");
+        return words;
+      }
+      if (!function.empty()) all.push_back({Token::Kind::backslash, where, function});
+      all.push_back({Token::Kind::symbol, where, "("});
+      for (const Token& t : old->second) all.push_back({t.kind, where, t.text});
+      all.push_back({Token::Kind::symbol, where, ")"});
+    }
+    return all;
+  }
+
+  void member(JmlMember::Kind kind) {
+    const Span keyword = all_[at_].where;
+    for (const Keyword* k = nullptr; at_ + 1 < all_.size() &&
+                                     (k = keyword_of(all_[at_ + 1].text)) != nullptr &&
+                                     k->role == Role::modifier;)
+      modifiers_.push_back(all_[++at_].text);
+    std::size_t open = at_ + 1;
+    while (open < all_.size() && !all_[open].is("(") && !all_[open].is("=") &&
+           !all_[open].is(";") && !all_[open].is("{"))
+      ++open;
+    if (open < all_.size() && all_[open].opens()) return model_method(keyword, open);
+    Said said = take_clause(Kind::ghost);
+    if (said.words.empty() || said.words[0].is("import")) return;
+    if (auto bracket = unbalanced(said.words)) return found_.wrong.push_back(*std::move(bracket));
+    if (where_ == Where::in_body)
+      found_.in_body.push_back(std::move(said));
+    else
+      found_.members.push_back({kind, said.where, take_modifiers(), std::move(said.words)});
+  }
+
+  /// Also a model class. The cases and modifiers before it are its own.
+  void model_method(Span keyword, std::size_t end) {
+    while (end < all_.size() && !all_[end].is(";") && !all_[end].is("{"))
+      end = all_[end].opens() ? closing(all_, end) + 1 : end + 1;
+    if (end < all_.size() && all_[end].is("{")) end = closing(all_, end);
+    end_case();
+    found_.members.push_back({JmlMember::Kind::model_method, keyword, std::exchange(modifiers_, {}),
+                              part_of(all_, {at_ + 1, end + 1}), !found_.cases.empty()});
+    found_.cases.clear();
+    at_ = end + 1;
+  }
+
+  void groups(Role role) {
+    const Tokens words = take_clause({}).words;
+    Tokens location;
+    std::size_t first = 0;
+    if (role == Role::maps) {
+      while (first < words.size() && !words[first].is("\\into")) location.push_back(words[first++]);
+      ++first;
+    }
+    for (const Stretch one : split_at_top(words, {first, words.size()}, ","))
+      if (!one.is_empty())
+        found_.groups.push_back(
+            {std::string(words[one.end - 1].text), location, found_.members.size()});
+  }
+
+  void region() {
+    const auto name = [&](std::size_t ahead) {
+      const std::size_t i = at_ + ahead;
+      return i < all_.size() && all_[i].is_word() ? std::string(all_[i].text) : std::string();
+    };
+    const bool has_elements = sees(2, ",");
+    found_.region = {all_[at_].where, name(1), has_elements ? name(3) : ""};
+    at_ += has_elements ? 4 : 2;
+  }
+
   /// "(E e)" or "(E)" at the beginning.
   bool take_exception(Said& said) {
-    const std::size_t close =
-        said.words.empty() || !said.words[0].is("(") ? said.words.size() : closing(said.words, 0);
-    if (close >= said.words.size() || close < 2) {
+    const Tokens& words = said.words;
+    const std::size_t close = words.empty() || !words[0].is("(") ? words.size() : closing(words, 0);
+    if (close >= words.size() || close < 2) {
       wrong(said.where, "signals begins with the exception: signals (E e) …;");
       return false;
     }
-    const bool has_name =
-        close >= 3 && said.words[close - 1].is_word() && said.words[close - 2].is_word();
-    const std::size_t end = has_name ? close - 1 : close;
-    for (std::size_t i = 1; i < end; ++i) said.exception += said.words[i].text;
-    if (has_name) said.variable = std::string(said.words[close - 1].text);
-    said.words.erase(said.words.begin(),
-                     said.words.begin() + static_cast<std::ptrdiff_t>(close) + 1);
+    const bool has_name = close >= 3 && words[close - 1].is_word() && words[close - 2].is_word();
+    said.exception = written(words, 1, has_name ? close - 1 : close);
+    if (has_name) said.variable = std::string(words[close - 1].text);
+    said.words = part_of(words, {close + 1, words.size()});
     return true;
-  }
-
-  bool is_balanced(const Said& said) {
-    std::vector<const Token*> open;
-    for (const Token& t : said.words) {
-      if (t.kind != Token::Kind::symbol) continue;
-      if (t.is("(") || t.is("[") || t.is("{")) open.push_back(&t);
-      if (!t.is(")") && !t.is("]") && !t.is("}")) continue;
-      const std::string_view mate = t.is(")") ? "(" : t.is("]") ? "[" : "{";
-      if (open.empty() || !open.back()->is(mate))
-        return wrong(t.where, fmt::format("nothing opens this '{}'", t.text)), false;
-      open.pop_back();
-    }
-    if (open.empty()) return true;
-    wrong(open.back()->where, fmt::format("nothing closes this '{}'", open.back()->text));
-    return false;
   }
 
   Where where_;
   Tokens all_{};
   std::size_t at_ = 0;
-  bool begins_ = false;                          // behind `also`
-  bool is_static_ = false, is_private_ = false;  // modifiers of the next invariant
+  OpenCase case_{};
+  std::vector<OpenCase> around_{};  // at each open {|
+  std::vector<std::string_view> modifiers_{};
   Specification found_{};
 };
 
 }  // namespace
+
+void Specification::add(Specification more) {
+  const auto append = [](auto& all, auto& others) {
+    std::ranges::move(others, std::back_inserter(all));
+  };
+  append(cases, more.cases);
+  append(of_type, more.of_type);
+  append(members, more.members);
+  append(modifiers, more.modifiers);
+  append(not_checked, more.not_checked);
+  append(wrong, more.wrong);
+  if (more.region) region = more.region;
+}
 
 Specification read_specification(std::string_view text, const std::vector<Span>& annotations,
                                  Where where) {

@@ -1,348 +1,291 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "expression.hpp"
-
 #include <algorithm>
-#include <array>
 #include <cctype>
+#include <utility>
 
 #include <fmt/format.h>
 
-#include "special_words.hpp"
+#include "translator.hpp"
 
 namespace heapsum::jml {
 
-namespace {
+using Form = Tree::Kind;
 
-constexpr auto kChanging = std::to_array<std::string_view>(
-    {"=", "++", "--", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<="});
-constexpr auto kNoVariables = std::to_array<std::string_view>(
-    {"this", "super", "null", "true", "false", "new", "instanceof", "int", "long", "boolean",
-     "byte", "short", "char", "float", "double", "final", "java", "javax", "class"});
-constexpr std::size_t kMostBrackets = 200;  // brackets in each other
+Translator::Translator(const Tokens& words, const Context& context)
+    : words_(words),
+      context_(context),
+      math_((context.method != nullptr ? context.method->defaults : context.type.defaults)
+                .math.value_or(Math::bigint)) {}
 
-class Translator {
- public:
-  Translator(const Tokens& words, const Context& context) : words_(words), context_(context) {}
+Translated Translator::run(const Tree& tree, Placed placed) {
+  if (placed == Placed::in_lambda) lambdas_.push_back({++names_});
+  done_.value = value(tree);
+  if (placed == Placed::in_lambda) done_.prologue = close_lambda();
+  return std::move(done_);
+}
 
-  Translated run(Stretch in) {
-    has_lambda_ = std::ranges::find(words_, Token::Kind::backslash, &Token::kind) != words_.end();
-    done_.text = expression(in);
-    return std::move(done_);
-  }
+Java Translator::not_checked(Span where, std::string what) {
+  done_.not_checked.push_back({where, std::move(what)});
+  return {"false"};
+}
 
- private:
-  Text not_checked(Span where, std::string what) {
-    done_.not_checked.push_back({where, std::move(what), {}});
-    return "false";
-  }
-  Text wrong(Span where, std::string message, std::string hint = {}) {
-    done_.wrong.push_back({where, std::move(message), std::move(hint)});
-    return "false";
-  }
+Java Translator::wrong(Span where, std::string message) {
+  done_.wrong.push_back({where, std::move(message), {}});
+  return {"false"};
+}
 
-  /// The operators that Java does not have, the weakest first.
-  Text expression(Stretch in) {
-    if (depth_ > kMostBrackets)
-      return wrong(words_[in.begin].where, "more brackets in each other than 200");
-    ++depth_;
-    Text text = !in.is_empty() && is_quantifier(words_[in.begin]) ? quantified(in) : weakest(in);
-    --depth_;
-    return text;
-  }
+Text Translator::copied(Stretch in) const {
+  Text text;
+  for (std::size_t i = in.begin; i < in.end; ++i)
+    text.add(joined(i > in.begin ? " " : "", words_[i]));
+  return text;
+}
 
-  Text weakest(Stretch in) {
-    if (find_at_top(words_, in, {"==>", "<==", "<==>", "<=!=>"}) == in.end) return sequence(in);
-    if (const std::size_t at = find_at_top(words_, in, {"->"}); at != in.end)
-      return joined(sequence({in.begin, at + 1}), " ", expression({at + 1, in.end}));
-    if (const std::size_t at = find_at_top(words_, in, {"?"}); at != in.end) {
-      const std::size_t colon = find_at_top(words_, {at, in.end}, {":"});
-      if (colon != in.end)
-        return joined("((", expression({in.begin, at}), ") ? (", expression({at + 1, colon}),
-                      ") : (", expression({colon + 1, in.end}), "))");
+const Variable* Translator::parameter(std::string_view name) const {
+  if (context_.method == nullptr) return nullptr;
+  const auto at = std::ranges::find(context_.method->parameters, name, &Variable::name);
+  return at == context_.method->parameters.end() ? nullptr : &*at;
+}
+
+Java Translator::value(const Tree& t) {
+  const bool is_operator = t.kind == Form::group || t.kind == Form::unary ||
+                           t.kind == Form::binary || t.kind == Form::literal;
+  if (time_ == Time::inward && !is_operator &&
+      (!is_late(t) || t.kind == Form::index || t.kind == Form::select || t.kind == Form::call))
+    return inward(t);
+  switch (t.kind) {
+    case Form::name: return name(t);
+    case Form::literal: return literal(t);
+    case Form::group: return value(t.parts[0]);
+    case Form::select: return select(t);
+    case Form::call: return call(t);
+    case Form::index: return element(value(t.parts[0]), t.parts[1]);
+    case Form::unary: return unary(t);
+    case Form::binary: return binary(t);
+    case Form::conditional: {
+      const Java condition = value(t.parts[0]), yes = value(t.parts[1]);
+      return conditional(condition.text, yes, value(t.parts[2]));
     }
-    if (const std::size_t at = find_at_top(words_, in, {"<==>", "<=!=>"}); at != in.end)
-      return joined("((", expression({in.begin, at}), words_[at].is("<==>") ? ") == (" : ") != (",
-                    expression({at + 1, in.end}), "))");
-    if (const std::size_t at = find_at_top(words_, in, {"==>"}); at != in.end)
-      return joined("(!(", expression({in.begin, at}), ") || (", expression({at + 1, in.end}),
-                    "))");
-    std::size_t at = in.end;
-    for (std::size_t i = find_at_top(words_, in, {"<=="}); i != in.end;
-         i = find_at_top(words_, {i + 1, in.end}, {"<=="}))
-      at = i;
-    return joined("((", expression({in.begin, at}), ") || !(", expression({at + 1, in.end}), "))");
-  }
-
-  Text sequence(Stretch in) {
-    Text text;
-    for (std::size_t i = in.begin; i < in.end; ++i) {
-      if (i > in.begin && words_[i - 1].where.end < words_[i].where.begin) text.add(" ");
-      const Token& t = words_[i];
-      if (t.kind == Token::Kind::backslash) {
-        text.add(special(i, in.end));
-      } else if (t.kind != Token::Kind::symbol) {
-        text.add(t);
-        if (captures(i)) text.add("$"), done_.captured.insert(std::string(t.text));
-      } else if (t.is("(") || t.is("[") || t.is("{")) {
-        const std::size_t close = closing(words_, i, in.end);
-        text.add(t);
-        text.add(list({i + 1, close}));
-        text.add(words_[close]);
-        i = close;
-      } else {
-        if (is_one_of(t.text, kChanging))
-          wrong(t.where, fmt::format("a clause changes nothing: '{}'", t.text));
-        text.add(t);
-      }
+    case Form::cast: return cast(t);
+    case Form::instance_of: {
+      const Java object = value(t.parts[0]);
+      for (const std::string_view v : t.variables) bound_.push_back({v, std::string(v), {}});
+      return {joined("(", object.text, " instanceof ", copied(t.type), ")"), "boolean"};
     }
-    return text;
+    case Form::creation: return {joined("new ", copied(t.type), arguments(t, 0))};
+    case Form::lambda: return written_lambda(t);
+    case Form::function: return function(t);
+    case Form::quantifier: return quantified(t);
   }
+  return {};
+}
 
-  /// What is between brackets.
-  Text list(Stretch in) {
-    if (!in.is_empty() && is_quantifier(words_[in.begin])) return expression(in);
-    Text text;
-    for (const Stretch& one : split_at_top(words_, in, ",")) {
-      if (one.begin != in.begin) text.add(", ");
-      text.add(expression(one));
-    }
-    return text;
+Java Translator::literal(const Tree& t) {
+  const Token& last = words_[t.words.end - 1];
+  const Text text = copied(t.words);
+  if (last.kind == Token::Kind::number)
+    return literal_number(t.op.empty() ? text : joined("(", text, ")"), std::string(last.text));
+  if (last.kind == Token::Kind::text) return typed(text, last.text[0] == '"' ? "String" : "char");
+  return {t.token.is("new") ? joined("(", text, ")") : text};
+}
+
+Java Translator::name(const Tree& t) {
+  const Token& word = t.token;
+  for (auto v = bound_.rbegin(); v != bound_.rend(); ++v)
+    if (word.is(v->name)) return typed(v->java, v->type);
+  const bool has_self = !context_.self.empty() && time_ != Time::entry;
+  if (word.is("this")) return {has_self ? Text(context_.self) : joined(word), context_.type.simple};
+  if (const Variable* p = parameter(word.text)) return variable(word, p->type);
+  const FoundField found = context_.types.visible_field(context_.type, word.text);
+  if (const auto local = context_.locals.find(std::string(word.text));
+      local != context_.locals.end()) {
+    const std::string& type = local->second.type;
+    if (!type.empty() && java_type(type).empty())
+      return not_checked(word.where, fmt::format("the ghost variable '{}'", word.text));
+    return variable(word, found.owner == nullptr || found.type == type ? type : "");
   }
+  if (found.owner != nullptr)
+    return field(has_self && !found.field->is_static ? context_.self + "." : "", word, found);
+  const bool may_be_local = std::islower(static_cast<unsigned char>(word.text[0])) != 0 &&
+                            !word.is("super") && !word.is("java") && !word.is("javax");
+  return may_be_local ? variable(word, {}) : Java{joined(word)};
+}
 
-  /// The name of a variable of the body that a lambda could not take: it may change.
-  [[nodiscard]] bool captures(std::size_t i) const {
-    const Token& t = words_[i];
-    if (!context_.captures || !has_lambda_ || !t.is_word()) return false;
-    const bool is_member = i > 0 && words_[i - 1].is(".");
-    const bool is_call =
-        i + 1 < words_.size() &&
-        (words_[i + 1].is("(") || words_[i + 1].is("->") || words_[i + 1].is("::"));
-    return !is_member && !is_call && std::isupper(static_cast<unsigned char>(t.text[0])) == 0 &&
-           !is_one_of(t.text, kNoVariables) && !is_one_of(t.text, bound_);
+Java Translator::variable(const Token& name, const std::string& type) {
+  std::string suffix;
+  if (context_.in_body && time_ == Time::entry && parameter(name.text) != nullptr) {
+    done_.at_entry.emplace(name.text);
+    suffix = "$pre";
+  } else if (context_.in_body && time_ != Time::entry && !lambdas_.empty()) {
+    done_.captured.emplace(name.text);
+    suffix = "$";
   }
-
-  /// The argument of the word at `i`, "\old" in "\old(e)"; `i` goes to its last bracket. Empty: there is none.
-  Stretch argument(std::size_t& i, std::size_t end) {
-    if (i + 1 >= end || !words_[i + 1].is("(")) {
-      wrong(words_[i].where, fmt::format("{} has its argument in brackets", words_[i].text));
-      return {};
-    }
-    const std::size_t open = i + 1;
-    i = closing(words_, open, end);
-    if (i == open + 1)
-      wrong(words_[open - 1].where, fmt::format("{} has an argument", words_[open - 1].text));
-    return {open + 1, i};
+  if (!lambdas_.empty() && type.find('<') != std::string::npos && !type.ends_with("...")) {
+    lambdas_.back().generic.emplace(std::string(name.text) + suffix, type);
+    suffix += fmt::format("$g{}", lambdas_.back().number);
   }
+  return typed(joined(name, suffix), type);
+}
 
-  Text special(std::size_t& i, std::size_t end) {
-    const Token& t = words_[i];
-    if (t.is("\\result")) return result(t);
-    if (is_quantifier(t))
-      return wrong(t.where, fmt::format("{} begins what is in brackets", t.text));
-    if (is_outside(t.text)) {
-      if (i + 1 < end && words_[i + 1].is("(")) i = closing(words_, i + 1, end);
-      return not_checked(t.where, std::string(t.text));
-    }
-    if (!is_known(t.text)) return unknown(t);
-    const Stretch of = argument(i, end);
-    if (of.is_empty()) return "false";
-    if (t.is("\\old") || t.is("\\pre")) return old(t, of);
-    if (t.is("\\reach")) return reach(t, of);
-    if (t.is("\\fresh")) return fresh(t, of);
-    if (t.is("\\typeof")) return joined("(", expression(of), ").getClass()");
-    if (t.is("\\type")) return joined(sequence(of), ".class");
-    if (t.is("\\nonnullelements")) return joined("heapsum.Jml.hasNoNull(", expression(of), ")");
-    Text all;  // \not_modified
-    for (const Stretch& one : split_at_top(words_, of, ","))
-      all.add(
-          joined(one.begin == of.begin ? "(" : " && ", "(", expression(one), ") == ", old(t, one)));
-    all.add(")");
-    return all;
+Java Translator::field(const Text& on, const Token& name, const FoundField& found) {
+  if (found.field->kind != Variable::Kind::model) return typed(joined(on, name), found.type);
+  if (!context_.types.is_represented(*found.field))
+    return not_checked(
+        name.where,
+        fmt::format("'{}' has no value: it needs a represents clause and a Java type", name.text));
+  return typed(joined(on, name, kModel, "()"), found.type);
+}
+
+Java Translator::select(const Tree& t) {
+  const Java object = value(t.parts[0]);
+  const Text on = joined(object.text, ".");
+  const std::string whole = written(words_, t.words.begin, t.words.end);
+  if (t.token.is("length") && (object.type.ends_with("]") || object.type.ends_with("...")))
+    return typed(joined(on, t.token), "int");
+  if (t.token.is("MAX_VALUE") || t.token.is("MIN_VALUE"))
+    return typed(joined(on, t.token), whole.substr(0, whole.rfind('.')));
+  const std::string of = object.type.empty()
+                             ? written(words_, t.parts[0].words.begin, t.parts[0].words.end)
+                             : object.type;
+  if (const TypeOutline* type = context_.types.named(of, context_.type))
+    if (const FoundField found = context_.types.field(*type, t.token.text); found.owner != nullptr)
+      return field(on, t.token, found);
+  return {joined(on, t.token)};
+}
+
+Text Translator::arguments(const Tree& t, std::size_t first) {
+  Text text = "(";
+  for (std::size_t i = first; i < t.parts.size(); ++i)
+    text.add(joined(i > first ? ", " : "", narrowed(value(t.parts[i])).text));
+  return joined(text, ")");
+}
+
+Java Translator::call(const Tree& t) {
+  const Tree& method = t.parts[0];
+  const Token& word = method.token;
+  const std::string whole = written(words_, method.words.begin, method.words.end);
+  if (whole == "Math.abs" && t.parts.size() == 2 && math_ == Math::bigint) {
+    const Java of = value(t.parts[1]);
+    if (of.bits > 0)
+      return conditional(compared("<", of, literal_number("0", "0")).text,
+                         exact("-", literal_number("0", "0"), of), of);
+    return {joined("Math.abs(", of.text, ")"), of.type, 0,
+            of.plain ? std::optional(joined("Math.abs(", *of.plain, ")")) : std::nullopt};
   }
-
-  Text unknown(const Token& t) {
-    const std::string_view near = nearest_known(t.text);
-    return wrong(t.where, fmt::format("'{}' is no word of JML", t.text),
-                 near.empty() ? std::string{} : fmt::format("did you mean '{}'?", near));
+  if ((whole == "Math.max" || whole == "Math.min") && t.parts.size() == 3) {
+    const Java a = value(t.parts[1]), b = value(t.parts[2]);
+    if (a.bits > 0 && b.bits > 0)
+      return conditional(compared(word.is("max") ? ">" : "<", a, b).text, a, b);
+    return {joined(whole + "(", narrowed(a).text, ", ", narrowed(b).text, ")")};
   }
-
-  Text result(const Token& t) {
-    if (in_old_) return wrong(t.where, "\\result has no value at entry");
-    if (context_.of != Said::Kind::ensures)
-      return wrong(t.where, "\\result stands outside of ensures");
-    if (!context_.has_result) return wrong(t.where, "\\result of a method that returns nothing");
-    return kResult;
+  Text on;
+  std::vector<const MethodOutline*> found;
+  if (method.kind == Form::select) {
+    const Java object = value(method.parts[0]);
+    on = joined(object.text, ".", copied(method.type));
+    const std::string of = object.type.empty() ? whole.substr(0, whole.rfind('.')) : object.type;
+    if (const TypeOutline* type = context_.types.named(of, context_.type))
+      found = context_.types.methods(*type, word.text);
+    else if ((word.is("length") && of == "String") ||
+             (word.is("size") && erased(of).ends_with("List")))
+      return typed(joined(on, word, arguments(t, 1)), "int");
+  } else {
+    for (const TypeOutline* in = &context_.type; in != nullptr && found.empty();
+         in = context_.types.outer(*in))
+      found = context_.types.methods(*in, word.text);
+    if (!context_.self.empty() && time_ != Time::entry && !found.empty() && !found[0]->is_static)
+      on = context_.self + ".";
   }
-
-  [[nodiscard]] bool is_after() const {
-    return context_.of == Said::Kind::ensures || context_.of == Said::Kind::signals;
+  std::string type = found.empty() ? "" : found[0]->result;
+  for (const MethodOutline* m : found) {
+    if (context_.types.is_without_value(*m))
+      return not_checked(word.where, fmt::format("a call of the model method '{}'", word.text));
+    if (m->result != type) type.clear();
+    done_.may_throw = done_.may_throw || !m->throws.empty();
   }
+  return typed(joined(on, word, arguments(t, 1)), type);
+}
 
-  /// Each of the objects was made since entry.
-  Text fresh(const Token& t, Stretch of) {
-    if (!is_after() || in_old_)
-      return wrong(t.where,
-                   "\\fresh is of what was made since entry, and stands in ensures or signals");
-    done_.asks_fresh = true;
-    Text all;
-    for (const Stretch& one : split_at_top(words_, of, ","))
-      all.add(joined(one.begin == of.begin ? "(" : " && ", "heapsum.Jml.isFresh(", expression(one),
-                     ")"));
-    all.add(")");
-    return all;
-  }
+Java Translator::element(const Java& array, const Tree& index) {
+  const Tree& i = index.ungrouped();
+  const Java at = value(i);
+  // x + c and x - 1 wrap only to numbers that no array has as an index.
+  const bool cannot_wrap =
+      at.bits == 33 && (i.is("+") || i.is("-")) && i.parts[1].token.kind == Token::Kind::number &&
+      i.parts[1].kind == Form::literal && (i.is("+") || i.parts[1].token.is("1"));
+  const std::size_t cut = array.type.ends_with("[]") ? 2 : array.type.ends_with("...") ? 3 : 0;
+  return typed(joined(array.text, "[", cannot_wrap ? at.wrapped() : as_index(at), "]"),
+               cut == 0 ? "" : array.type.substr(0, array.type.size() - cut));
+}
 
-  Text old(const Token& t, Stretch of) {
-    if (context_.captures) return not_checked(t.where, fmt::format("{} in a body", t.text));
-    if (!is_after())
-      return wrong(t.where, fmt::format("{} stands outside of ensures and signals", t.text));
-    if (in_old_) return joined("(", expression(of), ")");
-    if (split_at_top(words_, of, ",").size() > 1)
-      return not_checked(t.where, fmt::format("{} at a label", t.text));
-    if (mentions_bound(of)) return old_element(t, of);
-    return remembered(of, is_plain(words_, of));
-  }
+Java Translator::unary(const Tree& t) {
+  Java operand = value(t.parts[0]);
+  if (t.op == "+") return operand;
+  if (t.op == "-" && math_ == Math::bigint && !operand.is_floating())
+    return operand.bits > 0 ? exact("-", literal_number("0", "0"), operand)
+                            : exact("*", literal_number("(-1)", "1"), operand);
+  operand = narrowed(operand);
+  return typed(joined("(", t.token, operand.text, ")"),
+               operand.bits > 0 && operand.bits < 32 ? "int" : operand.type);
+}
 
-  Text inside_old(Stretch of) {
-    in_old_ = true;
-    Text text = expression(of);
-    in_old_ = false;
-    return text;
-  }
+Java Translator::binary(const Tree& t) {
+  const Java a = value(t.parts[0]), b = value(t.parts[1]);
+  const std::string_view op = t.op;
+  const auto truth = [](const auto&... parts) { return Java{joined(parts...), "boolean"}; };
+  if (op == "==>") return truth("(!", a.text, " || ", b.text, ")");
+  if (op == "<==") return truth("(", a.text, " || !", b.text, ")");
+  if (op == "<==>") return truth("((boolean) ", a.text, " == ", b.text, ")");
+  if (op == "<=!=>") return truth("((boolean) ", a.text, " != ", b.text, ")");
+  if (op == "&&" || op == "||")
+    return truth("(", a.text, " ", t.token.is(op) ? joined(t.token) : Text("&&"), " ", b.text, ")");
+  if (op.starts_with("<:")) return truth(b.text, ".isAssignableFrom(", a.text, ")");
+  if (op == "+" || op == "-" || op == "*" || op == "/" || op == "%")
+    return math_ == Math::bigint ? exact(op, a, b) : wrapping(op, a, b);
+  if (op == "<<" || op.starts_with(">>")) return {wrapping(op, narrowed(a), narrowed(b)).text};
+  if (op == "&" || op == "|" || op == "^") return wrapping(op, narrowed(a), narrowed(b));
+  return compared(joined(t.token), a, b);
+}
 
-  Text remembered(Stretch of, bool is_plain) {
-    const std::string name = fmt::format("old${}", done_.old.size());
-    const Text value = inside_old(of);
-    done_.old.push_back(
-        is_plain ? joined("final var " + name + " = ", value, ";")
-                 : joined("final var " + name + " = heapsum.Jml.old(() -> ", value, ");"));
-    return is_plain ? name : name + ".get()";
-  }
+Java Translator::cast(const Tree& t) {
+  const std::string type = written(words_, t.type.begin, t.type.end);
+  Java operand = value(t.parts[0]);
+  if (type == "\\bigint") return operand;
+  if (java_type(type).empty()) return not_checked(t.token.where, "the type " + type);
+  const bool keeps_low_bits = operand.is_big() && typed({}, type).bits > 0;
+  return typed(joined("((", copied(t.type), ") ",
+                      keeps_low_bits ? joined(operand.text, ".low") : primitive(operand).text, ")"),
+               type);
+}
 
-  [[nodiscard]] bool mentions_bound(Stretch of) const {
-    for (std::size_t i = of.begin; i < of.end; ++i)
-      if (words_[i].is_word() && is_one_of(words_[i].text, bound_) &&
-          (i == 0 || !words_[i - 1].is(".")))
-        return true;
-    return false;
-  }
+Java Translator::written_lambda(const Tree& t) {
+  const std::size_t outside = bound_.size();
+  for (const std::string_view v : t.variables) bound_.push_back({v, std::string(v), {}});
+  Text text = lambda(written(words_, t.type.begin, t.type.end),
+                     [&] { return narrowed(value(t.parts[0])).text; });
+  bound_.resize(outside);
+  return {std::move(text)};
+}
 
-  /// "a[i]" where i is bound: the element of a copy of the array.
-  Text old_element(const Token& t, Stretch of) {
-    std::vector<Stretch> indices;
-    Stretch array = of;
-    while (mentions_bound(array) && words_[array.end - 1].is("]")) {
-      std::size_t open = array.begin;
-      while (closing(words_, open, array.end) != array.end - 1 || !words_[open].is("[")) ++open;
-      indices.insert(indices.begin(), {open + 1, array.end - 1});
-      array.end = open;
-    }
-    const bool are_known =
-        std::ranges::all_of(indices, [&](Stretch s) { return is_plain_index(words_, s); });
-    if (array.is_empty() || mentions_bound(array) || indices.empty() || indices.size() > 2 ||
-        !are_known)
-      return not_checked(
-          t.where, fmt::format("{} of what depends on a bound variable, but for elements of arrays",
-                               t.text));
-    const std::string name = fmt::format("old${}", done_.old.size());
-    const char* copy = indices.size() == 1 ? "(" : "heapsum.Jml.copy(";
-    done_.old.push_back(joined("final var " + name + " = heapsum.Jml.old(() -> ", copy,
-                               inside_old(array), indices.size() == 1 ? ").clone());" : "));"));
-    Text text = name + ".get()";
-    for (const Stretch& s : indices) text.add(joined("[", old_index(s), "]"));
-    return text;
-  }
+Text Translator::lambda(const std::string& parameters, const std::function<Text()>& body) {
+  lambdas_.push_back({++names_});
+  const Text text = body();
+  const Text prologue = close_lambda();
+  return prologue.parts().empty() ? joined(parameters + " -> ", text)
+                                  : joined(parameters + " -> { ", prologue, "return ", text, "; }");
+}
 
-  /// What is neither bound nor an argument had its value at entry.
-  Text old_index(Stretch s) {
-    Text text;
-    for (std::size_t i = s.begin; i < s.end; ++i) {
-      const Token& t = words_[i];
-      const bool stays = !t.is_word() || is_one_of(t.text, bound_) ||
-                         context_.parameters.contains(std::string(t.text));
-      text.add(stays ? joined(t, " ") : joined(remembered({i, i + 1}, true), " "));
-    }
-    return text;
-  }
+Text Translator::close_lambda() {
+  Text prologue;
+  for (const auto& [name, type] : lambdas_.back().generic)
+    prologue.add(fmt::format("final {0} {1}$g{2} = {1}; ", type, name, lambdas_.back().number));
+  lambdas_.pop_back();
+  return prologue;
+}
 
-  // ---- objects and numbers -----------------------------------------------------------------------
-  /// \reach(e, f, g) and \reach(e, T, f, g): what the fields lead to, e included.
-  Text reach(const Token& t, Stretch of) {
-    std::vector<Stretch> parts = split_at_top(words_, of, ",");
-    const auto is_type = [&](Stretch s) {
-      return std::isupper(static_cast<unsigned char>(words_[s.begin].text[0])) != 0;
-    };
-    if (parts.size() > 1 && !parts[1].is_empty() && is_type(parts[1]))
-      parts.erase(parts.begin() + 1);
-    if (parts.size() < 2)
-      return not_checked(t.where, "\\reach without the fields to follow: \\reach(e, f, …)");
-    const std::string node = fmt::format("node${}", ++nodes_);
-    Text text =
-        joined("heapsum.Jml.reach(", expression(parts[0]), ", " + node + " -> new Object[] {");
-    for (std::size_t i = 1; i < parts.size(); ++i)
-      text.add(joined(i > 1 ? ", " : "", node + ".", sequence(parts[i])));
-    text.add("})");
-    return text;
-  }
-
-  Text quantified(Stretch in) {
-    const Token& word = words_[in.begin];
-    const ReadQuantifier read = read_quantifier(words_, in);
-    if (!read.read)
-      return not_checked({word.where.begin, words_[in.end - 1].where.end}, read.why_not);
-    const Quantifier& q = *read.read;
-    const std::size_t outside = bound_.size();
-    Text before, after;
-    for (const Range& r : q.ranges) {
-      before.add(opened(q, r));
-      after.add("))");
-      bound_.push_back(r.variable);
-    }
-    Text text = joined(before, body(q), after);
-    bound_.resize(outside);
-    return text;
-  }
-
-  Text opened(const Quantifier& q, const Range& r) {
-    const std::string name = q.word == "\\forall"   ? "forAll"
-                             : q.word == "\\exists" ? "exists"
-                             : q.word == "\\sum"    ? "sum"
-                                                    : "numberOf";
-    if (r.reach) {
-      std::size_t i = r.reach->begin;
-      const Text objects = special(i, r.reach->end);
-      return joined(objects, "." + name + "(" + r.variable + " -> (");
-    }
-    return joined("heapsum.Jml." + name + (r.high_included ? "To((" : "(("), expression(*r.low),
-                  r.low_excluded ? ") + 1, (" : "), (", expression(*r.high),
-                  "), " + r.variable + " -> (");
-  }
-
-  Text body(const Quantifier& q) {
-    Text guard;
-    for (const Stretch& s : q.guards)
-      guard.add(joined(guard.parts().empty() ? "(" : " && (", expression(s), ")"));
-    const bool is_guarded = !guard.parts().empty();
-    if (q.body.is_empty()) return is_guarded ? guard : Text("true");
-    const Text value = joined("(", expression(q.body), ")");
-    if (!is_guarded) return value;
-    if (q.word == "\\forall") return joined("!(", guard, ") || ", value);
-    if (q.word == "\\sum") return joined("(", guard, ") ? ", value, " : 0");
-    return joined("(", guard, ") && ", value);
-  }
-
-  const Tokens& words_;
-  const Context& context_;
-  Translated done_{};
-  std::vector<std::string> bound_{};
-  bool has_lambda_ = false, in_old_ = false;
-  std::size_t depth_ = 0, nodes_ = 0;
-};
-
-}  // namespace
-
-Translated translated(const Tokens& words, Stretch in, const Context& context) {
-  return Translator(words, context).run(in);
+Translated translated(const Tokens& words, const Tree& tree, const Context& context,
+                      Placed placed) {
+  return Translator(words, context).run(tree, placed);
 }
 
 }  // namespace heapsum::jml

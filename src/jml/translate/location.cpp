@@ -12,19 +12,14 @@ namespace {
 
 using Part = StoreLocation::Part;
 
-const TypeOutline* type_named(const Outline& outline, const std::string& simple) {
-  const auto at = std::ranges::find(outline.types, simple, &TypeOutline::simple);
-  return at == outline.types.end() ? nullptr : &*at;
-}
-
 class LocationReader {
  public:
-  LocationReader(const Tokens& words, Stretch in, const Outline& outline, const TypeOutline& of,
+  LocationReader(const Tokens& words, Stretch in, const Types& types, const TypeOutline& of,
                  const MethodOutline& m)
-      : words_(words), in_(in), outline_(outline), of_(of), method_(m) {}
+      : words_(words), in_(in), types_(types), of_(of), method_(m) {}
 
   ReadLocation read() {
-    if (in_.is_empty()) return wrong("a part of the clause says nothing");
+    if (in_.is_empty()) return wrong("a location is missing");
     if (words_[in_.begin].is("\\all_objects")) return all_objects();
     take_end();
     if (!take_path()) return outside();
@@ -61,31 +56,30 @@ class LocationReader {
         ++open;
       const Stretch inside{open + 1, in_.end - 1};
       const bool all = inside.end == inside.begin + 1 && words_[inside.begin].is("*");
-      location_.part = all ? Part::elements : Part::element;
-      if (!all) location_.index = inside;
+      const std::vector<Stretch> ends = split_at_top(words_, inside, "..");
+      location_.part = all || ends.size() > 1 ? Part::elements : Part::element;
+      if (!all) location_.index = ends[0];
+      if (ends.size() > 1) location_.last = ends[1];
+      if (ends.size() > 1 && !ends[1].is_empty() && words_[ends[1].begin].is("*"))
+        location_.last = Stretch{};
       in_.end = open;
+      location_.array = in_;
     }
   }
 
-  /// Names with dots between them. A range of elements and what is computed are none.
+  /// Names with dots between them. What is computed is none.
   bool take_path() {
     for (std::size_t i = in_.begin; i < in_.end; ++i) {
       const bool is_name = (i - in_.begin) % 2 == 0;
       if (is_name ? !words_[i].is_word() : !words_[i].is(".")) return false;
       if (is_name) path_.emplace_back(words_[i].text);
     }
-    if (location_.index)
-      for (std::size_t i = location_.index->begin; i < location_.index->end; ++i)
-        if (words_[i].kind == Token::Kind::backslash || words_[i].is("..")) return false;
     return !path_.empty();
   }
 
   [[nodiscard]] const Variable* field_of(const TypeOutline& type, const std::string& name) const {
-    const std::vector<const TypeOutline*> all = types_above(outline_, type);
-    for (auto t = all.rbegin(); t != all.rend(); ++t)
-      for (const Variable& f : (*t)->fields)
-        if (f.name == name) return &f;
-    return nullptr;
+    const Variable* f = types_.field(type, name).field;
+    return f != nullptr && f->kind != Variable::Kind::model ? f : nullptr;
   }
   [[nodiscard]] const Variable* parameter(const std::string& name) const {
     const auto at = std::ranges::find(method_.parameters, name, &Variable::name);
@@ -96,7 +90,7 @@ class LocationReader {
   ReadLocation one_name() {
     const std::string& name = path_[0];
     if (name == "this" || parameter(name) != nullptr)
-      return wrong(fmt::format("'{}' is no part of the heap; its fields are {}.*", name, name));
+      return wrong(fmt::format("'{}' is not a heap location; its fields are {}.*", name, name));
     const Variable* field = field_of(of_, name);
     if (field == nullptr) return unknown(name);
     location_.field = name;
@@ -106,8 +100,10 @@ class LocationReader {
   }
 
   ReadLocation unknown(const std::string& name) const {
-    return {
-        {}, {}, fmt::format("assignable of '{}', which is no field of a class of this file", name)};
+    return {{},
+            {},
+            fmt::format("assignable of '{}', which is not a Java field of a class with a source",
+                        name)};
   }
 
   /// What the path leads to, and its type.
@@ -119,7 +115,7 @@ class LocationReader {
     } else if (const Variable* p = parameter(path_[0])) {
       type = p->type;
       location_.object = path_[0];
-    } else if (type_named(outline_, path_[0]) != nullptr && field_of(of_, path_[0]) == nullptr) {
+    } else if (types_.named(path_[0], of_) != nullptr && field_of(of_, path_[0]) == nullptr) {
       type = path_[0];
     } else {
       next = 0;
@@ -134,7 +130,7 @@ class LocationReader {
   }
 
   bool step(std::string& type, const std::string& name) {
-    const TypeOutline* in = type_named(outline_, type.substr(0, type.find('<')));
+    const TypeOutline* in = types_.named(type, of_);
     const Variable* f = in == nullptr ? nullptr : field_of(*in, name);
     if (f == nullptr || !f->is_reference()) return false;
     if (!f->is_static && location_.object.empty()) return false;
@@ -150,8 +146,7 @@ class LocationReader {
   [[nodiscard]] bool fits() {
     const bool is_array = location_.type.ends_with("[]");
     if (location_.part == Part::element || location_.part == Part::elements) return is_array;
-    const TypeOutline* in =
-        type_named(outline_, location_.type.substr(0, location_.type.find('<')));
+    const TypeOutline* in = types_.named(location_.type, of_);
     if (in == nullptr || is_array) return false;
     if (location_.part == Part::fields) return !location_.object.empty();
     const Variable* f = field_of(*in, location_.field);
@@ -171,28 +166,73 @@ class LocationReader {
 
   const Tokens& words_;
   Stretch in_;
-  const Outline& outline_;
+  const Types& types_;
   const TypeOutline& of_;
   const MethodOutline& method_;
   std::vector<std::string> path_{};
   StoreLocation location_{};
 };
 
-}  // namespace
-
-ReadLocation read_location(const Tokens& words, Stretch in, const Outline& outline,
-                           const TypeOutline& of, const MethodOutline& m) {
-  return LocationReader(words, in, outline, of, m).read();
+/// The type of the object that the names before the last dot lead to; null if it is not known.
+const TypeOutline* owner_of(const Tokens& location, const Types& types, const TypeOutline& of,
+                            const MethodOutline& m) {
+  const TypeOutline* in = &of;
+  for (std::size_t i = 0; i + 2 < location.size() && in != nullptr; i += 2) {
+    if (!location[i + 1].is(".")) return nullptr;
+    const auto p = std::ranges::find(m.parameters, location[i].text, &Variable::name);
+    if (i == 0 && p != m.parameters.end())
+      in = types.named(p->type, of);
+    else if (!location[i].is("this"))
+      in = types.named(types.field(*in, location[i].text).type, of);
+  }
+  return in;
 }
 
-std::vector<const TypeOutline*> types_above(const Outline& outline, const TypeOutline& type) {
-  std::vector<const TypeOutline*> all{&type};
-  for (std::size_t i = 0; i < all.size(); ++i)
-    for (const std::string& name : all[i]->above)
-      if (const TypeOutline* above = type_named(outline, name);
-          above != nullptr && std::ranges::find(all, above) == all.end())
-        all.push_back(above);
-  std::ranges::reverse(all);
+/// A subtype may add members to the group, which a frame of the supertype cannot name.
+bool has_members_elsewhere(const std::string& group, const Types& types, const TypeOutline& in) {
+  for (const Outline& file : types.files())
+    for (const TypeOutline& type : file.types)
+      if (&type != &in && type.groups.contains(group) &&
+          std::ranges::count(types.lineage(type), &in, &Ancestor::type) > 0)
+        return true;
+  return false;
+}
+
+}  // namespace
+
+ReadLocation read_location(const Tokens& words, Stretch in, const Types& types,
+                           const TypeOutline& of, const MethodOutline& m) {
+  return LocationReader(words, in, types, of, m).read();
+}
+
+std::vector<Tokens> locations_in(const Tokens& words, const Types& types, const TypeOutline& of,
+                                 const MethodOutline& m) {
+  constexpr std::size_t kMostLocations = 200;  // a group may contain itself through `maps`
+  std::vector<Tokens> waiting, all;
+  for (const Stretch one : split_at_top(words, {0, words.size()}, ","))
+    waiting.push_back(part_of(words, one));
+  for (std::size_t i = 0; i < waiting.size(); ++i) {
+    const Tokens one = waiting[i];
+    const TypeOutline* in =
+        one.empty() || !one.back().is_word() ? nullptr : owner_of(one, types, of, m);
+    const std::string name(in == nullptr ? "" : one.back().text);
+    const Variable* f = in == nullptr ? nullptr : types.field(*in, name).field;
+    const bool is_open =
+        f == nullptr || waiting.size() > kMostLocations || has_members_elsewhere(name, types, *in);
+    if (is_open || f->kind != Variable::Kind::model) all.push_back(one);
+    if (is_open) continue;
+    for (const Ancestor& a : types.lineage(*in)) {
+      const auto members = a.type->groups.find(name);
+      if (members == a.type->groups.end()) continue;
+      for (const Tokens& member : members->second) {
+        Tokens& next = waiting.emplace_back(one.begin(), one.end() - 1);
+        if (next.empty() && std::ranges::count(m.parameters, member[0].text, &Variable::name) > 0)
+          next = {{Token::Kind::word, one[0].where, "this"},
+                  {Token::Kind::symbol, one[0].where, "."}};
+        for (const Token& t : member) next.push_back({t.kind, one.back().where, t.text});
+      }
+    }
+  }
   return all;
 }
 

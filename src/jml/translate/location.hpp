@@ -7,8 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "quantifier.hpp"
-#include "read/outline.hpp"
+#include "resolve/types.hpp"
 
 namespace heapsum::jml {
 
@@ -26,7 +25,9 @@ struct StoreLocation {
   std::string object;              // empty: it is a static field of `type`
   std::vector<std::string> steps;  // what is before the last dot of `object`, the shortest first
   std::string field;               // of field
-  std::optional<Stretch> index{};  // of element
+  std::optional<Stretch> index{};  // of element; of elements, the first of a range
+  std::optional<Stretch> last{};   // of a range; empty: up to the end
+  Stretch array{};                 // of element and elements
 
   [[nodiscard]] bool is_of_this() const { return object == "this" || object.starts_with("this."); }
 };
@@ -37,11 +38,12 @@ struct ReadLocation {
   std::string wrong, why_not;
 };
 
-/// Types of fields are known of the classes of the outline.
-ReadLocation read_location(const Tokens& words, Stretch in, const Outline& outline,
+/// The types of fields are known for the classes of the woven sources.
+ReadLocation read_location(const Tokens& words, Stretch in, const Types& types,
                            const TypeOutline& of, const MethodOutline& m);
 
-/// The types of the file that it is below, itself included; those above first.
-std::vector<const TypeOutline*> types_above(const Outline& outline, const TypeOutline& type);
+/// Splits a list of locations, and replaces each data group by its members.
+std::vector<Tokens> locations_in(const Tokens& words, const Types& types, const TypeOutline& of,
+                                 const MethodOutline& m);
 
 }  // namespace heapsum::jml

@@ -1,178 +1,225 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "quantifier.hpp"
-
+// A quantifier becomes a loop over the integers between two bounds that its range gives, or over the objects of a \reach.
 #include <algorithm>
+#include <cstdlib>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "translator.hpp"
+
 namespace heapsum::jml {
+
+/// The conjuncts of a range that no loop bound has replaced yet, and the body.
+struct QuantifiedRange {
+  std::vector<const Tree*> guards{};
+  const Tree* body = nullptr;  // null: true
+};
 
 namespace {
 
-bool is_at(const Tokens& words, std::size_t i, std::string_view what) { return words[i].is(what); }
+/// The first or last value of a variable: `base` + `offset`.
+struct Limit {
+  const Tree* base;
+  long offset;
+};
+enum class Side : std::uint8_t { lower, upper };
 
-std::size_t next_at_top(const Tokens& words, std::size_t i, std::size_t end) {
-  const bool opens = words[i].kind == Token::Kind::symbol &&
-                     (words[i].is("(") || words[i].is("[") || words[i].is("{"));
-  return opens ? std::min(closing(words, i, end) + 1, end) : i + 1;
+void add_conjuncts(const Tree& t, std::vector<const Tree*>& into) {
+  const Tree& inner = t.ungrouped();
+  if (!inner.is("&&") && !inner.is("&")) return into.push_back(&inner);
+  for (const Tree& part : inner.parts) add_conjuncts(part, into);
 }
 
-bool mentions(const Tokens& words, Stretch in, std::string_view name) {
-  for (std::size_t i = in.begin; i < in.end; ++i)
-    if (words[i].is_word() && words[i].is(name) && (i == in.begin || !words[i - 1].is(".")))
-      return true;
+QuantifiedRange range_of(const Tree& t) {
+  QuantifiedRange range{{}, &t.parts.back()};
+  if (t.parts.size() == 2) add_conjuncts(t.parts[0], range.guards);
+  if (t.token.is("\\exists") || t.token.is("\\num_of")) {
+    add_conjuncts(*std::exchange(range.body, nullptr), range.guards);
+  } else if (t.token.is("\\forall")) {
+    for (; range.body->ungrouped().is("==>"); range.body = &range.body->ungrouped().parts[1])
+      add_conjuncts(range.body->ungrouped().parts[0], range.guards);
+  }
+  return range;
+}
+
+bool is_named(const Tree& t, std::string_view variable) {
+  return t.kind == Tree::Kind::name && t.token.is(variable);
+}
+
+/// It mentions this variable of the quantifier or a later one.
+bool depends_on(const Tree& t, const Tree& quantifier, std::size_t first) {
+  for (std::size_t i = first; i < quantifier.variables.size(); ++i)
+    if (t.mentions(quantifier.variables[i])) return true;
   return false;
 }
 
-class QuantifierReader {
- public:
-  explicit QuantifierReader(const Tokens& words) : words_(words) {}
+std::optional<Limit> limit_in(const Tree& guard, std::string_view variable, Side side) {
+  if (!guard.is("<") && !guard.is("<=") && !guard.is(">") && !guard.is(">=")) return {};
+  const std::size_t own = (side == Side::upper) == guard.op.starts_with('<') ? 0 : 1;
+  if (!is_named(guard.parts[own].ungrouped(), variable)) return {};
+  const long step = side == Side::upper ? -1 : 1;
+  return Limit{&guard.parts[1 - own].ungrouped(), guard.op.size() == 1 ? step : 0};
+}
 
-  ReadQuantifier read(Stretch all) {
-    found_.word = words_[all.begin].text;
-    const std::vector<Stretch> parts = split_at_top(words_, {all.begin + 1, all.end}, ";");
-    if (parts.size() < 2 || parts.size() > 3)
-      return not_read("has the form (word T x; range; body)");
-    if (!declare(parts[0])) return not_read("declares no variables");
-    found_.body = parts.back();
-    std::vector<Stretch> said =
-        parts.size() == 3 && !parts[1].is_empty() ? conjuncts(words_, parts[1]) : of_body();
-    for (std::size_t i = 0; i < found_.ranges.size(); ++i) {
-      if (type_ == "int")
-        bound(i, said);
-      else
-        reach(i, said);
-      const Range& r = found_.ranges[i];
-      if (!r.reach && (!r.low || !r.high)) return not_read(missing(r));
+/// In "i < j && j < n", n limits i too. A guard that gives the limit directly is taken out.
+std::optional<Limit> take_limit(const Tree& t, std::size_t variable, Side side,
+                                std::vector<const Tree*>& guards) {
+  std::vector<std::pair<std::string_view, long>> reached{{t.variables[variable], 0}};
+  for (std::size_t i = 0; i < reached.size(); ++i)
+    for (auto guard = guards.begin(); guard != guards.end(); ++guard) {
+      auto limit = limit_in(**guard, reached[i].first, side);
+      if (!limit) continue;
+      limit->offset += reached[i].second;
+      if (!depends_on(*limit->base, t, variable)) {
+        if (i == 0) guards.erase(guard);
+        return limit;
+      }
+      if (limit->base->kind == Tree::Kind::name && reached.size() <= guards.size())
+        reached.emplace_back(limit->base->token.text, limit->offset);
     }
-    found_.guards = said;
-    return {std::move(found_), {}};
-  }
+  return {};
+}
 
- private:
-  ReadQuantifier not_read(const std::string& why) const {
-    return {{}, fmt::format("{}: {}", found_.word, why)};
-  }
+/// Moves a small constant into the offset, so that "n - 1" stays an int.
+Limit with_constant(Limit limit) {
+  constexpr std::size_t kMostDigits = 4;
+  const Tree& base = *limit.base;
+  if (!base.is("+") && !base.is("-")) return limit;
+  const std::string digits(base.parts[1].token.text);
+  if (base.parts[1].kind != Tree::Kind::literal || digits.size() > kMostDigits ||
+      digits[0] == '0' || digits.find_first_not_of("0123456789") != std::string::npos)
+    return limit;
+  return {&base.parts[0].ungrouped(),
+          limit.offset + (base.is("+") ? 1 : -1) * std::strtol(digits.c_str(), nullptr, 10)};
+}
 
-  [[nodiscard]] std::string missing(const Range& r) const {
-    if (type_ == "int") return fmt::format("nothing bounds {} on both sides", r.variable);
-    return fmt::format("{} of type {} is neither an int nor in a \\reach", r.variable, type_);
-  }
+/// Takes "\reach(…).has(x)" out of the guards, and returns the \reach.
+const Tree* take_reach(const Tree& t, std::size_t variable, std::vector<const Tree*>& guards) {
+  const auto at = std::ranges::find_if(guards, [&](const Tree* g) {
+    if (g->kind != Tree::Kind::call || g->parts.size() != 2) return false;
+    const Tree& method = g->parts[0];
+    return method.kind == Tree::Kind::select &&
+           (method.token.is("has") || method.token.is("contains")) &&
+           method.parts[0].kind == Tree::Kind::function && method.parts[0].token.is("\\reach") &&
+           is_named(g->parts[1], t.variables[variable]) && !depends_on(method, t, variable);
+  });
+  if (at == guards.end()) return nullptr;
+  const Tree* objects = (*at)->parts[0].parts.data();
+  guards.erase(at);
+  return objects;
+}
 
-  bool declare(Stretch in) {
-    while (in.begin < in.end &&
-           (is_at(words_, in.begin, "nullable") || is_at(words_, in.begin, "non_null")))
-      ++in.begin;
-    const std::vector<Stretch> each = split_at_top(words_, in, ",");
-    for (const Stretch& one : each) {
-      if (one.is_empty() || !words_[one.end - 1].is_word()) return false;
-      found_.ranges.push_back({std::string(words_[one.end - 1].text), {}, {}, {}});
-    }
-    for (std::size_t i = in.begin; i + 1 < each[0].end; ++i) type_ += words_[i].text;
-    return !type_.empty();
-  }
+bool is_integer_type(std::string_view type) {
+  return type == "int" || type == "long" || type == "\\bigint";
+}
 
-  /// Where there is no range: what the body begins with.
-  std::vector<Stretch> of_body() {
-    if (found_.word != "\\forall") {
-      std::vector<Stretch> all = conjuncts(words_, found_.body);
-      found_.body = {};
-      return all;
-    }
-    const std::size_t arrow = find_at_top(words_, found_.body, {"==>"});
-    const bool is_simple =
-        find_at_top(words_, found_.body, {"<==>", "<=!=>", "<==", "?", "->"}) == found_.body.end;
-    if (arrow == found_.body.end || !is_simple) return {};
-    const Stretch range{found_.body.begin, arrow};
-    found_.body.begin = arrow + 1;
-    return conjuncts(words_, range);
+/// The method of Jml.Range or Jml.Reach, and the type of its result.
+Java folded(std::string_view word, const Java& body) {
+  constexpr unsigned kOfInt = 32, kOfLong = 64;
+  if (word == "\\forall") return {"forAll", "boolean"};
+  if (word == "\\exists") return {"exists", "boolean"};
+  if (word == "\\max" || word == "\\min") {
+    const bool is_int = body.bits > 0 && body.type != "long" && body.bits <= kOfInt;
+    return typed(fmt::format("{}{}", word.substr(1), is_int ? "Int" : ""), is_int ? "int" : "long");
   }
-
-  /// Not the variable itself, nor one that is bound further in.
-  bool is_known(std::size_t variable, Stretch in) const {
-    for (std::size_t i = variable; i < found_.ranges.size(); ++i)
-      if (mentions(words_, in, found_.ranges[i].variable)) return false;
-    return true;
-  }
-
-  void bound(std::size_t at, std::vector<Stretch>& said) {
-    Range& r = found_.ranges[at];
-    std::erase_if(said, [&](Stretch s) {
-      const std::size_t op = find_at_top(words_, s, {"<", "<=", ">", ">="});
-      if (op == s.end ||
-          find_at_top(words_, {op + 1, s.end}, {"<", "<=", ">", ">=", "==", "!="}) != s.end)
-        return false;
-      const Stretch left{s.begin, op}, right{op + 1, s.end};
-      const bool is_left = is_variable(left, r.variable);
-      if (!is_left && !is_variable(right, r.variable)) return false;
-      const Stretch limit = is_left ? right : left;
-      const bool is_upper = is_left == words_[op].text.starts_with("<");
-      const bool is_strict = words_[op].text.size() == 1;
-      std::optional<Stretch>& place = is_upper ? r.high : r.low;
-      if (place || !is_known(at, limit)) return false;
-      place = limit;
-      (is_upper ? r.high_included : r.low_excluded) = is_upper ? !is_strict : is_strict;
-      return true;
-    });
-  }
-
-  [[nodiscard]] bool is_variable(Stretch s, const std::string& name) const {
-    return s.end == s.begin + 1 && words_[s.begin].is(name);
-  }
-
-  /// "\reach(…).has(n)"
-  void reach(std::size_t at, std::vector<Stretch>& said) {
-    Range& r = found_.ranges[at];
-    std::erase_if(said, [&](Stretch s) {
-      if (r.reach || s.is_empty() || !is_at(words_, s.begin, "\\reach") || s.end < s.begin + 8)
-        return false;
-      const std::size_t close = closing(words_, s.begin + 1, s.end);
-      const bool fits = close + 6 == s.end && is_at(words_, close + 1, ".") &&
-                        (is_at(words_, close + 2, "has") || is_at(words_, close + 2, "contains")) &&
-                        is_at(words_, close + 4, r.variable);
-      if (!fits || !is_known(at, {s.begin, close})) return false;
-      r.reach = Stretch{s.begin, close + 1};
-      return true;
-    });
-  }
-
-  const Tokens& words_;
-  std::string type_{};
-  Quantifier found_{};
-};
+  if (word == "\\product") return {"product", "long", kOfLong};
+  // No sum of 2^32 ints overflows a long.
+  if (body.bits > 0 && body.bits <= kOfInt) return {"sum", "long", body.bits + kOfInt};
+  return body.bits > 0 ? Java{"checkedSum", "long", kOfLong} : Java{"checkedSum"};
+}
 
 }  // namespace
 
-ReadQuantifier read_quantifier(const Tokens& words, Stretch all) {
-  return QuantifierReader(words).read(all);
-}
-
-bool is_quantifier(const Token& t) {
-  return t.is("\\forall") || t.is("\\exists") || t.is("\\num_of") || t.is("\\sum");
-}
-
-std::size_t find_at_top(const Tokens& words, Stretch in,
-                        std::initializer_list<std::string_view> any) {
-  for (std::size_t i = in.begin; i < in.end; i = next_at_top(words, i, in.end))
-    if (words[i].kind == Token::Kind::symbol && std::ranges::find(any, words[i].text) != any.end())
-      return i;
-  return in.end;
-}
-
-std::vector<Stretch> split_at_top(const Tokens& words, Stretch in, std::string_view by) {
-  std::vector<Stretch> parts;
-  for (std::size_t from = in.begin;;) {
-    const std::size_t at = find_at_top(words, {from, in.end}, {by});
-    parts.push_back({from, at});
-    if (at == in.end) return parts;
-    from = at + 1;
+Java Translator::quantified(const Tree& t) {
+  QuantifiedRange range = range_of(t);
+  // Leading guards such as "a != null" protect the bounds, so they are evaluated first.
+  std::vector<const Tree*> before;
+  const bool is_logical = t.token.is("\\forall") || t.token.is("\\exists");
+  while (is_logical && !range.guards.empty() && !depends_on(*range.guards[0], t, 0)) {
+    before.push_back(range.guards[0]);
+    range.guards.erase(range.guards.begin());
   }
+  const Text guard = conjunction(before);
+  const std::size_t outside = bound_.size();
+  Java made = over(t, range, 0);
+  bound_.resize(outside);
+  if (!before.empty())
+    made.text = t.token.is("\\forall") ? joined("(!", guard, " || ", made.text, ")")
+                                       : joined("(", guard, " && ", made.text, ")");
+  return math_ == Math::java && made.plain ? Java{*made.plain} : made;
 }
 
-std::vector<Stretch> conjuncts(const Tokens& words, Stretch in) {
-  const bool is_weaker =
-      find_at_top(words, in, {"==>", "<==", "<==>", "<=!=>", "||", "?", "->"}) != in.end;
-  return is_weaker ? std::vector{in} : split_at_top(words, in, "&&");
+Java Translator::over(const Tree& t, QuantifiedRange& range, std::size_t variable) {
+  if (variable == t.variables.size()) return guarded_body(t, range);
+  const std::string type = written(words_, t.type.begin, t.type.end);
+  const std::string_view name = t.variables[variable];
+  const bool is_integer = is_integer_type(type);
+  const bool is_fold = t.token.is("\\max") || t.token.is("\\min") || t.token.is("\\product");
+  const Tree* objects = is_integer || is_fold ? nullptr : take_reach(t, variable, range.guards);
+  if (!is_integer && objects == nullptr)
+    return not_checked(t.token.where,
+                       fmt::format("{}: {} of type {} is neither an integer nor in a \\reach",
+                                   t.token.text, name, type));
+  const Text domain = is_integer ? integers(t, range, variable) : value(*objects).text;
+  const std::string java = fmt::format("{}${}", name, ++names_);
+  bound_.push_back({name, java, is_integer ? "int" : type});
+  Java body;
+  const Text each = lambda(is_integer ? "(int " + java + ")" : java, [&] {
+    body = over(t, range, variable + 1);
+    return primitive(body).text;
+  });
+  if (body.is_floating() && (is_fold || !is_integer))
+    return not_checked(t.token.where, fmt::format("{} of floating-point values", t.token.text));
+  Java made = folded(t.token.text, body);
+  if (t.token.is("\\num_of") && !body.plain) made = {"sum", "long", 34};
+  made.text = joined(domain, ".", made.text, "(", each, ")");
+  const bool is_int = body.bits > 0 && (body.plain || body.type == "int" || body.bits <= 32);
+  if (is_int && made.type == "long") made.plain = joined("((int) ", made.text, ")");
+  return made;
+}
+
+Text Translator::integers(const Tree& t, QuantifiedRange& range, std::size_t variable) {
+  const bool is_int = words_[t.type.begin].is("int");
+  Text text = is_int ? "heapsum.Jml.range(" : "heapsum.Jml.wideRange(";
+  for (const Side side : {Side::lower, Side::upper}) {
+    auto limit = take_limit(t, variable, side, range.guards);
+    if (!limit)
+      return not_checked(t.token.where, fmt::format("{}: nothing bounds {} on both sides",
+                                                    t.token.text, t.variables[variable]))
+          .text;
+    if (math_ == Math::bigint) limit = with_constant(*limit);
+    text.add(joined(primitive(value(*limit->base)).text,
+                    fmt::format(", {}{}", limit->offset, side == Side::lower ? ", " : ")")));
+  }
+  return text;
+}
+
+Text Translator::conjunction(const std::vector<const Tree*>& all) {
+  Text text;
+  for (const Tree* one : all)
+    text.add(joined(text.parts().empty() ? "(" : " && ", value(*one).text));
+  return all.empty() ? Text("true") : joined(text, ")");
+}
+
+Java Translator::guarded_body(const Tree& t, const QuantifiedRange& range) {
+  const Text guard = conjunction(range.guards);
+  const Token& word = t.token;
+  if (word.is("\\exists")) return {guard, "boolean"};
+  if (word.is("\\num_of")) return {joined("(", guard, " ? 1 : 0)"), "int", 2};
+  Java body = value(*range.body);
+  if (range.guards.empty()) return body;
+  if (word.is("\\forall")) return {joined("(!", guard, " || ", body.text, ")"), "boolean"};
+  if (word.is("\\sum") || word.is("\\product")) {
+    const char* neutral = word.is("\\sum") ? "0" : "1";
+    return conditional(guard, body, literal_number(neutral, neutral));
+  }
+  const bool is_int = body.bits > 0 && body.bits <= 32 && body.type != "long";
+  const std::string of = is_int ? "Integer" : "Long";
+  return body.is_floating()
+             ? body
+             : conditional(guard, body,
+                           typed(of + (word.is("\\max") ? ".MIN_VALUE" : ".MAX_VALUE"), of));
 }
 
 }  // namespace heapsum::jml

@@ -33,6 +33,7 @@ std::string variable_of(const Value& v) { return std::get<syntax::Variable>(v.no
 }  // namespace
 
 bool Frames::instruction(const classfile::Instruction& i, const classfile::MethodRef& ref) {
+  if (ref.owner.name == "heapsum/Jml" && ref.name == "asserted") return asserted(), true;
   const bool asks = ref.owner.name == "heapsum/Jml" && ref.name == "unchanged";
   if (!asks && !makes_part(ref)) return false;
   if (!asks) return part(ref, i.opcode != classfile::Opcode::invokestatic), true;
@@ -49,6 +50,13 @@ bool Frames::instruction(const classfile::Instruction& i, const classfile::Metho
   classes_.clear();
   stack_.push(expr_.made({Type::Kind::boolean}, Value::How::effect, std::move(claim), {}));
   return true;
+}
+
+/// javac's own assertion behind it cannot fail any more.
+void Frames::asserted() {
+  const syntax::ExprId condition = expr_.fitted(stack_.pop(), {Type::Kind::boolean});
+  stack_.emit(expr_.add(syntax::Assert{condition}));
+  stack_.push(expr_.constant({Type::Kind::boolean}, syntax::Boolean{true}));
 }
 
 /// "field$4$next" of the parts before it and the object.

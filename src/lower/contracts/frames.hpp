@@ -18,6 +18,7 @@ class Frames {
   bool instruction(const classfile::Instruction& i, const classfile::MethodRef& ref);
 
  private:
+  void asserted();
   void part(const classfile::MethodRef& ref, bool on_object);
   void name_field(syntax::Exempt& part, const std::string& in, std::string_view name);
 

@@ -13,6 +13,8 @@
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/class_files.hpp>
 
+#include "related.hpp"
+
 namespace heapsum::programs {
 
 namespace {
@@ -90,19 +92,38 @@ Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
   if (!text) return Failure{text.error()};
   Source source(wanted.program, jml::with_supposed(text.value(), wanted.supposed));
   const bool is_ours = !wanted.supposed.empty() && !jml::has_contracts(text.value());
-  auto woven = jml::weave(source, is_ours ? jml::Null::by_default : *wanted.jml, wanted.exits);
+  if (!wanted.is_ours) fmt::print(stderr, "{}", jml::warnings(source));
+  const std::vector<Source> sources =
+      is_ours ? std::vector{source} : with_related_sources(std::move(source), wanted);
+  auto woven = jml::weave(
+      sources, {is_ours ? jml::Null::by_default : *wanted.jml, wanted.exits, wanted.math});
   if (!woven) return Failure{woven.error()};
-  if (!woven.value()) return std::optional<Contracted>{};
-  Contracted made{std::move(source),
-                  *std::move(woven).value(),
-                  {},
-                  fs::path(wanted.program).filename().replace_extension(".java").string()};
-  if (std::string wrong = write_sources(made, folder + "/sources"); !wrong.empty())
-    return Failure{std::move(wrong)};
-  return std::optional(std::move(made));
+  std::optional<Contracted> made;
+  for (std::size_t i = 0; i < woven.value().size(); ++i) {
+    Contracted one{sources[i],
+                   woven.value()[i],
+                   {},
+                   fs::path(sources[i].name()).filename().replace_extension(".java").string()};
+    if (std::string wrong = write_sources(one, folder + "/sources"); !wrong.empty())
+      return Failure{std::move(wrong)};
+    if (!made) {
+      made = std::move(one);
+      continue;
+    }
+    made->files.push_back(one.files[0]);
+    made->related.push_back(std::move(one));
+  }
+  return made;
+}
+
+std::string complaints(std::string_view said, const Contracted& source) {
+  std::string all = jml::complaints(said, source.files[0], source.woven, source.source);
+  for (const Contracted& other : source.related) all += complaints(said, other);
+  return all;
 }
 
 void number_lines(Contracted& source, const std::string& folder) {
+  for (Contracted& other : source.related) number_lines(other, folder);
   const std::vector<std::uint32_t>& lines = source.woven.lines;
   for (const std::string& file : class_files_in(folder)) {
     const auto text = read_file(file);
@@ -133,13 +154,6 @@ std::string with_contract(const std::string& entry, classfile::ClassPath& classe
   return entry;
 }
 
-bool is_entry(const Contracted& source, const classfile::Method& method) {
-  return method.name == jml::kNewContract ||
-         std::ranges::any_of(source.woven.methods, [&](const jml::Declared& d) {
-           return d.name == method.name && d.parameters == method.type->parameters.size();
-         });
-}
-
 std::string shown_method(const std::string& method, const std::string& internal_class) {
   if (method == jml::kNewContract || method == "<init>") {
     const std::size_t at = internal_class.find_last_of("/$");
@@ -149,19 +163,16 @@ std::string shown_method(const std::string& method, const std::string& internal_
                                           : method;
 }
 
-namespace {
-
-/// Of a clause as its text says: "ensures \\result > 0". A statement in a body is an assertion.
 syntax::Duty duty_of(std::string_view text) {
   const std::string_view word = text.substr(0, text.find(' '));
-  if (word == "assert" || word == "assume") return syntax::Duty::assertion;
+  if (word == "assert" || word == "assume" || word == "unreachable" || word == "decreases")
+    return syntax::Duty::assertion;
   if (word == "requires") return syntax::Duty::precondition;
-  if (word == "assignable" || word == "pure") return syntax::Duty::frame;
+  if (word == "assignable" || word == "pure" || word == "loop_writes") return syntax::Duty::frame;
   const bool is_of_field = word == "non_null" && !text.ends_with("\\result");
-  return word == "invariant" || is_of_field ? syntax::Duty::invariant : syntax::Duty::postcondition;
+  return word.ends_with("invariant") || is_of_field ? syntax::Duty::invariant
+                                                    : syntax::Duty::postcondition;
 }
-
-}  // namespace
 
 void set_duties(syntax::Program& program, const std::vector<ClausePlace>& clauses) {
   for (syntax::Expr& e : program.exprs) {
@@ -172,15 +183,6 @@ void set_duties(syntax::Program& program, const std::vector<ClausePlace>& clause
     if (clause != clauses.end() && clause->file == program.source.file_at(e.where.begin))
       asserted->duty = duty_of(clause->text);
   }
-}
-
-std::vector<std::string> not_checked(const Contracted& source, const std::string& internal_class,
-                                     const std::string& method) {
-  std::vector<std::string> all;
-  const std::string_view of = source.name_in(internal_class);
-  for (const jml::NotChecked& n : source.woven.not_checked)
-    if (n.method.empty() || (n.type == of && n.method == method)) all.push_back(n.what);
-  return all;
 }
 
 }  // namespace heapsum::programs

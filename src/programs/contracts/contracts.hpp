@@ -23,6 +23,7 @@ struct Contracted {
   std::vector<std::string> files;      // what javac gets: the woven source first
   std::string file_name;               // "List.java", as class files say it
   std::vector<std::string> classes{};  // by internal name, once they are compiled
+  std::vector<Contracted> related{};   // the sources that are woven and compiled with it
 
   [[nodiscard]] bool is_specification() const { return has_extension(source.name(), ".jml"); }
   /// The class of the source as `woven` names it, "Outer$Inner"; empty: it is another's.
@@ -53,8 +54,9 @@ void number_lines(Contracted& source, const std::string& folder);
 /// What runs instead of "p.C.m" or "p.C.m(I)V", so that its contract is looked at; the same, where it has none.
 std::string with_contract(const std::string& entry, classfile::ClassPath& classes);
 
-/// A method of the source, or the contract of a constructor.
-bool is_entry(const Contracted& source, const classfile::Method& method);
+/// What javac said about the clauses of the source and of its related ones. Empty: it said nothing about a clause.
+std::string complaints(std::string_view said, const Contracted& source);
+
 /// What people call the method: "m" for "m$contract", "C" for the contract of a constructor.
 std::string shown_method(const std::string& method, const std::string& internal_class);
 
@@ -67,8 +69,7 @@ std::vector<std::string> unproved_purity(const Contracted& source, classfile::Cl
 /// What the assertions at the lines of clauses are about.
 void set_duties(syntax::Program& program, const std::vector<ClausePlace>& clauses);
 
-/// What of the contracts is not checked when this method is.
-std::vector<std::string> not_checked(const Contracted& source, const std::string& internal_class,
-                                     const std::string& method);
+/// Of a clause as its text says: "ensures \\result > 0". A statement in a body is an assertion.
+syntax::Duty duty_of(std::string_view text);
 
 }  // namespace heapsum::programs

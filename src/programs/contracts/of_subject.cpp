@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -10,6 +11,7 @@
 #include <heapsum/jml/class_files.hpp>
 #include <heapsum/programs/java_subject.hpp>
 
+#include "obligations.hpp"
 #include "regions.hpp"
 #include "specifications.hpp"
 
@@ -18,6 +20,9 @@ namespace heapsum::programs {
 namespace fs = std::filesystem;
 
 std::string JavaSubject::read_contracts() {
+  if (!contracted_.empty())
+    for (Contracted& other : std::exchange(contracted_[0].related, {}))
+      contracted_.push_back(std::move(other));
   if (!wanted_.jml || wanted_.contracts == Contracts::ignored) return {};
   std::vector<std::string> own = beside_;
   own.push_back(name_);
@@ -38,6 +43,9 @@ std::string JavaSubject::read_contracts() {
     for (std::string& one : unproved_purity(file, classes_))
       file.woven.not_checked.push_back({{}, {}, std::move(one)});
   }
+  if (contracted_.empty() || !wanted_.supposed.empty()) return {};
+  std::ranges::move(unchecked_obligations(contracted_, own, classes_),
+                    std::back_inserter(contracted_[0].woven.not_checked));
   return {};
 }
 
@@ -49,26 +57,13 @@ const Contracted* JavaSubject::contracts_of(const std::string& internal_name) co
   return nullptr;
 }
 
-std::vector<std::string> JavaSubject::not_checked(const lower::Lowered& lowered) const {
-  const lower::JavaNames& names = lowered.names;
-  std::vector<std::string> all;
-  for (const Contracted& file : contracted_)
-    if (!file.is_specification() || &file == contracts_of(names.entry_owner))
-      std::ranges::move(programs::not_checked(file, names.entry_owner,
-                                              shown_method(names.entry_method, names.entry_owner)),
-                        std::back_inserter(all));
-    else  // it may be what a callee requires
-      for (const jml::NotChecked& n : file.woven.not_checked) all.push_back(n.what);
-  return all;
-}
-
 std::vector<ClausePlace> JavaSubject::clauses() const {
   std::vector<ClausePlace> all;
   for (const Contracted& file : contracted_) {
     std::uint32_t line = file.woven.first;
     for (const jml::Clause& c : file.woven.clauses)
-      all.push_back({file.file_name, line++, c.place, c.text,
-                     fs::path(file.source.name()).filename().string()});
+      all.push_back(
+          {file.file_name, line++, c.place, c.text, fs::path(c.file).filename().string()});
   }
   return all;
 }

@@ -68,7 +68,7 @@ class Calls {
     if (operand == nullptr) return;
     const jml::Clause* clause = source_.woven.clause(code.line_of(i.pc).value_or(0));
     const auto* called = std::get_if<classfile::MethodRef>(&file.pool[operand->constant]);
-    if (clause == nullptr || called == nullptr) return;
+    if (clause == nullptr || called == nullptr || clause->file != source_.source.name()) return;
     const std::string_view of = source_.name_in(called->owner.name);
     const std::size_t count = called->type->parameters.size();
     bool is_declared = false;
@@ -83,7 +83,7 @@ class Calls {
   void complain(const jml::Clause& clause, const std::string& name) {
     wrong_.push_back({word_in(clause.where, name),
                       fmt::format("a clause calls '{}', which is not pure", name),
-                      fmt::format("say so where it is declared: /*@ pure @*/ … {}(…)", name)});
+                      fmt::format("declare it pure: /*@ pure @*/ … {}(…)", name)});
   }
 
   [[nodiscard]] Span word_in(Span where, const std::string& name) const {
@@ -128,7 +128,8 @@ std::vector<std::string> unproved_purity(const Contracted& source, classfile::Cl
         if (m.code && d.is_pure && d.type == source.name_in(name) && d.name == m.name &&
             d.parameters == m.type->parameters.size() && may_change(source, file, m))
           all.push_back(
-              fmt::format("{}:{}: not checked: that {} is pure: it writes, or calls what is not",
+              fmt::format("{}:{}: not checked: that {} is pure: it writes to the heap, or calls a "
+                          "method that is not pure",
                           source.source.name(), m.code->line_of(0).value_or(0), d.name));
   }
   return all;

@@ -93,8 +93,8 @@ class Specification {
         }))
       return misfit(of_.name, {0, "has contracts of its own"});
     // A virtual machine calls the runtime's methods for itself, whatever a file requires.
-    auto woven =
-        jml::weave_specification(made_.source, *wanted.jml, {first, open(of_), !is_runtime_});
+    auto woven = jml::weave_specification(made_.source, {.null = *wanted.jml, .math = wanted.math},
+                                          {first, open(of_), !is_runtime_});
     if (!woven) return woven.error();
     made_.woven = std::move(woven).value();
     return write_sources(made_, seen() + "/sources");
@@ -220,7 +220,7 @@ std::vector<std::string> invariants_of_arguments(const Contracted& specification
         std::ranges::none_of(entry.type->parameters, is_it))
       continue;
     for (const classfile::Method& m : file->methods)
-      if (m.name.starts_with("invariant$") && !m.flags.is_static())
+      if (m.name.starts_with(jml::kInvariant) && !m.flags.is_static())
         all.push_back(fmt::format("{}.{}", classfile::java_name(name), m.name));
   }
   return all;
