@@ -7,6 +7,12 @@ guard::Verdict Decisions::ask(const State& s, Formula f) {
   if (f.is_false()) return {.answer = guard::Answer::unsat, .model = {}, .reason = {}};
   if (f.is_true()) return {.answer = guard::Answer::sat, .model = s.path.model(), .reason = {}};
   if (facts_ != nullptr) return {};
+  if (integers_ != nullptr && !(s.path.model() && evaluator_.holds(f, s.path.model()))) {
+    if (oracle_.refutes(s.path, {&f, 1})[0]) return {guard::Answer::unsat, {}, {}};
+    const guard::Answer answer = integers_->ask(s.path, f);
+    ++(answer == guard::Answer::unknown ? unanswered_ : integer_queries_);
+    if (answer == guard::Answer::unsat) return {answer, {}, {}};
+  }
   return oracle_.ask(s.path, f);
 }
 

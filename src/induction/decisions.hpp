@@ -8,6 +8,7 @@
 
 #include <heapsum/guard/model.hpp>
 #include <heapsum/guard/oracle.hpp>
+#include <heapsum/solver/integers.hpp>
 
 #include "state.hpp"
 
@@ -15,8 +16,9 @@ namespace heapsum::induction {
 
 class Decisions {
  public:
-  Decisions(guard::Terms& terms, guard::Oracle& oracle)
-      : terms_(terms), oracle_(oracle), evaluator_(terms) {}
+  /// `integers` is asked before the oracle, unless it is null.
+  Decisions(guard::Terms& terms, guard::Oracle& oracle, solver::IntegerRefuter* integers)
+      : terms_(terms), oracle_(oracle), integers_(integers), evaluator_(terms) {}
 
   /// The state where f holds, and where it does not; without one where that cannot be.
   std::pair<std::optional<State>, std::optional<State>> fork(State s, Formula f);
@@ -27,12 +29,16 @@ class Decisions {
   void learn(State& s, Formula f);
   /// While `facts` is not null, no query is made: each side of a decision may be, and what is learnt goes there.
   void collect_into(std::vector<Formula>* facts) { facts_ = facts; }
+  [[nodiscard]] std::uint64_t integer_queries() const { return integer_queries_; }
+  [[nodiscard]] std::uint64_t unanswered() const { return unanswered_; }
 
  private:
   guard::Verdict ask(const State& s, Formula f);
 
   guard::Terms& terms_;
   guard::Oracle& oracle_;
+  solver::IntegerRefuter* integers_;
+  std::uint64_t integer_queries_ = 0, unanswered_ = 0;
   guard::Evaluator evaluator_;
   std::vector<Formula>* facts_ = nullptr;
 };

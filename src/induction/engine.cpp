@@ -39,7 +39,9 @@ Engine::Engine(Facts& facts, const Limits& limits, std::uint32_t rounds, Work& w
       rounds_(rounds),
       solver_(solver::make_chain(terms_,
                                  {.limits = {kEffort, limits.cancel, limits.deadline, nullptr}})),
-      decisions_(terms_, *solver_),
+      integers_(terms_, {kEffort, nullptr, {}, nullptr}),
+      // Clauses compute with long what the code computes with int.
+      decisions_(terms_, *solver_, facts.primitives.loop_head ? &integers_ : nullptr),
       objects_(program_, terms_),
       store_(program_, terms_, objects_, decisions_),
       work_(work) {}
@@ -62,7 +64,8 @@ void Engine::run() {
 
 std::uint64_t Engine::hard_questions() const {
   const solver::Stats& asked = solver_->stats();
-  return asked.parts + asked.z3 + kUnanswered * asked.unknown;
+  return asked.parts + asked.z3 + decisions_.integer_queries() +
+         kUnanswered * (asked.unknown + decisions_.unanswered());
 }
 
 bool Engine::spend() {

@@ -198,6 +198,7 @@ class Engine {
   const std::uint32_t rounds_;
   guard::Terms terms_{};
   std::unique_ptr<solver::Solver> solver_;
+  solver::IntegerRefuter integers_;
   Decisions decisions_;
   Objects objects_;
   Store store_;
