@@ -4,6 +4,11 @@ public class Bank {
 
   //@ invariant (\forall int i; 0 <= i && i < balances.length; balances[i] >= 0);
 
+  //@ requires 0 <= accounts && accounts <= 3;
+  public Bank(int accounts) {
+    balances = new int[accounts];
+  }
+
   /*@ public normal_behavior
     @ requires 0 <= from && from < balances.length;
     @ requires 0 <= to && to < balances.length;
@@ -30,8 +35,8 @@ public class Bank {
   }
 
   //@ ensures \result == (\sum int i; 0 <= i && i < balances.length; balances[i]);
-  public /*@ pure @*/ int total() {
-    int sum = 0;
+  public /*@ pure @*/ long total() {
+    long sum = 0;
     for (int balance : balances) sum += balance;
     return sum;
   }

@@ -6,7 +6,7 @@ public class Merging {
 
   static final class Cell {
     /*@ nullable @*/ Cell next;
-    /*@ region items; @*/ Item item;
+    /*@ region items; @*/ Item item = new Item();
   }
 
   /*@ nullable @*/ Cell head;

@@ -51,7 +51,7 @@ TEST(JavaByContract, TheContractOfTheCalleeHoldsOfItsCode) {
   EXPECT_GE(found["methods"][0]["paths"]["complete"], 10) << found["methods"].dump(1);
 }
 
-constexpr const char* kCounter = R"(class T {
+constexpr const char* kCounter = R"(/*@ spec_java_math @*/ class T {
   int n;
   //@ requires by > 0;
   //@ assignable n;
@@ -103,7 +103,7 @@ TEST(JavaByContract, WhatTheCodeDoesNotShowIsUnconfirmed) {
 
 TEST(JavaByContract, ARecursiveMethodIsRightIfItEnds) {
   HS_NEEDS_JDK();
-  const char* text = R"(class T {
+  const char* text = R"(/*@ spec_java_math @*/ class T {
   //@ requires n >= 0;
   //@ assignable \nothing;
   //@ ensures \result == 2 * n;

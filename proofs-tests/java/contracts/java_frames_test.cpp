@@ -18,7 +18,7 @@ constexpr const char* kNodes = R"(
   static int made;
   /*@ nullable @*/ Node head;
   int size;
-  int[] items;
+  int[] items = new int[0];
 )";
 
 Json checked_class(const std::string& methods, const std::vector<std::string>& more = {}) {
@@ -68,7 +68,7 @@ TEST(JavaFrames, NameFieldsOfThisAndOfWhatFieldsLeadTo) {
   void argumentWrong(Node n) { n.value++; }
 )");
   expect_verdicts(found);
-  EXPECT_EQ(found["methods"].size(), 8u);
+  EXPECT_EQ(found["methods"].size(), 9u);
 }
 
 TEST(JavaFrames, NameElementsAndStaticFields) {
@@ -108,7 +108,7 @@ TEST(JavaFrames, DoNotTakeInitialisersForChangesAndSayWhereTheyCannotTell) {
   EXPECT_TRUE(found["defects"].empty()) << found["defects"].dump(1);
   EXPECT_TRUE(found["unconfirmed"].empty()) << found["unconfirmed"].dump(1);
   const Json& methods = found["methods"];
-  ASSERT_EQ(methods.size(), 3u);
+  ASSERT_EQ(methods.size(), 4u);
   for (const std::size_t i : {0u, 1u})
     EXPECT_EQ(methods[i]["reasons"].dump().find("not supported"), std::string::npos)
         << methods[i].dump(1);
@@ -171,7 +171,8 @@ TEST(JavaFrames, FreshIsWhatTheCallMade) {
 
 TEST(JavaFrames, SayWhatTheyAreNotCheckedFor) {
   HS_NEEDS_JDK();
-  const Json found = checked_class("//@ assignable size, items[0..1];\nvoid m() { size = 1; }\n");
+  const Json found =
+      checked_class("//@ assignable size, items[0..1].length;\nvoid m() { size = 1; }\n");
   EXPECT_NE(found["methods"][0]["reasons"].dump().find("not checked: assignable"),
             std::string::npos)
       << found["methods"].dump(1);
@@ -185,7 +186,7 @@ TEST(JavaFrames, AreRefusedWhereTheyNameNoPartOfTheHeap) {
   std::ofstream(file) << "class T {\n//@ assignable n;\nvoid m(int n) { }\n}\n";
   const ToolRun run = heapsum({"check", file});
   EXPECT_EQ(run.exit_code, 2);
-  EXPECT_NE(run.err.find("T.java:2:16: error: 'n' is no part of the heap"), std::string::npos)
+  EXPECT_NE(run.err.find("T.java:2:16: error: 'n' is not a heap location"), std::string::npos)
       << run.err;
 }
 

@@ -99,6 +99,14 @@ class ObligationFinder {
       found.push_back(obligation(
           own, is_inheritable(m) ? overriding_[signature_of(own, type_)] : std::vector{own}));
     }
+    for (const auto& [signature, declarations] : overriding_) {
+      const Declaration& last = declarations.back();
+      if ((last.in->type == &type_ && last.method->is_abstract) || !joins_interfaces(declarations))
+        continue;
+      Obligation& o = found.emplace_back(obligation(last, declarations));
+      o.method.is_abstract = o.is_inherited = true;
+      o.method.where = type_.where;
+    }
     if (type_.kind == TypeOutline::Kind::interface) return found;
     for (const auto& [signature, declarations] : overriding_) {
       const Declaration* code = implementation(declarations);
@@ -126,6 +134,17 @@ class ObligationFinder {
       }
     }
     overriding_[signature].push_back(d);
+  }
+
+  /// Interfaces declare the method, and none of them extends all the others.
+  [[nodiscard]] bool joins_interfaces(const std::vector<Declaration>& all) const {
+    std::vector<const TypeOutline*> declaring;
+    for (const Declaration& d : all)
+      if (d.in->type->kind == TypeOutline::Kind::interface && d.method->is_abstract)
+        declaring.push_back(d.in->type);
+    return std::ranges::any_of(declaring, [&](const TypeOutline* one) {
+      return std::ranges::count(types_.lineage(*declaring.back()), one, &Ancestor::type) == 0;
+    });
   }
 
   /// The last declaration of a class wins over those of interfaces.

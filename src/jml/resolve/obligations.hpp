@@ -18,6 +18,7 @@ struct Obligation {
 };
 
 /// An inherited method is listed if the type adds an invariant or a contract to those of the type that has the code.
+/// A method that unrelated interfaces declare is listed once more, as abstract, with all their contracts.
 std::vector<Obligation> obligations_of(const TypeOutline& type, const Types& types);
 
 /// Applies a default to a reference that says nothing about null.

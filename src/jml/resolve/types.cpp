@@ -168,7 +168,7 @@ std::string java_type(const std::string& type) {
   const std::string name = erased(type);
   const bool is_of_jml = type.find('\\') != std::string::npos || name.starts_with("JML") ||
                          name == "seq" || name == "set" || name == "map" || name == "string" ||
-                         name == "array" || name == "real";
+                         name == "array" || name == "real" || name == "var";
   return is_of_jml ? "" : type;
 }
 

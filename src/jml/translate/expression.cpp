@@ -164,6 +164,8 @@ Java Translator::call(const Tree& t) {
   const Tree& method = t.parts[0];
   const Token& word = method.token;
   const std::string whole = written(words_, method.words.begin, method.words.end);
+  if (whole == "Math.gcd" || whole == "Math.isPositiveZero" || whole == "Math.isNegativeZero")
+    return not_checked(word.where, fmt::format("a call of the model method '{}'", whole));
   if (whole == "Math.abs" && t.parts.size() == 2 && math_ == Math::bigint) {
     const Java of = value(t.parts[1]);
     if (of.bits > 0)
