@@ -40,7 +40,9 @@ std::vector<std::string> Facts::other_receivers(const std::string& of,
   if (entry == nullptr || code.hierarchy().is_below(of, std::string(classfile::kEnum))) return all;
   for (const Klass* sub : code.subtypes(of)) {
     const auto selected = selected_method(code.hierarchy(), sub->name, entry->place);
-    const bool inherits = selected && (selected->method == &method || is_visibility_bridge(*selected->owner->file, *selected->method));
+    const bool inherits =
+        selected && (selected->method == &method ||
+                     is_visibility_bridge(*selected->owner->file, *selected->method));
     if (sub->name == of || sub->is_abstract() || !inherits) continue;
     const auto differs = [&](const OwnMethod* m) {
       for (std::size_t n = 0; n < m->code().size(); ++n)

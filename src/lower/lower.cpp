@@ -82,8 +82,10 @@ std::string refused(const syntax::Refusal& wrong) {
 JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of) {
   JavaNames names = world.java_names();
   names.entry_owner = of;
-  const auto inherited = is_visibility_bridge(*entry.owner->file, *entry.method)
-      ? world.hierarchy.method(entry.owner->super, entry.method->name, entry.method->descriptor) : std::nullopt;
+  const auto inherited =
+      is_visibility_bridge(*entry.owner->file, *entry.method)
+          ? world.hierarchy.method(entry.owner->super, entry.method->name, entry.method->descriptor)
+          : std::nullopt;
   names.entry_declared_in = inherited.value_or(entry).owner->name;
   names.entry_method = entry.method->name;
   names.entry_descriptor = entry.method->descriptor;

@@ -14,6 +14,7 @@
 
 #include "contracts/callees.hpp"
 #include "contracts/contracts.hpp"
+#include "contracts/obligations.hpp"
 #include "contracts/specifications.hpp"
 #include "subject.hpp"
 
@@ -242,7 +243,9 @@ std::vector<std::string> JavaSubject::classes_of_file() {
     if (name == name_ || !found || found.value() == nullptr) continue;
     const classfile::ClassFile& file = *found.value();
     const bool is_beside = file.source_file && file.source_file == own.value()->source_file;
-    if ((is_beside || name.starts_with(name_ + "$")) && is_named_outside(file)) all.push_back(name);
+    if ((is_beside || name.starts_with(name_ + "$")) &&
+        (is_named_outside(file) || has_obligations(contracts_of(name), name)))
+      all.push_back(name);
   }
   std::sort(all.begin() + 1, all.end());
   return all;
@@ -266,16 +269,15 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
   if (!found || found.value() == nullptr) return all;
   const Contracted* file = contracts_of(name_);
   for (const classfile::Method& m : found.value()->methods) {
-    if (!m.code || m.flags.is_synthetic() || m.flags.is_private() ||
-        (m.name.starts_with('<') &&
-         (file != nullptr || !wanted_.all_classes || !takes_input(*found.value(), m))) ||
-        is_of_every_enum(*found.value(), m))
-      continue;
+    if (!m.code || m.flags.is_synthetic() || is_of_every_enum(*found.value(), m)) continue;
+    const EntryRole role = entry_role(file, *found.value(), m, wanted_);
+    const bool is_usual = is_named_outside(*found.value()) || !has_obligations(file, name_);
+    const bool is_callable =
+        is_usual && !m.flags.is_private() &&
+        (!m.name.starts_with('<') || (wanted_.all_classes && takes_input(*found.value(), m)));
+    if (role == EntryRole::none || (role != EntryRole::obliged && !is_callable)) continue;
     Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};
-    if (file != nullptr && !is_entry(*file, m)) {
-      if (!file->is_specification() || m.name.find('$') != std::string_view::npos) continue;
-      one.missing_in = file->source.name();
-    }
+    if (role == EntryRole::undeclared) one.missing_in = file->source.name();
     all.push_back(std::move(one));
   }
   return all;

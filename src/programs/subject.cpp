@@ -102,8 +102,7 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   if (!ran) return Failure{ran.error()};
   const cage::RunEnd& end = ran.value();
   if (woven)
-    if (std::string wrong = jml::complaints(end.output, sources[0], woven->woven, woven->source);
-        !wrong.empty())
+    if (std::string wrong = complaints(end.output, *woven); !wrong.empty())
       return Failure{std::move(wrong)};
   if (!wanted.is_ours) fmt::print(stderr, "{}", as_given(end.output, sources[0], wanted.program));
   if (end.code != 0) return Failure{fmt::format("{}: error: javac refuses it\n", wanted.program)};

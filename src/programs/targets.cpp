@@ -109,12 +109,14 @@ Result<Targets, std::string> java_targets(const Wanted& wanted, const std::strin
     if (!lowered) return Failure{lowered.error()};
     add_hidden(targets.java->inheriting(lowered.value().names), entries, targets);
     std::vector<std::string> not_checked = targets.java->not_checked(lowered.value());
+    ContractFacts contracts = targets.java->contract_facts(lowered.value());
     const bool by_contract = !lowered.value().program.by_contract.empty();
     targets.methods.push_back(java_target(wanted, std::move(lowered).value()));
     if (std::string wrong = set_regions(targets.methods.back(), targets.java->regions());
         !wrong.empty())
       return Failure{std::move(wrong)};
     targets.methods.back().not_checked = std::move(not_checked);
+    targets.methods.back().contracts = std::move(contracts);
     targets.methods.back().clauses = targets.java->clauses();
     set_duties(targets.methods.back().program, targets.methods.back().clauses);
     if (!by_contract) continue;

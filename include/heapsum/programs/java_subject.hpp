@@ -12,6 +12,7 @@
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/lower/lower.hpp>
+#include <heapsum/programs/contract_facts.hpp>
 #include <heapsum/programs/wanted.hpp>
 
 namespace heapsum::programs {
@@ -76,6 +77,7 @@ class JavaSubject {
   bool is_symbolic_main();
   /// What of the contract of the method that was lowered is not checked.
   [[nodiscard]] std::vector<std::string> not_checked(const lower::Lowered& lowered) const;
+  [[nodiscard]] ContractFacts contract_facts(const lower::Lowered& lowered) const;
   /// The clauses of its source, as its lines say them.
   [[nodiscard]] std::vector<ClausePlace> clauses() const;
   /// Those that are wanted, and those of its source.

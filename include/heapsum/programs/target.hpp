@@ -40,10 +40,11 @@ struct Target {
   std::optional<lower::Printing> printing{};  // where a Java program prints
   std::vector<lower::Unsupported> unsupported{};  // what of a Java program ends paths
   std::vector<std::string> not_checked{};         // of the entry's contract
-  std::vector<ClausePlace> clauses{};             // of all contracts of the source
-  std::chrono::steady_clock::duration took{};     // to compile and lower a Java program
-  Purpose purpose = Purpose::run;                 // of a Java program
-  std::string encoding{};                         // of the source of a Java program
+  ContractFacts contracts{};
+  std::vector<ClausePlace> clauses{};          // of all contracts of the source
+  std::chrono::steady_clock::duration took{};  // to compile and lower a Java program
+  Purpose purpose = Purpose::run;              // of a Java program
+  std::string encoding{};                      // of the source of a Java program
 };
 
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/jml/weave.hpp>
+#include <heapsum/jml/options.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 namespace heapsum::programs {
@@ -38,6 +38,7 @@ struct Wanted {
   std::optional<jml::Null> jml{};         // contracts in a Java source are checked
   std::vector<jml::Supposed> supposed{};  // invariants beside those of the source
   jml::Exits exits = jml::Exits::in_turn;
+  jml::Math math = jml::Math::bigint;
   Contracts contracts = Contracts::applied;
   syntax::ByContract by_contract{};    // methods that are run by their contract
   std::vector<std::string> unknown{};  // p.C.m, *, …: methods of Java that answer anything

@@ -26,8 +26,9 @@ inline constexpr std::array kPolicies = {
     PolicyEntry{PolicyName::concrete, "concrete", "",
                 "nothing is symbolic; the input heap is given"},
     PolicyEntry{PolicyName::lazy, "lazy", "", "a read decides the target of a reference"},
-    PolicyEntry{PolicyName::lazier, "lazier", "",
-                "a read decides whether it is null; a dereference or comparison decides the object"},
+    PolicyEntry{
+        PolicyName::lazier, "lazier", "",
+        "a read decides whether it is null; a dereference or comparison decides the object"},
     PolicyEntry{PolicyName::lazier_sharp, "lazier#", "lazier-sharp",
                 "a dereference or comparison decides both"},
     PolicyEntry{PolicyName::summary, "summary", "",

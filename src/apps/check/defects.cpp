@@ -76,6 +76,10 @@ class Confirmer {
     fails_on(d, *input);
     lead(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
+    if (const std::string& dropped = task_.target.contracts.dropped_assumption;
+        d.unconfirmed.empty() && !dropped.empty())
+      d.unconfirmed = fmt::format(
+          "the clause at {} is not checked, and may forbid this counterexample", dropped);
     if (d.unconfirmed.empty() && java_.machine != nullptr)
       replay_in_java(d, site, *input,
                      jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));

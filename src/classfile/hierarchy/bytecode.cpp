@@ -44,9 +44,11 @@ bool has_initialiser(const ClassFile& c) {
 }
 
 bool is_visibility_bridge(const ClassFile& c, const Method& m) {
-  return m.flags.is_bridge() && m.code && std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
-    return i.opcode == Opcode::invokespecial && called(c, i).name == m.name && called(c, i).descriptor == m.descriptor;
-  });
+  return m.flags.is_bridge() && m.code &&
+         std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
+           return i.opcode == Opcode::invokespecial && called(c, i).name == m.name &&
+                  called(c, i).descriptor == m.descriptor;
+         });
 }
 
 std::string name_of(const FieldType& type) {

@@ -70,8 +70,7 @@ std::string Implementations::instead(
     const std::string type = internal_name(written);
     if (type.empty()) return wrong(fmt::format("there is no class {}", written));
     if (!is_open(hierarchy_.find(type)))
-      return wrong(
-          fmt::format("{} is not an interface or abstract class of the JDK", written));
+      return wrong(fmt::format("{} is not an interface or abstract class of the JDK", written));
     for (const std::string& one : all) {
       const std::string name = internal_name(one);
       if (name.empty()) return wrong(fmt::format("there is no class {}", one));

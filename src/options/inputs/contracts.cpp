@@ -27,6 +27,11 @@ void add_nullable(CLI::App& command, programs::Wanted& into) {
                     "In a Java source with contracts, let a reference be null unless its "
                     "declaration says non_null"),
                 into);
+  only_for_java(command.add_flag_callback(
+                    "--spec-java-math", [&into] { into.math = jml::Math::java; },
+                    "Integer arithmetic in JML clauses wraps around as in Java; by default it is "
+                    "exact"),
+                into);
 }
 
 void add_weave(CLI::App& command, Weave& into) {

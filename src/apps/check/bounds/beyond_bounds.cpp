@@ -30,6 +30,12 @@ induction::Limits limits_of(const task::Task& task, std::uint32_t rounds) {
                            .has_stack = static_cast<bool>(task.target.java),
                            .deadline = task.deadline,
                            .cancel = task.settings.budget.cancel};
+  // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
+  constexpr std::uint64_t kTimesForWrittenInvariants = 20;
+  if (task.target.contracts.primitives.loop_head) {
+    limits.steps *= kTimesForWrittenInvariants;
+    limits.hard *= kTimesForWrittenInvariants;
+  }
   if (const auto work = task.settings.budget.work()) {
     limits.steps = std::min(limits.steps, *work / kWorkOfStep);
     limits.hard = std::min(limits.hard, *work / kWorkOfHardQuery);
@@ -53,7 +59,10 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
-  const induction::Proof proof = induction::prove(program, limits_of(task, rounds));
+  const programs::ContractPrimitives& p = task.target.contracts.primitives;
+  const induction::Proof proof =
+      induction::prove(program, limits_of(task, rounds),
+                       {p.each, p.test_at, p.total, p.value_at, p.loop_head, p.snapshots});
   if (proof.why_not) return nothing(*proof.why_not);
   BeyondBounds result;
   result.report.shows = Shows::part;

@@ -1,9 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "grounds.hpp"
 
+#include <algorithm>
+
 #include <heapsum/assumptions/ground.hpp>
 
 namespace heapsum::check {
+
+namespace {
+
+/// The run has checked the method, and all its overloads are safe.
+bool is_proved(const std::string& entry, const std::vector<report::MethodCheck>& methods) {
+  const auto is_safe = [&](const report::MethodCheck& m) {
+    return m.entry == entry && m.verdict == report::Verdict::safe;
+  };
+  const auto count = std::ranges::count(methods, entry, &report::MethodCheck::entry);
+  return count > 0 && std::ranges::count_if(methods, is_safe) == count;
+}
+
+}  // namespace
 
 void include_subclasses(const programs::Targets& targets,
                         std::vector<report::MethodCheck>& methods) {
@@ -45,6 +60,8 @@ report::Grounds grounds_of(const programs::Targets& targets,
       grounds.proved.insert({fact.of, fact.predicate, fact.condition});
     // A counterexample that was replayed rests on nothing.
     if (methods[n].verdict == report::Verdict::violation) continue;
+    for (const programs::TrustedByContract& fact : targets.methods[n].contracts.trusted)
+      if (!is_proved(fact.proved_by, methods)) grounds.trusted.insert({fact.name, fact.sentence});
     for (const auto& [what, subjects] : java.grounds.trusted)
       trusted[what].insert(subjects.begin(), subjects.end());
   }
