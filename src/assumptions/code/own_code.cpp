@@ -102,7 +102,8 @@ bool OwnCode::is_nameable(const Klass& k) {
 std::optional<FieldPlace> OwnCode::field(const At& at) {
   const classfile::FieldRef& ref = field_of(at.in->file(), at.instruction());
   const auto place = hierarchy_.field(std::string(ref.owner.name), ref.name, ref.descriptor);
-  return place && is_own(place->owner->name) ? place : std::nullopt;
+  const bool is_static = at.op() == Opcode::getstatic || at.op() == Opcode::putstatic;
+  return place && is_own(place->owner->name) && place->field->flags.is_static() == is_static ? place : std::nullopt;
 }
 
 void OwnCode::add_lambda(const At& at) {

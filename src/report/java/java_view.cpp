@@ -93,13 +93,13 @@ JavaField JavaView::declared_in(const std::string& lowered_class,
   using Role = JavaField::Role;
   const std::pair key(lowered_class, lowered_field);
   if (const auto at = names_.stands_for.find(key); at != names_.stands_for.end()) {
-    const auto& [owner, name] = at->second;
+    const auto& [owner, name, last] = at->second;
     if (name.empty()) return {.role = Role::pooled};
     return {.role = Role::stands_for, .text = class_text(owner) + "." + name};
   }
   const auto at = names_.fields.find(key);
   if (at == names_.fields.end()) return {};
-  const auto& [owner, name] = at->second;
+  const auto& [owner, name, last] = at->second;
   return {names_.left_by_earlier_calls.contains(key) ? Role::initial_value : Role::declared, owner,
           name, name};
 }
