@@ -32,7 +32,7 @@ public class NumberMap {
     return at == null ? missing : at.value;
   }
 
-  //@ ensures has(key) && get(key, value + 1) == value;
+  //@ ensures has(key) && get(key, ~value) == value;
   //@ ensures \old(has(key)) <==> !\result;
   public boolean put(int key, int value) {
     Node before = null;

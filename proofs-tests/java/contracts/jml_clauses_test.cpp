@@ -73,7 +73,7 @@ class T {
   //@ requires calls < 9; assigns money, calls;
   //@ ensures money == 2 && calls == \old(calls) + 1
   void fill() { cents = 250; /*@ set calls++; @*/ }
-  //@ assigns money; ensures money == 3;
+  //@ assigns money; //@ ensures money == 3;
   void fillWrong() { cents = 250; }
   //@ requires \forall int k; 0 <= k < a.length; a[k] != 0;
   //@ requires a.length > 0

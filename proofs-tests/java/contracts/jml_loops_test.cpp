@@ -37,10 +37,11 @@ TEST(JmlLoops, WithAllClausesTrueTheWovenClassPrintsWhatThePlainOneDoes) {
       "# while (n-- > 0) @ S",
       "if (n > 1) # for (int i = 0; i < n; i++) @ S else t = 5;",
       "# do @ if (n == 2) continue; else @ S while (--n > 0);",
-      "# o: for (int i = 0; i < 3; i++) # for (int x : new int[n]) { if (i == 1) continue o; if (t "
-      "> 99) break; S }",
-      "o: # for (int x : new int[] {1, 2, 3}) { switch (n) { case 1: @ break; case 2: break o; "
-      "default: S } S }",
+      ("# o: for (int i = 0; i < 3; i++) # for (int x : new int[n]) { if (i == 1) continue o; if "
+       "(t "
+       "> 99) break; S }"),
+      ("o: # for (int x : new int[] {1, 2, 3}) { switch (n) { case 1: @ break; case 2: break o; "
+       "default: S } S }"),
       "# for (;;) { if (n++ > 2) break; S }",
       "switch (n) { case 0: @ S case 1: @ S break; @ default: S }"};
   std::string source = "public class T {\n", calls;

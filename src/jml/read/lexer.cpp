@@ -54,6 +54,8 @@ class Lexer {
     if (c == '\n') is_line_start_ = true;
     if (std::isspace(static_cast<unsigned char>(c)) != 0) {
       ++at_;
+    } else if (in_annotation_ && sees("//@")) {  // "//@ model int n; //@ in g;" goes on
+      at_ += 3;
     } else if (sees("//") || sees("/*")) {
       comment();
     } else if (in_annotation_ && c == '@' && is_line_start_) {

@@ -24,6 +24,31 @@ std::size_t opening(const Tokens& all, std::size_t close, std::size_t begin) {
   return begin;
 }
 
+/// "a.b[i]" at the beginning of the tokens.
+Stretch first_operand(const Tokens& all, Stretch in) {
+  std::size_t end = in.begin;
+  while (end < in.end &&
+         (all[end].is_word() || all[end].is(".") || all[end].is("[") || all[end].is("(")))
+    end = all[end].opens() ? closing(all, end, in.end) + 1 : end + 1;
+  return {in.begin, std::min(end, in.end)};
+}
+
+/// The same at their end, before the first half of a ">>=".
+Stretch last_operand(const Tokens& all, Stretch in) {
+  while (in.end > in.begin + 1 && all[in.end - 1].is(">")) --in.end;
+  std::size_t begin = in.end - 1;
+  while (begin > in.begin + 1 && (all[begin].closes() || all[begin - 1].is("."))) {
+    if (!all[begin].closes()) {
+      begin -= 2;
+      continue;
+    }
+    begin = opening(all, begin, in.begin);
+    if (begin == in.begin || (!all[begin - 1].is_word() && !all[begin].is("["))) break;
+    --begin;
+  }
+  return {begin, in.end};
+}
+
 class StatementReader {
  public:
   StatementReader(const Tokens& all, Stretch code) : all_(all), code_(code) {}
@@ -207,27 +232,10 @@ std::vector<Stretch> assigned_in(const Tokens& all, Stretch code) {
   for (std::size_t i = code.begin + 1; i + 1 < code.end; ++i) {
     const bool is_shift = all[i].is(">=") && all[i - 1].is(">");
     if (!is_shift && !is_one_of(all[i].text, kAssignments)) continue;
-    std::size_t end = i;
-    while (end > code.begin + 1 && all[end - 1].is(">")) --end;
     const bool is_prefix =
         (all[i].is("++") || all[i].is("--")) && (all[i + 1].is_word() || all[i + 1].is("("));
-    std::size_t begin = is_prefix ? i + 1 : end - 1;
-    if (is_prefix) {
-      for (end = begin; end < code.end && (all[end].is_word() || all[end].is(".") ||
-                                           all[end].is("[") || all[end].is("("));)
-        end = all[end].opens() ? closing(all, end, code.end) + 1 : end + 1;
-    } else {
-      while (begin > code.begin && (all[begin].closes() || all[begin - 1].is("."))) {
-        if (!all[begin].closes()) {
-          begin -= 2;
-          continue;
-        }
-        begin = opening(all, begin, code.begin);
-        if (!all[begin - 1].is_word() && !all[begin - 1].is("]") && !all[begin].is("[")) break;
-        --begin;
-      }
-    }
-    found.push_back({begin, std::min(end, code.end)});
+    found.push_back(is_prefix ? first_operand(all, {i + 1, code.end})
+                              : last_operand(all, {code.begin, i}));
   }
   return found;
 }

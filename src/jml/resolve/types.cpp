@@ -87,10 +87,11 @@ const std::vector<Ancestor>& Types::lineage(const TypeOutline& type) const {
 
 FoundField Types::field(const TypeOutline& type, std::string_view name) const {
   const std::vector<Ancestor>& all = lineage(type);
-  for (auto a = all.rbegin(); a != all.rend(); ++a)
-    for (const Variable& f : a->type->fields)
-      if (f.name == name) return {a->type, &f, substituted(f.type, a->arguments)};
-  return {};
+  FoundField nearest;
+  for (const Ancestor& a : all)
+    for (const Variable& f : a.type->fields)
+      if (f.name == name) nearest = {a.type, &f, substituted(f.type, a.arguments)};
+  return nearest;
 }
 
 FoundField Types::visible_field(const TypeOutline& type, std::string_view name) const {

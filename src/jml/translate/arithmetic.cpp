@@ -67,7 +67,8 @@ bool Java::is_floating() const {
 
 Java typed(Text text, const std::string& type) {
   if (type == "\\bigint") return {text, "long", kLong, joined("((int) ", text, ")")};
-  const auto at = std::ranges::find(kWidths, type, &std::pair<std::string_view, unsigned>::first);
+  const auto* const at =
+      std::ranges::find(kWidths, type, &std::pair<std::string_view, unsigned>::first);
   return {std::move(text), type, at == kWidths.end() ? 0 : at->second};
 }
 

@@ -92,6 +92,9 @@ class LocationReader {
     if (name == "this" || parameter(name) != nullptr)
       return wrong(fmt::format("'{}' is not a heap location; its fields are {}.*", name, name));
     const Variable* field = field_of(of_, name);
+    if (field == nullptr && types_.field(of_, name).field != nullptr)
+      return {
+          {}, {}, fmt::format("assignable of the data group '{}', which a subtype extends", name)};
     if (field == nullptr) return unknown(name);
     location_.field = name;
     location_.type = of_.simple;

@@ -196,8 +196,8 @@ class ObligationAudit {
     return f->owner.name == of.name && fields.contains(f->name);
   }
 
-  void foreign_writes(const ClassFile& of, const std::vector<const ClassFile*>& all) {
-    const std::set<std::string_view> fields = constrained_fields(of);
+  /// The private methods and lambda bodies that write one of the fields.
+  static Methods silent_writers(const ClassFile& of, const std::set<std::string_view>& fields) {
     Methods writers;
     for (bool has_grown = true; has_grown;) {
       const std::size_t known = writers.size();
@@ -210,6 +210,12 @@ class ObligationAudit {
           writers.insert(&m);
       has_grown = writers.size() > known;
     }
+    return writers;
+  }
+
+  void foreign_writes(const ClassFile& of, const std::vector<const ClassFile*>& all) {
+    const std::set<std::string_view> fields = constrained_fields(of);
+    const Methods writers = silent_writers(of, fields);
     for (const ClassFile* in : all)
       for (const classfile::Method& m : in->methods) {
         if (!m.code || m.name.ends_with(jml::kContract)) continue;

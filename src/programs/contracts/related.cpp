@@ -32,9 +32,10 @@ class RelatedSources {
   }
 
   std::vector<Source> find() {
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-      const jml::Uses uses = jml::uses_of(all_[i].text());
-      const bool has_jml = jml::has_contracts(all_[i].text());
+    for (std::size_t done = 0; done < all_.size();) {
+      const std::string_view text = all_[done++].text();
+      const jml::Uses uses = jml::uses_of(text);
+      const bool has_jml = jml::has_contracts(text);
       for (const std::string& name : uses.supertypes) add(name, Take::always);
       if (has_jml)
         for (const std::string& name : uses.others) add(name, Take::with_jml);
