@@ -37,7 +37,10 @@ bool look(const Step& s, Config& c, const Places& places) {
 std::optional<Value> stored(const Step& s, const Config& c, Location array, const Value& v) {
   const auto* r = std::get_if<Reference>(&v);
   if (r == nullptr) return v;
-  Reference kept = narrowed(s, c, *r, syntax::element_type(s.program, c.heap[array].of).of);
+  const ClassId of = syntax::element_type(s.program, c.heap[array].of).of;
+  if (r->is_certain() && !r->location().is_null() && instance_guard(s, c, *r, of).is_false())
+    return std::nullopt;
+  Reference kept = narrowed(s, c, *r, of);
   if (!kept.is_certain() && kept.stored_set().empty()) return std::nullopt;
   return kept;
 }

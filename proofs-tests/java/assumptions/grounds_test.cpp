@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// A verdict on Java says what it rests on. The files beside this one have the verdicts themselves (java_cases_test).
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "java/java_tests.hpp"
+#include "tool_run.hpp"
+
+namespace heapsum::testing::grounds_test {
+namespace {
+
+using Json = nlohmann::json;
+
+constexpr const char* kPrices = R"(
+class Prices {
+  interface Tax { int percent(); }
+  static class Flat implements Tax { public int percent() { return 20; } }
+  static int[] steps = {1, 2};
+  private static final int[] FEES = {5};
+  private final int[] totals = new int[1];
+  int net(Tax tax) { return tax == null ? totals[0] : FEES[0] / steps[0] / tax.percent(); }
+  private int unused(int n) { return 1 / n; }
+})";
+
+std::set<std::string> column(const Json& rows, const char* key) {
+  std::set<std::string> all;
+  for (const Json& row : rows) all.insert(row[key].get<std::string>());
+  return all;
+}
+
+TEST(Grounds, ASafeVerdictNamesWhatItTrustsAndWhatItLeftOut) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(kPrices, ".java");
+  const ToolRun run = heapsum({"check", file.name(), "-v"});
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  for (const char* words :
+       {"Termination is not proved", "closed-world: the input has no unknown subtype of Prices$Tax",
+        "direct-writes: callers assign no field or array element in Prices.steps",
+        "Prices.unused (no checked method calls it)", "FEES is immutable", "totals != null"})
+    EXPECT_TRUE(says(run, words)) << words << '\n' << run.out;
+  EXPECT_EQ(lines_of(run.out).back(), "safe");
+}
+
+TEST(Grounds, JsonAndSarifHaveTheSameGrounds) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(kPrices, ".java");
+  const Json grounds =
+      Json::parse(heapsum({"check", file.name(), "--report", "json"}).out)["assumptions"];
+  EXPECT_EQ(column(grounds["trusted"], "name"),
+            (std::set<std::string>{"closed-world", "direct-writes", "jvm", "no-reflection"}));
+  EXPECT_EQ(column(grounds["not_checked"], "method"), std::set<std::string>{"Prices.unused"});
+  EXPECT_TRUE(column(grounds["proved"], "condition").contains("totals != null")) << grounds;
+  const Json sarif = Json::parse(heapsum({"check", file.name(), "--report", "sarif"}).out);
+  EXPECT_EQ(sarif["runs"][0]["properties"]["assumptions"], grounds);
+}
+
+TEST(Grounds, AnInheritedMethodIsNotSafeIfItFailsOnASubclass) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    class Shapes {
+      static class Shape {
+        int corners() { return 1; }
+        public int angle() { return 360 / corners(); }
+      }
+      public static class Circle extends Shape { @Override int corners() { return 0; } }
+    })",
+                         ".java");
+  const ToolRun run =
+      heapsum({"check", file.name(), "--class", "Shape", "--entry", "angle", "--report", "json"});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+  const Json methods = Json::parse(run.out)["methods"];
+  ASSERT_EQ(methods.size(), 2U) << run.out;
+  EXPECT_EQ(methods[0]["verdict"], "inconclusive");
+  EXPECT_EQ(methods[1]["entry"], "Circle.angle");
+}
+
+TEST(Grounds, AFoundInvariantIsNotAboutAFieldThatAReturnedObjectAssigns) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    class Slots {
+      private long free = 1;
+      private void take() { free = 0; }
+      class Taker { void run() { take(); } }
+      long share() { return 6 / free; }
+    })",
+                         ".java");
+  const ToolRun run = heapsum({"check", file.name(), "--find-invariants"});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+  EXPECT_TRUE(says(run, "division by zero")) << run.out;
+}
+
+TEST(Grounds, ATestSetsTheStaticStateThatItsPathNeeds) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    enum Meter {
+      ONLY;
+      private int reading;
+      void set(int r) { reading = r; }
+      static int sign() { return ONLY.reading < 0 ? -1 : 1; }
+    })",
+                         ".java");
+  const ToolRun run = heapsum({"testgen", file.name(), "--entry", "sign"});
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_TRUE(says(run, "Meter.class, \"ONLY.reading\", -")) << run.out << run.err;
+  EXPECT_TRUE(says(run, "assertEquals(-1")) << run.out << run.err;
+}
+
+}  // namespace
+}  // namespace heapsum::testing::grounds_test
