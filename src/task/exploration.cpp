@@ -150,7 +150,7 @@ class Exploration {
     stats.solver_seconds = asked.sat_seconds + asked.of_parts.seconds + asked.z3_seconds;
     stats.seconds_by = {{"sat and orders", asked.sat_seconds},
                         {"parts of numbers", asked.of_parts.seconds},
-                        {"z3, whole questions", asked.z3_seconds}};
+                        {"z3, whole queries", asked.z3_seconds}};
     stats.parts = {{"guessed", asked.of_parts.guessed},
                    {"enumerated", asked.of_parts.enumerated},
                    {"congruence", asked.of_parts.congruence},

@@ -121,7 +121,7 @@ TEST(JavaRegions, ThatNothingHasAreRefused) {
   const std::vector<std::pair<std::string, std::string>> rows{
       {"T.own.y=r", "nothing that is looked at has a field or parameter T.own.y"},
       {"T.missing=r", "nothing that is looked at has a field or parameter T.missing"},
-      {"T.other=r,e", "T.other is no array"},
+      {"T.other=r,e", "T.other is not an array"},
       {"T.other", "is not of the form C.f=REGION"},
       {"T.other=", "is not of the form C.f=REGION"},
       {"other=r", "is not of the form C.f=REGION"},

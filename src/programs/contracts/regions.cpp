@@ -110,7 +110,7 @@ class RegionSetter {
   void note(syntax::Type type, syntax::Regions& into) {
     if (!type.is_reference()) return wrong("holds no reference");
     if (!given_.elements.empty() && !syntax::is_array(program_, type.of))
-      return wrong("is no array: it has no elements");
+      return wrong("is not an array, so it has no elements");
     into = {number(given_.objects), given_.elements.empty() ? 0 : number(given_.elements)};
   }
   void wrong(std::string_view what) { wrong_ = fmt::format("{} {}", given_.of, what); }
