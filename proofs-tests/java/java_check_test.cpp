@@ -214,10 +214,12 @@ TEST(JavaCheck, OfAnAbstractEnumTheStaticMethodsAreLookedAt) {
       int twice(int a) { return of(a); }
       static int all(int a) { int n = 0; for (Op o : values()) n += o.of(a); return n; } })"));
   const Json found = Json::parse(heapsum({"check", file, "--report", "json"}).out, nullptr, false);
-  ASSERT_EQ(found["methods"].size(), 2U) << found["methods"].dump(1);
+  ASSERT_EQ(found["methods"].size(), 3U) << found["methods"].dump(1);
   EXPECT_EQ(found["methods"][0]["verdict"], "violation");
-  EXPECT_EQ(found["methods"][1]["entry"], "Op.twice");
-  EXPECT_EQ(found["methods"][1]["verdict"], "inconclusive");
+  EXPECT_EQ(found["methods"][1]["entry"], "Op$2.of");
+  EXPECT_EQ(found["methods"][1]["verdict"], "violation");
+  EXPECT_EQ(found["methods"][2]["entry"], "Op.twice");
+  EXPECT_EQ(found["methods"][2]["verdict"], "inconclusive");
 }
 
 /// Of an object of the input the class is initialised, though the program did not make it: what its methods, and those above,

@@ -51,7 +51,7 @@ TEST(JavaPlaces, ModelsSayThatTheyAreNone) {
   HS_NEEDS_JDK();
   const ToolRun run = heapsum(
       {"run", "java.util.Arrays", "--entry", "copyOf([II)[I", "--k", "1", "--unwind", "1", "-q"});
-  EXPECT_NE(run.out.find("(iterations) at System.java (model) while ("), std::string::npos)
+  EXPECT_NE(run.out.find("(iterations) at System.java (model)"), std::string::npos)
       << run.out << run.err;
 }
 

@@ -81,7 +81,8 @@ TEST(RedBlackCounts, AreThoseOfTheRecursion) {
          "key=0..999999", "--range", "size=0..9", "--range", "*=0..0"});
     EXPECT_EQ(found["inputs"], trees(most, 1'000'000).str());
     EXPECT_EQ(found["reliability"]["success"], "1");
-    EXPECT_EQ(found["remarks"].size(), 0U);  // all parts were added up
+    ASSERT_EQ(found["remarks"].size(), 1U);  // all parts were added up
+    EXPECT_TRUE(found["remarks"][0].get<std::string>().ends_with("them: Entry.value"));
   }
 }
 

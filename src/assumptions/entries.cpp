@@ -80,7 +80,8 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
         const auto is_bridge = [](const At& call) {
           return call.in->is_root && call.in->place.method->flags.is_bridge();
         };
-        if (m->is_root || std::ranges::any_of(code.calls(*m), is_bridge)) add(m, has_captures);
+        if (m->is_overriding || std::ranges::any_of(code.calls(*m), is_bridge))
+          add(m, has_captures);
       }
     }
   }

@@ -59,6 +59,7 @@ class Statics::Walk {
       visit(path);
     } else if (state_.starts_empty) {  // otherwise the field itself is an input
       const bool is_null = !root.field->type.is_reference() || !is_never_null(code_, root);
+      if (!is_null) note_access(root);
       state_.cells.push_back({path, Cell::Changed::value, is_null});
     }
     initialised_ = outer;

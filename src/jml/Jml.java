@@ -338,12 +338,13 @@ public final class Jml {
     public boolean exists(OfInt<Throwable> test) { return !each(first, last, test, false); }
     /** Of values that fit an int. */
     public long sum(LongOfInt<Throwable> value) { return total(first, last, value); }
+    @SuppressWarnings("overloads")
     public long checkedSum(LongOfInt<Throwable> value) {
       long sum = 0;
       for (long i = first; i <= last; i++) sum = add(sum, valueAt(value, (int) i));
       return sum;
     }
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "overloads"})
     public double checkedSum(DoubleOfInt<Throwable> value) {
       double sum = 0;
       for (long i = first; i <= last; i++) sum += ((DoubleOfInt<RuntimeException>) (DoubleOfInt<?>) value).get((int) i);

@@ -55,7 +55,7 @@ World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool
       entry({classes, fields, methods, initialisers, shared, stubs, kept, implementations,
              mentioned, generics, instantiations},
             has_input),
-      is_judged_(makes_stubs && has_input),
+      makes_stubs_(makes_stubs),
       is_first_(is_first) {}
 
 /// Classes that may be below what is reached.
@@ -86,7 +86,7 @@ std::optional<Job> World::next() {
         shared.settle() || names_more || tells_more || classes.order().size() > before;
     methods.add_texts();
     if (!more && !methods.has_job() && !implementations.add() && !stubs.add() &&
-        !(is_judged_ && lambda_inputs.add()))
+        !(makes_stubs_ && entry.has_input() && lambda_inputs.add()))
       return {};
   }
   const Job job = methods.next_job();
@@ -102,7 +102,7 @@ void World::note(const MethodPlace& place) {
   reached_.insert(&m);
   const unsigned pending =
       m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
-  if (assumed.is_recursive(m))
+  if (makes_stubs_ && assumed.is_recursive(m))
     stack_ = std::min(stack_, kStackRoom / (kFrameHeader + 8 * (m.code->max_locals + pending)));
   if (!is_first_ && std::ranges::count(m.code->handlers, "java/lang/ExceptionInInitializerError",
                                        &classfile::ExceptionHandler::catch_type) > 0)

@@ -81,7 +81,8 @@ struct World {
   void reach_candidates();
   void note(const MethodPlace& place);
 
-  bool is_judged_, is_first_;
+  bool makes_stubs_;  // the program gets a verdict
+  bool is_first_;
   std::set<const classfile::Method*> reached_{};
   std::uint32_t stack_ = 10'000;  // calls that a JVM's stack surely has room for
 };

@@ -60,7 +60,7 @@ class Claims:
         name = owner if failure.method == "<init>" else failure.method
         entries = [(one["entry"].split(".")[-2:], one) for one in self.methods()]
         nested = failure.owner.removeprefix("p.")
-        labels = {owner, owner + "Stub", nested, nested.replace("$", "-")}
+        labels = {owner, owner + "Stub", nested, nested.replace("$", "-"), re.split(r"\$(?=\D)", nested)[-1]}
         own = [one for entry, one in entries if entry[0] in labels and entry[-1] == name]
         # A method of an abstract class may be listed under a subclass. Generated names with a number are not reused.
         inherited = [one for entry, one in entries if entry[-1] == name and name[-1].isdigit()]

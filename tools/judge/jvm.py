@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from monitor import monitored
-from source import APP, Lines, Program, depth_of
+from source import APP, Lines, Program
 
 
 class JudgeError(Exception):
@@ -66,24 +66,12 @@ def write_sources(folder: Path, files: dict[str, Lines]) -> list[Path]:
     return [folder / name for name in files]
 
 
-def is_in_try(source: Lines, line: int) -> bool:
-    """Tells whether a handler may throw an exception of this line again. heapsum then reports the line of the handler."""
-    depth = depth_of(source[line - 1]) + 1
-    for text in reversed(source[:line]):
-        if depth_of(text) < depth:
-            depth = depth_of(text)
-            if re.match(r" *(try |synchronized \(.*\{$)", text):
-                return True
-    return False
-
-
 class Jvm:
     """Works on one program at a time, in its own folder."""
 
     def __init__(self, driver: Path, folder: Path) -> None:
         self.folder = folder
         self.classes = folder / "classes"
-        self._source: Lines = []
         self._process = subprocess.Popen(
             ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-OmitStackTraceInFastThrow", "-Xmx512m", "-Xss512k",
              "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", driver, "driver.Driver"],
@@ -105,7 +93,6 @@ class Jvm:
 
     def compile(self, program: Program) -> str:
         """Makes the program the current one, and returns javac's errors."""
-        self._source = program.files[APP]
         shutil.rmtree(self.folder, ignore_errors=True)
         self.classes.mkdir(parents=True)
         sources = write_sources(self.folder / "source", program.files)
@@ -124,7 +111,7 @@ class Jvm:
                 owner, method, overloads, thrown, origin, lines, sequence = fields
                 where = tuple(map(int, filter(None, lines.split(","))))
                 if origin != "clause":
-                    where = () if any(is_in_try(self._source, line) for line in where) else where[:1]
+                    where = where[:1]
                 seen.failures.setdefault(Failure(owner, method, int(overloads), thrown, origin, where), int(sequence))
             elif kind == "broken":
                 seen.broken[Fact(*fields[:3])] = int(fields[3])

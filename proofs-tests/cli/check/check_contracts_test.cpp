@@ -139,7 +139,7 @@ TEST(CheckByContract, WhatTheCodeDoesNotDoIsUnconfirmed) {
 TEST(CheckByContract, ARecursiveMethodIsCheckedByItsOwnContract) {
   const std::string file = "examples/contracts/count.javalite";
   EXPECT_EQ(checked(file, {"--by-contract", "List.count"})["verdict"], "safe");
-  EXPECT_EQ(checked(file, {"--k", "2"})["verdict"], "inconclusive");
+  EXPECT_EQ(checked(file, {"--k", "2", "--induction", "off"})["verdict"], "inconclusive");
 }
 
 TEST(CheckByContract, ARecursiveMethodThatIsWrongIsReplayedByItsCode) {

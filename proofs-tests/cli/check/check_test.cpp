@@ -119,7 +119,7 @@ TEST(Check, WhatIsUnsupportedIsNeverSafeAndNoDefect) {
   EXPECT_TRUE(found["defects"].empty());
   const std::string reasons = found["methods"][0]["reasons"].dump();
   EXPECT_NE(reasons.find("a call of the machine"), std::string::npos);
-  EXPECT_NE(reasons.find("1 path ended at what is not supported"), std::string::npos);
+  EXPECT_NE(reasons.find("1 path ended at an unsupported construct"), std::string::npos);
 }
 
 TEST(Check, AutoRaisesTheBoundUntilNothingIsLeftOut) {

@@ -129,7 +129,7 @@ TEST(AssumeStatic, OfJavaIsAnyClassOfTheClassPath) {
   const ToolRun size = run("size", "isSmallAndPutsNumbers");
   EXPECT_EQ(size.exit_code, 2);
   EXPECT_NE(
-      size.err.find("Maps.isSmallAndPutsNumbers asks for [Object key], and nothing that is left"),
+      size.err.find("Maps.isSmallAndPutsNumbers asks for [Object key], but neither the receiver"),
       std::string::npos)
       << size.err;
 }

@@ -103,7 +103,7 @@ TEST(Invariants, AreNotSearchedForWhereStatesAreJoinedOrTheInputIsKnown) {
     const ToolRun run = heapsum(
         joined({"run", kTree, "--assume-method", "Tree.rep-ok", "--invariant", "search"}, more));
     EXPECT_EQ(run.exit_code, 1);
-    EXPECT_TRUE(says(run, "--invariant search: ")) << run.err;
+    EXPECT_TRUE(says(run, "error: --invariant search")) << run.err;
   }
   const ToolRun joins = heapsum(
       {"run", kTree, "--assume-method", "Tree.rep-ok", "--invariant", "guard", "--mode", "lazy"});

@@ -69,7 +69,7 @@ TEST(Grounds, AnInheritedMethodIsNotSafeIfItFailsOnASubclass) {
     })",
                          ".java");
   const ToolRun run =
-      heapsum({"check", file.name(), "--class", "Shape", "--entry", "angle", "--report", "json"});
+      heapsum({"check", file.name(), "--entry", "Shapes$Shape.angle", "--report", "json"});
   EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
   const Json methods = Json::parse(run.out)["methods"];
   ASSERT_EQ(methods.size(), 2U) << run.out;
@@ -92,6 +92,35 @@ TEST(Grounds, AFoundInvariantIsNotAboutAFieldThatAReturnedObjectAssigns) {
   EXPECT_TRUE(says(run, "division by zero")) << run.out;
 }
 
+TEST(Grounds, AFailureUnderFinallyIsReproducedAndItsOriginDoesNotPass) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    class Calls {
+      int count;
+      int inverse(int x) { try { return 1 / x; } finally { count++; } }
+    })",
+                         ".java");
+  const ToolRun run = heapsum({"check", file.name(), "--report", "json"});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+  const Json report = Json::parse(run.out);
+  EXPECT_EQ(report["defects"][0]["exception"], "ArithmeticException");
+  EXPECT_FALSE(column(report["properties"], "standing").contains("pass")) << run.out;
+}
+
+TEST(Grounds, AStoreIntoAnArrayThatMayBeItsOwnElementKeepsTheTypes) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    class Rows {
+      static Object first(Object[][] rows) {
+        rows[rows.length - 1][0] = "a";
+        return rows[rows.length - 1][0];
+      }
+    })",
+                         ".java");
+  const ToolRun run = heapsum({"check", file.name(), "--bounds", "fixed", "--replay", "off"});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+}
+
 TEST(Grounds, ATestSetsTheStaticStateThatItsPathNeeds) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(
@@ -102,10 +131,12 @@ TEST(Grounds, ATestSetsTheStaticStateThatItsPathNeeds) {
       static int sign() { return ONLY.reading < 0 ? -1 : 1; }
     })",
                          ".java");
-  const ToolRun run = heapsum({"testgen", file.name(), "--entry", "sign"});
+  const ScratchFolder folder;
+  const ToolRun run = shell("heapsum testgen " + file.name() + " --entry sign -o " +
+                            folder.path("out") + " && cat " + folder.path("out/MeterTest.java"));
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_TRUE(says(run, "Meter.class, \"ONLY.reading\", -")) << run.out << run.err;
-  EXPECT_TRUE(says(run, "assertEquals(-1")) << run.out << run.err;
+  EXPECT_TRUE(says(run, "2 tests generated, 2 compiled, 2 passed")) << run.out << run.err;
 }
 
 }  // namespace

@@ -110,9 +110,9 @@ TEST(JavaFrames, DoNotTakeInitialisersForChangesAndSayWhereTheyCannotTell) {
   const Json& methods = found["methods"];
   ASSERT_EQ(methods.size(), 4u);
   for (const std::size_t i : {0u, 1u})
-    EXPECT_EQ(methods[i]["reasons"].dump().find("not supported"), std::string::npos)
+    EXPECT_EQ(methods[i]["reasons"].dump().find("unsupported construct"), std::string::npos)
         << methods[i].dump(1);
-  EXPECT_NE(methods[2]["reasons"].dump().find("not supported"), std::string::npos)
+  EXPECT_NE(methods[2]["reasons"].dump().find("unsupported construct"), std::string::npos)
       << methods[2].dump(1);
 }
 

@@ -120,8 +120,10 @@ TEST(PrintedPatches, HaveThePathsOfTheJdkMethodsUnderTheirInvariants) {
 
 Paths outcomes(const nlohmann::json& found) {
   Paths all;
-  for (const auto& path : found["paths"])
-    all.push_back(fmt::format("{} {}", path["outcome"].dump(), path["decisions"].size()));
+  for (const auto& path : found["paths"]) all.push_back(path["outcome"].dump());
+  // A report on Java omits the decisions of generated code, so the totals stand for them.
+  all.push_back(fmt::format("{} steps, {} states", found["stats"].at("steps").dump(),
+                            found["stats"].at("states").dump()));
   return all;
 }
 

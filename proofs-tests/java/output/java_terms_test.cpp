@@ -104,8 +104,8 @@ TEST(JavaTerms, AnAssertionOrPostconditionThatHoldsPasses) {
   const ScratchFolder folder;
   const std::string file = folder.write("Holds.java", std::string_view(R"(class Holds {
     int n;
-    //@ ensures n == \old(n) - 1;
-    void down() { n--; }
+    //@ ensures n == \old(n) >> 1;
+    void down() { n >>= 1; }
     static void either(int x) {
       assert x == x || x > 3;
       if (x != x) {

@@ -58,7 +58,7 @@ TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
   const std::string cache = folder_.path("cache");
   const auto inodes = [&] { return shell("ls -i " + cache + "/heapsum").out; };
   const std::string cold = check(cache);
-  EXPECT_NE(cold.find("and a Java virtual machine"), std::string::npos) << cold;
+  EXPECT_NE(cold.find("reproduced on a JVM"), std::string::npos) << cold;
   const std::string stored = inodes();
   EXPECT_EQ(lines_of(stored).size(), 3U) << "the helper, javac's archive and T";
   EXPECT_EQ(check(cache), cold);

@@ -187,6 +187,7 @@ class Confirmer {
       // The concrete machine has reproduced it. A machine that cannot run a JVM must not turn that into a pass.
       const bool is_absent = end.kind == jvm::Ending::Kind::absent;
       d.why_no_jvm = (is_absent ? "no Java virtual machine: " : "no sandbox for a JVM: ") + end.why;
+      if (!is_absent) d.why_no_jvm += " (--replay trusted runs it without one)";
       d.replayed_on += "; " + d.why_no_jvm;
     } else if (jvm::shows(end, thrown, program_, site.where)) {
       d.is_on_jvm = true;

@@ -153,10 +153,12 @@ class MethodRun {
     const bool accepted = is_accepted_ && all_shown;
     for (const auto& [site, where] : confirmed_)
       checked_.properties.push_back({site.kind, where, Standing::fail});
+    const bool is_hidden = hides_origin();
     for (const Site& site : sites(program_))
       if (!confirmed_.contains(site) && is_listed(site))
         checked_.properties.push_back(
-            {site.kind, explored_.place_of(site.where), standing(site, whole || accepted)});
+            {site.kind, explored_.place_of(site.where),
+             is_hidden ? Standing::open : standing(site, whole || accepted)});
     if (const std::size_t n = checked_.unconfirmed.size(); n > 0)
       m.reasons.push_back(
           fmt::format("{} unconfirmed", n == 1 ? "1 defect is" : fmt::format("{} defects are", n)));
@@ -164,6 +166,17 @@ class MethodRun {
                 : whole                   ? Verdict::safe
                 : accepted                ? Verdict::within_bounds
                                           : Verdict::inconclusive;
+  }
+
+  /// A `finally` or `synchronized` of Java fails by throwing again what some other site threw.
+  bool hides_origin() const {
+    return program_.is_from_class_files() &&
+           std::ranges::any_of(ledger_.failures(), [&](const auto& failure) {
+             const auto* thrown =
+                 std::get_if<syntax::Throw>(&program_[failure.first.first.where].node);
+             return thrown != nullptr &&
+                    std::holds_alternative<syntax::Variable>(program_[thrown->value].node);
+           });
   }
 
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.

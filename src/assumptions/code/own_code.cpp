@@ -103,7 +103,9 @@ std::optional<FieldPlace> OwnCode::field(const At& at) {
   const classfile::FieldRef& ref = field_of(at.in->file(), at.instruction());
   const auto place = hierarchy_.field(std::string(ref.owner.name), ref.name, ref.descriptor);
   const bool is_static = at.op() == Opcode::getstatic || at.op() == Opcode::putstatic;
-  return place && is_own(place->owner->name) && place->field->flags.is_static() == is_static ? place : std::nullopt;
+  return place && is_own(place->owner->name) && place->field->flags.is_static() == is_static
+             ? place
+             : std::nullopt;
 }
 
 void OwnCode::add_lambda(const At& at) {
@@ -196,9 +198,10 @@ void OwnCode::find_overridden(OwnMethod& m) {
              return other.name == declared.name && other.descriptor == declared.descriptor;
            }));
       m.is_callback |= declares && !is_own(k->name);
-      m.is_root |= declares && is_nameable(*k);
+      m.is_overriding |= declares && is_nameable(*k);
     }
-  m.is_root |= m.is_callback;
+  m.is_overriding |= m.is_callback;
+  m.is_root |= m.is_overriding;
 }
 
 void OwnCode::find_roles(const std::string& entry) {

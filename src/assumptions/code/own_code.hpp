@@ -21,8 +21,9 @@ struct OwnMethod {
   std::size_t id;
   MethodPlace place;
   Flow flow;
-  bool is_root = false;      // callers outside may call it
-  bool is_callback = false;  // it overrides a method of code that is not analysed
+  bool is_root = false;        // callers outside may call it
+  bool is_overriding = false;  // they may call it through a supertype
+  bool is_callback = false;    // it overrides a method of code that is not analysed
   bool is_constructing =
       false;  // a constructor, or a private method that only constructors call on `this`
   bool is_recursive = false;

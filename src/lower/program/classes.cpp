@@ -169,6 +169,8 @@ std::vector<std::string> Classes::all_arrays() {
 
 std::map<std::string, std::string> Classes::java_names() const {
   std::map<std::string, std::string> names{{std::string(syntax::kObject), std::string(kObject)}};
+  for (const syntax::StandardClass& c : syntax::kStandardClasses)
+    names.emplace(c.name, fmt::format("java/lang/{}", c.name));
   for (const auto& [name, reached] : reached_)
     if (reached.klass->file != nullptr || language_class(name))
       names.emplace(reached.as.name, name);
