@@ -30,6 +30,18 @@ bool tells_apart(OwnCode& code, const At& at, const std::string& sub, const std:
   return other && usual->method->code && other->method != usual->method;
 }
 
+/// A caller who cannot name the method's class can still call it.
+bool is_called_through_supertype(OwnCode& code, const classfile::Method& declared) {
+  const OwnMethod* m = code.method(&declared);
+  if (m == nullptr || declared.flags.is_synthetic() || declared.flags.is_private() ||
+      declared.name.starts_with('<'))
+    return false;
+  const auto is_bridge = [](const At& call) {
+    return call.in->is_root && call.in->place.method->flags.is_bridge();
+  };
+  return m->is_overriding || std::ranges::any_of(code.calls(*m), is_bridge);
+}
+
 }  // namespace
 
 std::vector<std::string> Facts::other_receivers(const std::string& of,
@@ -72,20 +84,12 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
       if (!code.is_own(k->name) || code.is_nameable(*k)) continue;
       const bool has_captures = std::ranges::any_of(
           k->file->fields, [](const auto& f) { return f.name.starts_with("val$"); });
-      for (const classfile::Method& declared : k->file->methods) {
-        const OwnMethod* m = code.method(&declared);
-        if (m == nullptr || declared.flags.is_synthetic() || declared.flags.is_private() ||
-            declared.name.starts_with('<'))
-          continue;
-        const auto is_bridge = [](const At& call) {
-          return call.in->is_root && call.in->place.method->flags.is_bridge();
-        };
-        if (m->is_overriding || std::ranges::any_of(code.calls(*m), is_bridge))
-          add(m, has_captures);
-      }
+      for (const classfile::Method& declared : k->file->methods)
+        if (is_called_through_supertype(code, declared)) add(code.method(&declared), has_captures);
     }
   }
   std::vector<HiddenEntry> all;
+  all.reserve(found.size());
   for (auto& [id, entry] : found) all.push_back(std::move(entry));
   return all;
 }

@@ -79,7 +79,8 @@ std::string FirstValues::condition(const FieldPlace& field) {
         fmt::format("(if (p0 = null) 0 else (var {{#methods}} it := (cast {{#methods}} p0) in (it "
                     "$ {{field #methods without-null! I}} := {}))) ",
                     parts));
-  const std::string assumed = fmt::format("(begin {}{}true)", all, noted), assigned = mark(field);
+  std::string assumed = fmt::format("(begin {}{}true)", all, noted);
+  const std::string assigned = mark(field);
   if (assigned.empty()) return assumed;
   const bool is_static = field.field->flags.is_static();
   return fmt::format("(({} $ {}) or {})", is_static ? classes_.home(field.owner->name).name : "p1",

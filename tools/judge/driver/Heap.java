@@ -13,6 +13,7 @@ import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,7 +76,8 @@ final class Heap {
       } else if (object.getClass().isArray()) {
         for (int i = 0; i < Array.getLength(object); i++) all.add(new Content(Array.get(object, i)));
       }
-    } catch (ConcurrentModificationException e) {
+    } catch (ConcurrentModificationException | NoSuchElementException | IndexOutOfBoundsException e) {
+      // A view of a view does not always notice that its collection has changed.
       all.add(new Content("stale view"));
     }
     return all;
