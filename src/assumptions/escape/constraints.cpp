@@ -128,7 +128,8 @@ Node Constraints::returned_by(const OwnMethod& m) {
 
 SiteId Constraints::give(const At& at, Site::Kind kind, const std::string& type, bool is_frozen) {
   Site site{kind, type, at, is_frozen || is_value_class(type)};
-  const bool is_sized = kind == Site::Kind::allocated && type.starts_with('[') && !at.operands().empty();
+  const bool is_sized =
+      kind == Site::Kind::allocated && type.starts_with('[') && !at.operands().empty();
   if (is_sized && at.operands()[0].defs.size() == 1 && *at.operands()[0].defs.begin() >= 0) {
     // iinc changes a variable in place, so only a constant directly before the instruction counts.
     const At count = at.def(*at.operands()[0].defs.begin());
