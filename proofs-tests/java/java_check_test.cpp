@@ -299,18 +299,17 @@ TEST(JavaCheck, DoesNotAskWhatIsPrinted) {
 TEST(JavaCheck, SaysWhereALibraryThrows) {
   HS_NEEDS_JDK();
   const std::string file = "proofs-tests/java/cases/Led.java";
-  const std::vector<std::string> words{"check", file, "--entry", "boxed"};
-  const std::string text = heapsum(words).out;
+  const std::string text = heapsum({"check", file, "--entry", "boxed"}).out;
   EXPECT_NE(text.find("Led.java:7: error: uncaught exception NullPointerException: "),
             std::string::npos)
       << text;
   EXPECT_NE(text.find("  thrown  at Objects.java:"), std::string::npos) << text;
-  std::vector<std::string> json = words, sarif = words;
-  json.insert(json.end(), {"--report", "json"});
-  sarif.insert(sarif.end(), {"--report", "sarif"});
-  const Json found = Json::parse(heapsum(json).out);
+  const auto as = [&](const char* report) {
+    return heapsum({"check", file, "--entry", "boxed", "--report", report}).out;
+  };
+  const Json found = Json::parse(as("json"));
   EXPECT_EQ(found["defects"][0]["thrown_at"]["file"], "Objects.java") << found["defects"].dump(1);
-  EXPECT_NE(heapsum(sarif).out.find("Objects.java"), std::string::npos);
+  EXPECT_NE(as("sarif").find("Objects.java"), std::string::npos);
 }
 
 /// As a JVM meets it.
