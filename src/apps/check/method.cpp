@@ -52,6 +52,7 @@ class MethodRun {
   explore::Result explored() {
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
+      if (beyond_.ignored.contains(c.outcome().kind)) return ledger_.look_at(c.history);
       ledger_.see(c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
@@ -77,6 +78,7 @@ class MethodRun {
     m.entry = places_.entry();
     m.reasons = task::reasons(task_, result);
     for (const syntax::ExprId at : ledger_.unsupported()) {
+      checked_.unsupported.insert(at);
       const report::PlaceInSource where = explored_.place_of(at);
       m.reasons.push_back(fmt::format("{}: {}", report::shown(where), where.text));
     }
@@ -100,8 +102,8 @@ class MethodRun {
   void confirm() {
     if (!ledger_.failures().empty())
       reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
-    Defects found =
-        defects_of(explored_, java_, beyond_.most ? Recursions::left : Recursions::tried);
+    const bool is_left = beyond_.most || beyond_.ignored.contains(OutcomeKind::exception);
+    Defects found = defects_of(explored_, java_, is_left ? Recursions::left : Recursions::tried);
     checked_.defects = std::move(found.confirmed);
     checked_.unconfirmed = std::move(found.unconfirmed);
     confirmed_ = std::move(found.failing);
@@ -181,6 +183,7 @@ class MethodRun {
 
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
   bool is_listed(const Site& site) {
+    if (beyond_.ignored.contains(site.kind)) return false;
     if (places_.java() == nullptr) return true;
     if (file_of(site.where) != file_of(program_[program_.entry].body)) return false;
     if (std::holds_alternative<syntax::Assert>(program_[site.where].node)) return true;

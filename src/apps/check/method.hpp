@@ -32,6 +32,7 @@ struct CheckedMethod {
   std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
   std::vector<report::Property> properties;
   std::vector<report::Defect> defects, unconfirmed;
+  std::set<syntax::ExprId> unsupported{};  // where paths ended at unsupported code
 };
 
 /// The virtual machine that defects of a Java program must be met by, too.
@@ -50,6 +51,7 @@ struct Beyond {
   std::optional<Work> most{};             // nobody asked for these bounds: what they may cost
   bool is_last_resort =
       false;  // there is little time: --unwind counts rounds and calls that consult no input too
+  std::set<semantics::OutcomeKind> ignored{};  // kinds of defect that nobody asks about
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
