@@ -19,7 +19,9 @@ std::vector<report::PageSource> sources_of(const programs::Targets& targets) {
 std::vector<report::PageTest> tests_of_defects(const programs::Targets& targets,
                                                const report::CheckFindings& findings,
                                                const check::Settings& how) {
-  if (findings.defects.empty() || how.how.invariant == task::Invariant::guard) return {};
+  if (findings.defects.empty() || targets.methods.empty() ||
+      how.how.invariant == task::Invariant::guard)
+    return {};
   const auto scratch = cage::Scratch::make();
   if (!scratch) return {};
   testgen::Settings tests{.how = how.how,

@@ -82,6 +82,11 @@ void Progress::show(const explore::Census& so_far) {
                   so_far.refused + so_far.undecided()));
 }
 
+void Progress::note(const std::string& line) {
+  erase();
+  fmt::print(stderr, "{}{}\n", label_, line);
+}
+
 void Progress::erase() {
   if (shown_ && terminal_) fmt::print(stderr, "\r\x1b[K");
   shown_ = false;

@@ -28,6 +28,8 @@ class Progress {
   void show(const task::Progress& so_far);
   /// Of `diff`.
   void show_pairs(std::uint64_t related);
+  /// Prints a line that stays.
+  void note(const std::string& line);
   void erase();
 
  private:

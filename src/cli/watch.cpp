@@ -16,14 +16,17 @@ namespace {
 namespace fs = std::filesystem;
 constexpr std::chrono::milliseconds kLook{200};
 
+enum class Kinds : std::uint8_t { compiled, with_sources };
+
 /// The classes and specification files below it, or itself.
-std::vector<fs::path> files_of(const std::string& part) {
+std::vector<fs::path> files_of(const std::string& part, Kinds kinds = Kinds::compiled) {
   std::error_code failed;
   if (!fs::is_directory(part, failed)) return {part};
   std::vector<fs::path> files;
   for (auto at = fs::recursive_directory_iterator(part, failed);
        !failed && at != fs::recursive_directory_iterator(); at.increment(failed))
-    if (at->path().extension() == ".class" || has_extension(at->path().string(), ".jml"))
+    if (at->path().extension() == ".class" || has_extension(at->path().string(), ".jml") ||
+        (kinds == Kinds::with_sources && has_extension(at->path().string(), ".java")))
       files.push_back(at->path());
   return files;
 }
@@ -31,7 +34,9 @@ std::vector<fs::path> files_of(const std::string& part) {
 }  // namespace
 
 Watch::Stamps Watch::now() const {
-  std::vector<fs::path> files{what_.program};
+  std::vector<fs::path> files = files_of(what_.program, Kinds::with_sources);
+  for (const std::string& other : what_.more)
+    for (fs::path& file : files_of(other, Kinds::with_sources)) files.push_back(std::move(file));
   std::vector<std::string> class_path = jvm::parts_of(what_.class_path);
   const bool is_name = programs::is_java(what_.program) && !has_extension(what_.program, ".java") &&
                        !what_.program.ends_with(".class");

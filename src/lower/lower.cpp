@@ -12,6 +12,7 @@
 
 #include "attributes.hpp"
 #include "contracts/initialised.hpp"
+#include "deferral.hpp"
 #include "jobs.hpp"
 #include "world.hpp"
 
@@ -132,8 +133,9 @@ bool begins_between_calls(const Start& start, const classfile::Method& entry) {
 }
 
 /// With the bodies that methods have, until the deadline, or with none.
-std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classes,
-                                                    const Start& start, Bodies bodies) {
+std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
+                                                     const Start& start, const Demand& demand,
+                                                     Bodies bodies) {
   World world(classes, *start.facts, start.makes_stubs, !start.is_main,
               is_main(parts(start.entry)));
   world.answers.also(start.unknown);
@@ -143,7 +145,7 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   if (start.makes_stubs && start.unknown.empty()) world.fields.pass_over();
   if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
-  if (bodies == Bodies::own) world.deadline = start.deadline;
+  if (bodies == Bodies::own) world.deadline = demand.deadline;
   world.by_contract = start.by_contract;
   const auto entry = find_entry(world, start.entry);
   if (!entry) return Failure{entry.error()};
@@ -161,7 +163,9 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
     if (!place) return Failure{place.error()};
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
-  if (const auto wrong = lower_all(world, {start.keeps_output, bodies})) return Failure{*wrong};
+  Deferral deferral(demand, world.program);
+  Wish wish{start.keeps_output, bodies};
+  if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
   world.instantiations.add_methods();
@@ -184,8 +188,9 @@ std::optional<Result<Lowered, std::string>> lowered(classfile::ClassPath& classe
   const Source source = program.source;
   auto checked = syntax::check_types(std::move(program));
   if (!checked) return Failure{no_javalite(checked.error(), source)};
-  return Lowered{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
-                 printing, std::move(names)};
+  return OnDemand{{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
+                   printing, std::move(names)},
+                  deferral.take()};
 }
 
 }  // namespace
@@ -196,18 +201,29 @@ bool has_objects(classfile::ClassPath& classes, const std::string& internal_name
   return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
 }
 
-Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
+std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start) {
+  std::vector<std::string> seeds{parts(start.entry).of};
+  for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
+  seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
+  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method);
+}
+
+Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, const Start& start,
+                                              const Demand& demand) {
   if (start.facts == nullptr) {
-    std::vector<std::string> seeds{parts(start.entry).of};
-    for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
-    seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
-    assumptions::Facts facts(classes, seeds, parts(start.entry).method);
+    const auto facts = facts_for(classes, start);
     Start with_facts = start;
-    with_facts.facts = &facts;
-    return lower(classes, with_facts);
+    with_facts.facts = facts.get();
+    return lower_on_demand(classes, with_facts, demand);
   }
-  auto whole = lowered(classes, start, Bodies::own);
-  return whole ? *std::move(whole) : *lowered(classes, start, Bodies::left_out);
+  auto whole = lowered(classes, start, demand, Bodies::own);
+  return whole ? *std::move(whole) : *lowered(classes, start, demand, Bodies::left_out);
+}
+
+Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
+  auto whole = lower_on_demand(classes, start, {.deadline = start.deadline});
+  if (!whole) return Failure{whole.error()};
+  return std::move(whole).value().lowered;
 }
 
 }  // namespace heapsum::lower

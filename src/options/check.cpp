@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "inputs/contracts.hpp"
+#include "inputs/project.hpp"
 #include "limits.hpp"
 #include "results/reports.hpp"
 
@@ -18,6 +19,7 @@ namespace {
 constexpr const char* kCheckExamples = R"(Examples:
   heapsum check list.javalite                                 check the methods of the entry's class
   heapsum check list.javalite --class Node -v                 check Node, and list every property
+  heapsum check shop --exclude generated                      check a folder, jar or built project
   heapsum check list.javalite --bounds auto --timeout 20      raise the bounds for 20 seconds
   heapsum check list.javalite --accept k,unwind               exit 0 if safe within these bounds
   heapsum check list.javalite --report sarif=list.sarif --report junit-xml=list.xml --dot pictures
@@ -92,6 +94,38 @@ void read_rounds(const std::string& given, check::Settings& into) {
     into.rounds = static_cast<std::uint32_t>(read_whole("--induction", given, kRounds, "off or "));
 }
 
+using Kind = semantics::OutcomeKind;
+const std::map<std::string, std::vector<Kind>> kProperties{
+    {"assertion", {Kind::assertion_failure}},
+    {"bounds", {Kind::index_out_of_bounds, Kind::negative_size}},
+    {"cast", {Kind::class_cast, Kind::array_store}},
+    {"contract", {Kind::precondition, Kind::postcondition, Kind::invariant, Kind::frame}},
+    {"division", {Kind::division_by_zero}},
+    {"exception", {Kind::exception}},
+    {"null", {Kind::null_dereference}}};
+
+void read_properties(const std::vector<std::string>& words, check::Settings& into) {
+  for (const std::string& word : words)
+    if (!kProperties.contains(word))
+      throw CLI::ValidationError(
+          fmt::format("--property: '{}' is not one of {}", word, words_of(kProperties, ", ")));
+  for (const auto& [word, kinds] : kProperties)
+    if (std::ranges::count(words, word) == 0) into.ignored.insert(kinds.begin(), kinds.end());
+}
+
+void add_property(CLI::App& check, check::Settings& into) {
+  check
+      .add_option_function<std::vector<std::string>>(
+          "--property",
+          [&into](const std::vector<std::string>& words) { read_properties(words, into); },
+          fmt::format("Look only for these kinds of defect: {} (default: all). A failure of "
+                      "another kind ends its path",
+                      words_of(kProperties, ", ")))
+      ->type_name("KIND,...")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+}
+
 void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& flags) {
   add_bounds(check, into.how);
   check
@@ -104,7 +138,8 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
       check, "--bounds", flags.are_raised, kBounds,
       "Choose whether bounds are raised (default: for Java without any given bound, auto for about "
       "a second per method)\nauto: raise --k, --unwind and --max-array-length, unless they are "
-      "given, until no path is cut, a defect is found or a limit is reached\nfixed: raise none");
+      "given, until no path is cut or a limit is reached; after a defect, for about a second "
+      "more\nfixed: raise none");
   check
       .add_option_function<std::string>(
           "--induction", [&into](const std::string& given) { read_rounds(given, into); },
@@ -142,6 +177,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   into.what.all_classes = true;
   into.what.jml = jml::Null::by_annotation;
   add_program(check, into.what);
+  if (!is_view) add_project(check, into.what);
   add_regions(check, into.what);
   add_methods(check, into.how.how, into.of_class, "Check",
               is_view ? "the entry alone; for Java, every class of the file"
@@ -150,6 +186,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   add_invariant(check, into.how.how);
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
+  add_property(check, into.how);
   add_choice(check, "--format", flags.format, kKinds,
              fmt::format("Write the result in this format (default {})", usual).c_str());
   add_report(

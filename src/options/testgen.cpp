@@ -4,6 +4,7 @@
 #include <map>
 
 #include "inputs/contracts.hpp"
+#include "inputs/project.hpp"
 
 namespace heapsum::options {
 
@@ -38,6 +39,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
   testgen.footer(kTestgenExamples);
   into.what.purpose = programs::Purpose::judge;
   add_program(testgen, into.what);
+  add_project(testgen, into.what);
   add_regions(testgen, into.what);
   add_methods(testgen, into.how.how, into.of_class, "Generate tests for");
   add_invariant(testgen, into.how.how);
@@ -72,7 +74,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
     if (into.how.how.invariant == task::Invariant::guard)
       throw CLI::ValidationError(
           "--invariant guard: merged states do not tell which branches a test takes");
-    if (!programs::is_java(into.what.program)) into.how.defects = testgen::Expected::exception;
+    if (!programs::may_be_java(into.what.program)) into.how.defects = testgen::Expected::exception;
     const bool by_contract = into.how.oracle == testgen::Oracle::contract;
     if (into.what.jml && !by_contract)
       throw CLI::ValidationError("--nullable-by-default needs --oracle contract");

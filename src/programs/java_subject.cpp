@@ -120,23 +120,28 @@ bool is_java(const std::string& program) {
 JavaSubject::Opened JavaSubject::open(const Wanted& wanted) {
   auto made = cage::Scratch::make();
   if (!made) return Failure{fmt::format("heapsum: error: {}\n", made.error())};
-  auto scratch = std::make_unique<cage::Scratch>(std::move(made).value());
-  auto subject = find_subject(wanted, scratch->path());
+  const auto subject = find_subject(wanted, made.value().path());
   if (!subject) return Failure{subject.error()};
-  std::string path = subject.value().root;
+  return open(wanted, subject.value(), std::move(made).value());
+}
+
+JavaSubject::Opened JavaSubject::open(const Wanted& wanted, const Subject& found,
+                                      cage::Scratch scratch) {
+  std::string path = found.root;
   if (!wanted.class_path.empty()) path += (path.empty() ? "" : ":") + wanted.class_path;
   if (path.empty()) path = ".";
   const std::string home = java_home(wanted.jdk);
   auto classes = classfile::ClassPath::open(path, home);
   if (!classes) return Failure{render(classes.error())};
   std::unique_ptr<JavaSubject> opened(
-      new JavaSubject(wanted, {std::move(path), home}, std::move(scratch), subject.value().name,
-                      subject.value().beside, std::move(classes).value()));
-  if (subject.value().contracted) opened->contracted_.push_back(*subject.value().contracted);
-  const auto found = opened->classes_.find(opened->name_);
-  if (!found) return Failure{render(found.error())};
-  if (found.value() == nullptr) return Failure{no_such_class(wanted, opened->place_)};
-  fmt::print(stderr, "{}", classfile::warning_of(*found.value()));
+      new JavaSubject(wanted, {std::move(path), home},
+                      std::make_shared<cage::Scratch>(std::move(scratch)), found.name, found.beside,
+                      std::make_shared<classfile::ClassPath>(std::move(classes).value())));
+  if (found.contracted) opened->contracted_.push_back(*found.contracted);
+  const auto own = opened->classes_.find(opened->name_);
+  if (!own) return Failure{render(own.error())};
+  if (own.value() == nullptr) return Failure{no_such_class(wanted, opened->place_)};
+  fmt::print(stderr, "{}", classfile::warning_of(*own.value()));
   if (const auto object = opened->classes_.find("java/lang/Object"); object && object.value())
     fmt::print(stderr, "{}", classfile::warning_of(*object.value()));
   if (std::string wrong = opened->read_contracts(); !wrong.empty())
@@ -144,21 +149,37 @@ JavaSubject::Opened JavaSubject::open(const Wanted& wanted) {
   return opened;
 }
 
-JavaSubject::JavaSubject(Wanted wanted, JavaPlace place, std::unique_ptr<cage::Scratch> scratch,
+JavaSubject::JavaSubject(Wanted wanted, JavaPlace place, std::shared_ptr<cage::Scratch> scratch,
                          std::string name, std::vector<std::string> beside,
-                         classfile::ClassPath classes)
+                         std::shared_ptr<classfile::ClassPath> classes)
     : wanted_(std::move(wanted)),
       place_(std::move(place)),
       scratch_(std::move(scratch)),
       name_(std::move(name)),
       beside_(std::move(beside)),
-      classes_(std::move(classes)) {}
+      shared_classes_(std::move(classes)) {}
 
 JavaSubject::~JavaSubject() = default;
 
+std::unique_ptr<JavaSubject> JavaSubject::sibling(std::string internal_name,
+                                                  std::vector<std::string> beside) const {
+  std::unique_ptr<JavaSubject> other(new JavaSubject(
+      wanted_, place_, scratch_, std::move(internal_name), std::move(beside), shared_classes_));
+  other->contracted_ = contracted_;
+  return other;
+}
+
 Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entry,
-                                                         syntax::Unfit unfit, Deadline deadline,
-                                                         Callees callees) {
+                                                         syntax::Unfit unfit, Deadline deadline) {
+  auto whole = on_demand(entry, unfit, {deadline, wanted_.cancel}, Callees::as_wanted);
+  if (!whole) return Failure{whole.error()};
+  return std::move(whole).value().lowered;
+}
+
+Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& entry,
+                                                            syntax::Unfit unfit,
+                                                            const lower::Demand& demand,
+                                                            Callees callees) {
   const std::string& in = name_;
   const bool is_main = entry.empty();
   if (is_main && !has_main(classes_, in))
@@ -170,14 +191,13 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
   if (has_contracts()) whole = with_contract(whole, classes_);
   const auto [owner, method] = method_of(classes_, whole);
   lower::Start start{std::move(whole),
-                     beside_,
+                     inputs_ ? *inputs_ : beside_,
                      {},
                      unfit,
                      is_main,
                      wanted_.purpose == Purpose::run,
                      wanted_.purpose == Purpose::judge,
-                     wanted_.unknown,
-                     deadline};
+                     wanted_.unknown};
   start.implementations = wanted_.implementations;
   start.is_library_raw = wanted_.is_library_raw;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
@@ -193,10 +213,16 @@ Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entr
     if (!contracts) return Failure{contracts.error()};
     start.by_contract = std::move(contracts).value();
   }
-  auto lowered = lower::lower(classes_, start);
+  if (start.facts == nullptr) {
+    if (entry_of_facts_ != start.entry) entry_facts_ = lower::facts_for(classes_, start);
+    entry_of_facts_ = start.entry;
+    start.facts = entry_facts_.get();
+  }
+  auto lowered = lower::lower_on_demand(classes_, start, demand);
   if (!lowered) return lowered;
-  lower::Lowered made = std::move(lowered).value();
-  made.program.entry_called = shown_method(made.names.entry_method, made.names.entry_owner);
+  lower::OnDemand made = std::move(lowered).value();
+  const lower::JavaNames& names = made.lowered.names;
+  made.lowered.program.entry_called = shown_method(names.entry_method, names.entry_owner);
   return made;
 }
 

@@ -61,27 +61,11 @@ std::string main_class(const std::string& file, const std::vector<std::string>& 
   return file;
 }
 
-bool comes_with_heapsum(const std::string& name) {
-  return name.starts_with("heapsum/Jml") || is_of_library(name);
-}
-
 /// What javac says, with the name that the user gave.
 std::string as_given(std::string said, const std::string& whole, const std::string& program) {
   for (std::size_t at = said.find(whole); at != std::string::npos; at = said.find(whole, at))
     said.replace(at, whole.size(), program), at += program.size();
   return said;
-}
-
-/// Returns the file itself if javac would read it as `text`, else a clean copy.
-Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
-                                                                const std::string& text,
-                                                                const std::string& into) {
-  if (const auto bytes = read_file(file); bytes && bytes.value() == text && file.ends_with(".java"))
-    return std::vector{fs::absolute(file).string()};
-  const std::string copy =
-      fs::path(into) / "sources" / fs::path(file).filename().replace_extension(".java");
-  if (std::string wrong = write_bytes(copy, text); !wrong.empty()) return Failure{std::move(wrong)};
-  return std::vector{copy};
 }
 
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {
@@ -145,6 +129,26 @@ Result<Subject, std::string> named_class(const Wanted& wanted) {
 }
 
 }  // namespace
+
+bool comes_with_heapsum(const std::string& internal_name) {
+  return internal_name.starts_with("heapsum/Jml") || is_of_library(internal_name);
+}
+
+Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
+                                                                const std::string& text,
+                                                                const std::string& into) {
+  if (const auto bytes = read_file(file); bytes && bytes.value() == text && file.ends_with(".java"))
+    return std::vector{fs::absolute(file).string()};
+  const std::string copy =
+      fs::path(into) / "sources" / fs::path(file).filename().replace_extension(".java");
+  if (std::string wrong = write_bytes(copy, text); !wrong.empty()) return Failure{std::move(wrong)};
+  return std::vector{copy};
+}
+
+std::optional<std::string> class_name_in(const std::string& file) {
+  const auto read = class_in(file);
+  return read ? std::optional(read->name) : std::nullopt;
+}
 
 Result<Subject, std::string> find_subject(const Wanted& wanted, const std::string& scratch) {
   if (has_extension(wanted.program, ".java")) return compiled(wanted, scratch);

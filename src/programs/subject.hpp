@@ -24,4 +24,12 @@ struct Subject {
 /// Classes are compiled into `scratch`. Errors are ready to print.
 Result<Subject, std::string> find_subject(const Wanted& wanted, const std::string& scratch);
 
+/// Returns the internal name of the class in the file, or nothing if the file cannot be read.
+std::optional<std::string> class_name_in(const std::string& file);
+/// Returns the file itself if javac would read it as `text`, else a clean copy below `into`.
+Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
+                                                                const std::string& text,
+                                                                const std::string& into);
+bool comes_with_heapsum(const std::string& internal_name);
+
 }  // namespace heapsum::programs

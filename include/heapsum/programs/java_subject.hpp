@@ -11,6 +11,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/class_path.hpp>
+#include <heapsum/lower/demand.hpp>
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/programs/contract_facts.hpp>
 #include <heapsum/programs/wanted.hpp>
@@ -22,6 +23,8 @@ using Deadline = std::optional<std::chrono::steady_clock::time_point>;
 
 struct ClausePlace;
 struct Contracted;  // a source with contracts
+struct Subject;
+struct Target;
 
 /// What a machine needs to run it.
 struct JavaPlace {
@@ -34,7 +37,16 @@ class JavaSubject {
  public:
   using Opened = Result<std::unique_ptr<JavaSubject>, std::string>;
   static Opened open(const Wanted& wanted);
+  /// Opens classes that were found or compiled already.
+  static Opened open(const Wanted& wanted, const Subject& found, cage::Scratch scratch);
   ~JavaSubject();
+  /// Returns a subject with the same class path and contracts, and facts of its own. Another thread may use it.
+  [[nodiscard]] std::unique_ptr<JavaSubject> sibling(std::string internal_name,
+                                                     std::vector<std::string> beside) const;
+  /// From now on, inputs may have these classes instead of those of beside().
+  void limit_inputs(std::vector<std::string> internal_names) {
+    inputs_ = std::move(internal_names);
+  }
 
   /// Is about another class from now on, "C", "p.C" or "Outer.C"; false: there is none.
   bool turn_to(const std::string& of_class);
@@ -44,12 +56,12 @@ class JavaSubject {
   [[nodiscard]] const std::vector<std::string>& beside() const { return beside_; }
   /// Is about one of them from now on.
   void turn_to_class(std::string internal_name) { name_ = std::move(internal_name); }
-  /// as_wanted: some do what their contracts say.
-  enum class Callees : std::uint8_t { as_wanted, by_code };
   /// From the entry, main where there is none; where `entry` names no class it is one of its own.
   Result<lower::Lowered, std::string> lowered(const std::string& entry, syntax::Unfit unfit,
-                                              Deadline deadline,
-                                              Callees callees = Callees::as_wanted);
+                                              Deadline deadline);
+  /// The same on demand, with the regions and contracts of the entry.
+  Result<Target, std::string> target(const std::string& entry, syntax::Unfit unfit,
+                                     const lower::Demand& demand);
   struct Method {
     std::string entry;
     bool needs_object;
@@ -94,8 +106,13 @@ class JavaSubject {
   classfile::ClassPath& classes() { return classes_; }
 
  private:
-  JavaSubject(Wanted wanted, JavaPlace place, std::unique_ptr<cage::Scratch> scratch,
-              std::string name, std::vector<std::string> beside, classfile::ClassPath classes);
+  JavaSubject(Wanted wanted, JavaPlace place, std::shared_ptr<cage::Scratch> scratch,
+              std::string name, std::vector<std::string> beside,
+              std::shared_ptr<classfile::ClassPath> classes);
+  /// as_wanted: some do what their contracts say.
+  enum class Callees : std::uint8_t { as_wanted, by_code };
+  Result<lower::OnDemand, std::string> on_demand(const std::string& entry, syntax::Unfit unfit,
+                                                 const lower::Demand& demand, Callees callees);
   /// Those of specification files, beside those of the source. Empty, or what is wrong with any.
   std::string read_contracts();
   /// Null: the class has none.
@@ -105,12 +122,17 @@ class JavaSubject {
 
   Wanted wanted_;
   JavaPlace place_;
-  std::unique_ptr<cage::Scratch> scratch_;  // where a source is compiled
+  std::shared_ptr<cage::Scratch> scratch_;  // where a source is compiled
   std::string name_;
   std::vector<std::string> beside_;  // the classes of the same source or folder, by internal name
-  classfile::ClassPath classes_;
+  std::optional<std::vector<std::string>> inputs_{};
+  std::shared_ptr<classfile::ClassPath> shared_classes_;
+  classfile::ClassPath& classes_ = *shared_classes_;
   std::vector<Contracted> contracted_;  // the files whose contracts are checked
   std::shared_ptr<assumptions::Facts> facts_{};
+  // The facts for one entry, which may be private or have assumptions, and that entry.
+  std::shared_ptr<assumptions::Facts> entry_facts_{};
+  std::string entry_of_facts_{};
 };
 
 /// A quick test of a method with code. False means that it surely cannot fail.

@@ -13,6 +13,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/base/source.hpp>
+#include <heapsum/lower/demand.hpp>
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/programs/java_subject.hpp>
 #include <heapsum/programs/wanted.hpp>
@@ -45,6 +46,7 @@ struct Target {
   std::chrono::steady_clock::duration took{};  // to compile and lower a Java program
   Purpose purpose = Purpose::run;              // of a Java program
   std::string encoding{};                      // of the source of a Java program
+  lower::Deferred deferred{};                  // methods that were not lowered yet
 };
 
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.
@@ -59,7 +61,7 @@ struct Targets {
   std::string file{};  // as the user named it
   std::vector<Target> methods{};
   std::vector<LeftOut> left_out{};
-  std::unique_ptr<JavaSubject> java{};         // where they are Java
+  std::shared_ptr<JavaSubject> java{};         // where they are Java
   std::chrono::steady_clock::duration took{};  // to compile and lower them all
 };
 

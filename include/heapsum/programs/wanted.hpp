@@ -2,6 +2,7 @@
 // What is run: a program by the name that a user gives, the method to start in, what is assumed of its input.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -49,9 +50,15 @@ struct Wanted {
   bool is_ours = false;         // the source was made here: what javac says of it is for nobody
   bool all_classes = false;     // of a file of Java, where neither an entry nor a class is named
   std::string encoding{};       // of text files without a byte order mark; empty: UTF-8
+  std::vector<std::string> more{};                // further files, folders, jars and packages
+  std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
+  std::string class_path_file{};                  // has more of the class path
+  const std::atomic<bool>* cancel = nullptr;      // stops javac and lowering; null: nothing does
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.
 bool is_java(const std::string& program);
+/// The same, or a folder, an archive, or what looks like the name of a package.
+bool may_be_java(const std::string& program);
 
 }  // namespace heapsum::programs

@@ -116,7 +116,9 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
     return a.of == b.of && a.conditions == b.conditions;
   };
   if (std::ranges::equal(with.invariants, invariants, is_same)) return;
-  std::vector<CheckedMethod> more = check_all(with.targets, settings, java);
+  const programs::TargetList list = programs::list_of(with.targets);
+  Supply supply(list, settings.how.budget.cancel);
+  std::vector<CheckedMethod> more = check_all(supply, settings, java);
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped) continue;
     rest_on(with.invariants, more[i].method);
@@ -126,10 +128,11 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
 }
 
 /// The JVM for all replays of a run; null where nothing is replayed on one.
-std::unique_ptr<jvm::Machine> machine_for(const programs::Targets& targets,
+std::unique_ptr<jvm::Machine> machine_for(const programs::TargetList& targets,
                                           const Settings& settings) {
   if (!targets.java || settings.trust == jvm::Trust::off) return nullptr;
-  const programs::JavaPlace& place = targets.java->place();
+  const programs::JavaPlace& place =
+      targets.project ? targets.project->place() : targets.java->place();
   return std::make_unique<jvm::Machine>(place.home, place.class_path, settings.trust);
 }
 
@@ -137,6 +140,41 @@ Settings for_one_round(Settings settings) {
   settings.how.budget.timeout_seconds /= kShares;
   settings.how.budget.divide_work(kShares);
   return settings;
+}
+
+void finish(CheckFindings& f, const programs::TargetList& targets, const Settings& settings,
+            Clock::time_point begin) {
+  for (report::MethodCheck& m : f.methods)
+    if (!settings.ignored.empty() && m.verdict <= Verdict::within_bounds)
+      m.reasons.emplace_back("not checked: the kinds of defect that --property leaves out");
+  f.tool_version = task::tool_version();
+  f.solver_version = task::solver_version();
+  f.file = targets.file;
+  f.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
+}
+
+/// Tells the defects of each class which calls lead to them, and then gives all source locations the project's paths.
+void finish_classes(Supply& supply, const Settings& settings, Clock::time_point begin,
+                    jvm::Machine* java, std::vector<CheckedMethod>& checked) {
+  const programs::TargetList& list = supply.list();
+  std::map<std::string, std::vector<std::size_t>> failing;
+  for (std::size_t at = 0; at < checked.size(); ++at)
+    if (!checked[at].defects.empty()) failing[list.methods[at].owner].push_back(at);
+  const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, begin);
+  for (const auto& [owner, methods] : failing) {
+    programs::Targets targets = supply.targets(methods, end);
+    if (targets.methods.empty()) continue;
+    targets.java = list.project->subject(owner);
+    CheckFindings found;
+    for (const std::size_t at : methods)
+      std::ranges::move(checked[at].defects, std::back_inserter(found.defects));
+    tell_what_makes(targets, settings, begin, java, found);
+    auto told = found.defects.begin();
+    for (const std::size_t at : methods)
+      for (report::Defect& d : checked[at].defects) d = std::move(*told++);
+  }
+  for (std::size_t at = 0; at < checked.size(); ++at)
+    relocate(*list.project, supply.outlines().methods[at], checked[at]);
 }
 
 }  // namespace
@@ -153,22 +191,47 @@ std::string complaint(const programs::Targets& targets, const Settings& settings
 report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
                              const std::vector<Again>& assuming) {
   const Clock::time_point begin = Clock::now();
-  const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
+  const programs::TargetList list = programs::list_of(targets);
+  Supply supply(list, settings.how.budget.cancel);
+  const std::unique_ptr<jvm::Machine> java = machine_for(list, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      check_all(targets, assuming.empty() ? settings : for_one_round(settings), java.get());
+      check_all(supply, assuming.empty() ? settings : for_one_round(settings), java.get());
   for (const Again& next : assuming)
     if (!are_safe(checked)) again(next, for_one_round(settings), java.get(), checked, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
   include_subclasses(targets, f.methods);
-  f.grounds = grounds_of(targets, f.methods);
+  f.grounds = grounds_of(targets, nullptr, f.methods);
   tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
-  f.tool_version = task::tool_version();
-  f.solver_version = task::solver_version();
-  f.file = targets.file;
   f.sources = source_files(targets, f);
-  f.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
+  finish(f, list, settings, begin);
+  return f;
+}
+
+Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
+                                                  const Settings& settings) {
+  const Clock::time_point begin = Clock::now();
+  const Clock::time_point start = begin - targets.took;
+  Supply supply(targets, settings.how.budget.cancel);
+  const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
+  std::vector<CheckedMethod> checked = check_all(supply, settings, java.get());
+  if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
+  if (targets.is_project()) finish_classes(supply, settings, start, java.get(), checked);
+  std::vector<std::size_t> failing;
+  for (std::size_t at = 0; targets.java && at < checked.size(); ++at)
+    if (!checked[at].defects.empty()) failing.push_back(at);
+  CheckFindings f = together(std::move(checked), targets.left_out);
+  include_subclasses(supply.outlines(), f.methods);
+  f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
+  if (targets.is_project()) {
+    f.sources = source_files(*targets.project, f);
+  } else {
+    const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, start);
+    tell_what_makes(supply.targets(failing, end), settings, start, java.get(), f);
+    f.sources = source_files(supply.outlines(), f);
+  }
+  finish(f, targets, settings, begin);
   return f;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <mutex>
 #include <optional>
 #include <unordered_map>
 #include <utility>
@@ -112,6 +113,7 @@ struct ClassPath::Content {
   std::string java_home;
   bool runtime_opened = false;
   std::unordered_map<std::string, Result<ClassPtr, Complaint>> known;
+  std::recursive_mutex mutex;  // for all of the above: libzip is not thread-safe
 
   std::optional<Complaint> open_runtime_once();
 };
@@ -133,6 +135,7 @@ std::optional<Complaint> ClassPath::Content::open_runtime_once() {
 Search ClassPath::bytes_of(std::string_view class_name) {
   const bool is_name = is_class_name(class_name) && class_name.find('\0') == std::string_view::npos;
   if (!is_name) return std::optional<FoundClass>();
+  const std::lock_guard lock(content_->mutex);
   if (const auto wrong = content_->open_runtime_once()) return Failure{*wrong};
   for (const Place& place : content_->places)
     if (Search found = find_in(place, class_name); !found || found.value()) return found;
@@ -158,6 +161,7 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
 
 Result<const ClassFile*, Complaint> ClassPath::find(std::string_view class_name) {
   std::string key(class_name);
+  const std::lock_guard lock(content_->mutex);
   auto at = content_->known.find(key);
   if (at == content_->known.end())
     at =

@@ -2,7 +2,9 @@
 // heapsum check: every method of a class, one verdict, as many reports as are wished for.
 #include "check.hpp"
 
+#include <algorithm>
 #include <cstdio>
+#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -51,8 +53,10 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
 
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options) {
   std::vector<OutputPtr> all;
+  std::vector<std::string> inputs = options.what.more;
+  inputs.push_back(options.what.program);
   for (const options::ReportWish& wish : options.reports) {
-    auto output = open_output(wish.file, {options.what.program});
+    auto output = open_output(wish.file, inputs);
     if (!output) return Failure{output.error()};
     all.push_back(std::move(output).value());
   }
@@ -81,22 +85,45 @@ bool draw(const CheckFindings& f, const std::string& folder) {
 }
 
 std::string unfit_program(const options::Check& options) {
-  if (!options.find_invariants || has_extension(options.what.program, ".java")) return {};
-  return fmt::format("{}: error: --find-invariants needs a Java source file\n",
-                     options.what.program);
+  if (!options.find_invariants) return {};
+  if (!has_extension(options.what.program, ".java") || programs::is_project(options.what))
+    return fmt::format("{}: error: --find-invariants needs a Java source file\n",
+                       options.what.program);
+  return {};
 }
+
+namespace {
+
+/// Shows the progress of a check, and its defects as they come.
+class CheckProgress {
+ public:
+  CheckProgress(const options::Check& options, const std::string& label, check::Settings& how)
+      : line_(options.progress, task::Clock::now(), label) {
+    if (!line_.is_on()) return;
+    how.on_progress = [this](const task::Progress& so_far) {
+      const std::lock_guard lock(mutex_);
+      line_.show(so_far);
+    };
+    how.on_defect = [this](const report::Defect& d) {
+      const std::lock_guard lock(mutex_);
+      line_.note(fmt::format("found: {}: {} in {}", report::shown(d.where), word(d.kind), d.entry));
+    };
+  }
+
+ private:
+  Progress line_;
+  std::mutex mutex_;
+};
+
+}  // namespace
 
 CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
                           check::Settings how, const std::string& progress_label) {
-  Progress progress(options.progress, task::Clock::now(), progress_label);
-  if (progress.is_on())
-    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  CheckProgress progress(options, progress_label, how);
   std::vector<check::Again> assuming;
   if (options.find_invariants)
     assuming = check::with_found_invariants(options.what, options.of_class, targets, how);
-  CheckFindings findings = check::judged(targets, how, assuming);
-  progress.erase();
-  return findings;
+  return check::judged(targets, how, assuming);
 }
 
 namespace {
@@ -118,12 +145,41 @@ int exit_code(Verdict verdict) {
   return verdict == Verdict::violation ? kFound : kInconclusive;
 }
 
+/// Some options are checked against all targets, and a page shows their tests. A project is too large for both.
+bool needs_all_targets(const programs::TargetList& list, const options::Check& options) {
+  if (list.is_project()) return false;
+  const programs::Wanted& what = options.what;
+  return (!list.java && list.methods.size() <= programs::kFewMethods) || !what.assumed.empty() ||
+         !what.unknown.empty() || !what.regions.empty() || options.find_invariants ||
+         options.how.calls || !options.how.how.limits.scope.empty() ||
+         std::ranges::count(options.reports, options::ReportKind::html,
+                            &options::ReportWish::kind) > 0;
+}
+
+Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& list,
+                                                    const options::Check& options,
+                                                    check::Settings how) {
+  CheckProgress progress(options, "", how);
+  return check::judged(list, how);
+}
+
+/// An interrupt that ends javac is no fault of the program.
+int unreadable(const std::string& why) {
+  return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
+}
+
 /// Once.
 int checked(const options::Check& options) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
-  const auto targets =
-      programs::targets_of(options.what, options.of_class, options.how.how.budget.timeout_seconds);
-  if (!targets) return complain(targets.error(), kBadInput);
+  programs::Wanted what = options.what;
+  what.cancel = &interrupted();
+  const double seconds = options.how.how.budget.timeout_seconds;
+  const auto list = programs::list_targets(what, options.of_class, seconds);
+  if (!list) return unreadable(list.error());
+  const bool is_at_once = needs_all_targets(list.value(), options);
+  const auto targets = is_at_once ? programs::all_targets(list.value(), what, seconds)
+                                  : programs::Targets{.java = list.value().java};
+  if (!targets) return unreadable(targets.error());
   if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
     return complain(why, kUsage);
   const auto outputs = open_outputs(options);
@@ -132,7 +188,10 @@ int checked(const options::Check& options) {
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
-  const CheckFindings findings = findings_of(targets.value(), options, how);
+  const auto found = is_at_once ? findings_of(targets.value(), options, how)
+                                : findings_in_turn(list.value(), options, how);
+  if (!found) return unreadable(found.error());
+  const CheckFindings& findings = found.value();
   const bool are_written = write_reports(findings, targets.value(), options, outputs.value());
   const bool are_drawn = draw(findings, options.pictures);
   const bool is_whole = are_written && are_drawn;

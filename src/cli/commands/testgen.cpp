@@ -2,12 +2,16 @@
 // heapsum testgen: tests for the methods of a class, written, run, and kept if they show what they say.
 #include "testgen.hpp"
 
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
 #include <string>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include <heapsum/apps/testgen/testgen.hpp>
+#include <heapsum/programs/target_list.hpp>
 
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
@@ -31,6 +35,99 @@ int without_contracts(const std::string& program) {
                   kBadInput);
 }
 
+int without_targets(const std::string& why) {
+  return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
+}
+
+int tests_of_class(const programs::Targets& all, const options::Testgen& options,
+                   const std::string& label) {
+  if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
+    return without_contracts(all.file);
+  if (all.methods.empty())
+    return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
+  for (const programs::Target& target : all.methods)
+    if (const auto bounds = task::bounds_of(options.how.how, target.program); !bounds)
+      return complain(bounds.error(), kUsage);
+  if (const std::string why = obstacle_to_folder(options.how.folder); !why.empty())
+    return complain(why, kUsage);
+  testgen::Settings how = options.how;
+  const MemoryLimit memory(task::memory_of(how.how.budget));
+  how.how.budget.cancel = &interrupted();
+  how.latest = task::deadline_of(how.how.budget.timeout_seconds, task::Clock::now() - all.took);
+  how.how.budget.memory = &memory;
+  Progress progress(options.progress, task::Clock::now(), label);
+  if (progress.is_on())
+    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  std::vector<testgen::MethodTests> methods = testgen::tests_of(all, how);
+  if (interrupting_signal() != 0) how.running = testgen::Running::no;
+  const auto written = testgen::written(all, methods, how);
+  progress.erase();
+  if (!written) return complain(written.error(), kUsage);
+  Output out("");
+  if (!options.quiet) testgen::write_text(all, methods, written.value(), how, out.stream());
+  return out.finish() ? exit_code(written.value()) : kUsage;
+}
+
+/// Returns the options for one of the classes that are left: an equal part of the time that is left, and of all the work.
+options::Testgen share_of(options::Testgen options, task::Deadline end, std::size_t left,
+                          std::size_t all) {
+  constexpr double kLeastSeconds = 10;  // javac and a JVM need some of it
+  task::Budget& budget = options.how.how.budget;
+  budget.divide_work(all);
+  if (!end) return options;
+  const double seconds = std::chrono::duration<double>(*end - task::Clock::now()).count();
+  budget.timeout_seconds = std::max({1.0, std::ceil(std::min(seconds, kLeastSeconds)),
+                                     std::floor(seconds / static_cast<double>(left))});
+  return options;
+}
+
+/// Each class gets its own test files. One that gets none does not stop the others.
+int tests_of_project(const programs::Wanted& what, const options::Testgen& options) {
+  const task::Deadline end =
+      task::deadline_of(options.how.how.budget.timeout_seconds, task::Clock::now());
+  const auto project = programs::Project::open(what, options.of_class);
+  if (!project) return without_targets(project.error());
+  std::vector<programs::TargetList> classes;
+  for (const std::string& file : project.value()->files()) {
+    programs::TargetList list = programs::list_of(project.value(), file);
+    const bool has_oracle =
+        options.how.oracle != testgen::Oracle::contract || list.java->has_contracts();
+    if (!list.methods.empty() && has_oracle) classes.push_back(std::move(list));
+  }
+  if (classes.empty())
+    return options.how.oracle == testgen::Oracle::contract
+               ? without_contracts(what.program)
+               : complain(fmt::format("{}: error: there is no method to start in\n", what.program),
+                          kBadInput);
+  int code = kDone;
+  const auto without_tests = [&](const std::string& name, const std::string& why) {
+    fmt::print(stderr, "heapsum: warning: no tests of {}: {}\n", name,
+               why.substr(0, why.find('\n')));
+    if (code == kDone) code = kInconclusive;
+  };
+  for (const programs::LeftOut& c : project.value()->unreadable()) without_tests(c.entry, c.why);
+  for (std::size_t n = 0; n < classes.size() && interrupting_signal() == 0; ++n) {
+    const std::string name = classfile::java_name(classes[n].java->name());
+    if (end && task::Clock::now() >= *end) {
+      without_tests(name, "--timeout left no time");
+      continue;
+    }
+    const options::Testgen share = share_of(options, end, classes.size() - n, classes.size());
+    const auto all =
+        programs::all_targets(classes[n], what, share.how.how.budget.timeout_seconds / 2);
+    if (!all) {
+      without_tests(name, all.error());
+      continue;
+    }
+    if (!options.quiet) fmt::print("{}class {}\n", n == 0 ? "" : "\n", name);
+    std::fflush(stdout);
+    const int one = tests_of_class(all.value(), share, name + ": ");
+    if (one == kUsage) return one;
+    code = std::max(code, one);
+  }
+  return interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
+}
+
 }  // namespace
 
 int run_weave(const options::Weave& options) {
@@ -46,35 +143,13 @@ int run_weave(const options::Weave& options) {
 
 int run_testgen(const options::Testgen& options) {
   catch_interrupts();
+  programs::Wanted what = options.what;
+  what.cancel = &interrupted();
+  if (programs::is_project(what)) return tests_of_project(what, options);
   const auto targets =
-      programs::targets_of(options.what, options.of_class, options.how.how.budget.timeout_seconds);
-  if (!targets) return complain(targets.error(), kBadInput);
-  const programs::Targets& all = targets.value();
-  if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
-    return without_contracts(all.file);
-  if (all.methods.empty())
-    return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
-  for (const programs::Target& target : all.methods)
-    if (const auto bounds = task::bounds_of(options.how.how, target.program); !bounds)
-      return complain(bounds.error(), kUsage);
-  if (const std::string why = obstacle_to_folder(options.how.folder); !why.empty())
-    return complain(why, kUsage);
-  testgen::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.latest = task::deadline_of(how.how.budget.timeout_seconds, task::Clock::now() - all.took);
-  how.how.budget.memory = &memory;
-  Progress progress(options.progress, task::Clock::now(), "");
-  if (progress.is_on())
-    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-  std::vector<testgen::MethodTests> methods = testgen::tests_of(all, how);
-  if (interrupting_signal() != 0) how.running = testgen::Running::no;
-  const auto written = testgen::written(all, methods, how);
-  progress.erase();
-  if (!written) return complain(written.error(), kUsage);
-  Output out("");
-  if (!options.quiet) testgen::write_text(all, methods, written.value(), how, out.stream());
-  return out.finish() ? exit_code(written.value()) : kUsage;
+      programs::targets_of(what, options.of_class, options.how.how.budget.timeout_seconds);
+  if (!targets) return without_targets(targets.error());
+  return tests_of_class(targets.value(), options, "");
 }
 
 }  // namespace heapsum::cli

@@ -3,6 +3,7 @@
 #include <heapsum/base/text_file.hpp>
 
 #include "../common.hpp"
+#include "project.hpp"
 
 namespace heapsum::options {
 
@@ -105,6 +106,37 @@ void add_source(CLI::App& command, programs::Wanted& into) {
       into);
 }
 
+void add_project(CLI::App& command, programs::Wanted& into) {
+  command.get_option("PROGRAM")->description(
+      "A Javalite or .rkt file, or - for standard input; or Java: a .java or .class file, a folder "
+      "of these, a jar, the name of a class or package, or the root of a built Maven or Gradle "
+      "project");
+  command
+      .add_option_function<std::vector<std::string>>(
+          "MORE",
+          [&into](const std::vector<std::string>& all) {
+            if (!programs::may_be_java(into.program))
+              throw CLI::ValidationError(fmt::format("{} is one argument too many", all.front()));
+            into.more = all;
+          },
+          "Further Java files, folders, jars, classes and packages")
+      ->type_name("");
+  const auto add_patterns = [&](const char* name, std::vector<std::string>& all, const char* text) {
+    only_for_java(
+        command.add_option(name, all, text)->type_name("PATTERN")->allow_extra_args(false), into);
+  };
+  add_patterns("--include", into.include,
+               "Take only the packages, classes or methods that match, such as shop.cart, Price or "
+               "'Price.add*'; may be repeated");
+  add_patterns("--exclude", into.exclude,
+               "Leave out the packages, classes or methods that match; may be repeated");
+  ignored_unless_java(add_text(command, "--class-path-file", into.class_path_file,
+                               "Add the entries in FILE to the class path; colons or line breaks "
+                               "separate them",
+                               "FILE"),
+                      into);
+}
+
 void add_regions(CLI::App& command, programs::Wanted& into) {
   command
       .add_option_function<std::vector<std::string>>(
@@ -118,7 +150,7 @@ void add_regions(CLI::App& command, programs::Wanted& into) {
 
 void only_for_java(CLI::Option* option, const programs::Wanted& what) {
   option->check([&what](const std::string&) {
-    if (programs::is_java(what.program)) return std::string();
+    if (programs::may_be_java(what.program)) return std::string();
     return fmt::format("applies only to Java programs, and {} is not one\n{}", what.program,
                        kJavaHint);
   });
@@ -126,7 +158,7 @@ void only_for_java(CLI::Option* option, const programs::Wanted& what) {
 
 void ignored_unless_java(CLI::Option* option, const programs::Wanted& what) {
   ignored_unless(option, [&what] {
-    if (programs::is_java(what.program)) return std::string();
+    if (programs::may_be_java(what.program)) return std::string();
     return fmt::format("{} is not a Java program\n{}", what.program, kJavaHint);
   });
 }

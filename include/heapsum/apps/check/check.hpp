@@ -13,12 +13,13 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/target.hpp>
+#include <heapsum/programs/target_list.hpp>
 #include <heapsum/report/check.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
@@ -27,7 +28,7 @@ namespace heapsum::check {
 
 struct Settings {
   task::Settings how{};
-  /// They are raised where they leave something out, until nothing is left out, a defect is found, or the time is over.
+  /// They are raised where they leave something out, until nothing is left out or the time is over, and briefly after a defect.
   task::BoundKinds raised{};
   /// Only of Java, and for about a second of counted work a method; only a round that decides the method counts.
   bool is_raising_brief = false;
@@ -39,6 +40,10 @@ struct Settings {
   std::optional<std::size_t> calls{};
   jvm::Trust trust = jvm::Trust::caged;  // in a Java program whose defects are replayed
   task::OnProgress on_progress{};        // one call at a time
+  std::set<semantics::OutcomeKind>
+      ignored{};  // kinds of defect that end a path and are not reported
+  /// Gets each defect once, as soon as it is confirmed. One call at a time.
+  std::function<void(const report::Defect&)> on_defect{};
 };
 
 /// What is wrong with the settings for one of the targets, ready to print; empty: nothing.
@@ -56,5 +61,10 @@ using Again = std::function<Result<Second, std::string>(const std::vector<report
 /// One verdict on all targets. `complaint` is empty.
 report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
                              const std::vector<Again>& assuming = {});
+
+/// The same for targets that are made when their turn comes, and dropped afterwards. Fails, ready to print, if one cannot be made,
+/// except in a project. A --scope of a class that a target lacks is ignored.
+Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
+                                                  const Settings& settings);
 
 }  // namespace heapsum::check

@@ -29,6 +29,7 @@ void include_subclasses(const programs::Targets& targets,
     return of + "." + java.entry_method + java.entry_descriptor;
   };
   for (std::size_t n = 0; n < targets.methods.size(); ++n) {
+    if (!targets.methods[n].java) continue;
     const lower::JavaNames& java = *targets.methods[n].java;
     const auto base = java.entry_declared_in == java.entry_owner
                           ? declared.end()
@@ -46,7 +47,7 @@ void include_subclasses(const programs::Targets& targets,
   }
 }
 
-report::Grounds grounds_of(const programs::Targets& targets,
+report::Grounds grounds_of(const programs::Targets& targets, const programs::Project* project,
                            const std::vector<report::MethodCheck>& methods) {
   report::Grounds grounds;
   if (!targets.java) return grounds;
@@ -54,6 +55,7 @@ report::Grounds grounds_of(const programs::Targets& targets,
   std::map<assumptions::Trust, std::set<std::string>> trusted;
   std::set<const classfile::Method*> reached;
   for (std::size_t n = 0; n < targets.methods.size(); ++n) {
+    if (!targets.methods[n].java) continue;
     const lower::JavaNames& java = *targets.methods[n].java;
     reached.insert(java.reached.begin(), java.reached.end());
     for (const assumptions::Used::Proved& fact : java.grounds.proved)
@@ -67,7 +69,8 @@ report::Grounds grounds_of(const programs::Targets& targets,
   }
   for (const auto& [what, subjects] : trusted)
     grounds.trusted.insert({name_of(what), sentence_of(what, subjects)});
-  for (const std::string& method : targets.java->methods_beyond(reached))
+  for (const std::string& method : project != nullptr ? project->methods_beyond(reached)
+                                                      : targets.java->methods_beyond(reached))
     grounds.unchecked.insert({method, "no checked method calls it"});
   return grounds;
 }

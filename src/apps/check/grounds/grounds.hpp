@@ -2,7 +2,7 @@
 // Collects the grounds of a run's verdict from its targets.
 #pragma once
 
-#include <heapsum/programs/target.hpp>
+#include <heapsum/programs/project.hpp>
 #include <heapsum/report/check.hpp>
 
 namespace heapsum::check {
@@ -12,7 +12,7 @@ void include_subclasses(const programs::Targets& targets,
                         std::vector<report::MethodCheck>& methods);
 
 /// `methods` has the result of each of the targets' methods, in their order.
-report::Grounds grounds_of(const programs::Targets& targets,
+report::Grounds grounds_of(const programs::Targets& targets, const programs::Project* project,
                            const std::vector<report::MethodCheck>& methods);
 
 }  // namespace heapsum::check

@@ -95,22 +95,7 @@ std::map<std::string, fs::path> declared_sources(const programs::Targets& target
   return all;
 }
 
-}  // namespace
-
-std::set<std::string> library_classes(const programs::Targets& targets) {
-  if (!targets.java) return {};
-  classfile::ClassPath& classes = targets.java->classes();
-  const std::string own = archive_of(classes, targets.java->name());
-  std::set<std::string> all = classes_beside_jdk(targets);
-  std::erase_if(all, [&](const std::string& name) {
-    const std::string archive = archive_of(classes, name);
-    return archive.empty() || archive == own;
-  });
-  return all;
-}
-
-std::map<std::string, report::SourceFile> source_files(const programs::Targets& targets,
-                                                       const report::CheckFindings& findings) {
+std::set<std::string> files_in(const report::CheckFindings& findings) {
   std::set<std::string> names;
   for (const report::Property& p : findings.properties) names.insert(p.where.file);
   for (const auto* defects : {&findings.defects, &findings.unconfirmed})
@@ -118,6 +103,71 @@ std::map<std::string, report::SourceFile> source_files(const programs::Targets& 
       names.insert(d.where.file);
       for (const report::Decision& step : d.decisions) names.insert(step.where.file);
     }
+  return names;
+}
+
+}  // namespace
+
+std::set<std::string> library_classes(const programs::Targets& targets) {
+  std::set<std::string> all;
+  for (const programs::Target& target : targets.methods)
+    if (target.java && targets.java) all.merge(library_classes(*targets.java, target));
+  return all;
+}
+
+std::set<std::string> library_classes(programs::JavaSubject& checked,
+                                      const programs::Target& target) {
+  std::set<std::string> all;
+  std::optional<std::string> own;
+  for (const auto& [lowered, name] : target.java->classes) {
+    if (classfile::is_of_the_runtime(name) || name == checked.name()) continue;
+    const std::string archive = archive_of(checked.classes(), name);
+    if (!archive.empty() && !own) own = archive_of(checked.classes(), checked.name());
+    if (!archive.empty() && archive != own) all.insert(name);
+  }
+  return all;
+}
+
+std::set<std::string> library_classes(const programs::Project& project,
+                                      const programs::Target& target) {
+  if (project.is_single()) return library_classes(*project.subject(project.files()[0]), target);
+  std::set<std::string> all;
+  for (const auto& [lowered, name] : target.java->classes)
+    if (!classfile::is_of_the_runtime(name) && !project.has(name) && !name.starts_with("heapsum/"))
+      if (const auto found = project.class_path().find(name); found && found.value() != nullptr)
+        all.insert(name);
+  return all;
+}
+
+void relocate(const programs::Project& project, const programs::Target& target,
+              CheckedMethod& method) {
+  if (!target.java || project.is_single()) return;
+  const auto move = [&](report::PlaceInSource& where) {
+    where.file = project.source_of(target, where.file, where.line);
+  };
+  for (report::Property& p : method.properties) move(p.where);
+  for (auto* defects : {&method.defects, &method.unconfirmed})
+    for (report::Defect& d : *defects) {
+      move(d.where);
+      if (d.thrown_at) move(*d.thrown_at);
+      for (report::Decision& step : d.decisions) move(step.where);
+    }
+  if (method.method.induction)
+    for (report::Induction::Loop& loop : method.method.induction->loops) move(loop.where);
+}
+
+std::map<std::string, report::SourceFile> source_files(const programs::Project& project,
+                                                       const report::CheckFindings& findings) {
+  std::map<std::string, report::SourceFile> all;
+  for (const std::string& name : files_in(findings))
+    if (const fs::path file = fs::path(project.root()) / name; is_file(file))
+      all.emplace(name, report::SourceFile{name, source_file(file).in_repository});
+  return all;
+}
+
+std::map<std::string, report::SourceFile> source_files(const programs::Targets& targets,
+                                                       const report::CheckFindings& findings) {
+  const std::set<std::string> names = files_in(findings);
   std::map<std::string, report::SourceFile> all;
   const auto declared =
       targets.java ? declared_sources(targets) : std::map<std::string, fs::path>();

@@ -6,13 +6,28 @@
 #include <set>
 #include <string>
 
-#include <heapsum/programs/target.hpp>
+#include <heapsum/programs/project.hpp>
 #include <heapsum/report/check.hpp>
+
+#include "../method.hpp"
 
 namespace heapsum::check {
 
 /// Returns the internal names of the classes that come from an archive, unless the checked class comes from the same one.
 std::set<std::string> library_classes(const programs::Targets& targets);
+/// The same for one target. `checked` has its class path and the checked class.
+std::set<std::string> library_classes(programs::JavaSubject& checked,
+                                      const programs::Target& target);
+/// Returns the classes of the target that come from the project's dependencies.
+std::set<std::string> library_classes(const programs::Project& project,
+                                      const programs::Target& target);
+
+/// Gives the source locations of a method the paths of their files in the project.
+void relocate(const programs::Project& project, const programs::Target& target,
+              CheckedMethod& method);
+/// Finds the source files of findings whose locations have these paths.
+std::map<std::string, report::SourceFile> source_files(const programs::Project& project,
+                                                       const report::CheckFindings& findings);
 
 /// Finds the source files of the user's code, by the names that source locations have for them.
 std::map<std::string, report::SourceFile> source_files(const programs::Targets& targets,

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Lowering on demand. The code that an entry can call is often a hundred times the code that its paths run.
+//
+//   Demand demand{.instructions = kFirstInstructions};
+//   do explore(program = lower_on_demand(classes, start, demand));
+//   while (demand.widen(program.deferred, where paths ended));
+//
+// A deferred method has the body (unsupported "…"), so a path that calls it ends there and proves nothing. Which methods are
+// deferred does not depend on the clock.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+#include <heapsum/lower/lower.hpp>
+
+namespace heapsum::lower {
+
+inline constexpr std::size_t kFirstInstructions = 4000;
+
+/// The deferred methods, "p/C.m(I)V", by their bodies.
+using Deferred = std::map<syntax::ExprId, std::string>;
+
+struct Demand {
+  /// At the deadline, or once it is cancelled, lowering gives up and leaves unsupported bodies.
+  std::optional<std::chrono::steady_clock::time_point> deadline{};
+  const std::atomic<bool>* cancel = nullptr;
+  /// So much bytecode is lowered nearest to the entry, and as much again nearest to the needed methods. None: no limit.
+  std::optional<std::size_t> instructions{};
+  std::set<std::string> needed{};
+
+  /// Adds the deferred methods at which paths ended, and raises the limit. Returns false if there are none.
+  bool widen(const Deferred& deferred, const std::set<syntax::ExprId>& reached);
+};
+
+struct OnDemand {
+  Lowered lowered;
+  Deferred deferred;
+};
+
+/// Uses the deadline of `demand`, and not that of `start`.
+Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, const Start& start,
+                                              const Demand& demand);
+
+/// Returns the facts that lowering derives if `start` has none.
+std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start);
+
+}  // namespace heapsum::lower

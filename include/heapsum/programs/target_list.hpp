@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods of a class or of a project, whose targets are made one by one, when they are asked for.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <heapsum/programs/project.hpp>
+#include <heapsum/programs/target.hpp>
+
+namespace heapsum::programs {
+
+/// Each method of a Javalite class with more than so many gets just the part of the program that it can call.
+inline constexpr std::size_t kFewMethods = 100;
+
+struct TargetList {
+  using Made = Result<std::shared_ptr<const Target>, std::string>;
+
+  std::string file{};  // as the user named it
+  std::vector<Entry> methods{};
+  std::vector<LeftOut> left_out{};
+  /// Returns the target of one of `methods`, or an error that is ready to print. Several threads may call it at once.
+  std::function<Made(std::size_t, const lower::Demand&)> target{};
+  bool is_ready = false;                       // all targets exist already
+  std::shared_ptr<Project> project{};          // null: Javalite, or the targets exist already
+  std::shared_ptr<JavaSubject> java{};         // of the first class; null: Javalite
+  std::chrono::steady_clock::duration took{};  // to compile and list them
+
+  /// It has several Java files, so an error in one method is not the end of all.
+  [[nodiscard]] bool is_project() const { return project && !project->is_single(); }
+};
+
+/// Lists the methods that targets_of would make, or those of a project.
+Result<TargetList, std::string> list_targets(const Wanted& wanted, const std::string& of_class,
+                                             double timeout_seconds);
+
+/// Makes all targets of the list within so many seconds, and refuses options that apply to none of them.
+Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,
+                                         double timeout_seconds);
+
+/// `targets` must outlive the list.
+TargetList list_of(const Targets& targets);
+
+/// Lists the methods of one of the project's files.
+TargetList list_of(const std::shared_ptr<Project>& project, const std::string& file);
+
+}  // namespace heapsum::programs

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "attempts.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <new>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/report/describe.hpp>
+
+#include "../java/origins.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using report::Verdict;
+using task::Clock;
+using task::Deadline;
+
+constexpr std::chrono::milliseconds kForReplays{1500};  // beyond --timeout
+// Of a call in Java. To fill its stack takes one.
+constexpr Clock::duration kShortestCall = std::chrono::seconds(2);
+constexpr Clock::duration kLongestCall = std::chrono::seconds(10);
+constexpr int kPartOfTime = 10;  // that a call may take of --timeout
+
+CheckedMethod inconclusive(std::string entry, std::string why) {
+  CheckedMethod nothing;
+  nothing.method.entry = std::move(entry);
+  nothing.method.verdict = Verdict::inconclusive;
+  nothing.method.reasons = {std::move(why)};
+  return nothing;
+}
+
+}  // namespace
+
+void add_defects(CheckedMethod& to, CheckedMethod found) {
+  if (found.defects.empty() && found.unconfirmed.empty()) return;
+  if (to.method.verdict != Verdict::violation) to.method.verdict = found.method.verdict;
+  std::ranges::move(found.properties, std::back_inserter(to.properties));
+  std::ranges::move(found.defects, std::back_inserter(to.defects));
+  std::ranges::move(found.unconfirmed, std::back_inserter(to.unconfirmed));
+}
+
+CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later) {
+  if (later.is_stopped) add_defects(later, std::move(earlier));
+  return later;
+}
+
+Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
+                   task::Reporter& reporter)
+    : targets_(targets),
+      settings_(settings),
+      reporter_(reporter),
+      end_(replays.end),
+      java_{replays.machine,
+            {end_ ? *end_ + kForReplays : Clock::time_point::max(), settings.how.budget.cancel},
+            std::chrono::ceil<std::chrono::milliseconds>(
+                end_ ? std::clamp((*end_ - Clock::now()) / kPartOfTime, kShortestCall, kLongestCall)
+                     : kLongestCall)} {
+  const programs::TargetList& list = targets.list();
+  if (java_.machine != nullptr && !list.project) java_.machine->use(list.java->place().class_path);
+}
+
+bool Attempts::is_over(Deadline deadline) const {
+  const std::atomic<bool>* cancel = settings_.how.budget.cancel;
+  return (deadline && Clock::now() >= *deadline) || (cancel != nullptr && *cancel) ||
+         targets_.has_failed();
+}
+
+CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline deadline,
+                                Beyond beyond) {
+  const programs::TargetList& list = targets_.list();
+  if (!list.is_ready && is_over(end_)) return not_begun(at);
+  beyond.ignored = settings_.ignored;
+  CheckedMethod best;
+  for (Work spent = 0;;) {
+    if (list.project) reporter_.doing("lowering " + list.methods[at].shown());
+    const auto made = targets_.target(at, deadline);
+    if (!made)
+      return inconclusive(list.methods[at].shown(),
+                          made.error().substr(0, made.error().find('\n')));
+    const programs::Target& target = *made.value();
+    if (list.project && is_over(deadline)) {
+      // Lowering has given up, and the program before this one says more.
+      if (best.method.entry.empty()) best = not_begun(at);
+      best.is_stopped = best.is_cut_short = best.is_late = true;
+      return best;
+    }
+    CheckedMethod now = once(target, how, deadline, beyond);
+    announce(target, now);
+    how.budget.spend(now.work);
+    spent += now.work;
+    if (how.budget.work()) now.work = spent;
+    best = instead_of(std::move(best), std::move(now));
+    // The next program must not depend on the clock.
+    if (best.is_late || best.is_out_of_work || !targets_.widen(at, target, best.unsupported))
+      return best;
+    beyond.shown.reset();  // it names expressions of the last program
+  }
+}
+
+CheckedMethod Attempts::once(const programs::Target& target, task::Settings how, Deadline deadline,
+                             const Beyond& beyond) {
+  std::erase_if(how.limits.scope, [&](const auto& bound) {
+    return bound.first != "*" &&
+           std::ranges::count(target.program.classes, bound.first, &syntax::Class::name) == 0;
+  });
+  task::Task task = task::task_of(target, how).value();
+  task.deadline = deadline;
+  if (beyond.most) task.effort = task::kBriefEffort;
+  task.bounds.forces_closed_rounds &= !beyond.is_last_resort;
+  const programs::TargetList& list = targets_.list();
+  const std::shared_ptr<jvm::Machine> other = machine_of(target);
+  Java java = java_;
+  if (other) java.machine = other.get();
+  if (list.java)
+    java.libraries = list.is_project() ? library_classes(*list.project, target)
+                                       : library_classes(*list.java, target);
+  CheckedMethod checked;
+  try {
+    checked = check_method(task, java, beyond, reporter_);
+  } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
+    checked = inconclusive(report::DescribedPlaces(target.program, target.java).entry(),
+                           "memory ran out, and nothing is known of the method");
+    checked.method.options = task::shown_options(task);
+  }
+  // A brief try has a deadline even where the check has none.
+  if (!end_) checked.method.options.timeout_seconds = {};
+  return checked;
+}
+
+CheckedMethod Attempts::not_begun(std::size_t at) const {
+  const task::Budget& budget = settings_.how.budget;
+  CheckedMethod nothing =
+      inconclusive(targets_.list().methods[at].shown(),
+                   budget.cancel != nullptr && *budget.cancel
+                       ? "it was interrupted before the exploration"
+                       : fmt::format("--timeout {} left no time for it", budget.timeout_seconds));
+  nothing.is_stopped = nothing.is_cut_short = nothing.is_late = true;
+  return nothing;
+}
+
+/// In a project, a source with contracts has classes of its own. Returns null for all other targets.
+std::shared_ptr<jvm::Machine> Attempts::machine_of(const programs::Target& target) {
+  const programs::Project* project = targets_.list().project.get();
+  if (java_.machine == nullptr || project == nullptr) return nullptr;
+  const programs::JavaPlace& place = project->place_of(target.java->entry_owner);
+  if (place.class_path == project->place().class_path) return nullptr;
+  const std::lock_guard lock(mutex_);
+  if (place.class_path != other_class_path_)
+    other_ = std::make_shared<jvm::Machine>(place.home, place.class_path, settings_.trust);
+  other_class_path_ = place.class_path;
+  return other_;
+}
+
+void Attempts::announce(const programs::Target& target, const CheckedMethod& found) {
+  if (!settings_.on_defect || found.defects.empty()) return;
+  CheckedMethod shown;
+  shown.defects = found.defects;
+  if (targets_.list().project) relocate(*targets_.list().project, target, shown);
+  const std::lock_guard lock(mutex_);
+  for (const report::Defect& d : shown.defects)
+    if (announced_.insert(fmt::format("{} {}", report::shown(d.where), word(d.kind))).second)
+      settings_.on_defect(d);
+}
+
+}  // namespace heapsum::check

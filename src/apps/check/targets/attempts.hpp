@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// One attempt at a method: lower it, check it, and repeat with more code while its paths end at code that was deferred.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+
+#include <heapsum/apps/check/check.hpp>
+
+#include "../method.hpp"
+#include "supply.hpp"
+
+namespace heapsum::check {
+
+/// Adds the defects of `found`, with their verdict.
+void add_defects(CheckedMethod& to, CheckedMethod found);
+/// Returns `later`, with the defects of `earlier` if it was stopped and may have missed them.
+CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later);
+
+/// Several threads may use it, each with another method.
+class Attempts {
+ public:
+  struct Replays {
+    jvm::Machine* machine;  // null: nothing is replayed on a JVM
+    task::Deadline end;     // of the check; replays get a little longer
+  };
+
+  Attempts(Supply& targets, const Settings& settings, Replays replays, task::Reporter& reporter);
+
+  CheckedMethod attempt(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
+  /// The deadline has passed, or the check was interrupted or has failed.
+  [[nodiscard]] bool is_over(task::Deadline deadline) const;
+
+ private:
+  CheckedMethod once(const programs::Target& target, task::Settings how, task::Deadline deadline,
+                     const Beyond& beyond);
+  [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
+  std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
+  void announce(const programs::Target& target, const CheckedMethod& found);
+
+  Supply& targets_;
+  const Settings& settings_;
+  task::Reporter& reporter_;
+  task::Deadline end_;
+  Java java_;
+  std::mutex mutex_;                     // for what follows
+  std::string other_class_path_;         // of the last source with contracts in a project
+  std::shared_ptr<jvm::Machine> other_;  // and its JVM
+  std::set<std::string> announced_;
+};
+
+}  // namespace heapsum::check

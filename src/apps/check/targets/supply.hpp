@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// The targets of a check. Each is lowered when its turn comes, as far as its paths have asked, and is kept only while there is
+// room. Several threads may use it, each with another method.
+#pragma once
+
+#include <atomic>
+#include <cstddef>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/programs/target_list.hpp>
+#include <heapsum/task/task.hpp>
+
+namespace heapsum::check {
+
+class Supply {
+ public:
+  Supply(const programs::TargetList& list, const std::atomic<bool>* cancel);
+
+  [[nodiscard]] const programs::TargetList& list() const { return list_; }
+  [[nodiscard]] std::size_t size() const { return slots_.size(); }
+
+  /// Makes the target unless it is kept. One that the deadline cut short is not kept.
+  programs::TargetList::Made target(std::size_t at, task::Deadline deadline);
+  /// Paths of `target` ended at these expressions. Returns true if the next target of the method has more code.
+  bool widen(std::size_t at, const programs::Target& target, const std::set<syntax::ExprId>& ends);
+  void drop(std::size_t at);
+  /// Drops the target if too much is kept.
+  void make_room(std::size_t at);
+
+  /// Returns copies of the targets that are kept or can be made in time.
+  programs::Targets targets(const std::vector<std::size_t>& methods, task::Deadline deadline);
+  /// For each method, the names and grounds of its last target, without a program. There are no names if it was never made.
+  [[nodiscard]] const programs::Targets& outlines() const { return outlines_; }
+  /// A target could not be made, and that is the end of the check.
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
+  /// Returns the first such error, or an empty string.
+  [[nodiscard]] std::string error() const;
+
+ private:
+  struct Slot {
+    lower::Demand demand;
+    std::shared_ptr<const programs::Target> kept{};
+    std::string error{};
+  };
+
+  const programs::TargetList& list_;
+  std::vector<Slot> slots_;
+  programs::Targets outlines_;
+  std::atomic<std::size_t> kept_exprs_ = 0;
+  std::atomic<bool> has_failed_ = false;
+};
+
+}  // namespace heapsum::check

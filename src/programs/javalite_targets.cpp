@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods of a Javalite class as targets.
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/syntax/parse.hpp>
+#include <heapsum/syntax/racket.hpp>
+#include <heapsum/syntax/slices.hpp>
+
+#include "read.hpp"
+
+namespace heapsum::programs {
+
+namespace {
+
+using syntax::Unfit;
+
+/// Returns null where each method gets the whole program. Options may name any method, which a slice might lack.
+std::shared_ptr<const syntax::Slices> slices_of(const syntax::Program& all, const syntax::Class& of,
+                                                const Wanted& wanted) {
+  if (of.methods.size() <= kFewMethods || !wanted.assumed.empty() || !wanted.regions.empty() ||
+      wanted.contracts == Contracts::ignored || wanted.by_contract.every ||
+      !wanted.by_contract.methods.empty() || syntax::is_racket(all.source))
+    return nullptr;
+  auto parsed = syntax::parse(all.source, of.name + ".");
+  return parsed ? std::make_shared<const syntax::Slices>(std::move(parsed).value()) : nullptr;
+}
+
+Result<TargetList, std::string> methods_of(const syntax::Program& all, const syntax::Class& of,
+                                           const Wanted& wanted) {
+  TargetList list{.file = wanted.program};
+  for (const syntax::MethodId m : of.methods) {
+    if (all[m].kind == syntax::Method::Kind::abstract) continue;
+    if (of.kind != syntax::Class::Kind::concrete && all[m].kind != syntax::Method::Kind::of_class)
+      list.left_out.push_back({fmt::format("{}.{}", of.name, all[m].name),
+                               fmt::format("there is no object of {} to call it on", of.name)});
+    else
+      list.methods.push_back({of.name, all[m].name});
+  }
+  if (list.methods.empty() && list.left_out.empty())
+    return Failure{fmt::format("heapsum: error: class {} has no method to start in\n", of.name)};
+  const auto slices = slices_of(all, of, wanted);
+  if (list.methods.size() > kFewMethods && !wanted.is_ours) print_warnings(all);
+  list.target = [slices, wanted, source = all.source, methods = list.methods](
+                    std::size_t at, const lower::Demand&) -> TargetList::Made {
+    const Entry& m = methods[at];
+    if (auto part = slices ? slices->from(m.owner, m.method) : std::nullopt)
+      return std::make_shared<const Target>(Target{wanted.program, *std::move(part)});
+    auto target =
+        javalite_target(wanted, source, fmt::format("{}.{}", m.owner, m.method), Unfit::nothing);
+    if (!target) return Failure{target.error()};
+    return std::make_shared<const Target>(std::move(target).value());
+  };
+  return list;
+}
+
+/// What is read where the methods are many: each has its own invariants and contracts.
+Wanted as_a_whole(Wanted wanted) {
+  if (wanted.entry.empty()) {
+    wanted.assumed.clear();
+    wanted.contracts = Contracts::ignored;
+  }
+  return wanted;
+}
+
+Failure<std::string> no_class(const std::string& name) {
+  return {fmt::format("heapsum: error: --class: the program has no class '{}'\n", name)};
+}
+
+/// A Racket module may have the class in any of its programs, or have no program at all.
+Result<TargetList, std::string> racket_targets(const Source& source, const Wanted& wanted,
+                                               const std::string& of_class) {
+  const auto parsed = syntax::parse(source, of_class + ".");
+  if (!parsed) return Failure{rendered(parsed.error(), source)};
+  const syntax::Program& all = parsed.value();
+  const auto of = std::ranges::find(all.classes, of_class, &syntax::Class::name);
+  if (of == all.classes.end()) return no_class(of_class);
+  return methods_of(all, *of, wanted);
+}
+
+}  // namespace
+
+Result<TargetList, std::string> javalite_targets(const Result<Source, std::string>& source,
+                                                 const Wanted& wanted,
+                                                 const std::string& of_class) {
+  if (!source) return Failure{source.error()};
+  if (!of_class.empty() && wanted.entry.empty() && syntax::is_racket(source.value()))
+    return racket_targets(source.value(), wanted, of_class);
+  auto read = javalite_target(as_a_whole(wanted), source.value(), wanted.entry, Unfit::wrong);
+  if (!read) return Failure{read.error()};
+  if (!wanted.entry.empty()) {
+    const auto one = std::make_shared<const Target>(std::move(read).value());
+    return TargetList{
+        .file = wanted.program,
+        .methods = {{{}, wanted.entry}},
+        .target = [one](std::size_t, const lower::Demand&) { return TargetList::Made(one); }};
+  }
+  const syntax::Program& all = read.value().program;
+  const auto of = std::ranges::find_if(all.classes, [&](const syntax::Class& c) {
+    return of_class.empty() ? &c == &all[all.entry_owner] : c.name == of_class;
+  });
+  if (of == all.classes.end()) return no_class(of_class);
+  return methods_of(all, *of, wanted);
+}
+
+}  // namespace heapsum::programs

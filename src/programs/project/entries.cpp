@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "entries.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "contracts/contracts.hpp"
+
+namespace heapsum::programs {
+
+std::string Entry::shown() const {
+  std::string name = method.substr(0, method.find('('));
+  if (name.find('.') != std::string::npos) return name;
+  return fmt::format("{}.{}", classfile::java_name(owner), name);
+}
+
+void add_declared(JavaSubject& java, Entries& into) {
+  const bool has_objects = java.has_objects();
+  for (const JavaSubject::Method& m : java.methods()) {
+    Entry entry{java.name(), m.entry};
+    if (!m.missing_in.empty())
+      into.left_out.push_back({entry.shown(), m.missing_in + " does not declare it"});
+    else if (has_objects || !m.needs_object)
+      into.methods.push_back(std::move(entry));
+    else
+      into.left_out.push_back({entry.shown(), fmt::format("there is no object of {} to call it on",
+                                                          classfile::java_name(java.name()))});
+  }
+}
+
+void add_declared_of_file(JavaSubject& java, Entries& into) {
+  if (java.is_symbolic_main()) return add_declared(java, into);
+  const std::vector<std::string> classes = java.classes_of_file();
+  for (const std::string& name : classes) {
+    java.turn_to_class(name);
+    add_declared(java, into);
+  }
+  java.turn_to_class(classes.front());
+}
+
+void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into) {
+  for (const JavaSubject::Hidden& m : methods)
+    if (m.has_captures)
+      into.left_out.push_back(
+          {Entry{m.owner, m.entry}.shown(),
+           "callers can reach it, but the local variables that its object captures are not known"});
+    else
+      into.methods.push_back({m.owner, m.entry});
+}
+
+void add_inherited(JavaSubject& java, Entries& into) {
+  for (std::size_t n = 0; n < into.methods.size(); ++n) {
+    const Entry entry = into.methods[n];
+    const auto [owner, m] = method_of(
+        java.classes(), fmt::format("{}.{}", classfile::java_name(entry.owner), entry.method));
+    if (m == nullptr || m->flags.is_static() || m->name == "<init>") continue;
+    lower::JavaNames names;
+    names.entry_owner = owner;
+    names.entry_method = m->name;
+    names.entry_descriptor = m->descriptor;
+    add_hidden(java.inheriting(names), into);
+  }
+}
+
+}  // namespace heapsum::programs

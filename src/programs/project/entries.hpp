@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods of a Java file to start in.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <heapsum/programs/project.hpp>
+
+namespace heapsum::programs {
+
+/// Adds the methods of the subject's class. Those that need an object where there can be none are left out.
+void add_declared(JavaSubject& java, Entries& into);
+/// The same for the other classes of its file. A program with symbolic values starts in its main, and nowhere else.
+void add_declared_of_file(JavaSubject& java, Entries& into);
+void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into);
+/// Adds each method once more for the subclasses on whose objects it may behave differently.
+void add_inherited(JavaSubject& java, Entries& into);
+
+}  // namespace heapsum::programs

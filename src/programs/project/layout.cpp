@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "layout.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+
+#include <fmt/format.h>
+
+#include <heapsum/base/text_file.hpp>
+#include <heapsum/classfile/archive.hpp>
+#include <heapsum/classfile/class_path_entries.hpp>
+#include <heapsum/programs/project.hpp>
+
+#include "subject.hpp"
+
+namespace heapsum::programs {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+bool is_folder(const fs::path& path) {
+  std::error_code missing;
+  return fs::is_directory(path, missing);
+}
+
+bool is_javalite_name(const std::string& name) {
+  return has_extension(name, ".javalite") || has_extension(name, ".rkt");
+}
+
+/// A jar behind a start script may have any name.
+bool is_archive_file(const std::string& name) {
+  if (has_extension(name, ".jar") || has_extension(name, ".jmod") || has_extension(name, ".zip"))
+    return true;
+  std::error_code missing;
+  return !is_java(name) && !is_javalite_name(name) && fs::is_regular_file(name, missing) &&
+         classfile::Archive::open(name);
+}
+
+bool looks_like_package(const std::string& name) {
+  const auto fits = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '.' || c == '_' || c >= 0x80;
+  };
+  std::error_code missing;
+  return !name.empty() && name[0] != '.' && !is_java(name) && !is_javalite_name(name) &&
+         std::ranges::all_of(name, fits) && !fs::exists(name, missing);
+}
+
+std::string with_slashes(std::string name) {
+  std::ranges::replace(name, '.', '/');
+  return name;
+}
+
+void add_once(const std::string& path, std::vector<std::string>& into) {
+  if (std::ranges::find(into, path) == into.end()) into.push_back(path);
+}
+
+bool is_class_with_code(const std::string& name) {
+  return !name.starts_with("META-INF/") && !name.ends_with("module-info") &&
+         !name.ends_with("package-info");
+}
+
+std::string add_archive(const std::string& file, const std::string& prefix, Layout& into) {
+  const auto archive = classfile::Archive::open(file);
+  if (!archive) return render(archive.error());
+  for (const std::string& name : archive.value().classes())
+    if (name.starts_with(prefix) && is_class_with_code(name)) into.classes.insert(name);
+  return {};
+}
+
+/// A class says its package, and so where its folder of packages is.
+std::string add_class_file(const std::string& file, Layout& into) {
+  const auto subject = class_name_in(file);
+  if (!subject) {
+    Wanted alone;
+    alone.program = file;
+    const auto again = find_subject(alone, "");
+    return again ? fmt::format("{}: error: cannot be read\n", file) : again.error();
+  }
+  if (!is_class_with_code(*subject)) return {};
+  const std::string whole = fs::absolute(file).lexically_normal().string();
+  const std::string end = fmt::format("/{}.class", *subject);
+  if (!whole.ends_with(end))
+    return fmt::format("{}: error: the class in it belongs in {}.class\n", file, *subject);
+  add_once(whole.substr(0, whole.size() - end.size() + 1), into.class_roots);
+  into.classes.insert(*subject);
+  return {};
+}
+
+/// Build tools keep the sources in a folder above that of the classes.
+void add_sources_near(fs::path classes, Layout& into) {
+  constexpr int kLevels = 6;
+  for (int level = 0; level < kLevels && classes.has_relative_path(); ++level) {
+    for (const char* sources : {"src/main/java", "src"})
+      if (is_folder(classes / sources)) return add_once(classes / sources, into.source_roots);
+    classes = classes.parent_path();
+  }
+}
+
+/// Sources come first: classes beside them may be out of date.
+std::string add_folder(const std::string& folder, Layout& into) {
+  if (is_build_root(folder)) return add_build(folder, into);
+  std::vector<std::string> sources = files_below(folder, ".java");
+  std::erase_if(sources,
+                [](const std::string& f) { return !is_class_with_code(fs::path(f).stem()); });
+  into.sources.insert(into.sources.end(), sources.begin(), sources.end());
+  if (!sources.empty()) return {};
+  const std::vector<std::string> classes = files_below(folder, ".class");
+  if (classes.empty())
+    return fmt::format("{}: error: is a directory without .java or .class files\n", folder);
+  for (const std::string& file : classes)
+    if (std::string wrong = add_class_file(file, into); !wrong.empty()) return wrong;
+  add_sources_near(fs::absolute(folder).lexically_normal(), into);
+  return {};
+}
+
+/// Adds the classes of the class path whose names begin with `prefix`. Returns false if there are none.
+bool add_from_class_path(const Wanted& wanted, const std::string& prefix, Layout& into) {
+  Layout found;
+  for (const std::string& part :
+       classfile::class_path_entries(wanted.class_path, classfile::ManifestFolders::all))
+    if (is_folder(part))
+      add_class_folder(part, prefix, found);
+    else
+      add_archive(part, prefix, found);
+  if (!prefix.ends_with('/'))
+    std::erase_if(found.classes, [&](const std::string& name) {
+      return name != prefix && !name.starts_with(prefix + "$");
+    });
+  if (wanted.class_path.empty() && !found.classes.empty()) add_once(".", into.class_roots);
+  into.classes.insert(found.classes.begin(), found.classes.end());
+  return !found.classes.empty();
+}
+
+std::string add_target(const std::string& target, const Wanted& wanted, Layout& into) {
+  if (is_folder(target)) return add_folder(target, into);
+  if (has_extension(target, ".java")) {
+    into.sources.push_back(target);
+    return {};
+  }
+  if (target.ends_with(".class")) return add_class_file(target, into);
+  if (is_archive_file(target)) {
+    add_once(target, into.class_roots);
+    return add_archive(target, "", into);
+  }
+  if (!is_java(target) && !looks_like_package(target))
+    return fmt::format(
+        "{}: error: is not a Java source, class file, folder, jar, package or class\n", target);
+  const std::string path = with_slashes(target);
+  if (add_from_class_path(wanted, is_java(target) ? path : path + "/", into)) return {};
+  if (is_folder(path)) return add_folder(path, into);
+  return fmt::format("{}: error: there is no such file, package or class\n  hint: looked in {}\n",
+                     target,
+                     wanted.class_path.empty() ? "the working directory" : wanted.class_path);
+}
+
+}  // namespace
+
+bool may_be_java(const std::string& program) {
+  return is_java(program) || is_folder(program) || is_archive_file(program) ||
+         looks_like_package(program);
+}
+
+bool is_project(const Wanted& wanted) {
+  const std::string& name = wanted.program;
+  if (!wanted.more.empty() || is_folder(name) || is_archive_file(name)) return true;
+  const bool has_class_path = !wanted.class_path.empty() || !wanted.class_path_file.empty();
+  return looks_like_package(name) && (has_class_path || is_folder(with_slashes(name)));
+}
+
+std::vector<std::string> files_below(const fs::path& folder, std::string_view extension) {
+  std::vector<std::string> all;
+  std::error_code failed;
+  for (fs::recursive_directory_iterator
+           at(folder, fs::directory_options::skip_permission_denied, failed),
+       end;
+       !failed && at != end; at.increment(failed)) {
+    const std::string name = at->path().filename().string();
+    std::error_code broken;
+    if (name.starts_with('.'))
+      at.disable_recursion_pending();
+    else if (has_extension(name, extension) && at->is_regular_file(broken))
+      all.push_back(at->path().lexically_normal().string());
+  }
+  std::ranges::sort(all);
+  return all;
+}
+
+void add_class_folder(const std::string& folder, const std::string& prefix, Layout& into) {
+  const fs::path root = fs::absolute(folder).lexically_normal();
+  for (const std::string& file : files_below(root / fs::path(prefix).parent_path(), ".class")) {
+    std::string name = fs::path(file).lexically_relative(root).replace_extension().string();
+    if (name.starts_with(prefix) && is_class_with_code(name)) into.classes.insert(std::move(name));
+  }
+}
+
+Result<Layout, std::string> layout_of(const Wanted& wanted) {
+  Layout layout;
+  std::vector<std::string> targets{wanted.program};
+  for (const std::string& other : wanted.more) add_once(other, targets);
+  for (const std::string& target : targets)
+    if (std::string wrong = add_target(target, wanted, layout); !wrong.empty())
+      return Failure{std::move(wrong)};
+  const std::string& first = wanted.program;
+  if (targets.size() == 1 && is_folder(first) && (is_build_root(first) || !layout.sources.empty()))
+    layout.root = first;
+  return layout;
+}
+
+Result<std::vector<std::string>, std::string> class_path_in(const std::string& file) {
+  auto read = read_text_file(file, TextKind::brackets, "");
+  if (!read) return Failure{read.error()};
+  std::string text = std::move(read).value();
+  std::ranges::replace(text, '\n', ':');
+  std::vector<std::string> all;
+  std::istringstream parts(text);
+  for (std::string part; std::getline(parts, part, ':');) {
+    part.erase(0, part.find_first_not_of(" \t"));
+    part.erase(part.find_last_not_of(" \t") + 1);
+    if (!part.empty()) all.push_back(fs::path(file).parent_path() / part);
+  }
+  return all;
+}
+
+std::string joined_path(const std::vector<std::string>& parts) {
+  std::string path;
+  for (const std::string& part : parts)
+    if (!part.empty()) path += (path.empty() ? "" : ":") + part;
+  return path;
+}
+
+Result<Wanted, std::string> with_class_path_file(Wanted wanted) {
+  if (wanted.class_path_file.empty()) return wanted;
+  const auto parts = class_path_in(wanted.class_path_file);
+  if (!parts) return Failure{parts.error()};
+  wanted.class_path = joined_path({wanted.class_path, joined_path(parts.value())});
+  wanted.class_path_file.clear();
+  return wanted;
+}
+
+}  // namespace heapsum::programs

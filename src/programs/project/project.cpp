@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/programs/project.hpp>
+
+#include <algorithm>
+#include <deque>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/base/text_file.hpp>
+#include <heapsum/jml/weave.hpp>
+
+#include "catalog.hpp"
+#include "contracts/contracts.hpp"
+#include "entries.hpp"
+#include "layout.hpp"
+#include "selection.hpp"
+#include "subjects.hpp"
+
+namespace heapsum::programs {
+
+namespace {
+
+/// Every class beside an entry may be an input, and is lowered with it if its supertype is. More would make each program huge.
+constexpr std::size_t kMostBeside = 200;
+
+/// The classes of one source file.
+struct Home {
+  CatalogFile file;
+  const Unit* unit;
+};
+
+Failure<std::string> no_class_in(const Wanted& wanted, const std::string& name) {
+  return {fmt::format("heapsum: error: {}: {} has no class '{}'\n",
+                      wanted.entry.empty() ? "--class" : "--entry", wanted.program, name)};
+}
+
+bool has_line(const classfile::Method& m, std::uint32_t line) {
+  return m.code && std::ranges::any_of(m.code->line_numbers, [&](const classfile::LineNumber& n) {
+           return n.line == line;
+         });
+}
+
+}  // namespace
+
+struct Project::Content {
+  explicit Content(Wanted given) : wanted(std::move(given)), selection(wanted) {}
+
+  std::string open_single(const std::string& of_class);
+  std::string open_many(const std::string& of_class);
+  Result<const Unit*, std::string> unit_with_contracts(const CatalogFile& file);
+  std::string choose(const std::string& of_class);
+
+  [[nodiscard]] const Home* home_of(const std::string& name) const {
+    const auto at = homes_by_class.find(name);
+    return at == homes_by_class.end() ? nullptr : at->second;
+  }
+  [[nodiscard]] const Unit& unit_of(const std::string& name) const {
+    const Home* home = home_of(name);
+    return home != nullptr ? *home->unit : units.front();
+  }
+  /// A subject for the classes of one file. It has no facts yet, so it is cheap.
+  [[nodiscard]] std::unique_ptr<JavaSubject> of_file(const std::string& name) const {
+    const Home* home = is_single ? nullptr : home_of(name);
+    const Unit& unit = unit_of(name);
+    const bool is_plain = home != nullptr && unit.base == base;
+    return unit.base->sibling(name, is_plain ? home->file.classes : unit.classes);
+  }
+  [[nodiscard]] Entries selected(Entries all) const {
+    std::erase_if(all.methods, [&](const Entry& e) { return !selection.has(e.owner, e.method); });
+    std::erase_if(all.left_out, [&](const LeftOut& m) { return !selection.has(m.entry, ""); });
+    return all;
+  }
+
+  Wanted wanted;
+  Selection selection;
+  bool is_single = false, is_one_class = false;
+  std::shared_ptr<JavaSubject> base;
+  std::string root;
+  std::deque<Unit> units;
+  std::deque<Home> homes;
+  std::map<std::string, const Home*> homes_by_class;
+  std::multimap<std::string, const Home*> homes_by_file_name;
+  std::vector<std::string> classes, files;
+  std::vector<LeftOut> unreadable;
+  std::shared_ptr<SubjectPool> pool = std::make_shared<SubjectPool>();
+};
+
+std::string Project::Content::open_single(const std::string& of_class) {
+  is_single = true;
+  auto opened = JavaSubject::open(wanted);
+  if (!opened) return opened.error();
+  base = std::move(opened).value();
+  is_one_class = !of_class.empty();
+  if (is_one_class && !base->turn_to(of_class)) return no_class_in(wanted, of_class).error;
+  const Unit& unit = units.emplace_back(Unit{base, base->name(), base->beside()});
+  const classfile::ClassFile& own = *file_of(base->classes(), base->name());
+  CatalogFile file{.name = base->name(), .shown = std::string(own.source_file.value_or(""))};
+  const Home& home = homes.emplace_back(Home{std::move(file), &unit});
+  std::set<std::string> all(unit.classes.begin(), unit.classes.end());
+  all.insert(base->name());
+  for (const classfile::InnerClass& nested : own.inner_classes)
+    if (nested.inner.starts_with(base->name() + "$")) all.emplace(nested.inner);
+  for (const std::string& name : all) {
+    const classfile::ClassFile* other = file_of(base->classes(), name);
+    if (other == nullptr) continue;
+    homes_by_class.emplace(name, &home);
+    if (other->source_file == own.source_file && selection.has(*other)) classes.push_back(name);
+  }
+  files = {base->name()};
+  return {};
+}
+
+/// A source with contracts is woven and compiled by itself, as if the user had named it alone. Null: it has none.
+Result<const Unit*, std::string> Project::Content::unit_with_contracts(const CatalogFile& file) {
+  const Unit* none = nullptr;
+  if (!wanted.jml || wanted.contracts == Contracts::ignored || file.source.empty()) return none;
+  const auto text = read_text_file(file.source, TextKind::java, wanted.encoding);
+  if (!text || !jml::has_contracts(text.value())) return none;
+  Wanted alone = wanted;
+  alone.program = file.source;
+  alone.class_path = base->place().class_path;
+  auto opened = JavaSubject::open(alone);
+  if (!opened) return Failure{opened.error()};
+  const std::shared_ptr<JavaSubject> woven = std::move(opened).value();
+  const Unit* unit = &units.emplace_back(Unit{woven, woven->name(), woven->beside()});
+  return unit;
+}
+
+std::string Project::Content::open_many(const std::string& of_class) {
+  auto listed = catalog_of(wanted);
+  if (!listed) return listed.error();
+  Catalog catalog = std::move(listed).value();
+  base = catalog.subject;
+  root = catalog.root;
+  unreadable = std::move(catalog.unreadable);
+  std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.has(c.entry, ""); });
+  const bool is_small = base->beside().size() <= kMostBeside;
+  std::map<std::string, Unit*> by_package;
+  for (auto& [key, file] : catalog.files) {
+    const std::filesystem::path path(key);
+    Unit*& unit = by_package[is_small ? "" : path.parent_path().string()];
+    if (unit == nullptr) unit = &units.emplace_back(Unit{base, file.name, {}});
+    unit->classes.insert(unit->classes.end(), file.classes.begin(), file.classes.end());
+    Home& home = homes.emplace_back(Home{std::move(file), unit});
+    homes_by_file_name.emplace(path.filename().string(), &home);
+    const std::size_t before = classes.size();
+    for (const std::string& name : home.file.classes) {
+      homes_by_class.emplace(name, &home);
+      if (home.file.is_named && selection.has(*file_of(base->classes(), name)))
+        classes.push_back(name);
+    }
+    if (classes.size() == before) continue;
+    files.push_back(home.file.name);
+    const auto own = unit_with_contracts(home.file);
+    if (!own) return own.error();
+    if (own.value() != nullptr) home.unit = own.value();
+  }
+  std::ranges::sort(classes);
+  std::ranges::sort(files);
+  return choose(of_class);
+}
+
+/// Keeps the one class that --class or --entry names.
+std::string Project::Content::choose(const std::string& of_class) {
+  if (of_class.empty() && wanted.entry.empty()) return {};
+  const std::size_t dot = wanted.entry.rfind('.', wanted.entry.find('('));
+  if (of_class.empty() && dot == std::string::npos)
+    return fmt::format("heapsum: error: --entry: {} has several classes\n  hint: --entry C.{}\n",
+                       wanted.program, wanted.entry);
+  const std::string name = of_class.empty() ? wanted.entry.substr(0, dot) : of_class;
+  const auto found = base->sibling("", classes);
+  if (!found->turn_to(name) || home_of(found->name()) == nullptr)
+    return no_class_in(wanted, name).error;
+  is_one_class = true;
+  files = classes = {found->name()};
+  if (of_class.empty()) wanted.entry.erase(0, dot + 1);
+  return {};
+}
+
+Result<std::shared_ptr<Project>, std::string> Project::open(const Wanted& wanted,
+                                                            const std::string& of_class) {
+  auto whole = with_class_path_file(wanted);
+  if (!whole) return Failure{whole.error()};
+  auto content = std::make_unique<Content>(std::move(whole).value());
+  std::string wrong =
+      is_project(wanted) ? content->open_many(of_class) : content->open_single(of_class);
+  if (!wrong.empty()) return Failure{std::move(wrong)};
+  if (content->classes.empty() && !content->selection.is_all())
+    return Failure{fmt::format("heapsum: error: --include and --exclude leave no method of {}\n",
+                               wanted.program)};
+  return std::shared_ptr<Project>(new Project(std::move(content)));
+}
+
+Project::Project(std::unique_ptr<Content> content) : content_(std::move(content)) {}
+Project::~Project() = default;
+
+bool Project::is_single() const { return content_->is_single; }
+const Wanted& Project::wanted() const { return content_->wanted; }
+const std::vector<LeftOut>& Project::unreadable() const { return content_->unreadable; }
+const std::vector<std::string>& Project::classes() const { return content_->classes; }
+const std::vector<std::string>& Project::files() const { return content_->files; }
+const std::string& Project::root() const { return content_->root; }
+const JavaPlace& Project::place() const { return content_->base->place(); }
+classfile::ClassPath& Project::class_path() const { return content_->base->classes(); }
+
+bool Project::has(const std::string& internal_name) const {
+  return content_->home_of(internal_name) != nullptr;
+}
+
+const JavaPlace& Project::place_of(const std::string& internal_name) const {
+  return content_->unit_of(internal_name).base->place();
+}
+
+Entries Project::declared(const std::string& file) const {
+  const Content& c = *content_;
+  if (!c.wanted.entry.empty()) return {{{file, c.wanted.entry}}};
+  Entries all;
+  const auto java = c.of_file(file);
+  if (c.wanted.all_classes && !c.is_one_class)
+    add_declared_of_file(*java, all);
+  else
+    add_declared(*java, all);
+  return c.selected(std::move(all));
+}
+
+Entries Project::entries(const std::string& file) const {
+  const Content& c = *content_;
+  Entries all = declared(file);
+  if (!c.wanted.all_classes) return all;
+  if (!c.wanted.entry.empty()) {
+    // Only lowering resolves the name. It skips all bodies if its deadline has passed.
+    const auto named = target(all.methods[0], {.deadline = Deadline::value_type{}});
+    if (named) add_hidden(subject(file)->inheriting(*named.value().java), all);
+    return all;
+  }
+  const auto java = subject(file);
+  if (!c.is_one_class && !java->is_symbolic_main()) {
+    std::vector<JavaSubject::Hidden> hidden = java->hidden_methods();
+    std::erase_if(hidden, [&](const auto& m) {
+      return !c.is_single && c.home_of(m.owner) != c.home_of(file);
+    });
+    add_hidden(hidden, all);
+  }
+  add_inherited(*java, all);
+  return c.selected(std::move(all));
+}
+
+std::vector<std::string> Project::methods_beyond(
+    const std::set<const classfile::Method*>& reached) const {
+  std::vector<std::string> all;
+  if (!content_->selection.is_all() || (content_->is_one_class && !is_single())) return all;
+  for (const std::string& file : files())
+    std::ranges::move(content_->of_file(file)->methods_beyond(reached), std::back_inserter(all));
+  return all;
+}
+
+Result<Target, std::string> Project::target(const Entry& entry, const lower::Demand& demand) const {
+  const bool is_named = !content_->wanted.entry.empty();
+  return subject(entry.owner)
+      ->target(entry.method, is_named ? syntax::Unfit::wrong : syntax::Unfit::nothing, demand);
+}
+
+std::shared_ptr<JavaSubject> Project::subject(const std::string& internal_name) const {
+  const Unit& unit = content_->unit_of(internal_name);
+  std::shared_ptr<JavaSubject> java = content_->pool->lend(unit, internal_name);
+  if (!is_single() && unit.classes.size() > kMostBeside) {
+    const Home* home = content_->home_of(internal_name);
+    java->limit_inputs(home != nullptr ? home->file.classes : std::vector<std::string>());
+  }
+  return java;
+}
+
+std::string Project::source_of(const std::string& internal_name) const {
+  const Home* home = content_->home_of(internal_name);
+  if (home == nullptr) return {};
+  if (!is_single()) return home->file.shown;
+  const classfile::ClassFile& file = *file_of(class_path(), internal_name);
+  const std::string name(file.source_file.value_or(""));
+  if (is_java_file(wanted().program, name)) return wanted().program;
+  return (std::filesystem::path(internal_name).parent_path() / name).string();
+}
+
+std::string Project::source_of(const Target& target, const std::string& file,
+                               std::uint32_t line) const {
+  const Home* own = content_->home_of(target.java->entry_declared_in);
+  const auto [begin, end] = content_->homes_by_file_name.equal_range(file);
+  if (begin != end && std::next(begin) == end && begin->second == own) return own->file.shown;
+  // Several packages, and the JDK, may have a file of this name: it is the one whose code at that line was lowered.
+  const auto has_code = [&](const Home* home) {
+    return std::ranges::any_of(home->file.classes, [&](const std::string& name) {
+      return std::ranges::any_of(file_of(class_path(), name)->methods, [&](const auto& m) {
+        return target.java->reached.contains(&m) && has_line(m, line);
+      });
+    });
+  };
+  const Home* best = nullptr;
+  int most = 0;
+  for (auto at = begin; at != end; ++at)
+    if (const int rank = (has_code(at->second) ? 2 : 0) + (at->second == own ? 1 : 0);
+        rank > most) {
+      best = at->second;
+      most = rank;
+    }
+  return best != nullptr ? best->file.shown : file;
+}
+
+}  // namespace heapsum::programs

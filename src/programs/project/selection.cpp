@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "selection.hpp"
+
+#include <algorithm>
+
+#include <fnmatch.h>
+
+#include <fmt/format.h>
+
+namespace heapsum::programs {
+
+namespace {
+
+std::string with_dots(std::string name) {
+  std::ranges::replace(name, '/', '.');
+  std::ranges::replace(name, '$', '.');
+  return name;
+}
+
+/// People also write patterns as paths: shop/cart/ and shop/Price.java.
+std::vector<std::string> globs_of(const std::vector<std::string>& patterns) {
+  std::vector<std::string> all;
+  all.reserve(patterns.size());
+  for (std::string_view pattern : patterns) {
+    for (const std::string_view end : {".java", ".class", "/"})
+      if (pattern.ends_with(end)) pattern.remove_suffix(end.size());
+    if (pattern.starts_with("**/")) pattern.remove_prefix(3);
+    all.push_back(with_dots(fmt::format("*.{}.*", pattern)));
+  }
+  return all;
+}
+
+}  // namespace
+
+Selection::Selection(const Wanted& wanted)
+    : include_(globs_of(wanted.include)), exclude_(globs_of(wanted.exclude)) {}
+
+bool Selection::has(std::string_view internal_class, std::string_view method) const {
+  if (is_all()) return true;
+  const std::string name =
+      with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, method.find('('))));
+  const auto matches = [&](const std::string& glob) {
+    return fnmatch(glob.c_str(), name.c_str(), 0) == 0;
+  };
+  return (include_.empty() || std::ranges::any_of(include_, matches)) &&
+         std::ranges::none_of(exclude_, matches);
+}
+
+bool Selection::has(const classfile::ClassFile& file) const {
+  return is_all() || std::ranges::any_of(file.methods, [&](const classfile::Method& m) {
+           return has(file.name, m.name);
+         });
+}
+
+}  // namespace heapsum::programs

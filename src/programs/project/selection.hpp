@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// --include and --exclude. A pattern matches consecutive parts of a name such as shop.cart.Cart.add, and * is any text.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <heapsum/classfile/class_file.hpp>
+#include <heapsum/programs/wanted.hpp>
+
+namespace heapsum::programs {
+
+class Selection {
+ public:
+  explicit Selection(const Wanted& wanted);
+
+  [[nodiscard]] bool is_all() const { return include_.empty() && exclude_.empty(); }
+  /// `method` may have a descriptor.
+  [[nodiscard]] bool has(std::string_view internal_class, std::string_view method) const;
+  /// Some method of the class is selected.
+  [[nodiscard]] bool has(const classfile::ClassFile& file) const;
+
+ private:
+  std::vector<std::string> include_, exclude_;
+};
+
+}  // namespace heapsum::programs
