@@ -63,6 +63,7 @@ bool CallInstructions::instruction(const classfile::Instruction& i) {
     on = refs_.with_keys_noted(on, ref.name == "sort" || ref.name == "stream");
   }
   give(ref, on, m, values);
+  narrow_result(ref, values);
   return true;
 }
 

@@ -50,6 +50,7 @@ class CallInstructions {
   void note_stores(const classfile::Instruction& i, const classfile::MethodRef& ref);
   void make_message(const classfile::MethodRef& ref);
   void dispatch(const classfile::MethodRef& ref);
+  void narrow_result(const classfile::MethodRef& ref, const std::vector<Value>& values);
 
   /// A static method that only models have.
   struct ModelName {

@@ -37,9 +37,15 @@ constexpr std::string_view kFiles[] = {
     ,
 #include "texts/locales.txt"
     ,
+#include "texts/logging.txt"
+    ,
+#include "texts/math.txt"
+    ,
 #include "texts/numbers.txt"
     ,
 #include "texts/printing.txt"
+    ,
+#include "texts/streams.txt"
     ,
 #include "texts/strings.txt"
     ,

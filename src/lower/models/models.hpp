@@ -18,7 +18,7 @@
 //   {fact F}            the static method that tells F of a class object (class_facts.cpp)
 // A descriptor with ? stands for nine, one for each type of elements: ? is Z, B, C, S, I, J, F, D or Ljava/lang/Object; there and in
 // the body. A model "C instead-of-m D" is what the code of C and of its nested classes calls in the place of a method m of any class;
-// D has the receiver first, which may be null.
+// D has the receiver first, which may be null. A model "C native-m D" stands for m only in a JDK in which m is native.
 #pragma once
 
 #include <optional>

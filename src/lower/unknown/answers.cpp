@@ -65,9 +65,12 @@ bool Answers::is_unknown(const MethodPlace& place) const {
 std::optional<std::string> Answers::text(const MethodPlace& place) {
   const std::string& owner = place.owner->name;
   const classfile::Method& m = *place.method;
-  const auto more = model(owner, m.name, m.descriptor);
+  const auto native =
+      m.code ? std::nullopt : model(owner, fmt::format("native-{}", m.name), m.descriptor);
+  const auto more = native && !is_unknown(place) ? native : model(owner, m.name, m.descriptor);
   if (more && more->find(kAnswer) != std::string_view::npos)
     return replaced(std::string(*more), kAnswer, next(place));
+  if (native && more) return std::string(*more);
   if (more || !is_unknown(place)) return {};
   if (m.type->returns) return next(place);
   asked_.push_back({owner, std::string(m.name), std::string(m.descriptor), {}});

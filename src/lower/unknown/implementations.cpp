@@ -14,8 +14,16 @@ struct Usual {
   std::string_view type, first, second{};
 };
 
+constexpr std::string_view kComparable = "java/lang/Comparable";
+
 constexpr Usual kUsual[] = {
+    {"java/io/InputStream", "java/io/ByteArrayInputStream"},
+    {"java/io/OutputStream", "java/io/ByteArrayOutputStream"},
+    {"java/io/Reader", "java/io/StringReader"},
+    {"java/io/Writer", "java/io/StringWriter"},
+    {"java/lang/Appendable", "java/lang/StringBuilder"},
     {"java/lang/CharSequence", "java/lang/String", "java/lang/StringBuilder"},
+    {kComparable, "java/lang/Integer"},
     {"java/lang/Number", "java/lang/Integer", "java/lang/Double"},
     {"java/util/AbstractCollection", "java/util/ArrayList"},
     {"java/util/AbstractList", "java/util/ArrayList"},
@@ -82,12 +90,20 @@ std::string Implementations::instead(
   return {};
 }
 
+/// A list is an input, and the program has no comparable class for its elements. The results of a stub would be a step beyond the
+/// default --k there, so they may be integers too.
+bool Implementations::compares_elements() const {
+  return (used_.contains("java/util/List") || used_.contains("java/util/Collection")) &&
+         std::ranges::count(stubs_.asked(), kComparable, &JavaNames::Stub::of) > 0;
+}
+
 bool Implementations::add() {
   if (is_about_runtime_) return false;
   std::set<std::string> types = stubs_.asked_types();
   types.insert(fields_.own_types().begin(), fields_.own_types().end());
   bool more = false;
   for (const std::string& type : types) {
+    if (type == kComparable && !chosen_.contains(type) && !compares_elements()) continue;
     const std::vector<std::string> all = of(type);
     if (all.empty() || !used_.emplace(type, all).second) continue;
     for (const std::string& name : all) {

@@ -35,6 +35,7 @@ class Implementations {
 
  private:
   [[nodiscard]] std::vector<std::string> of(const std::string& type) const;
+  [[nodiscard]] bool compares_elements() const;
   std::string internal_name(const std::string& written);
 
   Hierarchy& hierarchy_;
