@@ -18,7 +18,7 @@ bool tells_apart(OwnCode& code, const At& at, const std::string& sub, const std:
     return hierarchy.is_below(sub, type) && !hierarchy.is_below(of, type);
   }
   if (at.op() != Opcode::invokevirtual && at.op() != Opcode::invokeinterface) return false;
-  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const classfile::MethodRef& ref = at.called();
   const std::string owner(ref.owner.name);
   if (ref.name == "getClass") return at.is_on_this();
   const auto resolved = hierarchy.is_below(of, owner)

@@ -13,12 +13,12 @@ namespace heapsum::assumptions {
 namespace {
 
 /// The facts that hold at any time say it already.
-bool is_implied(const held::Fact& fact, const std::vector<Fact>& known) {
+bool is_implied(const Invariant& fact, const std::vector<Fact>& known) {
   return std::ranges::any_of(known, [&](const Fact& other) {
     if (const auto* apart = std::get_if<Apart>(&other.predicate))
-      return fact.is_of_identity && apart->other == fact.other;
+      return fact.is_of_identity && apart->other == fact.second;
     if (std::holds_alternative<NotNull>(other.predicate))
-      return fact.is_of_identity && fact.other == nullptr;
+      return fact.is_of_identity && fact.second == nullptr;
     return fact.length > 0 && std::holds_alternative<LengthAmong>(other.predicate);
   });
 }
@@ -54,13 +54,14 @@ const std::vector<Fact>& Facts::between_calls(const FieldName& field) {
   const held::Group* group =
       nest.is_lost() ? nullptr : nest.group(*parts_->place(field).owner, flags.is_static());
   if (group == nullptr || !group->values) return all;
-  std::vector<held::Fact> found = held::facts_of(*group);
-  std::ranges::stable_partition(found, [](const held::Fact& f) { return f.other == nullptr; });
-  for (const held::Fact& f : found)
-    if ((f.field == field.field || f.other == field.field) &&
-        !is_implied(f, of({field.owner, f.field}).facts))
-      all.push_back(
-          {field, Invariant{f.field, f.other, f.javalite, f.length}, Ground::proved, f.java});
+  for (const Fact& fact : group->facts()) {
+    const auto& it = std::get<Invariant>(fact.predicate);
+    if ((it.first == field.field || it.second == field.field) &&
+        !is_implied(it, of({field.owner, it.first}).facts))
+      all.emplace_back(fact).subject = field;
+  }
+  std::ranges::stable_partition(
+      all, [](const Fact& f) { return std::get<Invariant>(f.predicate).second == nullptr; });
   const bool is_map = field.field->type.class_name.ends_with("Map");
   const unsigned parts =
       nest.without_null(field.field) & (is_map ? held::kAllParts : held::kElements);

@@ -2,9 +2,7 @@
 // The analyses behind Facts, and the results that it remembers.
 #pragma once
 
-#include <algorithm>
-
-#include "held/facts.hpp"
+#include "held/nest.hpp"
 #include "statics.hpp"
 
 namespace heapsum::assumptions {
@@ -21,10 +19,7 @@ struct Facts::Parts {
     return m == nullptr ? std::nullopt : std::optional(At{m, method.code->index_of(pc)});
   }
   [[nodiscard]] const OwnLambda* lambda(SiteId id) const {
-    const Site& site = escape.site(id);
-    if (site.kind != Site::Kind::lambda) return nullptr;
-    return &*std::ranges::find(code.lambdas(), &site.at.instruction(),
-                               [](const OwnLambda& l) { return &l.at.instruction(); });
+    return escape.site(id).kind == Site::Kind::lambda ? code.lambda(escape.site(id).at) : nullptr;
   }
 
   OwnCode code;

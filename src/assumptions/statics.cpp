@@ -36,8 +36,7 @@ std::string initialised_by(OwnCode& code, const At& at) {
   if (at.op() == Opcode::new_)
     return std::string(
         classfile::constant_of<classfile::ClassConstant>(file, at.instruction()).name);
-  if (at.op() == Opcode::invokestatic)
-    return std::string(called(file, at.instruction()).owner.name);
+  if (at.op() == Opcode::invokestatic) return std::string(at.called().owner.name);
   const auto place =
       at.op() == Opcode::getstatic || at.op() == Opcode::putstatic ? code.field(at) : std::nullopt;
   return place ? place->owner->name : std::string();

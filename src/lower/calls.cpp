@@ -11,12 +11,10 @@ namespace heapsum::lower {
 Member Calls::call_of_this_class(const MethodPlace& place) {
   const classfile::Method& m = *place.method;
   const std::string owner = classes_.home(place.owner->name).name;
-  return methods_.request(place,
-                          {fmt::format("super {}.{}{}", place.owner->name, m.name, m.descriptor),
-                           {member_name(m.name) + "-of-" + owner},
-                           false,
-                           false,
-                           true});
+  return methods_.request(
+      place, {.key = fmt::format("super {}.{}{}", place.owner->name, m.name, m.descriptor),
+              .wishes = {member_name(m.name) + "-of-" + owner},
+              .is_own = true});
 }
 
 /// What a method of Object does on an array, by models/texts/system.txt; empty: that has nothing.
@@ -31,7 +29,7 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
   const std::string of(ref.owner.name);
   const Member wrong{
       {}, {}, fmt::format("a call of {}.{}", classfile::java_name(ref.owner.type), ref.name)};
-  const auto place = hierarchy_.method(of, ref.name, ref.descriptor);
+  const auto place = hierarchy_.method(ref);
   if (!place || (is_left_out(hierarchy_, *place->owner) && !is_modelled(*place) &&
                  !answers_.is_unknown(*place)))
     return wrong;
@@ -50,14 +48,14 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
 }
 
 std::optional<Member> Calls::own(const classfile::MethodRef& ref) {
-  const auto place = hierarchy_.method(std::string(ref.owner.name), ref.name, ref.descriptor);
+  const auto place = hierarchy_.method(ref);
   if (!place || !has_body(*place)) return {};
   return call_of_this_class(*place);
 }
 
 Member Calls::constructor(const classfile::MethodRef& ref) {
   const std::string of(ref.owner.name);
-  const auto place = hierarchy_.method(of, ref.name, ref.descriptor);
+  const auto place = hierarchy_.method(ref);
   if (!place || place->owner->name != of ||
       (is_left_out(hierarchy_, *place->owner) && !is_modelled(*place)))
     return {{}, {}, fmt::format("a constructor of {}", classfile::java_name(ref.owner.type))};

@@ -13,16 +13,10 @@ namespace heapsum::lower {
 
 enum class CallKind : std::uint8_t { on_object, of_this_class, of_class };
 
-class Calls {
+class Calls : Part {
  public:
-  Calls(Hierarchy& hierarchy, Classes& classes, Methods& methods, ObjectMethods& object_methods,
-        ModelText& models, const Answers& answers)
-      : hierarchy_(hierarchy),
-        classes_(classes),
-        methods_(methods),
-        object_methods_(object_methods),
-        models_(models),
-        answers_(answers) {}
+  Calls(const Part& part, ObjectMethods& object_methods, ModelText& models, const Answers& answers)
+      : Part(part), object_methods_(object_methods), models_(models), answers_(answers) {}
 
   Member call(const classfile::MethodRef& ref, CallKind kind);
   Member constructor(const classfile::MethodRef& ref);
@@ -33,9 +27,6 @@ class Calls {
   std::string on_plain(const classfile::Method& m);
   Member call_of_this_class(const MethodPlace& place);
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Methods& methods_;
   ObjectMethods& object_methods_;
   ModelText& models_;
   const Answers& answers_;

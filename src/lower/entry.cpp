@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "made/graft.hpp"
+#include "models/graft.hpp"
 #include "unknown/ranges.hpp"
 
 namespace heapsum::lower {
@@ -72,7 +72,7 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
   asks_for_words_ = !is_main_ || uses_first_local(*place.method->code);
   initialises_ = parts_.initialisers.started(of, "");
   parts_.initialisers.begins_with(of);
-  program.entry_class = parts_.classes.reach(of).as.name;
+  program.entry_class = classes_.reach(of).as.name;
   if (!place.method->flags.is_static()) parts_.shared.constant_for(of);
   for (const classfile::FieldType& type : place.method->type->parameters)
     if (type.is_reference()) {
@@ -82,15 +82,15 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
   place_ = place;
   if (has_input_ && !classfile::is_of_the_runtime(of)) note_types();
   is_constructor_ = place.method->name == "<init>";
-  program.entry_method = is_constructor_ ? parts_.methods.request_constructor(place, of).name
-                                         : parts_.methods.request(place).name;
+  program.entry_method =
+      is_constructor_ ? methods_.request_constructor(place, of).name : methods_.request(place).name;
 }
 
 void Entry::note_types() {
   const std::vector<Generic> all = parts_.generics.parameters(place_);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const std::string of(place_.method->type->parameters[i].class_name);
-    if (says_arguments(all[i]) && all[i]->name == of && parts_.classes.wrong_class(of).empty())
+    if (says_arguments(all[i]) && all[i]->name == of && classes_.wrong_class(of).empty())
       typed_[i] = {all[i], parts_.instantiations.noting(of, all[i])};
   }
 }
@@ -114,23 +114,23 @@ void Entry::start_with_new(syntax::Program& program) {
   std::string body = fmt::format("((new {}) @ {}", program.entry_class, made.name);
   for (const syntax::Parameter& p : made.parameters) body += " " + p.name;
   made.kind = syntax::Method::Kind::of_class;
-  made.name = parts_.methods.name("#new", {"start-" + made.name});
+  made.name = methods_.name("#new", {"start-" + made.name});
   become_entry(program, std::move(made), body + ")");
 }
 
 std::string Entry::asked(const MethodPlace& place, const std::string& of) {
   parts_.mentioned.by(*place.owner);
-  parts_.methods.call_on_objects(of, place);
+  methods_.call_on_objects(of, place);
   if (place.method->flags.is_static())
     initialises_ += parts_.initialisers.started(place.owner->name, "");
-  const std::string name = parts_.methods.request(place).name;
-  return fmt::format("{}.{}", parts_.classes.reach(of).as.name, name);
+  const std::string name = methods_.request(place).name;
+  return fmt::format("{}.{}", classes_.reach(of).as.name, name);
 }
 
 /// Calls the entry method, `made`, of which it takes away what it does not get from the input.
 std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
   std::string body = promised_of_arguments(made);
-  for (const Fields::Empty& e : parts_.fields.empty())
+  for (const Fields::Empty& e : fields_.empty())
     body += fmt::format("({} $ {} := {}) ", e.owner, e.name, e.value);
   const std::string on = made.kind == syntax::Method::Kind::of_class
                              ? program.entry_class
@@ -149,11 +149,10 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
 
 void Entry::start_fresh(syntax::Program& program) {
   syntax::Method made = entry_method(program);
-  if (parts_.fields.empty().empty() && has_input_ && !is_main_ &&
-      promised_of_arguments(made).empty())
+  if (fields_.empty().empty() && has_input_ && !is_main_ && promised_of_arguments(made).empty())
     return;
   const std::string body = start(program, made);
-  made.name = parts_.methods.name("#start", {"start-" + program.entry_method});
+  made.name = methods_.name("#start", {"start-" + program.entry_method});
   become_entry(program, std::move(made), body);
 }
 

@@ -14,12 +14,9 @@
 
 namespace heapsum::lower {
 
-class Entry {
+class Entry : Part {
  public:
   struct Below {
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
     Initialisers& initialisers;
     SharedObjects& shared;
     Stubs& stubs;
@@ -30,7 +27,7 @@ class Entry {
     Instantiations& instantiations;
   };
 
-  Entry(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
+  Entry(const Part& part, const Below& parts) : Part(part), parts_(parts) {}
 
   /// The method is run first, on an object of class `of`.
   void enter(syntax::Program& program, const MethodPlace& place, const std::string& of);
@@ -49,7 +46,6 @@ class Entry {
   [[nodiscard]] bool gives_no_words() const { return !has_input_ || !asks_for_words_; }
 
   Below parts_;
-  bool has_input_;
   std::string initialises_{};  // the entry's class
   MethodPlace place_{};
   std::map<std::size_t, std::pair<Generic, Member>>

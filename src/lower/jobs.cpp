@@ -5,12 +5,9 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/classfile/verify.hpp>
-
-#include "body/body.hpp"
 #include "contracts/by_contract.hpp"
-#include "made/graft.hpp"
 #include "made/literals.hpp"
+#include "models/graft.hpp"
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -73,13 +70,8 @@ void lower_nothing(World& world, const Job& job) {
 }
 
 /// A body is only to be met by bytecode that fits together. What lambdas are made of was checked when it was made.
-std::optional<std::string> ill_typed(World& world, const MethodPlace& place) {
-  if (place.owner->is_made()) return {};
-  const auto wrong = classfile::verify(
-      *place.owner->file, *place.method,
-      [&](std::string_view name) { return world.hierarchy.find(std::string(name)).file; });
-  if (!wrong) return {};
-  return render(*wrong);
+std::optional<classfile::Complaint> ill_typed(World& world, const MethodPlace& place) {
+  return place.owner->is_made() ? std::nullopt : world.hierarchy.verify(place);
 }
 
 /// The model of Object.equals knows no stand-ins; its bytecode is lowered with them.
@@ -115,7 +107,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     else if (!m.code)
       lower_nothing(world, *job);
     else if (const auto wrong = ill_typed(world, job->place))
-      return wrong;
+      return render(*wrong);
     else
       lower_body(world, *job);
   }

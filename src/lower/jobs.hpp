@@ -20,5 +20,7 @@ struct Wish {
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.
 std::optional<std::string> lower_all(World& world, const Wish& wish);
+/// Adds the body of a method with verified code to the program.
+void lower_body(World& world, const Job& job);  // method_body.cpp
 
 }  // namespace heapsum::lower

@@ -24,39 +24,11 @@ constexpr unsigned kStackRoom = 920'000, kFrameHeader = 88;
 World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool makes_stubs,
              bool has_input, bool is_first)
     : hierarchy(path, language_super),
-      generics(hierarchy),
       assumed(facts_of_code),
-      places(hierarchy),
-      classes(hierarchy),
       fields(hierarchy, assumed, classes, is_first),
-      methods(hierarchy, classes, places, program),
-      arrays(hierarchy, classes, methods),
-      first_values(assumed, classes, fields, remarks),
-      kept({hierarchy, assumed, classes, fields, methods, arrays, first_values, remarks},
-           has_input),
-      constants(classes, fields, methods),
-      fitting(classes, fields, methods),
-      earlier_calls({assumed, hierarchy, classes, fields, methods, arrays, kept, remarks},
-                    is_first),
-      initialisers(hierarchy, classes, fields, methods, earlier_calls),
-      shared({assumed, hierarchy, classes, fields, methods, constants, initialisers}, has_input),
-      object_methods(hierarchy, classes, methods, constants),
-      facts({hierarchy, classes, fields, methods, constants, initialisers, object_methods}),
-      models({hierarchy, classes, fields, methods, constants, initialisers, object_methods, facts,
-              has_input}),
-      keys({hierarchy, classes, methods, kept, models}),
-      instantiations({hierarchy, generics, classes, fields, methods, fitting}),
-      stubs(hierarchy, classes, fields, shared, makes_stubs),
-      answers({hierarchy, classes, fields, shared, stubs}),
-      implementations(hierarchy, classes, fields, stubs),
-      lambda_inputs({assumed, hierarchy, classes, fields, kept, stubs}),
-      mentioned(hierarchy, classes, implementations),
-      calls(hierarchy, classes, methods, object_methods, models, answers),
-      entry({classes, fields, methods, initialisers, shared, stubs, kept, implementations,
-             mentioned, generics, instantiations},
-            has_input),
-      makes_stubs_(makes_stubs),
-      is_first_(is_first) {}
+      part{hierarchy, assumed, remarks, classes, fields, methods, has_input, is_first},
+      stubs(part, shared, makes_stubs),
+      makes_stubs_(makes_stubs) {}
 
 /// Classes that may be below what is reached.
 void World::reach_candidates() {
@@ -104,8 +76,9 @@ void World::note(const MethodPlace& place) {
       m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
   if (makes_stubs_ && assumed.is_recursive(m))
     stack_ = std::min(stack_, kStackRoom / (kFrameHeader + 8 * (m.code->max_locals + pending)));
-  if (!is_first_ && std::ranges::count(m.code->handlers, "java/lang/ExceptionInInitializerError",
-                                       &classfile::ExceptionHandler::catch_type) > 0)
+  if (!part.is_first_ &&
+      std::ranges::count(m.code->handlers, "java/lang/ExceptionInInitializerError",
+                         &classfile::ExceptionHandler::catch_type) > 0)
     remarks.doubts.insert(fmt::format(
         "{} catches the failure of an initializer, which may have failed in an earlier call",
         java_name(place)));
@@ -120,6 +93,7 @@ void World::finish() {
   facts.add_methods();
   object_methods.add_copies();
   constants.add_pool();
+  methods.add_texts();
   fitting.mark_made(program);
   mentioned.settle();
   stubs.stand_for_lambdas();

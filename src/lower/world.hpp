@@ -10,7 +10,6 @@
 
 #include "calls.hpp"
 #include "entry.hpp"
-#include "generics/generics.hpp"
 #include "generics/instantiations.hpp"
 #include "generics/key_types.hpp"
 #include "java/remarks.hpp"
@@ -42,33 +41,37 @@ struct World {
 
   syntax::Program program{};
   Hierarchy hierarchy;
-  Generics generics;
   assumptions::Facts& assumed;
-  Places places;
+  Generics generics{hierarchy};
+  Places places{hierarchy};
   Remarks remarks{};
-  Classes classes;
+  Classes classes{hierarchy};
   Fields fields;
-  Methods methods;
-  ArrayClasses arrays;
-  FirstValues first_values;
-  Kept kept;
-  Constants constants;
-  Fitting fitting;
-  EarlierCalls earlier_calls;
-  Initialisers initialisers;
-  SharedObjects shared;
-  ObjectMethods object_methods;
-  ClassFacts facts;
-  ModelText models;
-  KeyTypes keys;
-  Instantiations instantiations;
+  Methods methods{hierarchy, classes, places, program};
+  const Part part;
+  ArrayClasses arrays{part};
+  FirstValues first_values{part};
+  Kept kept{part, arrays, first_values};
+  Constants constants{part};
+  Fitting fitting{part};
+  EarlierCalls earlier_calls{part, arrays, kept};
+  Initialisers initialisers{part, earlier_calls};
+  SharedObjects shared{part, constants, initialisers};
+  ObjectMethods object_methods{part, constants};
+  ClassFacts facts{part, constants, initialisers, object_methods};
+  ModelText models{{hierarchy, classes, fields, methods, constants, initialisers, object_methods,
+                    facts, part.has_input_}};
+  KeyTypes keys{part, kept, models};
+  Instantiations instantiations{part, generics, fitting};
   Stubs stubs;
-  Answers answers;
-  Implementations implementations;
-  LambdaInputs lambda_inputs;
-  Mentioned mentioned;
-  Calls calls;
-  Entry entry;
+  Answers answers{{hierarchy, classes, fields, shared, stubs}};
+  Implementations implementations{hierarchy, classes, fields, stubs};
+  LambdaInputs lambda_inputs{{assumed, hierarchy, classes, fields, kept, stubs}};
+  Mentioned mentioned{hierarchy, classes, implementations};
+  Calls calls{part, object_methods, models, answers};
+  Entry entry{
+      part,
+      {initialisers, shared, stubs, kept, implementations, mentioned, generics, instantiations}};
   std::optional<std::chrono::steady_clock::time_point> deadline{};
   std::vector<CalleeContract> by_contract{};
 
@@ -82,7 +85,6 @@ struct World {
   void note(const MethodPlace& place);
 
   bool makes_stubs_;  // the program gets a verdict
-  bool is_first_;
   std::set<const classfile::Method*> reached_{};
   std::uint32_t stack_ = 10'000;  // calls that a JVM's stack surely has room for
 };

@@ -57,6 +57,7 @@ struct Invariant {
   const classfile::Field *first, *second;  // `second` may be null
   std::string condition;                   // in Javalite, on {0} and {1}
   std::uint32_t length;                    // that an array must have, or 0
+  bool is_of_identity;                     // it says "not null", or "not the same object"
 };
 /// Between calls, the collection has no null among its elements or keys (bit 0), or among its values (bit 1).
 struct WithoutNull {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <heapsum/classfile/class_path.hpp>
+#include <heapsum/classfile/complaint.hpp>
 
 namespace heapsum::classfile {
 
@@ -85,6 +86,14 @@ class Hierarchy {
                                   std::string_view descriptor);
   std::optional<MethodPlace> method(const std::string& in, std::string_view name,
                                     std::string_view descriptor);
+  std::optional<FieldPlace> field(const FieldRef& ref) {
+    return field(std::string(ref.owner.name), ref.name, ref.descriptor);
+  }
+  std::optional<MethodPlace> method(const MethodRef& ref) {
+    return method(std::string(ref.owner.name), ref.name, ref.descriptor);
+  }
+  /// Verifies a method with code against these classes (verify.hpp).
+  std::optional<Complaint> verify(const MethodPlace& place);
   /// java/lang/Object has it, and it is public.
   bool is_of_object(std::string_view name, std::string_view descriptor);
   /// The complaint about a file that could not be read; empty: there was none.

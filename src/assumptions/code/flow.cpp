@@ -17,75 +17,9 @@ using classfile::Opcode;
 
 constexpr std::size_t kMostFlowWork = 20'000'000;  // words that are merged
 
-struct StackEffect {
-  std::size_t takes, puts;  // words
-};
-
-std::size_t offset(Opcode first, Opcode op) {
-  return static_cast<std::size_t>(op) - static_cast<std::size_t>(first);
-}
-
-StackEffect effect_of_call(const classfile::MethodDescriptor& type, bool has_receiver) {
-  return {type.parameter_slots() + (has_receiver ? 1 : 0),
-          type.returns ? type.returns->slots() : 0};
-}
-
-StackEffect effect_on_numbers(Opcode op) {
-  const std::size_t width = 1 + offset(Opcode::iadd, op) % 2;
-  if (is_within(op, Opcode::ineg, Opcode::dneg)) return {width, width};
-  if (is_within(op, Opcode::ishl, Opcode::lushr)) return {width + 1, width};
-  if (op <= Opcode::lxor) return {2 * width, width};
-  // Conversions and comparisons, from i2l to dcmpg.
-  const std::size_t n = offset(Opcode::i2l, op);
-  return {static_cast<std::size_t>("11122211122211142244"[n] - '0'),
-          static_cast<std::size_t>("21211212212111111111"[n] - '0')};
-}
-
-/// For all but the instructions that only move words.
-StackEffect stack_effect(const classfile::ClassFile& file, const Instruction& i) {
-  const Opcode op = family(i.opcode);
-  if (is_within(op, Opcode::iadd, Opcode::dcmpg) && op != Opcode::iinc)
-    return effect_on_numbers(op);
-  if (is_within(op, Opcode::invokevirtual, Opcode::invokeinterface))
-    return effect_of_call(*called(file, i).type, op != Opcode::invokestatic);
-  if (is_within(op, Opcode::if_icmpeq, Opcode::if_acmpne)) return {2, 0};
-  switch (op) {
-    case Opcode::lconst_0:
-    case Opcode::dconst_0:
-    case Opcode::ldc2_w: return {0, 2};
-    case Opcode::laload:
-    case Opcode::daload: return {2, 2};
-    case Opcode::lastore:
-    case Opcode::dastore: return {4, 0};
-    case Opcode::lreturn:
-    case Opcode::dreturn: return {2, 0};
-    case Opcode::nop:
-    case Opcode::iinc:
-    case Opcode::goto_:
-    case Opcode::return_: return {0, 0};
-    case Opcode::getstatic: return {0, field_of(file, i).type.slots()};
-    case Opcode::putstatic: return {field_of(file, i).type.slots(), 0};
-    case Opcode::getfield: return {1, field_of(file, i).type.slots()};
-    case Opcode::putfield: return {1 + field_of(file, i).type.slots(), 0};
-    case Opcode::invokedynamic:
-      return effect_of_call(*classfile::constant_of<classfile::InvokeDynamic>(file, i).type, false);
-    case Opcode::multianewarray:
-      return {std::get<classfile::MultiNewArray>(i.operand).dimensions, 1};
-    case Opcode::newarray:
-    case Opcode::anewarray:
-    case Opcode::arraylength:
-    case Opcode:: instanceof: return {1, 1};
-    default: break;
-  }
-  if (op <= Opcode::ldc || op == Opcode::new_) return {0, 1};
-  if (is_within(op, Opcode::iaload, Opcode::saload)) return {2, 1};
-  return {is_within(op, Opcode::iastore, Opcode::sastore) ? 3U : 1U, 0};
-}
-
 bool gives_object(const classfile::ClassFile& file, const Instruction& i) {
   const Opcode op = family(i.opcode);
-  if (is_within(op, Opcode::invokevirtual, Opcode::invokeinterface))
-    return never_returns_null(called(file, i));
+  if (is_call(op)) return never_returns_null(called(file, i));
   if (op == Opcode::ldc)
     return !std::holds_alternative<classfile::Dynamic>(
         file.pool[std::get<classfile::PoolOperand>(i.operand).constant]);
@@ -119,6 +53,12 @@ class Flow::Solver {
           break;
         }
     }
+    return is_right_;
+  }
+
+  bool follow(const Trace& trace) {
+    frame_ = frames_.at(0);
+    for (const std::size_t at : trace) step(at);
     return is_right_;
   }
 
@@ -195,7 +135,11 @@ class Flow::Solver {
     }
     is_right_ &= op != Opcode::jsr;
     if (!is_right_ || move_words(i, op)) return is_right_;
-    const StackEffect effect = stack_effect(file_, i);
+    if (const auto* by = std::get_if<classfile::Increment>(&i.operand)) {
+      flow_.operands_[at] = {std::exchange(frame_[by->index], {{static_cast<Def>(at)}})};
+      return true;
+    }
+    const classfile::StackEffect effect = stack_effect(file_, i);
     const Frame taken = pop(effect.takes);
     flow_.operands_[at] = taken;
     const bool checks = op == Opcode::invokestatic && is_null_check(called(file_, i));
@@ -218,11 +162,12 @@ class Flow::Solver {
   bool is_right_ = true;
 };
 
-Flow::Flow(const classfile::ClassFile& file, const classfile::Method& method)
+Flow::Flow(const classfile::ClassFile& file, const classfile::Method& method, const Trace& trace)
     : code_(*method.code) {
   for (const Instruction& i : code_.instructions)
     operands_.emplace_back(stack_effect(file, i).takes);
-  is_understood_ = Solver(*this, file, method).solve();
+  Solver solver(*this, file, method);
+  is_understood_ = trace.empty() ? solver.solve() : solver.follow(trace);
   for (std::size_t at = 0; at < operands_.size(); ++at) {
     if (!is_understood_) std::ranges::fill(operands_[at], Word{{kUnknownDef}});
     for (const std::size_t next : successors(at))

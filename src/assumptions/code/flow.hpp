@@ -24,9 +24,13 @@ struct Word {
   [[nodiscard]] bool is(Def def) const { return defs.size() == 1 && *defs.begin() == def; }
 };
 
+/// The indices of the instructions that one run executes, in order.
+using Trace = std::vector<std::size_t>;
+
 class Flow {
  public:
-  Flow(const classfile::ClassFile& file, const classfile::Method& method);
+  /// Covers all runs, or only the one of `trace`, in which each operand has one definition.
+  Flow(const classfile::ClassFile& file, const classfile::Method& method, const Trace& trace = {});
 
   /// False for ill-formed code, subroutines and huge methods. Each operand is then kUnknownDef.
   [[nodiscard]] bool is_understood() const { return is_understood_; }

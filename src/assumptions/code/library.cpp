@@ -9,10 +9,6 @@ namespace heapsum::assumptions {
 
 namespace {
 
-bool is_in(std::string_view name, std::string_view package, std::string_view classes) {
-  return name.starts_with(package) && is_among(name.substr(package.size()), classes);
-}
-
 constexpr std::string_view kModelledCollections =
     "ArrayList LinkedList Vector Stack ArrayDeque PriorityQueue HashMap LinkedHashMap TreeMap "
     "HashSet LinkedHashSet TreeSet";
@@ -68,6 +64,10 @@ bool only_looks(const std::string& owner, const classfile::MethodRef& ref) {
 
 bool is_among(std::string_view word, std::string_view words) {
   return fmt::format(" {} ", words).find(fmt::format(" {} ", word)) != std::string::npos;
+}
+
+bool is_in(std::string_view name, std::string_view package, std::string_view classes) {
+  return name.starts_with(package) && is_among(name.substr(package.size()), classes);
 }
 
 bool is_pooled_class(std::string_view name) {

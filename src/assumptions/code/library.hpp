@@ -37,5 +37,7 @@ bool is_container(classfile::Hierarchy& hierarchy, const std::string& name);
 
 /// `words` are separated by spaces.
 bool is_among(std::string_view word, std::string_view words);
+/// The name is `package` followed by one of `classes`.
+bool is_in(std::string_view name, std::string_view package, std::string_view classes);
 
 }  // namespace heapsum::assumptions

@@ -37,14 +37,6 @@ Opcode opcode_of(classfile::ReferenceKind kind) {
   return is_virtual ? Opcode::invokevirtual : Opcode::invokespecial;
 }
 
-bool is_named_outside(const classfile::ClassFile& file) {
-  return std::ranges::all_of(file.inner_classes, [&](const classfile::InnerClass& nested) {
-    const bool is_around =
-        file.name == nested.inner || file.name.starts_with(std::string(nested.inner) + "$");
-    return !is_around || (nested.outer && nested.name && !nested.flags.is_private());
-  });
-}
-
 }  // namespace
 
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
@@ -96,12 +88,11 @@ const OwnMethod* OwnCode::method(const classfile::Method* method) const {
 
 bool OwnCode::is_nameable(const Klass& k) {
   return std::ranges::any_of(subtypes(k.name),
-                             [](const Klass* sub) { return is_named_outside(*sub->file); });
+                             [](const Klass* sub) { return is_nameable_outside(*sub->file); });
 }
 
 std::optional<FieldPlace> OwnCode::field(const At& at) {
-  const classfile::FieldRef& ref = field_of(at.in->file(), at.instruction());
-  const auto place = hierarchy_.field(std::string(ref.owner.name), ref.name, ref.descriptor);
+  const auto place = hierarchy_.field(field_of(at.in->file(), at.instruction()));
   const bool is_static = at.op() == Opcode::getstatic || at.op() == Opcode::putstatic;
   return place && is_own(place->owner->name) && place->field->flags.is_static() == is_static
              ? place
@@ -112,18 +103,20 @@ void OwnCode::add_lambda(const At& at) {
   if (at.op() != Opcode::invokedynamic) return;
   const classfile::ClassFile& file = at.in->file();
   const auto& site = classfile::constant_of<classfile::InvokeDynamic>(file, at.instruction());
-  const classfile::BootstrapMethod& bootstrap = file.bootstrap_methods[site.bootstrap_method];
-  const auto target_of = [&](const classfile::MethodHandle* handle) {
-    return handle == nullptr ? nullptr
-                             : std::get_if<classfile::MethodRef>(&file.pool[handle->reference]);
-  };
-  const auto* by = target_of(&file.pool.get<classfile::MethodHandle>(bootstrap.method));
+  const auto& arguments = file.bootstrap_methods[site.bootstrap_method].arguments;
+  const auto* by = bootstrap_of(file, site);
   if (by == nullptr || by->owner.name != "java/lang/invoke/LambdaMetafactory" ||
-      bootstrap.arguments.size() < 2 || !site.type->returns)
+      arguments.size() < 2 || !site.type->returns)
     return;
-  const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[bootstrap.arguments[1]]);
-  if (const auto* target = target_of(handle))
+  const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[arguments[1]]);
+  if (handle == nullptr) return;
+  if (const auto* target = std::get_if<classfile::MethodRef>(&file.pool[handle->reference]))
     lambdas_.push_back({at, &site, target, opcode_of(handle->kind)});
+}
+
+const OwnLambda* OwnCode::lambda(const At& at) const {
+  const auto found = std::ranges::find(lambdas_, at, &OwnLambda::at);
+  return found == lambdas_.end() ? nullptr : &*found;
 }
 
 const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
@@ -131,7 +124,7 @@ const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
   Callees& all = at->second;
   if (!is_new) return all;
   const std::string owner(ref.owner.name);
-  const auto resolved = hierarchy_.method(owner, ref.name, ref.descriptor);
+  const auto resolved = hierarchy_.method(ref);
   const auto add = [&](const MethodPlace& place) {
     const OwnMethod* own = method(place.method);
     if (own != nullptr && std::ranges::count(all.own, own) == 0) all.own.push_back(own);
@@ -157,31 +150,29 @@ const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
 
 void OwnCode::add_edges(const At& at) {
   const Opcode op = at.op();
-  const auto call = [&](const Callees& all) {
+  const auto reach = [&](const Callees& all) {
     for (const OwnMethod* callee : all.own) boost::add_edge(at.in->id, callee->id, graph_);
+  };
+  const auto call = [&](const Callees& all) {
+    reach(all);
+    for (const OwnMethod* callee : all.own) calls_[callee].push_back(at);
   };
   if (is_within(op, Opcode::getstatic, Opcode::putfield))
     if (const auto place = field(at))
       (op == Opcode::getstatic || op == Opcode::getfield ? loads_ : stores_)[place->field]
           .push_back(at);
-  const bool is_call = is_within(op, Opcode::invokevirtual, Opcode::invokeinterface);
-  const classfile::MethodRef* ref = is_call ? &called(at.in->file(), at.instruction()) : nullptr;
-  if (is_call) {
-    call(callees(at));
-    for (const OwnMethod* callee : callees(at).own) calls_[callee].push_back(at);
-  }
-  if (op != Opcode::invokedynamic && op != Opcode::invokeinterface) return;
-  for (const OwnLambda& lambda : lambdas_) {
-    const bool is_made_here = lambda.at.in == at.in && lambda.at.index == at.index;
-    const bool is_called = ref != nullptr && lambda.site->name == ref->name &&
-                           hierarchy_.is_below(std::string(lambda.site->type->returns->class_name),
-                                               std::string(ref->owner.name));
-    if (is_made_here || is_called) call(callees(*lambda.target, lambda.call));
-    if (is_called) callees_.at({ref, op}).is_unknown = true;
-    if (is_made_here)
-      for (const OwnMethod* callee : callees(*lambda.target, lambda.call).own)
-        calls_[callee].push_back(at);
-  }
+  if (is_call(op)) call(callees(at));
+  if (const OwnLambda* made = op == Opcode::invokedynamic ? lambda(at) : nullptr)
+    call(callees(*made->target, made->call));
+  if (op != Opcode::invokeinterface) return;
+  const classfile::MethodRef& ref = at.called();
+  for (const OwnLambda& one : lambdas_)
+    if (one.site->name == ref.name &&
+        hierarchy_.is_below(std::string(one.site->type->returns->class_name),
+                            std::string(ref.owner.name))) {
+      reach(callees(*one.target, one.call));
+      callees_.at({&ref, op}).is_unknown = true;
+    }
 }
 
 void OwnCode::find_overridden(OwnMethod& m) {

@@ -44,8 +44,12 @@ struct At {
   [[nodiscard]] const classfile::Instruction& instruction() const { return in->code()[index]; }
   [[nodiscard]] classfile::Opcode op() const { return family(instruction().opcode); }
   [[nodiscard]] const std::vector<Word>& operands() const { return in->flow.operands(index); }
+  [[nodiscard]] const classfile::MethodRef& called() const {
+    return classfile::called(in->file(), instruction());
+  }
   [[nodiscard]] bool is_on_this() const { return in->is_this(operands()[0]); }
   [[nodiscard]] At def(Def def) const { return {in, static_cast<std::size_t>(def)}; }
+  bool operator==(const At&) const = default;
 };
 
 struct Callees {
@@ -84,10 +88,10 @@ class OwnCode {
   const std::vector<At>& calls(const OwnMethod& method) { return calls_[&method]; }
 
   const Callees& callees(const classfile::MethodRef& ref, classfile::Opcode op);
-  const Callees& callees(const At& at) {
-    return callees(called(at.in->file(), at.instruction()), at.op());
-  }
+  const Callees& callees(const At& at) { return callees(at.called(), at.op()); }
   [[nodiscard]] const std::vector<OwnLambda>& lambdas() const { return lambdas_; }
+  /// Returns the lambda that the instruction creates, or null.
+  [[nodiscard]] const OwnLambda* lambda(const At& at) const;
   /// Returns the methods that these may call, directly or not, and themselves. Class initialisation is no call.
   [[nodiscard]] std::vector<const OwnMethod*> reached_from(
       const std::vector<const OwnMethod*>& from) const;

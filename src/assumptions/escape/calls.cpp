@@ -13,8 +13,7 @@ using classfile::Opcode;
 /// Returns the type of each operand word of a call; empty for a number.
 std::vector<std::string> word_types(const At& at, const classfile::MethodDescriptor& type) {
   std::vector<std::string> all;
-  if (at.operands().size() > type.parameter_slots())
-    all.emplace_back(called(at.in->file(), at.instruction()).owner.name);
+  if (at.operands().size() > type.parameter_slots()) all.emplace_back(at.called().owner.name);
   for (const classfile::FieldType& p : type.parameters)
     all.insert(all.end(), p.slots(), name_of(p));
   return all;
@@ -27,7 +26,7 @@ std::string result_type(const classfile::MethodDescriptor& type) {
 }  // namespace
 
 void Constraints::call(const At& at) {
-  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const classfile::MethodRef& ref = at.called();
   if (is_null_check(ref)) return;
   const Callees& callees = code_.callees(at);
   const std::vector<std::string> types = word_types(at, *ref.type);
@@ -63,9 +62,7 @@ void Constraints::call_site(const At& at) {
   const classfile::ClassFile& file = at.in->file();
   const auto& site = classfile::constant_of<classfile::InvokeDynamic>(file, at.instruction());
   if (std::ranges::count(code_.lambdas(), &site, &OwnLambda::site) > 0) return;
-  const auto& handle =
-      file.pool.get<classfile::MethodHandle>(file.bootstrap_methods[site.bootstrap_method].method);
-  const auto* by = std::get_if<classfile::MethodRef>(&file.pool[handle.reference]);
+  const auto* by = bootstrap_of(file, site);
   if (by == nullptr ||
       !is_among(by->owner.name,
                 "java/lang/invoke/StringConcatFactory "
@@ -82,8 +79,7 @@ void Constraints::call_site(const At& at) {
 
 /// A lambda that is created for a call which only runs it does not escape.
 void Constraints::let_out(const At& at, std::size_t word) {
-  const bool is_call = is_within(at.op(), Opcode::invokevirtual, Opcode::invokeinterface);
-  if (is_call && calls_at_once(called(at.in->file(), at.instruction())) &&
+  if (is_call(at.op()) && calls_at_once(at.called()) &&
       std::ranges::all_of(at.operands()[word].defs, [&](Def def) {
         return def >= 0 && at.def(def).op() == Opcode::invokedynamic;
       }))
@@ -116,7 +112,7 @@ void Constraints::looking_call(const At& at, const classfile::MethodDescriptor& 
 }
 
 void Constraints::container_call(const At& at, Use use) {
-  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const classfile::MethodRef& ref = at.called();
   const std::vector<std::string> types = word_types(at, *ref.type);
   const bool has_subject = use != Use::wraps,
              is_text = ref.owner.name.starts_with("java/lang/String");
@@ -156,7 +152,7 @@ void Constraints::container_call(const At& at, Use use) {
 }
 
 void Constraints::container_result(const At& at, Use use, Node elements) {
-  const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+  const classfile::MethodRef& ref = at.called();
   const std::string type = result_type(*ref.type);
   if (type.empty()) return;
   const bool is_clone = ref.name == "clone", is_copy = type.starts_with('[');

@@ -28,8 +28,8 @@ std::string declared_type(const OwnMethod& m, Def def) {
   const At at{&m, static_cast<std::size_t>(def)};
   if (at.op() == Opcode::getstatic || at.op() == Opcode::getfield)
     return name_of(field_of(m.file(), at.instruction()).type);
-  if (!is_within(at.op(), Opcode::invokevirtual, Opcode::invokeinterface)) return {};
-  const auto& result = called(m.file(), at.instruction()).type->returns;
+  if (!is_call(at.op())) return {};
+  const auto& result = at.called().type->returns;
   return result ? name_of(*result) : "";
 }
 
@@ -131,10 +131,9 @@ SiteId Constraints::give(const At& at, Site::Kind kind, const std::string& type,
   const bool is_sized =
       kind == Site::Kind::allocated && type.starts_with('[') && !at.operands().empty();
   if (is_sized && at.operands()[0].defs.size() == 1 && *at.operands()[0].defs.begin() >= 0) {
-    // iinc changes a variable in place, so only a constant directly before the instruction counts.
     const At count = at.def(*at.operands()[0].defs.begin());
-    const auto* n = std::get_if<classfile::Immediate>(&count.instruction().operand);
-    if (n != nullptr && count.index + at.operands().size() == at.index) site.length = n->value;
+    if (const auto* n = std::get_if<classfile::Immediate>(&count.instruction().operand))
+      site.length = n->value;
   }
   const SiteId id = graph.site(std::move(site));
   graph.add(result_of(at), id);
@@ -196,7 +195,7 @@ void Constraints::instruction(const At& at) {
   const Opcode op = at.op();
   if (is_within(op, Opcode::iastore, Opcode::sastore)) write(at, 0, nullptr);
   if (is_within(op, Opcode::getstatic, Opcode::putfield)) field(at);
-  if (is_within(op, Opcode::invokevirtual, Opcode::invokeinterface)) call(at);
+  if (is_call(op)) call(at);
   switch (op) {
     case Opcode::ldc: return constant(at);
     case Opcode::invokedynamic: return call_site(at);
@@ -234,17 +233,13 @@ void Constraints::give_back(const At& at) {
 void Constraints::new_array(const At& at) {
   const classfile::Operand& operand = at.instruction().operand;
   const auto* many = std::get_if<classfile::MultiNewArray>(&operand);
+  const classfile::ClassFile& file = at.in->file();
   classfile::FieldType type;
-  if (const auto* plain = std::get_if<classfile::NewArray>(&operand))
-    type.kind = plain->element;
-  else
-    type =
-        at.in->file()
-            .pool
-            .get<classfile::ClassConstant>(
-                many != nullptr ? many->type : std::get<classfile::PoolOperand>(operand).constant)
-            .type;
-  if (many == nullptr) ++type.dimensions;
+  if (const auto* plain = std::get_if<classfile::NewArray>(&operand)) type.kind = plain->element;
+  if (at.op() == Opcode::anewarray)
+    type = classfile::constant_of<classfile::ClassConstant>(file, at.instruction()).type;
+  ++type.dimensions;
+  if (many != nullptr) type = file.pool.get<classfile::ClassConstant>(many->type).type;
   SiteId outer = give(at, Site::Kind::allocated, name_of(type));
   for (unsigned n = 1; many != nullptr && n < many->dimensions; ++n) {
     --type.dimensions;

@@ -17,7 +17,7 @@ Escape::Escape(OwnCode& code)
     if (m.is_root) roots.push_back(&m);
   for (const OwnLambda& lambda : code.lambdas())
     for (const SiteId id : sites(all_.escaped))
-      if (site(id).at.in == lambda.at.in && site(id).at.index == lambda.at.index)
+      if (site(id).at == lambda.at)
         std::ranges::copy(code.callees(*lambda.target, lambda.call).own, std::back_inserter(roots));
   for (const OwnMethod* m : code.reached_from(roots)) runs_later_[m->id] = true;
 

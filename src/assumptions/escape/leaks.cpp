@@ -40,13 +40,11 @@ class Taint {
       taint(*at.in, static_cast<Def>(at.index));
     if (std::ranges::none_of(at.operands(), [&](const Word& word) { return is_tainted(at, word); }))
       return false;
-    if (is_within(op, Opcode::invokevirtual, Opcode::invokeinterface)) return leaks_in_call(at);
+    if (is_call(op)) return leaks_in_call(at);
     if (op == Opcode::areturn) is_changed_ |= returning_.insert(at.in).second;
     if (op == Opcode::invokedynamic) {
       taint(*at.in, static_cast<Def>(at.index));
-      return std::ranges::none_of(code_.lambdas(), [&](const OwnLambda& l) {
-        return l.at.in == at.in && l.at.index == at.index;
-      });
+      return code_.lambda(at) == nullptr;
     }
     if (op != Opcode::putfield)
       return op == Opcode::putstatic || op == Opcode::aastore || op == Opcode::athrow;
@@ -62,7 +60,7 @@ class Taint {
   }
 
   bool leaks_in_call(const At& at) {
-    const classfile::MethodRef& ref = called(at.in->file(), at.instruction());
+    const classfile::MethodRef& ref = at.called();
     const Callees& callees = code_.callees(at);
     for (const OwnMethod* callee : callees.own) {
       if (callee == &constructor_) return true;

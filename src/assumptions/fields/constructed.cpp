@@ -2,202 +2,122 @@
 #include "constructed.hpp"
 
 #include <algorithm>
-#include <map>
-#include <optional>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 #include <fmt/format.h>
-
-#include <heapsum/classfile/verify.hpp>
-
-#include "constructor_paths.hpp"
-#include "escape/leaks.hpp"
 
 namespace heapsum::assumptions {
 
 namespace {
 
-using Kind = Computed::Kind;
-
-/// Of a path, with fields for parameters: a parameter is what the field holds that was given it, or as long as the array there.
-class Written {
+/// The facts of a run. A parameter is replaced by the field that holds it, and conjuncts about other parameters are dropped.
+class Conjunction {
  public:
-  using Conditions = std::vector<std::string>;
-
-  Written(Escape& escape, const Klass& k, const ConstructorPath& path)
-      : escape_(escape), klass_(k), path_(path) {
-    // Numbers before lengths: no array is asked then.
+  Conjunction(Escape& escape, const Klass& k, const Run& run) : klass_(k) {
+    // A parameter is rather a number than the length of an array, which must be known to exist.
     for (const bool is_length : {false, true})
-      for (const auto& [name, v] : path.fields)
-        if ((v.kind == Kind::array) == is_length) bind(name, v);
+      for (const auto& [name, value] : run.fields)
+        if ((value.type == kNewArray) == is_length) bind(name, value);
+    for (const auto& [name, value] : run.fields)
+      if (is_array(name, value)) add(fmt::format("({} != null)", text(name)));
+    for (const std::string& condition : run.conditions) add(condition);
+    for (const auto& [name, value] : run.fields)
+      if (!value.text.empty() && !binding_.contains(name)) add(holds(name, value));
+    const auto is_untouched = [&](SiteId id) { return escape.is_untouched(id); };
+    for (const auto& [name, value] : run.fields)
+      if (value.columns && field(name).flags.is_private() &&
+          std::ranges::all_of(escape.held_by(&field(name)), is_untouched))
+        add(rows(name, *value.columns));
   }
 
-  /// What asks an array comes after what says that it is there.
-  Conditions conditions() {
-    Conditions all;
-    for (const auto& [name, v] : path_.fields)
-      if (is_array(name, v)) add(all, fmt::format("({} != null)", text(name)));
-    for (const std::string& c : path_.conditions) add(all, c);
-    for (const auto& [name, v] : path_.fields) add(all, holds(name, v));
-    for (const auto& [name, v] : path_.fields) add(all, rows(name, v));
-    return all;
-  }
+  std::string all{};
 
  private:
-  [[nodiscard]] FieldPlace place(const std::string& name) const {
-    return {&klass_, &*std::ranges::find(klass_.file->fields, name, &classfile::Field::name)};
+  [[nodiscard]] const classfile::Field& field(std::string_view name) const {
+    return *std::ranges::find(klass_.file->fields, name, &classfile::Field::name);
   }
-  [[nodiscard]] std::string text(const std::string& name) const {
-    return field_text("p0", place(name));
+  [[nodiscard]] std::string text(std::string_view name) const {
+    return field_text("p0", {&klass_, &field(name)});
   }
-  [[nodiscard]] bool is_array(const std::string& name, const Computed& v) const {
-    return v.kind == Kind::array && place(name).field->type.is_array();
-  }
-  static bool is_parameter(const std::string& text) {
-    return text.starts_with("{parameter ") && text.ends_with('}') &&
-           std::ranges::count(text, '{') == 1;
+  [[nodiscard]] bool is_array(std::string_view name, const Term& value) const {
+    return value.type == kNewArray && field(name).type.is_array();
   }
 
-  void bind(const std::string& name, const Computed& v) {
-    const bool is_length = v.kind == Kind::array;
-    const bool fits = v.kind != Kind::reference || v.type == place(name).field->descriptor;
-    // An int in a long field: that it is one is said beside it.
+  void bind(std::string_view name, const Term& value) {
+    const auto is_parameter = [](const std::string& term) {
+      return term.starts_with("{parameter ");
+    };
+    // An int in a long field. The field's own conjunct then says that it is in range.
     constexpr std::string_view kWidened = "(long ";
-    if (const std::string of =
-            v.text.starts_with(kWidened)
-                ? v.text.substr(kWidened.size(), v.text.size() - kWidened.size() - 1)
-                : "";
-        is_parameter(of) && v.kind == Kind::long_integer)
-      bound_.try_emplace(of, fmt::format("(int {})", text(name)));
-    if (!is_parameter(v.text) || !fits) return;
-    if (is_length && !is_array(name, v)) return;
-    const auto [at, is_new] = bound_.try_emplace(
-        v.text, is_length ? fmt::format("({} $ length)", text(name)) : text(name));
-    if (is_new) by_.emplace(v.text, name);
+    if (value.text.starts_with(kWidened))
+      if (const auto of =
+              value.text.substr(kWidened.size(), value.text.size() - kWidened.size() - 1);
+          is_parameter(of))
+        bound_.try_emplace(of, fmt::format("(int {})", text(name)));
+    const bool is_length = value.type == kNewArray;
+    const bool fits = is_length ? is_array(name, value)
+                                : !value.is_reference() || value.type == field(name).descriptor;
+    const std::string by = is_length ? fmt::format("({} $ length)", text(name)) : text(name);
+    if (is_parameter(value.text) && fits && bound_.try_emplace(value.text, by).second)
+      binding_.insert(name);
   }
 
-  /// What the field holds, but for that which says what a parameter is.
-  std::string holds(const std::string& name, const Computed& v) const {
-    const bool is_flag = place(name).field->type.kind == classfile::TypeKind::boolean &&
-                         !place(name).field->type.is_array();
-    const auto by = by_.find(v.text);
-    const bool binds = by != by_.end() && by->second == name;
-    if (is_array(name, v) && !v.text.empty() && !binds)
-      return fmt::format("(({} $ length) = {})", text(name), v.text);
-    if (v.kind == Kind::array) return {};
-    if (v.text.empty() || binds || v.kind == Kind::reference || v.kind == Kind::other) return {};
-    if (!is_flag)
-      return v.kind == Kind::boolean ? "" : fmt::format("({} = {})", text(name), v.text);
-    if (v.kind == Kind::boolean) return fmt::format("({} = {})", text(name), v.text);
-    if (v.text == "1") return text(name);
-    return v.text == "0" ? fmt::format("(not {})", text(name)) : std::string{};
+  [[nodiscard]] std::string holds(std::string_view name, const Term& value) const {
+    if (is_array(name, value)) return fmt::format("(({} $ length) = {})", text(name), value.text);
+    if (field(name).descriptor == "Z" ? value.type == "Z" : value.is_number())
+      return fmt::format("({} = {})", text(name), value.text);
+    if (field(name).descriptor != "Z") return {};
+    if (value.text == "1") return text(name);
+    return value.text == "0" ? fmt::format("(not {})", text(name)) : "";
   }
 
-  /// Nothing is said of a parameter that no field has.
-  void add(Conditions& all, const std::string& condition) const {
-    std::string said = condition;
-    for (const auto& [parameter, value] : bound_)
-      for (auto at = said.find(parameter); at != std::string::npos; at = said.find(parameter))
-        said.replace(at, parameter.size(), value);
-    const bool is_known = !said.empty() && said.find("{parameter ") == std::string::npos;
-    if (is_known && std::ranges::find(all, said) == all.end()) all.push_back(std::move(said));
-  }
-
-  /// Each is an array of its own, as long as the others.
-  std::string rows(const std::string& name, const Computed& v) const {
-    if (!v.has_rows || !place(name).field->flags.is_private() ||
-        !std::ranges::all_of(escape_.held_by(place(name).field),
-                             [&](SiteId id) { return escape_.is_untouched(id); }))
-      return {};
-    const std::string first = fmt::format("({} at 0)", text(name));
+  /// Each row is an array of its own, as long as the others.
+  [[nodiscard]] std::string rows(std::string_view name, const std::string& columns) const {
     const std::string any =
         fmt::format("(if (({0} $ length) = 0) 0 else (if ({1} = null) 0 else ({1} $ length)))",
-                    text(name), first);
-    const bool is_known = is_bound(v.with);
-    return fmt::format("({{rows {}}} {} 0 {})", place(name).field->descriptor, text(name),
-                       is_known ? v.with : any);
-  }
-  /// All its parameters are known.
-  bool is_bound(const std::string& text) const {
-    Conditions all;
-    add(all, text);
-    return !all.empty();
+                    text(name), fmt::format("({} at 0)", text(name)));
+    return fmt::format("({{rows {}}} {} 0 {})", field(name).descriptor, text(name),
+                       with_fields(columns).empty() ? any : columns);
   }
 
-  Escape& escape_;
+  /// Returns an empty string if a parameter is in no field.
+  [[nodiscard]] std::string with_fields(std::string term) const {
+    for (const auto& [parameter, value] : bound_)
+      for (auto at = term.find(parameter); at != std::string::npos; at = term.find(parameter))
+        term.replace(at, parameter.size(), value);
+    return term.find("{parameter ") == std::string::npos ? term : "";
+  }
+
+  void add(const std::string& condition) {
+    const std::string said = with_fields(condition);
+    if (!said.empty() && said_.insert(said).second)
+      all = all.empty() ? said : fmt::format("({} and {})", all, said);
+  }
+
   const Klass& klass_;
-  const ConstructorPath& path_;
-  std::map<std::string, std::string> bound_{},
-      by_{};  // by parameter: a text; the field that has it
+  std::map<std::string, std::string> bound_{};  // by parameter
+  std::set<std::string_view> binding_{};        // the fields that stand for parameters
+  std::set<std::string> said_{};
 };
-
-bool is_lasting(OwnCode& code, const FieldPlace& place) {
-  const classfile::Field& f = *place.field;
-  return !f.flags.is_static() && (f.flags.is_final() || f.flags.is_private()) &&
-         code.is_own(place.owner->name) && !is_left_empty(code, place) &&
-         std::ranges::all_of(code.stores(&f), [&](const At& at) {
-           return at.in->place.owner == place.owner && at.in->place.method->name == "<init>" &&
-                  at.is_on_this() && !delegates(*at.in);
-         });
-}
-
-std::string all_of(const std::vector<std::string>& conditions) {
-  std::string all;
-  for (const std::string& c : conditions)
-    all = all.empty() ? c : fmt::format("({} and {})", all, c);
-  return all;
-}
 
 }  // namespace
 
-bool is_left_empty(OwnCode& code, const FieldPlace& field) {
-  return field.field->flags.is_transient() &&
-         std::ranges::any_of(code.subtypes(field.owner->name), [&](const Klass* k) {
-           return code.hierarchy().is_below(k->name, "java/io/Serializable");
-         });
-}
-
-bool delegates(const OwnMethod& constructor) {
-  for (std::size_t n = 0; n < constructor.code().size(); ++n) {
-    const At at{&constructor, n};
-    if (at.op() != classfile::Opcode::invokespecial || !at.is_on_this()) continue;
-    const classfile::MethodRef& ref = called(constructor.file(), at.instruction());
-    if (ref.name == "<init>") return ref.owner.name == constructor.file().name;
-  }
-  return false;
-}
-
-Checked constructed(OwnCode& code, Escape& escape, const Klass& k) {
-  const auto file_of = [&](std::string_view name) {
-    return code.hierarchy().find(std::string(name)).file;
-  };
-  std::set<std::string> ways;
-  for (const classfile::Method& declared : k.file->methods) {
+std::string constructed(OwnCode& code, Escape& escape, const FieldPlace& field) {
+  std::set<std::string> disjuncts;
+  for (const classfile::Method& declared : field.owner->file->methods) {
     const OwnMethod* m = code.method(&declared);
     if (m == nullptr || declared.name != "<init>" || delegates(*m)) continue;
-    // An object that got out is there even if its constructor then refuses it.
-    if (classfile::verify(*k.file, declared, file_of) ||
-        leaks_this(code, *m, std::vector<bool>(m->code().size(), true)))
-      return {};
-    const auto paths =
-        constructor_paths(code.hierarchy(), k, declared,
-                          [&](const FieldPlace& place) { return is_lasting(code, place); });
-    if (!paths) return {};
-    for (const ConstructorPath& path : *paths) {
-      const std::string said = all_of(Written(escape, k, path).conditions());
+    const auto runs = returning_runs(code, *m);
+    if (!runs) return {};
+    for (const Run& run : *runs) {
+      const std::string said = Conjunction(escape, *field.owner, run).all;
       if (said.empty()) return {};
-      ways.insert(said);
+      disjuncts.insert(said);
     }
   }
-  Checked all;
-  for (const std::string& way : ways)
-    all.condition = all.condition.empty() ? way : fmt::format("({} or {})", all.condition, way);
-  for (const classfile::Field& f : k.file->fields)
-    if (all.condition.find(field_text("p0", {&k, &f})) != std::string::npos)
-      all.fields.insert(std::string(f.name));
-  return all;
+  std::string all;
+  for (const std::string& one : disjuncts)
+    all = all.empty() ? one : fmt::format("({} or {})", all, one);
+  return all.find(field_text("p0", field)) == std::string::npos ? "" : all;
 }
 
 }  // namespace heapsum::assumptions

@@ -44,10 +44,9 @@ bool may_be_cloned(OwnCode& code, const Klass& k) {
 const OwnLambda* only_lambda(OwnCode& code, const FieldPlace& field) {
   const OwnLambda* found = nullptr;
   for (const At& store : code.stores(field.field)) {
-    const auto lambda = std::ranges::find_if(code.lambdas(), [&](const OwnLambda& l) {
-      return l.at.in == store.in && store.operands()[1].is(static_cast<Def>(l.at.index));
-    });
-    if (lambda == code.lambdas().end() || !store.is_on_this() ||
+    const std::set<Def>& defs = store.operands()[1].defs;
+    const OwnLambda* lambda = defs.size() == 1 ? code.lambda(store.def(*defs.begin())) : nullptr;
+    if (lambda == nullptr || !store.is_on_this() ||
         (found != nullptr && found->site != lambda->site))
       return nullptr;
     const std::size_t captured = lambda->at.operands().size();
@@ -55,7 +54,7 @@ const OwnLambda* only_lambda(OwnCode& code, const FieldPlace& field) {
     if (captured > 1 ||
         (captured == 1 && (!lambda->at.is_on_this() || may_be_cloned(code, *field.owner))))
       return nullptr;
-    found = &*lambda;
+    found = lambda;
   }
   return found != nullptr && found->site->type->returns == field.field->type ? found : nullptr;
 }
@@ -83,8 +82,8 @@ class Finder {
       add_lengths();
       add_apart(classes);
     }
-    const Checked checked = constructed(code_, escape_, *field_.owner);
-    if (checked.fields.contains(name_)) add(Constructed{checked.condition}, {});
+    if (std::string checked = constructed(code_, escape_, field_); !checked.empty())
+      add(Constructed{std::move(checked)}, {});
     return std::move(all_);
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "facts.hpp"
-
 #include <algorithm>
 
 #include <fmt/format.h>
+
+#include "nest.hpp"
 
 namespace heapsum::assumptions::held {
 
@@ -17,11 +17,9 @@ struct Words {
 Words number(std::int64_t n) { return {std::to_string(n), std::to_string(n)}; }
 
 Words infix(const Words& a, std::string_view op, const Words& b) {
-  return {fmt::format("({} {} {})", a.javalite, op, b.javalite), fmt::format("{} {} {}", a.java,
-                                                                             op == "="    ? "=="
-                                                                             : op == "or" ? "||"
-                                                                                          : op,
-                                                                             b.java)};
+  const std::string_view in_java = op == "=" ? "==" : op == "or" ? "||" : op;
+  return {fmt::format("({} {} {})", a.javalite, op, b.javalite),
+          fmt::format("{} {} {}", a.java, in_java, b.java)};
 }
 
 const Words kNullWord{"null", "null"};
@@ -83,8 +81,9 @@ class Facts {
                   : Words{fmt::format("(not {})", as), fmt::format("!{}", field(a).name)};
   }
   void add(Id a, Id b, const Words& words, bool is_of_identity = false) {
-    all_.push_back(
-        {&field(a), b == kZero ? nullptr : &field(b), words.javalite, words.java, is_of_identity});
+    const Invariant it{&field(a), b == kZero ? nullptr : &field(b), words.javalite, 0,
+                       is_of_identity};
+    all_.push_back({{}, it, Ground::proved, words.java});
   }
 
   void of_one(Id a) {
@@ -96,7 +95,8 @@ class Facts {
     const Words it = amount(a, "{0}");
     if (said.low == said.high) {
       add(a, kZero, infix(it, "=", number(said.low)));
-      if (of.is_array()) all_.back().length = static_cast<std::uint32_t>(said.low);
+      if (of.is_array())
+        std::get<Invariant>(all_.back().predicate).length = static_cast<std::uint32_t>(said.low);
       return;
     }
     if (said.low > type.low) add(a, kZero, infix(it, ">=", number(said.low)));
@@ -127,6 +127,6 @@ class Facts {
 
 }  // namespace
 
-std::vector<Fact> facts_of(const Group& group) { return Facts(group).all(); }
+std::vector<Fact> Group::facts() const { return Facts(*this).all(); }
 
 }  // namespace heapsum::assumptions::held

@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include <fmt/format.h>
-
 #include "code/library.hpp"
 #include "step.hpp"
 
@@ -14,8 +12,7 @@ namespace {
 using classfile::MethodRef;
 
 bool is_of(const MethodRef& ref, std::string_view package, std::string_view classes) {
-  return ref.owner.name.starts_with(package) &&
-         is_among(ref.owner.name.substr(package.size()), classes);
+  return is_in(ref.owner.name, package, classes);
 }
 
 constexpr std::string_view kValueClasses =
@@ -132,10 +129,7 @@ bool Step::on_collection(const MethodRef& ref, const Words& given) {
 
 /// A lambda and a concatenation of texts give an object.
 void Step::call_site(const classfile::InvokeDynamic& site) {
-  const classfile::ClassFile& file = *s_.calls.back().place.owner->file;
-  const auto& handle =
-      file.pool.get<classfile::MethodHandle>(file.bootstrap_methods[site.bootstrap_method].method);
-  const auto* by = std::get_if<MethodRef>(&file.pool[handle.reference]);
+  const MethodRef* by = bootstrap_of(*s_.calls.back().place.owner->file, site);
   const bool is_lambda = by != nullptr && is_of(*by, "java/lang/invoke/", "LambdaMetafactory");
   const bool is_text = by != nullptr && is_of(*by, "java/lang/invoke/", "StringConcatFactory");
   for (const Id id : s_.pop(site.type->parameter_slots())) s_.escape(id);

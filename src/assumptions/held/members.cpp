@@ -4,7 +4,6 @@
 #include <heapsum/classfile/verify.hpp>
 
 #include "step.hpp"
-#include "walk.hpp"
 
 namespace heapsum::assumptions::held {
 
@@ -80,7 +79,7 @@ void Step::call(const classfile::MethodRef& ref, Opcode op) {
   const Words given = s_.pop(ref.type->parameter_slots() + (is_static ? 0 : 1));
   is_static ? initialise(std::string(ref.owner.name)) : check_object(given[0]);
   if (s_.values.is_empty()) return;
-  if (const auto place = own_method(nest_, ref)) {
+  if (const auto place = nest_.own_method(ref)) {
     if (is_walked_here(*place, op)) return enter(*place, given);
     nest_.may_begin_in(*place);
     if (ref.name == "<init>") s_.hand_over(given[0], *nest_.group(*place->owner, false));

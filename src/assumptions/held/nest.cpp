@@ -4,10 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include <heapsum/classfile/verify.hpp>
-
 #include "state.hpp"
-#include "walk.hpp"
 
 namespace heapsum::assumptions::held {
 
@@ -41,17 +38,16 @@ Nest::Nest(OwnCode& code, const std::string& top) : hierarchy_(code.hierarchy())
   for (const Klass* k : classes) add_fields(*k);
   add_methods(classes);
   for (; !is_lost_ && std::exchange(is_changed_, false); ++round_)
-    for (std::size_t i = 0; i < begins_.size(); ++i) walk(*this, begins_[i]);
+    for (std::size_t i = 0; i < begins_.size(); ++i) walk(begins_[i]);
 }
 
 bool Nest::is_readable(const Klass& k, const std::string& top) {
-  const auto file_of = [&](std::string_view name) {
-    return hierarchy_.find(std::string(name)).file;
-  };
   for (const classfile::InnerClass& nested : k.file->inner_classes)
-    if (nested.inner.starts_with(top + "$") && file_of(nested.inner) == nullptr) return false;
+    if (nested.inner.starts_with(top + "$") &&
+        hierarchy_.find(std::string(nested.inner)).file == nullptr)
+      return false;
   return std::ranges::none_of(k.file->methods, [&](const classfile::Method& m) {
-    return m.flags.is_native() || (m.code && classfile::verify(*k.file, m, file_of));
+    return m.flags.is_native() || (m.code && hierarchy_.verify({&k, &m}));
   });
 }
 
@@ -79,7 +75,7 @@ void Nest::add_methods(const std::vector<const Klass*>& classes) {
       const auto* handle = std::get_if<classfile::MethodHandle>(&pool[classfile::PoolIndex(i)]);
       const auto* ref = std::get_if<classfile::MethodRef>(
           &pool[handle != nullptr ? handle->reference : classfile::PoolIndex(i)]);
-      const auto place = ref != nullptr ? own_method(*this, *ref) : std::nullopt;
+      const auto place = ref != nullptr ? own_method(*ref) : std::nullopt;
       if (place) are_called.insert(place->method);
       if (place && handle != nullptr) may_begin_in(*place);
     }
@@ -98,6 +94,13 @@ Group* Nest::group(const Klass& k, bool is_static) {
 unsigned Nest::without_null(const classfile::Field* field) const {
   const auto at = without_null_.find(field);
   return at == without_null_.end() ? 0 : at->second;
+}
+
+std::optional<MethodPlace> Nest::own_method(const classfile::MethodRef& ref) {
+  if (ref.owner.type.is_array() || classfile::is_of_the_runtime(ref.owner.name)) return {};
+  const auto place = hierarchy_.method(ref);
+  return place && place->method->code && group(*place->owner, false) != nullptr ? place
+                                                                                : std::nullopt;
 }
 
 bool Nest::is_overridden(const MethodPlace& place) {

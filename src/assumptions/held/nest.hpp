@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the private and the final fields hold of a top-level class and the classes in it, whenever other code runs. No other code
 // assigns these fields. It is found by abstract interpretation: each method is walked from what is known so far, and adds what
-// it leaves, until none adds anything [logozzo]. docs/decisions/0017 says what is taken for granted. Read walk.hpp next.
+// it leaves, until none adds anything [logozzo]. docs/decisions/0017 says what is taken for granted. Read walk.cpp next.
 #pragma once
 
 #include <cstddef>
@@ -9,6 +9,8 @@
 #include <optional>
 #include <utility>
 #include <vector>
+
+#include <heapsum/assumptions/facts.hpp>
 
 #include "code/own_code.hpp"
 #include "values.hpp"
@@ -21,6 +23,8 @@ struct Group {
   std::optional<Values> values{};  // field i is id i + 1; none: no object is made yet
 
   [[nodiscard]] std::optional<std::size_t> index_of(const classfile::Field* field) const;
+  /// Returns the invariants of one field or two that are worth assuming, without a subject. Requires `values`.
+  [[nodiscard]] std::vector<Fact> facts() const;
 };
 
 /// Parts of a collection, as bits. The keys of a map are its elements.
@@ -41,6 +45,8 @@ class Nest {
   // For walks.
 
   [[nodiscard]] Hierarchy& hierarchy() { return hierarchy_; }
+  /// Returns the nest's method with code that a call names.
+  std::optional<MethodPlace> own_method(const classfile::MethodRef& ref);
   [[nodiscard]] bool is_overridden(const MethodPlace& place);
   /// Other code may find the fields so.
   void publish(Group& group, const Values& values);
@@ -53,6 +59,8 @@ class Nest {
   void give_up() { is_lost_ = true; }
 
  private:
+  /// Publishes what the method may leave in fields, whatever its arguments are.
+  void walk(MethodPlace place);
   void add_fields(const Klass& k);
   void add_methods(const std::vector<const Klass*>& classes);
   bool is_readable(const Klass& k, const std::string& top);

@@ -14,10 +14,6 @@ using classfile::TypeKind;
 
 constexpr std::size_t kMostWaiting = 1000;  // states
 
-std::size_t after(classfile::Opcode first, classfile::Opcode op) {
-  return static_cast<std::size_t>(op) - static_cast<std::size_t>(first);
-}
-
 /// In the order of iaload to saload, which is that of all typed instructions.
 constexpr std::array<FieldType, 8> kTypes{{{TypeKind::int_, 0, {}},
                                            {TypeKind::long_, 0, {}},
@@ -36,8 +32,7 @@ void Step::instruction() {
   const Opcode op = family(i.opcode);
   if (op == Opcode::jsr || op == Opcode::ret) return nest_.give_up();
   if (is_within(op, Opcode::ireturn, Opcode::return_)) return leave(op);
-  if (is_within(op, Opcode::invokevirtual, Opcode::invokeinterface))
-    return call(std::get<classfile::MethodRef>(named(i)), op);
+  if (is_call(op)) return call(std::get<classfile::MethodRef>(named(i)), op);
   if (!targets(i).empty()) return branch(i, op);
   straight(i, op);
   if (op != Opcode::athrow) go_on(std::move(s_));
@@ -133,7 +128,7 @@ void Step::variable(const Instruction& i, Opcode op) {
   }
   const std::size_t at = base + std::get<classfile::Local>(i.operand).index;
   const bool loads = op <= Opcode::aload;
-  for (unsigned n = 0; n < kTypes[after(loads ? Opcode::iload : Opcode::istore, op)].slots(); ++n)
+  for (unsigned n = 0; n < kTypes[offset(loads ? Opcode::iload : Opcode::istore, op)].slots(); ++n)
     if (loads)
       s_.push(s_.words[at + n]);
     else
@@ -142,7 +137,7 @@ void Step::variable(const Instruction& i, Opcode op) {
 
 void Step::element(Opcode op) {
   const bool loads = op <= Opcode::saload;
-  const FieldType& type = kTypes[after(loads ? Opcode::iaload : Opcode::iastore, op)];
+  const FieldType& type = kTypes[offset(loads ? Opcode::iaload : Opcode::iastore, op)];
   if (!loads) s_.escape(s_.pop(type.slots()).front());
   const Id index = s_.pop(), array = s_.pop();
   check(index, Comparison::not_less, kZero);
@@ -153,17 +148,17 @@ void Step::element(Opcode op) {
 
 void Step::shuffle(Opcode op) {
   Words& all = s_.words;
-  if (op <= Opcode::pop2) return all.resize(all.size() - 1 - after(Opcode::pop, op));
+  if (op <= Opcode::pop2) return all.resize(all.size() - 1 - offset(Opcode::pop, op));
   if (op == Opcode::swap) return std::swap(all.back(), all[all.size() - 2]);
-  const Words copied = s_.pop(after(Opcode::dup, op) / 3 + 1),
-              passed = s_.pop(after(Opcode::dup, op) % 3);
+  const Words copied = s_.pop(offset(Opcode::dup, op) / 3 + 1),
+              passed = s_.pop(offset(Opcode::dup, op) % 3);
   for (const Words* part : {&copied, &passed, &copied})
     all.insert(all.end(), part->begin(), part->end());
 }
 
 void Step::arithmetic(Opcode op) {
   const FieldType& type =
-      kTypes[op < Opcode::ishl ? after(Opcode::iadd, op) % 4 : after(Opcode::ishl, op) % 2];
+      kTypes[op < Opcode::ishl ? offset(Opcode::iadd, op) % 4 : offset(Opcode::ishl, op) % 2];
   if (op == Opcode::ineg) return of_ints(kZero, Opcode::isub, s_.pop());
   if (is_within(op, Opcode::lneg, Opcode::dneg)) return;
   const Id b = s_.pop(is_within(op, Opcode::ishl, Opcode::lushr) ? 1 : type.slots()).front();
@@ -197,11 +192,11 @@ void Step::conversion(Opcode op) {
     return s_.push(s_.values.add({-1, 1}));
   }
   if (op >= Opcode::i2b)
-    return s_.push(
-        narrowed(s_.values, s_.pop(),
-                 range_of(kTypes[after(Opcode::i2b, op) + after(Opcode::iaload, Opcode::baload)])));
+    return s_.push(narrowed(
+        s_.values, s_.pop(),
+        range_of(kTypes[offset(Opcode::i2b, op) + offset(Opcode::iaload, Opcode::baload)])));
   // From each of four types to the three others.
-  const std::size_t from = after(Opcode::i2l, op) / 3, to = after(Opcode::i2l, op) % 3;
+  const std::size_t from = offset(Opcode::i2l, op) / 3, to = offset(Opcode::i2l, op) % 3;
   s_.pop(kTypes[from].slots());
   s_.push(kTypes[to < from ? to : to + 1]);
 }
@@ -236,7 +231,7 @@ void Step::branch(const Instruction& i, Opcode op) {
     return;
   }
   const Id b = asks_null || op <= Opcode::ifle ? kZero : s_.pop(), a = s_.pop();
-  const Comparison c = !asks_null             ? static_cast<Comparison>(after(Opcode::ifeq, op) % 6)
+  const Comparison c = !asks_null ? static_cast<Comparison>(offset(Opcode::ifeq, op) % 6)
                        : op == Opcode::ifnull ? Comparison::less
                                               : Comparison::not_less;
   for (const Id side : {a, b}) nest_.note_limits(s_.values.range(side));

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "walk.hpp"
-
+// All paths through a method, and through the small methods of its nest that it calls. States are joined where jumps meet.
 #include <map>
 #include <set>
 
@@ -90,13 +89,6 @@ class Walk {
 
 }  // namespace
 
-void walk(Nest& nest, MethodPlace place) { Walk(nest).from(place); }
-
-std::optional<MethodPlace> own_method(Nest& nest, const classfile::MethodRef& ref) {
-  if (ref.owner.type.is_array() || classfile::is_of_the_runtime(ref.owner.name)) return {};
-  const auto place = nest.hierarchy().method(std::string(ref.owner.name), ref.name, ref.descriptor);
-  return place && place->method->code && nest.group(*place->owner, false) != nullptr ? place
-                                                                                     : std::nullopt;
-}
+void Nest::walk(MethodPlace place) { Walk(*this).from(place); }
 
 }  // namespace heapsum::assumptions::held

@@ -5,6 +5,8 @@
 
 #include <heapsum/base/check.hpp>
 
+#include "verify/effects.hpp"
+
 namespace heapsum::classfile {
 
 namespace {
@@ -19,7 +21,52 @@ bool has_effect(const ClassFile& c, const Instruction& i) {
          i.opcode == Opcode::putfield || i.opcode == Opcode::athrow;
 }
 
+std::size_t words_in(std::string_view letters) {
+  const auto is_wide = [](char letter) { return letter == 'l' || letter == 'd'; };
+  return letters.size() + static_cast<std::size_t>(std::ranges::count_if(letters, is_wide));
+}
+
+StackEffect effect_of_call(const MethodDescriptor& type, std::size_t receivers) {
+  return {type.parameter_slots() + receivers, type.returns ? type.returns->slots() : 0};
+}
+
 }  // namespace
+
+const MethodRef* bootstrap_of(const ClassFile& file, const InvokeDynamic& site) {
+  const auto& handle =
+      file.pool.get<MethodHandle>(file.bootstrap_methods[site.bootstrap_method].method);
+  return std::get_if<MethodRef>(&file.pool[handle.reference]);
+}
+
+StackEffect stack_effect(const ClassFile& file, const Instruction& i) {
+  const Opcode op = family(i.opcode);
+  if (const Effect* fixed = effect_of(op)) return {words_in(fixed->takes), words_in(fixed->puts)};
+  if (const ElementAccess* access = element_access(op)) {
+    const std::size_t width = words_in({&access->letter, 1});
+    return op == access->reads ? StackEffect{2, width} : StackEffect{2 + width, 0};
+  }
+  if (is_call(op)) return effect_of_call(*called(file, i).type, op == Opcode::invokestatic ? 0 : 1);
+  switch (op) {
+    case Opcode::aconst_null:
+    case Opcode::ldc:
+    case Opcode::new_: return {0, 1};
+    case Opcode::ldc2_w: return {0, 2};
+    case Opcode::lreturn:
+    case Opcode::dreturn: return {2, 0};
+    case Opcode::return_: return {0, 0};
+    case Opcode::getstatic: return {0, field_of(file, i).type.slots()};
+    case Opcode::putstatic: return {field_of(file, i).type.slots(), 0};
+    case Opcode::getfield: return {1, field_of(file, i).type.slots()};
+    case Opcode::putfield: return {1 + field_of(file, i).type.slots(), 0};
+    case Opcode::invokedynamic: return effect_of_call(*constant_of<InvokeDynamic>(file, i).type, 0);
+    case Opcode::multianewarray: return {std::get<MultiNewArray>(i.operand).dimensions, 1};
+    case Opcode::newarray:
+    case Opcode::anewarray:
+    case Opcode::arraylength:
+    case Opcode:: instanceof: return {1, 1};
+    default: return {1, 0};
+  }
+}
 
 std::vector<Pc> targets(const Instruction& i) {
   if (const auto* branch = std::get_if<Branch>(&i.operand)) return {branch->target};
@@ -51,13 +98,24 @@ bool is_visibility_bridge(const ClassFile& c, const Method& m) {
          });
 }
 
-std::string name_of(const FieldType& type) {
-  if (!type.is_array()) return std::string(type.class_name);
+bool is_nameable_outside(const ClassFile& c) {
+  return std::ranges::all_of(c.inner_classes, [&](const InnerClass& nested) {
+    const bool is_around =
+        c.name == nested.inner || c.name.starts_with(std::string(nested.inner) + "$");
+    return !is_around || (nested.outer && nested.name && !nested.flags.is_private());
+  });
+}
+
+std::string descriptor_of(const FieldType& type) {
   constexpr std::string_view kLetters = "ZCFDBSIJL";  // by TypeKind
-  std::string name(type.dimensions, '[');
-  name += kLetters[static_cast<std::size_t>(type.kind)];
-  if (type.kind == TypeKind::reference) name += std::string(type.class_name) + ";";
-  return name;
+  std::string text(type.dimensions, '[');
+  text += kLetters[static_cast<std::size_t>(type.kind)];
+  if (type.kind == TypeKind::reference) text += std::string(type.class_name) + ";";
+  return text;
+}
+
+std::string name_of(const FieldType& type) {
+  return type.is_array() ? descriptor_of(type) : std::string(type.class_name);
 }
 
 FieldType element_of(const std::string& array) {

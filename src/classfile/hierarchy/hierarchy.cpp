@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/classfile/complaint.hpp>
+#include <heapsum/classfile/verify.hpp>
 
 namespace heapsum::classfile {
 
@@ -215,6 +215,11 @@ std::optional<MethodPlace> Hierarchy::method(const std::string& in, std::string_
   for (const classfile::Method& m : object().file->methods)
     if (m.name == name && m.descriptor == descriptor) return MethodPlace{&object(), &m};
   return {};
+}
+
+std::optional<Complaint> Hierarchy::verify(const MethodPlace& place) {
+  return classfile::verify(*place.owner->file, *place.method,
+                           [&](std::string_view name) { return find(std::string(name)).file; });
 }
 
 bool Hierarchy::is_of_object(std::string_view name, std::string_view descriptor) {

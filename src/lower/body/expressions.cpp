@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "made/graft.hpp"
 #include "made/literals.hpp"
+#include "models/graft.hpp"
 
 namespace heapsum::lower {
 

@@ -23,15 +23,6 @@ Type carried(Type t) { return t.kind == Type::Kind::bit ? Type{Type::Kind::boole
 
 std::string label(classfile::Pc pc) { return fmt::format("b{}", pc); }
 
-Flow::Flow(const MethodCode& method, const Blocks& blocks, const Below& parts)
-    : method_(method),
-      blocks_(blocks),
-      expr_(parts.expressions),
-      stack_(parts.stack),
-      locals_(parts.locals),
-      variables_(parts.variables),
-      states_(blocks.all.size()) {}
-
 void Flow::enter() {
   states_[0] = State{locals_.at_entry(), {}};
   waiting_.insert(0);
@@ -39,9 +30,7 @@ void Flow::enter() {
 
 std::optional<std::size_t> Flow::next() {
   if (waiting_.empty()) return {};
-  const std::size_t first = *waiting_.begin();
-  waiting_.erase(waiting_.begin());
-  return first;
+  return waiting_.extract(waiting_.begin()).value();
 }
 
 void Flow::begin(std::size_t block) {

@@ -22,14 +22,15 @@ class Flow {
     std::vector<Type> stack{};
     bool operator==(const State&) const = default;
   };
-  struct Below {
-    Expressions& expressions;
-    Operands& stack;
-    Locals& locals;
-    Variables& variables;
-  };
 
-  Flow(const MethodCode& method, const Blocks& blocks, const Below& parts);
+  Flow(const MethodCode& method, const Blocks& blocks, Locals& locals, Expressions& expressions,
+       Operands& stack, Variables& variables)
+      : method_(method),
+        blocks_(blocks),
+        expr_(expressions),
+        stack_(stack),
+        locals_(locals),
+        variables_(variables) {}
 
   /// The first block is known; nothing else is.
   void enter();
@@ -63,7 +64,7 @@ class Flow {
   Operands& stack_;
   Locals& locals_;
   Variables& variables_;
-  std::vector<std::optional<State>> states_;
+  std::vector<std::optional<State>> states_{blocks_.all.size()};
   std::set<std::size_t> waiting_{};
   const BasicBlock* block_ = nullptr;  // that is being executed
 };

@@ -18,7 +18,7 @@ struct MethodCode {
   /// The entry of the constant pool that the instruction names.
   template <typename Constant>
   [[nodiscard]] const Constant& named(const classfile::Instruction& i) const {
-    return file().pool.get<Constant>(std::get<classfile::PoolOperand>(i.operand).constant);
+    return classfile::constant_of<Constant>(file(), i);
   }
 };
 

@@ -2,13 +2,11 @@
 #include "references.hpp"
 
 #include <algorithm>
-#include <array>
-
-#include "type_arguments.hpp"
 
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"
+#include "type_arguments.hpp"
 
 namespace heapsum::lower {
 
@@ -68,8 +66,7 @@ void References::start(const std::string& owner) {
 }
 
 void References::start(const classfile::MethodRef& ref) {
-  const auto place =
-      method_.world.hierarchy.method(std::string(ref.owner.name), ref.name, ref.descriptor);
+  const auto place = method_.world.hierarchy.method(ref);
   if (place) start(place->owner->name);
 }
 

@@ -49,8 +49,7 @@ Generic TypeArguments::field(const Generic& holder, const FieldPlace& place) con
 Generic TypeArguments::result(const Generic& on, const std::vector<Generic>& given,
                               const classfile::MethodRef& ref) const {
   if (!is_followed()) return {};
-  const auto place =
-      method_.world.hierarchy.method(std::string(ref.owner.name), ref.name, ref.descriptor);
+  const auto place = method_.world.hierarchy.method(ref);
   return place ? method_.world.generics.result(on, given, *place) : nullptr;
 }
 

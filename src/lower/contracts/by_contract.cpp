@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "made/graft.hpp"
+#include "models/graft.hpp"
 
 namespace heapsum::lower {
 

@@ -2,7 +2,6 @@
 #include "instantiations.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
@@ -13,7 +12,7 @@ std::size_t Instantiations::number_of(const Generic& type) {
     if (is_same(types_[i].type, type)) return i;
   Noted added{type};
   for (std::size_t i = 1; i < types_.size(); ++i)
-    if (parts_.generics.contradict(*types_[i].type, *type)) {
+    if (generics_.contradict(*types_[i].type, *type)) {
       types_[i].contrary.push_back(types_.size());
       added.contrary.push_back(i);
     }
@@ -22,12 +21,12 @@ std::size_t Instantiations::number_of(const Generic& type) {
 }
 
 Member Instantiations::noting(const std::string& of, const Generic& type) {
-  const auto [at, is_new] = methods_.try_emplace({of, number_of(type)});
+  const auto [at, is_new] = noting_.try_emplace({of, number_of(type)});
   if (is_new) {
-    const std::string wish = fmt::format("promised-to-be-typed-{}", methods_.size());
-    at->second = parts_.methods.name(wish, {wish});
+    const std::string wish = fmt::format("promised-to-be-typed-{}", noting_.size());
+    at->second = methods_.name(wish, {wish});
   }
-  return {parts_.classes.made(kConstants).name, at->second, {}};
+  return helper(at->second);
 }
 
 bool Instantiations::has_contrary(const Generic& type) const {
@@ -36,8 +35,7 @@ bool Instantiations::has_contrary(const Generic& type) const {
 }
 
 std::string Instantiations::mark(std::size_t type) {
-  return parts_.fields.added(std::string(kObjectMethods), fmt::format("of-type-{}!", type), "Z",
-                             false);
+  return fields_.added(std::string(kObjectMethods), fmt::format("of-type-{}!", type), "Z", false);
 }
 
 std::string Instantiations::body(std::size_t type) {
@@ -49,20 +47,15 @@ std::string Instantiations::body(std::size_t type) {
   return fmt::format(
       "(if (p0 = null) p0 else (var {0} it := (cast {0} p0) in "
       "(begin (assume (or {1} (it $ {2}) (it $ {3}))) (it $ {4} := true) p0)))",
-      parts_.classes.class_of_objects(), fits, parts_.fitting.made_by_program(), mark(0),
-      mark(type));
+      classes_.class_of_objects(), fits, fitting_.made_by_program(), mark(0), mark(type));
 }
 
 void Instantiations::add_methods() {
-  for (const auto& [key, name] : methods_) {
+  for (const auto& [key, name] : noting_) {
     const auto& [of, type] = key;
-    const auto parameter = std::make_shared<classfile::MethodDescriptor>();
-    parameter->parameters.push_back(
-        {classfile::TypeKind::reference, 0, parts_.hierarchy.find(of).name});
-    parts_.methods.add_static(std::string(kConstants), name, parameter,
-                              parts_.classes.type_name(object(of)), body(type));
+    methods_.add_function(kConstants, name, {type_named(of)}, classes_.type_name(object(of)),
+                          body(type));
   }
-  parts_.methods.add_texts();
 }
 
 }  // namespace heapsum::lower

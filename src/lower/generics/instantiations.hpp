@@ -14,17 +14,10 @@
 
 namespace heapsum::lower {
 
-class Instantiations {
+class Instantiations : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    Generics& generics;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    Fitting& fitting;
-  };
-  explicit Instantiations(const Below& parts) : parts_(parts) {}
+  Instantiations(const Part& part, Generics& generics, Fitting& fitting)
+      : Part(part), generics_(generics), fitting_(fitting) {}
 
   /// The method that takes an object of class `of`, notes that it is of the type, and gives it back.
   Member noting(const std::string& of, const Generic& type);
@@ -44,9 +37,10 @@ class Instantiations {
   std::string body(std::size_t type);
   std::string mark(std::size_t type);
 
-  Below parts_;
+  Generics& generics_;
+  Fitting& fitting_;
   std::vector<Noted> types_{Noted{}};  // the first stands for what is stored
-  std::map<std::pair<std::string, std::size_t>, std::string> methods_{};  // by class and type
+  std::map<std::pair<std::string, std::size_t>, std::string> noting_{};  // by class and type
 };
 
 }  // namespace heapsum::lower

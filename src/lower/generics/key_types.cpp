@@ -2,7 +2,6 @@
 #include "key_types.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
@@ -24,14 +23,12 @@ constexpr std::string_view kValueClasses[] = {"java/lang/Integer",   "java/lang/
 }  // namespace
 
 bool KeyTypes::may_have_keys(const std::string& type) {
-  return std::ranges::any_of(kKeyed,
-                             [&](const char* c) { return parts_.hierarchy.is_below(c, type); });
+  return std::ranges::any_of(kKeyed, [&](const char* c) { return hierarchy_.is_below(c, type); });
 }
 
 bool KeyTypes::is_ordered(const std::string& type) {
-  return type == "java/util/PriorityQueue" ||
-         parts_.hierarchy.is_below(type, "java/util/SortedSet") ||
-         parts_.hierarchy.is_below(type, "java/util/SortedMap");
+  return type == "java/util/PriorityQueue" || hierarchy_.is_below(type, "java/util/SortedSet") ||
+         hierarchy_.is_below(type, "java/util/SortedMap");
 }
 
 Member KeyTypes::noting(const std::string& type, const std::string& of_keys) {
@@ -40,45 +37,38 @@ Member KeyTypes::noting(const std::string& type, const std::string& of_keys) {
   const auto number = static_cast<std::size_t>(std::ranges::find(keys_, of_keys) - keys_.begin());
   if (number == keys_.size()) keys_.push_back(of_keys);
   const std::string name =
-      parts_.methods.name(key, {fmt::format("promised-to-be-keyed-{}", noting_.size() + 1)});
-  const auto parameter = std::make_shared<classfile::MethodDescriptor>();
-  parameter->parameters.push_back(
-      {classfile::TypeKind::reference, 0, parts_.hierarchy.find(type).name});
-  parts_.methods.add_static(
-      std::string(kConstants), name, parameter, parts_.classes.type_name(object(type)),
-      parts_.models.resolved(
+      methods_.name(key, {fmt::format("promised-to-be-keyed-{}", noting_.size() + 1)});
+  methods_.add_function(
+      kConstants, name, {type_named(type)}, classes_.type_name(object(type)),
+      models_.resolved(
           fmt::format("(if (p0 = null) p0 else (var {{#methods}} it := (cast {{#methods}} p0) in "
                       "(begin (it $ {{field #methods keys! I}} := {}) p0)))",
                       number + 1)));
-  return noting_[key] = {parts_.classes.made(kConstants).name, name, {}};
+  return noting_[key] = helper(name);
 }
 
 std::string KeyTypes::answer(const std::string& question) {
-  const std::string text(*model("#late", question, parts_.kept.late().at(question)));
+  const std::string text(*model("#late", question, kept_.late().at(question)));
   if (question == "is-in-order-of-use")
-    return parts_.classes.has("java/util/LinkedHashMap") ? parts_.models.resolved(text) : "true";
+    return classes_.has("java/util/LinkedHashMap") ? models_.resolved(text) : "true";
   if (question == "is-linked-alike")
-    return parts_.classes.has("java/util/LinkedHashSet") ? parts_.models.resolved(text) : "true";
+    return classes_.has("java/util/LinkedHashSet") ? models_.resolved(text) : "true";
   std::string all = "true";
   for (std::size_t i = 0; i < keys_.size(); ++i)
     if (question == "is-key" ||
         std::ranges::find(kValueClasses, keys_[i]) != std::end(kValueClasses))
       all = fmt::format("(if (p0 = {}) {} else {})", i + 1, replaced(text, "KEY", keys_[i]), all);
-  return parts_.models.resolved(all);
+  return models_.resolved(all);
 }
 
 void KeyTypes::settle() {
-  for (const auto& [question, descriptor] : parts_.kept.late()) answer(question);
+  for (const auto& [question, descriptor] : kept_.late()) answer(question);
 }
 
 void KeyTypes::add_answers() {
-  for (const auto& [question, descriptor] : parts_.kept.late())
-    parts_.methods.add_static(std::string(kObjectMethods),
-                              parts_.methods.name("late " + question, {question}),
-                              std::make_shared<classfile::MethodDescriptor>(
-                                  *classfile::parse_method_descriptor(descriptor)),
-                              "bool", answer(question));
-  parts_.methods.add_texts();
+  for (const auto& [question, descriptor] : kept_.late())
+    methods_.add_function(kObjectMethods, methods_.name("late " + question, {question}),
+                          parameters_of(descriptor), "bool", answer(question));
 }
 
 }  // namespace heapsum::lower

@@ -13,16 +13,10 @@
 
 namespace heapsum::lower {
 
-class KeyTypes {
+class KeyTypes : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Methods& methods;
-    Kept& kept;
-    ModelText& models;
-  };
-  explicit KeyTypes(const Below& parts) : parts_(parts) {}
+  KeyTypes(const Part& part, Kept& kept, ModelText& models)
+      : Part(part), kept_(kept), models_(models) {}
 
   /// An object of the type may be such a collection; its first type argument is that of the keys.
   bool may_have_keys(const std::string& type);
@@ -38,7 +32,8 @@ class KeyTypes {
  private:
   std::string answer(const std::string& question);
 
-  Below parts_;
+  Kept& kept_;
+  ModelText& models_;
   std::vector<std::string> keys_{};  // by their number less one
   std::map<std::string, Member> noting_{};
 };

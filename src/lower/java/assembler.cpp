@@ -7,9 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "java.hpp"
-#include "types.hpp"
-
 namespace heapsum::lower {
 
 namespace {
@@ -108,6 +105,13 @@ classfile::PoolIndex Pool::method(const std::string& owner, const std::string& n
 
 void Pool::finish() { made_.file.pool = classfile::ConstantPool(std::move(constants_), nullptr); }
 
+Assembler::Assembler(const LambdaSite& at) : at_(at) {
+  file().major_version = at.in.major_version;
+  file().name = pool_.text(at.name);
+  file().super_name = kObject;
+  file().source_file = at.in.source_file;
+}
+
 void Assembler::op(Opcode opcode, classfile::Operand operand) {
   const auto pc = static_cast<classfile::Pc>(code_.instructions.size());
   code_.instructions.push_back({pc, opcode, std::move(operand)});
@@ -123,19 +127,7 @@ void Assembler::give_back(const std::optional<FieldType>& type) {
 
 void Assembler::call(Opcode opcode, const std::string& owner, const std::string& name,
                      const std::string& descriptor) {
-  op(opcode, classfile::PoolOperand{pool_.method(owner, name, descriptor)});
-}
-
-void finish_with_method(MadeClass& made, Pool& pool, const LambdaSite& at, classfile::Code code) {
-  constexpr std::uint16_t kAbstract = 0x0400, kStatic = 0x0008;
-  classfile::ClassFile& c = made.file;
-  c.major_version = at.in.major_version;
-  c.flags.bits = kAbstract;
-  c.name = pool.text(at.name);
-  c.super_name = kObject;
-  c.source_file = at.in.source_file;
-  c.methods.push_back({{kStatic}, at.site.name, at.site.descriptor, at.site.type, std::move(code)});
-  pool.finish();
+  op(opcode, pool_.method(owner, name, descriptor));
 }
 
 std::size_t Assembler::jump(Opcode opcode) {
@@ -158,7 +150,7 @@ void Assembler::widen(TypeKind from, TypeKind to) {
 
 void Assembler::cast(const FieldType& to) {
   const std::string name = name_of(to);
-  if (name != kObject) op(Opcode::checkcast, classfile::PoolOperand{pool_.class_of(name)});
+  if (name != kObject) op(Opcode::checkcast, pool_.class_of(name));
 }
 
 void Assembler::adapt(const FieldType& from, const FieldType& to) {
@@ -167,8 +159,7 @@ void Assembler::adapt(const FieldType& from, const FieldType& to) {
   } else if (from.is_reference()) {
     const TypeKind kind = wrapped(from.class_name).value_or(to.kind);
     const Wrapper& w = wrapper(kind);
-    if (from.class_name != w.name)
-      op(Opcode::checkcast, classfile::PoolOperand{pool_.class_of(std::string(w.name))});
+    if (from.class_name != w.name) cast({TypeKind::reference, 0, w.name});
     call(Opcode::invokevirtual, std::string(w.name), std::string(w.value),
          fmt::format("(){}", w.letter));
     widen(kind, to.kind);
@@ -181,11 +172,24 @@ void Assembler::adapt(const FieldType& from, const FieldType& to) {
   }
 }
 
-classfile::Code Assembler::take(std::uint16_t locals, std::uint16_t line) {
+void Assembler::end_method(classfile::Method method, std::uint16_t locals) {
   code_.max_locals = locals;
   code_.length = static_cast<std::uint32_t>(code_.instructions.size());
-  code_.line_numbers.push_back({0, line});
-  return std::move(code_);
+  code_.line_numbers.push_back({0, at_.line});
+  method.code = std::exchange(code_, {});
+  file().methods.push_back(std::move(method));
+}
+
+std::unique_ptr<MadeClass> Assembler::finish() {
+  pool_.finish();
+  return std::move(made_);
+}
+
+std::unique_ptr<MadeClass> Assembler::finish_as_function(std::uint16_t locals) {
+  constexpr std::uint16_t kAbstract = 0x0400, kStatic = 0x0008;
+  file().flags.bits = kAbstract;
+  end_method({{kStatic}, at_.site.name, at_.site.descriptor, at_.site.type, {}}, locals);
+  return finish();
 }
 
 }  // namespace heapsum::lower

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "lambda_types.hpp"
-
+// What a call site says of a lambda, taken apart and checked: class files are not trusted.
 #include <algorithm>
 #include <utility>
 

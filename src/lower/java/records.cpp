@@ -4,8 +4,6 @@
 #include <utility>
 
 #include "assembler.hpp"
-#include "java.hpp"
-#include "lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -48,7 +46,7 @@ bool is_right(const LambdaSite& at) {
 
 class RecordMaker {
  public:
-  explicit RecordMaker(const LambdaSite& at) : at_(at), pool_(*made_), code_(pool_) {
+  explicit RecordMaker(const LambdaSite& at) : at_(at), code_(at) {
     for (const classfile::PoolIndex i : at.in.bootstrap_methods[at.site.bootstrap_method].arguments)
       if (const auto* getter = std::get_if<classfile::MethodHandle>(&at.in.pool[i]))
         components_.push_back(at.in.pool.get<classfile::FieldRef>(getter->reference));
@@ -61,14 +59,13 @@ class RecordMaker {
       hash();
     else
       text();
-    finish_with_method(*made_, pool_, at_, code_.take(3, at_.line));
-    return std::move(made_);
+    return code_.finish_as_function(3);
   }
 
  private:
   void get(const classfile::FieldRef& component, std::uint16_t of) {
     code_.load(kReference, of);
-    code_.op(Opcode::getfield, classfile::PoolOperand{pool_.add(component)});
+    code_.op(Opcode::getfield, pool_.add(component));
   }
 
   void number(std::int32_t n) { code_.op(Opcode::sipush, classfile::Immediate{n}); }
@@ -88,7 +85,7 @@ class RecordMaker {
   }
 
   void equals() {
-    const auto record = classfile::PoolOperand{pool_.class_of(std::string(at_.in.name))};
+    const auto record = pool_.class_of(std::string(at_.in.name));
     std::vector<std::size_t> differ;
     code_.load(kReference, 1);
     code_.op(Opcode:: instanceof, record);
@@ -124,8 +121,7 @@ class RecordMaker {
                "(" + type + ")L" + kStringBuilder + ";");
   }
   void append_text(const std::string& what) {
-    code_.op(Opcode::ldc,
-             classfile::PoolOperand{pool_.add(classfile::StringConstant{pool_.text(what)})});
+    code_.op(Opcode::ldc, pool_.add(classfile::StringConstant{pool_.text(what)}));
     append("Ljava/lang/String;");
   }
 
@@ -133,7 +129,7 @@ class RecordMaker {
   void text() {
     std::string name(at_.in.name.substr(at_.in.name.find_last_of("/$") + 1));
     name.erase(0, name.find_first_not_of("0123456789"));
-    code_.op(Opcode::new_, classfile::PoolOperand{pool_.class_of(kStringBuilder)});
+    code_.op(Opcode::new_, pool_.class_of(kStringBuilder));
     code_.op(Opcode::dup);
     code_.call(Opcode::invokespecial, kStringBuilder, "<init>", "()V");
     std::string before = name + "[";
@@ -150,9 +146,8 @@ class RecordMaker {
   }
 
   const LambdaSite& at_;
-  std::unique_ptr<MadeClass> made_ = std::make_unique<MadeClass>();
-  Pool pool_;
   Assembler code_;
+  Pool& pool_ = code_.pool();
   std::vector<classfile::FieldRef> components_{};
 };
 

@@ -6,8 +6,6 @@
 #include <utility>
 
 #include "assembler.hpp"
-#include "java.hpp"
-#include "lambdas.hpp"
 
 namespace heapsum::lower {
 
@@ -17,7 +15,7 @@ using classfile::Opcode;
 
 class SwitchMaker {
  public:
-  explicit SwitchMaker(const LambdaSite& at) : at_(at), pool_(*made_), code_(pool_) {}
+  explicit SwitchMaker(const LambdaSite& at) : at_(at), code_(at) {}
 
   std::unique_ptr<MadeClass> run() {
     load_value();
@@ -33,16 +31,13 @@ class SwitchMaker {
       answer(number++);
     }
     answer(number);
-    finish_with_method(*made_, pool_, at_, code_.take(2, at_.line));
-    return std::move(made_);
+    return code_.finish_as_function(2);
   }
 
  private:
   [[nodiscard]] const classfile::FieldType& type() const { return at_.site.type->parameters[0]; }
   void load_value() { code_.load(type(), 0); }
-  void constant(Opcode opcode, classfile::Constant c) {
-    code_.op(opcode, classfile::PoolOperand{pool_.add(std::move(c))});
-  }
+  void constant(Opcode opcode, classfile::Constant c) { code_.op(opcode, pool_.add(std::move(c))); }
   void push(std::int32_t n) { constant(Opcode::ldc, classfile::IntegerConstant{n}); }
 
   /// Ends a case; the next begins where it has missed.
@@ -77,7 +72,7 @@ class SwitchMaker {
 
   std::size_t unless_instance(const std::string& of) {
     load_value();
-    code_.op(Opcode:: instanceof, classfile::PoolOperand{pool_.class_of(of)});
+    code_.op(Opcode:: instanceof, pool_.class_of(of));
     return code_.jump(Opcode::ifeq);
   }
 
@@ -102,7 +97,7 @@ class SwitchMaker {
     if (!classfile::parse_field_descriptor("L" + of + ";")) return false;
     misses_.push_back(unless_instance(of));
     load_value();
-    code_.op(Opcode::checkcast, classfile::PoolOperand{pool_.class_of(of)});
+    code_.op(Opcode::checkcast, pool_.class_of(of));
     code_.op(Opcode::getstatic,
              classfile::PoolOperand{pool_.field(of, std::string(name), "L" + of + ";")});
     misses_.push_back(code_.jump(Opcode::if_acmpne));
@@ -110,9 +105,8 @@ class SwitchMaker {
   }
 
   const LambdaSite& at_;
-  std::unique_ptr<MadeClass> made_ = std::make_unique<MadeClass>();
-  Pool pool_;
   Assembler code_;
+  Pool& pool_ = code_.pool();
   std::vector<std::size_t> misses_{};  // jumps to the next case
 };
 

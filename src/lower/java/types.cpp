@@ -7,9 +7,6 @@
 
 namespace heapsum::lower {
 
-using classfile::FieldType;
-using classfile::TypeKind;
-
 constexpr std::string_view kPackage = "java/lang/";
 
 std::optional<std::string_view> language_class(std::string_view name) {
@@ -29,20 +26,8 @@ std::optional<std::string> language_super(std::string_view name) {
   return std::string(kObject);
 }
 
-Type type_of(const FieldType& type) {
-  if (type.is_reference()) return object(name_of(type));
-  switch (type.kind) {
-    case TypeKind::boolean: return {Type::Kind::boolean};
-    case TypeKind::char_: return {Type::Kind::character};
-    case TypeKind::byte: return {Type::Kind::byte};
-    case TypeKind::short_: return {Type::Kind::short_integer};
-    case TypeKind::int_: return {Type::Kind::integer};
-    case TypeKind::long_: return {Type::Kind::long_integer};
-    case TypeKind::float_: return {Type::Kind::float_number};
-    case TypeKind::double_: return {Type::Kind::double_number};
-    case TypeKind::reference: break;
-  }
-  return {};
+Type type_of(const classfile::FieldType& type) {
+  return type.is_reference() ? object(name_of(type)) : Type{primitive(type.kind).kind};
 }
 
 Type stored(Type type) {

@@ -2,6 +2,7 @@
 // What a local variable or stack entry holds, as the lowering knows it.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 
@@ -42,6 +43,29 @@ struct Type {
 };
 
 inline Type object(std::string name) { return {Type::Kind::object, std::move(name)}; }
+
+/// Returns the type of an array by its descriptor, or of a class by its name. The result points into `name`.
+inline classfile::FieldType type_named(std::string_view name) {
+  return classfile::parse_class_constant(name).value_or(classfile::FieldType{});
+}
+
+struct Primitive {
+  Type::Kind kind;
+  std::string_view name, zero;  // in Javalite
+};
+/// By classfile::TypeKind.
+inline constexpr std::array<Primitive, 8> kPrimitives{
+    {{Type::Kind::boolean, "bool", "false"},
+     {Type::Kind::character, "char", "(char 0)"},
+     {Type::Kind::float_number, "float", "0f"},
+     {Type::Kind::double_number, "double", "0.0"},
+     {Type::Kind::byte, "byte", "(byte 0)"},
+     {Type::Kind::short_integer, "short", "(short 0)"},
+     {Type::Kind::integer, "int", "0"},
+     {Type::Kind::long_integer, "long", "0"}}};
+inline const Primitive& primitive(classfile::TypeKind kind) {
+  return kPrimitives.at(static_cast<std::size_t>(kind));
+}
 
 /// The type of a value that is declared so.
 Type type_of(const classfile::FieldType& type);

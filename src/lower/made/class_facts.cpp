@@ -2,7 +2,6 @@
 #include "class_facts.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
@@ -55,7 +54,7 @@ const classfile::InnerClass* nesting(const Klass& k) {
 }  // namespace
 
 std::string ClassFacts::fact(const std::string& name) {
-  facts_.try_emplace(name);
+  cases_.try_emplace(name);
   return "class-" + name;
 }
 
@@ -73,8 +72,7 @@ std::string ClassFacts::source_name(const classfile::FieldType& type, bool with_
   if (with_outer && !nested->outer) return "null" + brackets;  // of a local class: Java has none
   const std::string own(nested->name.value_or(""));
   if (!with_outer) return own + brackets;
-  const classfile::FieldType outer{classfile::TypeKind::reference, 0, *nested->outer};
-  return source_name(outer, true) + "." + own + brackets;
+  return source_name(type_named(*nested->outer), true) + "." + own + brackets;
 }
 
 /// The class as a fact has it, in Javalite.
@@ -116,13 +114,13 @@ std::string ClassFacts::fact_of_numbers(const std::string& fact, const std::stri
 }
 
 bool ClassFacts::settle() {
-  if (facts_.empty()) return false;
+  if (cases_.empty()) return false;
   bool more = false;
   if (object_methods_.asks_class_of_arrays()) {
     for (const std::string& name : classes_.all_arrays()) constants_.class_object(name);
     constants_.class_object(std::string(kObject));
   }
-  for (auto& [fact, cases] : facts_)
+  for (auto& [fact, cases] : cases_)
     for (std::size_t i = cases.size(); fact != kNewArray && i < constants_.class_objects().size();
          ++i) {
       const Constants::ClassObject object = constants_.class_objects()[i];
@@ -147,19 +145,17 @@ std::vector<std::string> ClassFacts::new_arrays() {
 
 void ClassFacts::add_methods() {
   for (const FactForm& form : kFacts) {
-    const auto at = facts_.find(std::string(form.fact));
-    if (at == facts_.end()) continue;
+    const auto at = cases_.find(std::string(form.fact));
+    if (at == cases_.end()) continue;
     if (form.fact == kNewArray) at->second = new_arrays();
     std::string body = "(if (p0 = null) (throw null) else ";
-    const auto type = std::make_shared<classfile::MethodDescriptor>(
-        *classfile::parse_method_descriptor(form.type));
+    const auto type = classfile::parse_method_descriptor(form.type);
     const std::string result = classes_.type_name(*type->returns);
     for (const std::string& one : at->second) body += one;
     body += fmt::format("(unsupported \"{} of a class that nothing names\")", form.fact);
     body += std::string(at->second.size() + 1, ')');
-    methods_.add_static(std::string(kObjectMethods), "class-" + at->first, type, result, body);
+    methods_.add_function(kObjectMethods, "class-" + at->first, type->parameters, result, body);
   }
-  methods_.add_texts();
 }
 
 }  // namespace heapsum::lower

@@ -13,26 +13,14 @@
 
 namespace heapsum::lower {
 
-class ClassFacts {
+class ClassFacts : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    Constants& constants;
-    Initialisers& initialisers;
-    ObjectMethods& object_methods;
-  };
-
-  explicit ClassFacts(const Below& b)
-      : hierarchy_(b.hierarchy),
-        classes_(b.classes),
-        fields_(b.fields),
-        methods_(b.methods),
-        constants_(b.constants),
-        initialisers_(b.initialisers),
-        object_methods_(b.object_methods) {}
+  ClassFacts(const Part& part, Constants& constants, Initialisers& initialisers,
+             ObjectMethods& object_methods)
+      : Part(part),
+        constants_(constants),
+        initialisers_(initialisers),
+        object_methods_(object_methods) {}
 
   /// The static method that tells it of a class object.
   std::string fact(const std::string& name);
@@ -47,14 +35,10 @@ class ClassFacts {
   std::string source_name(const classfile::FieldType& type, bool with_outer);
   std::vector<std::string> new_arrays();
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Fields& fields_;
-  Methods& methods_;
   Constants& constants_;
   Initialisers& initialisers_;
   ObjectMethods& object_methods_;
-  std::map<std::string, std::vector<std::string>> facts_{};  // cases, by fact
+  std::map<std::string, std::vector<std::string>> cases_{};  // by fact
 };
 
 }  // namespace heapsum::lower

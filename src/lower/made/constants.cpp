@@ -2,7 +2,6 @@
 #include "constants.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
@@ -14,12 +13,10 @@ Constants::Made Constants::make(const std::string& of, const std::string& body) 
   const syntax::Class& in = classes_.made(kConstants);
   const std::string name = fmt::format("constant-{}", ++count_);
   Made made{fmt::format("({} @ {})", in.name, name), fmt::format("({} $ {})", in.name, name)};
-  fields_.add_static(classes_.made(kConstants), name,
-                     {classfile::TypeKind::reference, 0, std::string_view(of)});
-  methods_.add_static(std::string(kConstants), name,
-                      std::make_shared<classfile::MethodDescriptor>(), classes_.home(of).name,
-                      fmt::format("(begin (if ({0} = null) ({1} $ {2} := {3}) else null) {0})",
-                                  made.field, in.name, name, body));
+  fields_.add_static(classes_.made(kConstants), name, type_named(of));
+  methods_.add_function(kConstants, name, {}, classes_.home(of).name,
+                        fmt::format("(begin (if ({0} = null) ({1} $ {2} := {3}) else null) {0})",
+                                    made.field, in.name, name, body));
   return made;
 }
 
@@ -55,12 +52,9 @@ void Constants::add_pool() {
   std::string all;
   for (const auto& [literal, call] : texts_)
     all += fmt::format("(if (p0 @ {0} {1}) (found := {1}) else null) ", equals_, call);
-  const auto type = std::make_shared<classfile::MethodDescriptor>();
-  type->parameters = {{classfile::TypeKind::reference, 0, kString}};
   const std::string string = classes_.home(std::string(kString)).name;
-  methods_.add_static(std::string(kConstants), pool(equals_), type, string,
-                      fmt::format("(var {} found := null in (begin {}found))", string, all));
-  methods_.add_texts();
+  methods_.add_function(kConstants, pool(equals_), {type_named(kString)}, string,
+                        fmt::format("(var {} found := null in (begin {}found))", string, all));
 }
 
 std::string Constants::class_object(const std::string& name) {

@@ -8,20 +8,17 @@
 #include <string_view>
 #include <vector>
 
-#include "program/classes.hpp"
-#include "program/fields.hpp"
-#include "program/methods.hpp"
+#include "program/part.hpp"
 
 namespace heapsum::lower {
 
-class Constants {
+class Constants : Part {
  public:
   struct ClassObject {
     std::string of, field;  // the static field that has it, where it was made
   };
 
-  Constants(Classes& classes, Fields& fields, Methods& methods)
-      : classes_(classes), fields_(fields), methods_(methods) {}
+  explicit Constants(const Part& part) : Part(part) {}
 
   /// The object that is the constant, in Javalite.
   std::string text(std::string_view literal);
@@ -40,9 +37,6 @@ class Constants {
 
   Made make(const std::string& of, const std::string& body);
 
-  Classes& classes_;
-  Fields& fields_;
-  Methods& methods_;
   std::map<std::string, std::string, std::less<>> texts_{};  // calls, by literal
   std::map<std::string, std::string> of_classes_{};          // calls, by class
   std::vector<ClassObject> class_objects_{};

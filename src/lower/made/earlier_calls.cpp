@@ -10,23 +10,23 @@ namespace heapsum::lower {
 using assumptions::Cell;
 
 std::string EarlierCalls::after_initialiser(const std::string& of) {
-  const Klass& k = parts_.hierarchy.find(of);
+  const Klass& k = hierarchy_.find(of);
   if (is_first_ || k.file == nullptr) return {};
-  std::string& method = methods_[of];
+  std::string& method = setters_[of];
   if (std::ranges::all_of(k.file->fields, [&](const classfile::Field& f) {
-        return !f.flags.is_static() || parts_.facts.state_of({of, &f}).cells.empty();
+        return !f.flags.is_static() || facts_.state_of({of, &f}).cells.empty();
       }))
     return {};
-  const std::string in = parts_.classes.home(of).name;
-  method = parts_.methods.name("left-by-earlier-calls " + of, {"left-by-earlier-calls-" + in});
+  const std::string in = classes_.home(of).name;
+  method = methods_.name("left-by-earlier-calls " + of, {"left-by-earlier-calls-" + in});
   return fmt::format("({} @ {})", in, method);
 }
 
 std::vector<Cell> EarlierCalls::cells_read() {
   std::map<JavaNames::Member, Cell> found;
-  for (const assumptions::FieldName& root : parts_.fields.statics_read())
-    for (const Cell& cell : parts_.facts.state_of(root).cells)
-      if (parts_.fields.reads(cell.path.back().field) && parts_.fields.has_all(cell.path))
+  for (const assumptions::FieldName& root : fields_.statics_read())
+    for (const Cell& cell : facts_.state_of(root).cells)
+      if (fields_.reads(cell.path.back().field) && fields_.has_all(cell.path))
         found.emplace(member_of(cell.path), cell);
   std::vector<Cell> all;
   for (auto& [name, cell] : found) all.push_back(std::move(cell));
@@ -34,60 +34,54 @@ std::vector<Cell> EarlierCalls::cells_read() {
 }
 
 void EarlierCalls::note_doubts() {
-  const auto is_read = [&](const classfile::Field* f) {
-    return f == nullptr || parts_.fields.reads(f);
-  };
-  for (const assumptions::FieldName& root : parts_.fields.statics_read()) {
-    const assumptions::StaticState& state = parts_.facts.state_of(root);
+  const auto is_read = [&](const classfile::Field* f) { return f == nullptr || fields_.reads(f); };
+  for (const assumptions::FieldName& root : fields_.statics_read()) {
+    const assumptions::StaticState& state = facts_.state_of(root);
     const std::string of = classfile::java_name(root.owner), name(root.field->name);
     if (root.field->flags.is_synthetic()) continue;
     for (const auto& [field, doubt] : state.doubts)
-      if (is_read(field)) parts_.remarks.doubts.insert(doubt);
+      if (is_read(field)) remarks_.doubts.insert(doubt);
     if (state.ground == assumptions::Ground::trusted)
-      parts_.remarks.trust(assumptions::Trust::direct_writes,
-                           root.field->flags.is_enum() ? of : fmt::format("{}.{}", of, name));
+      remarks_.trust(assumptions::Trust::direct_writes,
+                     root.field->flags.is_enum() ? of : fmt::format("{}.{}", of, name));
     else if (state.is_immutable && !root.field->flags.is_enum())
-      parts_.remarks.used.proved.insert({of, "immutable", name});
+      remarks_.used.proved.insert({of, "immutable", name});
   }
-  for (const auto& [of, method] : methods_)
-    for (const assumptions::InitialiserDoubt& doubt : parts_.facts.doubts_of_initialiser(of))
-      if (std::ranges::any_of(doubt.fields, is_read)) parts_.remarks.doubts.insert(doubt.sentence);
+  for (const auto& [of, method] : setters_)
+    for (const assumptions::InitialiserDoubt& doubt : facts_.doubts_of_initialiser(of))
+      if (std::ranges::any_of(doubt.fields, is_read)) remarks_.doubts.insert(doubt.sentence);
 }
 
 void EarlierCalls::add_bodies() {
-  if (is_first_) return parts_.remarks.trust(assumptions::Trust::first_call);
+  if (is_first_) return remarks_.trust(assumptions::Trust::first_call);
   note_doubts();
   const std::vector<Cell> cells = cells_read();
-  for (const auto& [of, method] : methods_)
-    if (!method.empty())
-      parts_.methods.add_static(of, method, std::make_shared<classfile::MethodDescriptor>(), "bool",
-                                body(of, cells));
-  parts_.methods.add_texts();
+  for (const auto& [of, method] : setters_)
+    if (!method.empty()) methods_.add_function(of, method, {}, "bool", body(of, cells));
 }
 
 /// The facts about the holder's class apply to it from here on, as they do to an object of the input.
 std::string EarlierCalls::assigned(const assumptions::Path& path, const std::string& value) {
-  const FieldPlace place = parts_.fields.place_of(path.back());
-  const Member field = parts_.fields.field(place);
+  const FieldPlace place = fields_.place_of(path.back());
+  const Member field = fields_.field(place);
   if (path.size() == 1) return fmt::format("({} $ {} := {}) ", field.owner, field.name, value);
   return fmt::format(
       "(var Object holder := {0} in (if (holder instanceof {1}) (var {1} it := (cast {1} holder) "
       "in "
       "(begin (it $ {2} := {3}) {4}true)) else true)) ",
-      parts_.fields.value_at({path.begin(), path.end() - 1}), field.owner, field.name, value,
-      parts_.kept.as_input(*place.owner));
+      fields_.value_at({path.begin(), path.end() - 1}), field.owner, field.name, value,
+      kept_.as_input(*place.owner));
 }
 
 std::string EarlierCalls::replaced(const Cell& cell, const std::string& input) {
   const bool is_array = cell.of.starts_with('[');
-  const std::string type = parts_.classes.type_name(object(cell.of));
+  const std::string type = classes_.type_name(object(cell.of));
   const auto fits = [&](const char* it) {
     if (cell.of == kObject)
       return fmt::format("(({0} != null) and (not ({0} instanceof {1})))", it,
-                         parts_.classes.class_of_objects());
-    return is_array && cell.of.size() > 2
-               ? fmt::format("({} {})", parts_.arrays.is_exactly(cell.of), it)
-               : fmt::format("({} instanceof {})", it, type);
+                         classes_.class_of_objects());
+    return is_array && cell.of.size() > 2 ? fmt::format("({} {})", arrays_.is_exactly(cell.of), it)
+                                          : fmt::format("({} instanceof {})", it, type);
   };
   if (cell.length > 0 && cell.length <= assumptions::kLongestInputArray)
     lengths_.insert(static_cast<std::uint32_t>(cell.length));
@@ -98,7 +92,7 @@ std::string EarlierCalls::replaced(const Cell& cell, const std::string& input) {
   return fmt::format(
       "(var Object first := {} in (var Object now := {} in (if {} (begin (assume {}) {}{}true) "
       "else true))) ",
-      parts_.fields.value_at(cell.path), input, fits("first"), fits("now"), length,
+      fields_.value_at(cell.path), input, fits("first"), fits("now"), length,
       assigned(cell.path, input));
 }
 
@@ -109,10 +103,10 @@ std::string EarlierCalls::body(const std::string& of, const std::vector<Cell>& c
   std::vector<std::pair<const Cell*, std::string>> inputs;
   for (const Cell& cell : cells) {
     const bool is_value = cell.changed == Cell::Changed::value;
-    if (cell.path[0].owner != of || !(is_value || cell.of.starts_with('[') || cell.of == kObject ||
-                                      parts_.classes.has(cell.of)))
+    if (cell.path[0].owner != of ||
+        !(is_value || cell.of.starts_with('[') || cell.of == kObject || classes_.has(cell.of)))
       continue;
-    const std::string input = parts_.fields.left_by_earlier_calls(cell);
+    const std::string input = fields_.left_by_earlier_calls(cell);
     if (is_value) {
       values += (cell.may_be_null ? "" : fmt::format("(assume ({} != null)) ", input)) +
                 assigned(cell.path, input);

@@ -7,21 +7,10 @@
 
 namespace heapsum::lower {
 
-class EarlierCalls {
+class EarlierCalls : Part {
  public:
-  struct Below {
-    assumptions::Facts& facts;
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    ArrayClasses& arrays;
-    Kept& kept;
-    Remarks& remarks;
-  };
-
-  /// `is_first`: no call came before the entry's.
-  EarlierCalls(const Below& parts, bool is_first) : parts_(parts), is_first_(is_first) {}
+  EarlierCalls(const Part& part, ArrayClasses& arrays, Kept& kept)
+      : Part(part), arrays_(arrays), kept_(kept) {}
 
   /// Returns the Javalite code that follows the class's initialiser; empty if there is none.
   std::string after_initialiser(const std::string& of);
@@ -36,9 +25,9 @@ class EarlierCalls {
   std::string assigned(const assumptions::Path& path, const std::string& value);
   std::string replaced(const assumptions::Cell& cell, const std::string& input);
 
-  Below parts_;
-  bool is_first_;
-  std::map<std::string, std::string> methods_{};  // by initialised class; empty if it has no cells
+  ArrayClasses& arrays_;
+  Kept& kept_;
+  std::map<std::string, std::string> setters_{};  // by initialised class; empty if it has no cells
   std::set<std::uint32_t> lengths_{};
 };
 

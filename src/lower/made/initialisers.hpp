@@ -7,13 +7,10 @@
 #include <string>
 
 #include "earlier_calls.hpp"
-#include "program/classes.hpp"
-#include "program/fields.hpp"
-#include "program/methods.hpp"
 
 namespace heapsum::lower {
 
-class Initialisers {
+class Initialisers : Part {
  public:
   /// What goes around the code of an initialiser. One that throws leaves a class that nobody can use: `before` says so
   /// to whoever wants it afterwards, `handler` does what follows from `thrown`.
@@ -21,13 +18,8 @@ class Initialisers {
     std::string before, handler;
   };
 
-  Initialisers(Hierarchy& hierarchy, Classes& classes, Fields& fields, Methods& methods,
-               EarlierCalls& earlier_calls)
-      : hierarchy_(hierarchy),
-        classes_(classes),
-        fields_(fields),
-        methods_(methods),
-        earlier_calls_(earlier_calls) {}
+  Initialisers(const Part& part, EarlierCalls& earlier_calls)
+      : Part(part), earlier_calls_(earlier_calls) {}
 
   /// Runs the initialiser of the class if that did not happen; empty where it has none, where code of class `in` shows
   /// that it did, or where the program begins with it.
@@ -43,10 +35,6 @@ class Initialisers {
  private:
   std::string started_above(const Klass& k, const std::string& in);
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Fields& fields_;
-  Methods& methods_;
   EarlierCalls& earlier_calls_;
   std::map<std::string, std::string> started_{}, failed_{};  // static fields that say so, by class
   std::string first_{};

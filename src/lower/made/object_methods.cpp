@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "object_methods.hpp"
 
-#include <memory>
-
 #include <fmt/format.h>
 
 namespace heapsum::lower {
@@ -24,10 +22,10 @@ Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method
   syntax::Class& in = classes_.made(kObjectMethods);
   if (on_anything_.insert(key).second) {
     methods_.call_on_objects(std::string(kObject), m.name, m.descriptor);
-    const auto type = std::make_shared<classfile::MethodDescriptor>(*m.type);
-    type->parameters.insert(type->parameters.begin(), {classfile::TypeKind::reference, 0, kObject});
+    std::vector type = m.type->parameters;
+    type.insert(type.begin(), type_named(kObject));
     std::string arguments;
-    for (std::size_t i = 1; i < type->parameters.size(); ++i) arguments += fmt::format(" p{}", i);
+    for (std::size_t i = 1; i < type.size(); ++i) arguments += fmt::format(" p{}", i);
     const std::string other =
         !plain.empty()       ? plain
         : m.name == "equals" ? "(p0 = p1)"
@@ -38,8 +36,8 @@ Member ObjectMethods::on_anything(const MethodPlace& place, const Member& method
     const std::string body =
         fmt::format("(if ((p0 = null) or (p0 instanceof {0})) ((cast {0} p0) @ {1}{2}) else {3})",
                     in.name, method.name, arguments, other);
-    methods_.add_static(std::string(kObjectMethods), name, type,
-                        m.type->returns ? classes_.type_name(*m.type->returns) : "bool", body);
+    methods_.add_function(kObjectMethods, name, type,
+                          m.type->returns ? classes_.type_name(*m.type->returns) : "bool", body);
   }
   return {in.name, name, {}, true};
 }
@@ -53,17 +51,13 @@ void ObjectMethods::add_class_of_array() {
   if (!asks_class_of_arrays_) return;
   std::string body, end;
   for (const std::string& name : classes_.all_arrays()) {
-    body += fmt::format("(if (p0 instanceof {}) {} else ",
-                        classes_.type_name(*classfile::parse_field_descriptor(name)),
+    body += fmt::format("(if (p0 instanceof {}) {} else ", classes_.type_name(object(name)),
                         constants_.class_object(name));
     end += ")";
   }
-  const auto type = classfile::parse_method_descriptor("(Ljava/lang/Object;)V");
-  methods_.add_static(std::string(kObjectMethods), std::string(kClassOfArray),
-                      std::make_shared<classfile::MethodDescriptor>(*type),
-                      classes_.home("java/lang/Class").name,
-                      body + constants_.class_object(std::string(kObject)) + end);
-  methods_.add_texts();
+  methods_.add_function(kObjectMethods, std::string(kClassOfArray), {type_named(kObject)},
+                        classes_.home("java/lang/Class").name,
+                        body + constants_.class_object(std::string(kObject)) + end);
 }
 
 void ObjectMethods::add_array_like() {
@@ -71,24 +65,22 @@ void ObjectMethods::add_array_like() {
   std::string body, end;
   for (const std::string& name : classes_.arrays_in_order()) {
     if (name == kObjects) continue;
-    body += fmt::format("(if (p0 instanceof {0}) (new {0} p1) else ",
-                        classes_.type_name(*classfile::parse_field_descriptor(name)));
+    body +=
+        fmt::format("(if (p0 instanceof {0}) (new {0} p1) else ", classes_.type_name(object(name)));
     end += ")";
   }
-  const auto type = classfile::parse_method_descriptor("([Ljava/lang/Object;I)V");
-  const std::string objects = classes_.type_name(type->parameters[0]);
+  const std::string objects = classes_.type_name(type_named(kObjects));
   body = fmt::format(
       "(begin (if (p0 = null) (throw null) else null) (var {0} made := {1} (new {0} p1){2} in "
       "made))",
       objects, body, end);
-  methods_.add_static(std::string(kObjectMethods), std::string(kArrayLike),
-                      std::make_shared<classfile::MethodDescriptor>(*type), objects, body);
-  methods_.add_texts();
+  methods_.add_function(kObjectMethods, std::string(kArrayLike), {type_named(kObjects), {}},
+                        objects, body);
 }
 
 void ObjectMethods::add_copies() {
   if (!has_copies_) return;
-  methods_.add_method(std::string(kObjectMethods), std::string(kCopy), "Object",
+  methods_.add_method(kObjectMethods, std::string(kCopy), "Object",
                       "(unsupported \"a copy of an object that is not Cloneable\")");
   for (const std::string& name : std::vector<std::string>(classes_.order())) {
     const Klass& k = hierarchy_.find(name);
@@ -100,7 +92,6 @@ void ObjectMethods::add_copies() {
         body += fmt::format("(n $ {0} := (this $ {0})) ", f.name);
     methods_.add_method(name, std::string(kCopy), "Object", body + "n))");
   }
-  methods_.add_texts();
 }
 
 /// Each class with objects says which it is.

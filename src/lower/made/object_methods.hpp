@@ -11,10 +11,9 @@
 
 namespace heapsum::lower {
 
-class ObjectMethods {
+class ObjectMethods : Part {
  public:
-  ObjectMethods(Hierarchy& hierarchy, Classes& classes, Methods& methods, Constants& constants)
-      : hierarchy_(hierarchy), classes_(classes), methods_(methods), constants_(constants) {}
+  ObjectMethods(const Part& part, Constants& constants) : Part(part), constants_(constants) {}
 
   /// The static method that does on anything what `method`, which is Object's, does on objects. `plain`: what it does on the
   /// others, p0, where a model says that.
@@ -37,9 +36,6 @@ class ObjectMethods {
  private:
   static constexpr std::string_view kCopy = "shallow-copy", kArrayLike = "array-like";
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Methods& methods_;
   Constants& constants_;
   std::set<std::string> on_anything_{};  // methods of Object, by name and descriptor
   std::set<std::string> named_classes_{};

@@ -21,44 +21,43 @@ const classfile::Field* values_of(const Klass& k) {
 /// Returns the enum whose constants have this class, or null.
 const Klass* SharedObjects::enum_of(const std::string& of) {
   if (of.starts_with('[')) return nullptr;
-  const Klass* k = &parts_.hierarchy.find(of);
-  if (k->super != kEnum && !k->super.empty()) k = &parts_.hierarchy.find(k->super);
-  return k->super == kEnum && !is_left_out(parts_.hierarchy, *k) && values_of(*k) != nullptr
-             ? k
-             : nullptr;
+  const Klass* k = &hierarchy_.find(of);
+  if (k->super != kEnum && !k->super.empty()) k = &hierarchy_.find(k->super);
+  return k->super == kEnum && !is_left_out(hierarchy_, *k) && values_of(*k) != nullptr ? k
+                                                                                       : nullptr;
 }
 
 Member SharedObjects::late(const std::string& key, const std::string& wish, Late how) {
-  how.method = {parts_.classes.made(kConstants).name, parts_.methods.name(key, {wish}), {}};
+  how.method = helper(methods_.name(key, {wish}));
   return late_.try_emplace(key, std::move(how)).first->second.method;
 }
 
 Member SharedObjects::resolver(const std::string& of) {
-  const std::string type = parts_.classes.reach(of).as.name;
+  const std::string type = classes_.reach(of).as.name;
   return late("#constant-for " + of, "constant-for-" + type,
               {{}, fmt::format("(L{};)V", of), type, [this, of] { return resolver_body(of); }});
 }
 
 std::optional<Member> SharedObjects::constant_for(const std::string& of) {
   if (!has_input_ || of.starts_with('[')) return {};
-  const auto is_below = [&](const std::string& c) { return parts_.hierarchy.is_below(c, of); };
+  const auto is_below = [&](const std::string& c) { return hierarchy_.is_below(c, of); };
   const bool is_own_class =
-      !classfile::is_of_the_runtime(of) && !parts_.hierarchy.find(of).is_interface();
+      !classfile::is_of_the_runtime(of) && !hierarchy_.find(of).is_interface();
   if (enum_of(of) == nullptr &&
-      !(is_own_class && std::ranges::any_of(parts_.facts.shared_classes(), is_below)))
+      !(is_own_class && std::ranges::any_of(facts_.shared_classes(), is_below)))
     return {};
-  return resolvers_[parts_.classes.reach(of).as.name] = resolver(of);
+  return resolvers_[classes_.reach(of).as.name] = resolver(of);
 }
 
 std::optional<Member> SharedObjects::receiver_for(const classfile::MethodRef& ref) {
   const std::string of(ref.owner.name);
   if (!has_input_ || of.starts_with('[') ||
-      (!classfile::is_of_the_runtime(of) && !parts_.hierarchy.find(of).is_interface()))
+      (!classfile::is_of_the_runtime(of) && !hierarchy_.find(of).is_interface()))
     return {};
   const bool runs_own_code =
-      std::ranges::any_of(parts_.facts.shared_classes(), [&](const std::string& c) {
-        const auto place = parts_.hierarchy.is_below(c, of)
-                               ? parts_.hierarchy.method(c, ref.name, ref.descriptor)
+      std::ranges::any_of(facts_.shared_classes(), [&](const std::string& c) {
+        const auto place = hierarchy_.is_below(c, of)
+                               ? hierarchy_.method(c, ref.name, ref.descriptor)
                                : std::nullopt;
         return place && (!classfile::is_of_the_runtime(place->owner->name) || !place->method->code);
       });
@@ -76,11 +75,11 @@ std::string SharedObjects::constant_or(const std::string& type, const std::strin
 std::string SharedObjects::constant_body(const Klass& k) {
   std::size_t count = 0;
   for (const classfile::Field& f : k.file->fields)
-    if (f.flags.is_enum()) ++count, parts_.fields.is_read({&k, &f});
-  const std::string start = parts_.initialisers.started_or_null(k.name);
-  const std::string all = parts_.fields.resolved(
+    if (f.flags.is_enum()) ++count, fields_.is_read({&k, &f});
+  const std::string start = initialisers_.started_or_null(k.name);
+  const std::string all = fields_.resolved(
       fmt::format("({{{0}}} $ {{static {0} {1} [L{0};}})", k.name, values_of(k)->name));
-  const std::string ordinal = parts_.fields.resolved("(p0 $ {field java/lang/Enum ordinal I})");
+  const std::string ordinal = fields_.resolved("(p0 $ {field java/lang/Enum ordinal I})");
   return fmt::format(
       "(if (p0 = null) null else (begin {0} (if ({1} = null) p0 else (begin (assume (({2} >= 0) "
       "and ({2} < {3}))) ({1} at {2})))))",
@@ -88,13 +87,12 @@ std::string SharedObjects::constant_body(const Klass& k) {
 }
 
 std::string SharedObjects::resolver_body(const std::string& of) {
-  const std::string type = parts_.classes.reach(of).as.name;
+  const std::string type = classes_.reach(of).as.name;
   const Klass* whole = enum_of(of);
   if (whole != nullptr && whole->name == of) return constant_body(*whole);
   const auto constant = [&](const Klass& k) {
     const Member by = resolver(k.name);
-    return fmt::format("({} @ {} (cast {} p0))", by.owner, by.name,
-                       parts_.classes.home(k.name).name);
+    return fmt::format("({} @ {} (cast {} p0))", by.owner, by.name, classes_.home(k.name).name);
   };
   std::string cases, end;
   const auto add = [&](const std::string& test, const std::string& object, const std::string& as) {
@@ -105,25 +103,25 @@ std::string SharedObjects::resolver_body(const std::string& of) {
     end += ")";
   };
   if (whole != nullptr) add("(p0 != null)", constant(*whole), type);
-  for (const std::string& name : parts_.facts.shared_classes())
+  for (const std::string& name : facts_.shared_classes())
     if (const Klass* k = enum_of(name);
-        k != nullptr && parts_.classes.has(name) && parts_.hierarchy.is_below(name, of))
-      add(fmt::format("(p0 instanceof {})", parts_.classes.home(name).name), constant(*k),
-          parts_.classes.home(name).name);
+        k != nullptr && classes_.has(name) && hierarchy_.is_below(name, of))
+      add(fmt::format("(p0 instanceof {})", classes_.home(name).name), constant(*k),
+          classes_.home(name).name);
   for (const auto& [path, c] : objects_read())
-    if (!classfile::is_of_the_runtime(c) && parts_.hierarchy.is_below(c, of))
+    if (!classfile::is_of_the_runtime(c) && hierarchy_.is_below(c, of))
       add(stands_for("p0", c, member_of(path)),
-          fmt::format("(begin {} {})", parts_.initialisers.started_or_null(path[0].owner),
-                      parts_.fields.value_at(path)),
-          parts_.classes.home(c).name);
+          fmt::format("(begin {} {})", initialisers_.started_or_null(path[0].owner),
+                      fields_.value_at(path)),
+          classes_.home(c).name);
   return fmt::format("(var {} found := p0 in (begin {}true{} found))", type, cases, end);
 }
 
 /// The JDK's own static objects are shared as well, where their class is known.
 std::vector<assumptions::SharedObject> SharedObjects::objects_read() {
   std::map<JavaNames::Member, assumptions::SharedObject> found;
-  for (const assumptions::FieldName& root : parts_.fields.statics_read()) {
-    for (const assumptions::SharedObject& object : parts_.facts.state_of(root).shared)
+  for (const assumptions::FieldName& root : fields_.statics_read()) {
+    for (const assumptions::SharedObject& object : facts_.state_of(root).shared)
       found.emplace(member_of(object.path), object);
     if (classfile::is_of_the_runtime(root.owner) && root.field->flags.is_final() &&
         root.field->type.is_reference())
@@ -132,8 +130,8 @@ std::vector<assumptions::SharedObject> SharedObjects::objects_read() {
   }
   std::vector<assumptions::SharedObject> all;
   for (const auto& [name, object] : found)
-    if (parts_.classes.has(object.of) && parts_.classes.klass(object.of).file != nullptr &&
-        !parts_.classes.klass(object.of).is_abstract() && parts_.fields.has_all(object.path))
+    if (classes_.has(object.of) && classes_.klass(object.of).file != nullptr &&
+        !classes_.klass(object.of).is_abstract() && fields_.has_all(object.path))
       all.push_back(object);
   return all;
 }
@@ -141,12 +139,12 @@ std::vector<assumptions::SharedObject> SharedObjects::objects_read() {
 /// Returns the test whether the variable holds a stand-in for the object.
 std::string SharedObjects::stands_for(const std::string& variable, const std::string& of,
                                       const JavaNames::Member& object) {
-  const std::string type = parts_.classes.home(of).name;
+  const std::string type = classes_.home(of).name;
   std::string wish =
       "is-" + member_name(object.name == "class" ? object.owner + "-class" : object.name);
   while (hidden_.try_emplace({type, wish}, object).first->second != object) wish += "-too";
   return fmt::format("(({0} instanceof {1}) and ((cast {1} {0}) $ {2}))", variable, type,
-                     parts_.fields.added(of, wish, "Z", false));
+                     fields_.added(of, wish, "Z", false));
 }
 
 Member SharedObjects::same(const std::set<std::string>& classes, const std::string& pooled) {
@@ -166,19 +164,19 @@ std::string SharedObjects::same_body(const std::set<std::string>& classes,
                                one, stands_for(other, of, name)));
   };
   for (const std::string& of : classes) {
-    if (const Klass* k = enum_of(of); k != nullptr && parts_.classes.has(k->name)) {
+    if (const Klass* k = enum_of(of); k != nullptr && classes_.has(k->name)) {
       const Member by = resolver(k->name);
       tests.insert(
           fmt::format("(and (p0 instanceof {0}) (p1 instanceof {0}) (({1} @ {2} (cast {0} p0)) = "
                       "({1} @ {2} (cast {0} p1))))",
-                      parts_.classes.home(k->name).name, by.owner, by.name));
+                      classes_.home(k->name).name, by.owner, by.name));
       continue;
     }
     for (const auto& [path, c] : objects_read())
       if (c == of && !(is_pooled(of) && classfile::is_of_the_runtime(path[0].owner)))
-        add(of, member_of(path), parts_.fields.value_at(path));
+        add(of, member_of(path), fields_.value_at(path));
     if (of != "java/lang/Class") continue;
-    for (const Constants::ClassObject& object : parts_.constants.class_objects())
+    for (const Constants::ClassObject& object : constants_.class_objects())
       add(of, {object.of, "class"}, object.field);
   }
   return fmt::format("(or (p0 = p1) {} {} false)", pooled, fmt::join(tests, " "));
@@ -197,11 +195,8 @@ bool SharedObjects::settle() {
 
 void SharedObjects::finish() {
   for (const auto& [key, one] : late_)
-    parts_.methods.add_static(std::string(kConstants), one.method.name,
-                              std::make_shared<classfile::MethodDescriptor>(
-                                  *classfile::parse_method_descriptor(one.descriptor)),
-                              one.result, one.body);
-  parts_.methods.add_texts();
+    methods_.add_function(kConstants, one.method.name, parameters_of(one.descriptor), one.result,
+                          one.body);
 }
 
 }  // namespace heapsum::lower

@@ -15,19 +15,10 @@ namespace heapsum::lower {
 /// Returns the array of all constants of an enum, which javac calls $VALUES.
 const classfile::Field* values_of(const Klass& k);
 
-class SharedObjects {
+class SharedObjects : Part {
  public:
-  struct Below {
-    assumptions::Facts& facts;
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    Constants& constants;
-    Initialisers& initialisers;
-  };
-
-  SharedObjects(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
+  SharedObjects(const Part& part, Constants& constants, Initialisers& initialisers)
+      : Part(part), constants_(constants), initialisers_(initialisers) {}
 
   /// Returns the method that resolves a value of this class; nothing if no such value is a stand-in.
   std::optional<Member> constant_for(const std::string& of);
@@ -61,8 +52,8 @@ class SharedObjects {
   std::string stands_for(const std::string& variable, const std::string& of,
                          const JavaNames::Member& object);
 
-  Below parts_;
-  bool has_input_;
+  Constants& constants_;
+  Initialisers& initialisers_;
   std::map<std::string, Late> late_{};
   std::map<std::string, Member> resolvers_{};  // by class of Javalite
   std::map<std::pair<std::string, std::string>, JavaNames::Member> hidden_{};

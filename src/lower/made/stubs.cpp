@@ -30,25 +30,11 @@ std::string package_for(const std::string& name) {
   return classfile::is_of_the_runtime(name) ? "" : name.substr(0, name.rfind('/') + 1);
 }
 
-/// The class, and all that is above it; the nearest first.
-std::vector<const Klass*> above(Hierarchy& hierarchy, const Klass& k) {
-  std::vector<const Klass*> all{&k};
-  const auto add = [&](const std::string& name) {
-    const Klass& next = hierarchy.find(name);
-    if (next.file != nullptr && std::ranges::find(all, &next) == all.end()) all.push_back(&next);
-  };
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const Klass& next = *all[i];
-    if (!next.super.empty()) add(next.super);
-    for (const std::string& interface : next.interfaces) add(interface);
-  }
-  return all;
-}
-
 /// What an object below the type has to have, and its class would have to say.
 std::vector<const Method*> without_body(Hierarchy& hierarchy, const Klass& k) {
   std::vector<const Method*> all;
-  for (const Klass* c : above(hierarchy, k))
+  for (const Klass* c : hierarchy.above_of(k.name)) {
+    if (c->file == nullptr) continue;
     for (const Method& m : c->file->methods) {
       const auto is_same = [&](const Method* other) {
         return other->name == m.name && other->descriptor == m.descriptor;
@@ -58,6 +44,7 @@ std::vector<const Method*> without_body(Hierarchy& hierarchy, const Klass& k) {
       const bool is_of_object = c->is_interface() && hierarchy.is_of_object(m.name, m.descriptor);
       if (is_open && !is_of_object && std::ranges::none_of(all, is_same)) all.push_back(&m);
     }
+  }
   return all;
 }
 

@@ -13,10 +13,10 @@
 
 namespace heapsum::lower {
 
-class Stubs {
+class Stubs : Part {
  public:
-  Stubs(Hierarchy& hierarchy, Classes& classes, Fields& fields, SharedObjects& shared, bool is_on)
-      : hierarchy_(hierarchy), classes_(classes), fields_(fields), shared_(shared), is_on_(is_on) {}
+  Stubs(const Part& part, SharedObjects& shared, bool is_on)
+      : Part(part), shared_(shared), is_on_(is_on) {}
 
   /// The class, or a stub in the place of an abstract one; empty: there can be no object.
   std::string with_objects(const std::string& name);
@@ -44,9 +44,6 @@ class Stubs {
   const std::string& make_stub(const Klass& k);
   bool can_have_stub(const Klass& k);
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Fields& fields_;
   SharedObjects& shared_;
   bool is_on_, is_about_runtime_ = false;
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names

@@ -1,17 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "array_classes.hpp"
 
-#include <memory>
-
 #include <fmt/format.h>
 
 namespace heapsum::lower {
 
 namespace {
-
-classfile::FieldType type_of_array(const std::string& array) {
-  return classfile::parse_class_constant(array).value_or(classfile::FieldType{});
-}
 
 /// Of all that is below: whatever is stored, one of them does not take it if any does not. None: nothing stands for all.
 std::vector<std::string> standing_for(const std::string& element) {
@@ -46,31 +40,26 @@ std::vector<std::string> ArrayClasses::elements_below(const std::string& of) {
 
 /// A method that nobody calls has them as parameters.
 void ArrayClasses::name_below() {
-  const auto named = std::make_shared<classfile::MethodDescriptor>();
   std::set<std::string> arrays;
   for (const std::string& of : stored_)
     for (const std::string& name : elements_below(of)) arrays.insert(fmt::format("[L{};", name));
-  for (const std::string& array : arrays) named->parameters.push_back(type_of_array(array));
+  std::vector<classfile::FieldType> named;
+  for (const std::string& array : arrays) named.push_back(type_named(array));
   if (arrays.empty()) return;
-  methods_.add_static(std::string(kConstants), methods_.name("#arrays", {"arrays"}), named, "bool",
-                      "true");
-  methods_.add_texts();
+  methods_.add_function(kConstants, methods_.name("#arrays", {"arrays"}), named, "bool", "true");
 }
 
 void ArrayClasses::finish() {
   name_below();
-  const auto given = std::make_shared<classfile::MethodDescriptor>();
-  given->parameters.push_back({classfile::TypeKind::reference, 0, kObject});
   for (const std::string& array : exact_) {
     std::string body = fmt::format("(p0 instanceof {})", classes_.type_name(object(array)));
     for (const std::string& below : classes_.arrays_in_order())
       if (below != array && hierarchy_.is_below(below, array))
         body = fmt::format("({} and (not (p0 instanceof {})))", body,
                            classes_.type_name(object(below)));
-    methods_.add_static(std::string(kConstants), methods_.name("exactly " + array, {"exactly"}),
-                        given, "bool", body);
+    methods_.add_function(kConstants, methods_.name("exactly " + array, {"exactly"}),
+                          {type_named(kObject)}, "bool", body);
   }
-  methods_.add_texts();
 }
 
 }  // namespace heapsum::lower

@@ -7,15 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "classes.hpp"
-#include "methods.hpp"
+#include "part.hpp"
 
 namespace heapsum::lower {
 
-class ArrayClasses {
+class ArrayClasses : Part {
  public:
-  ArrayClasses(Hierarchy& hierarchy, Classes& classes, Methods& methods)
-      : hierarchy_(hierarchy), classes_(classes), methods_(methods) {}
+  explicit ArrayClasses(const Part& part) : Part(part) {}
 
   /// The program's own code stores into an array with such elements.
   void stores_into(const std::string& element);
@@ -27,9 +25,6 @@ class ArrayClasses {
   std::vector<std::string> elements_below(const std::string& of);
   void name_below();
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Methods& methods_;
   std::set<std::string> stored_{}, exact_{};
 };
 

@@ -17,21 +17,6 @@ using classfile::TypeKind;
 
 constexpr std::string_view kPrintStream = "java/io/PrintStream";
 
-std::string primitive_name(TypeKind kind) {
-  switch (kind) {
-    case TypeKind::boolean: return "bool";
-    case TypeKind::byte: return "byte";
-    case TypeKind::short_: return "short";
-    case TypeKind::char_: return "char";
-    case TypeKind::long_: return "long";
-    case TypeKind::float_: return "float";
-    case TypeKind::double_: return "double";
-    case TypeKind::int_:
-    case TypeKind::reference: break;
-  }
-  return "int";
-}
-
 syntax::Class as_class(const Klass& k, const std::string& name) {
   syntax::Class c{name, {}, {}, {}};
   if (k.file->flags.is_interface())
@@ -88,7 +73,7 @@ Classes::Reached& Classes::reach(const std::string& name) {
 
 std::string Classes::type_name(const FieldType& type) {
   std::string name = type.kind == TypeKind::reference ? reach(std::string(type.class_name)).as.name
-                                                      : primitive_name(type.kind);
+                                                      : std::string(primitive(type.kind).name);
   if (type.dimensions > 1 || (type.is_array() && type.kind == TypeKind::reference))
     arrays_.insert(name_of(type));
   for (unsigned i = 0; i < type.dimensions; ++i) name = "(array " + name + ")";
@@ -96,18 +81,9 @@ std::string Classes::type_name(const FieldType& type) {
 }
 
 std::string Classes::type_name(const Type& type) {
-  switch (type.kind) {
-    case Type::Kind::boolean: return "bool";
-    case Type::Kind::byte: return "byte";
-    case Type::Kind::short_integer: return "short";
-    case Type::Kind::character: return "char";
-    case Type::Kind::long_integer: return "long";
-    case Type::Kind::float_number: return "float";
-    case Type::Kind::double_number: return "double";
-    case Type::Kind::object:
-      return type_name(classfile::parse_class_constant(type.of).value_or(FieldType{}));
-    default: return "int";
-  }
+  if (type.kind == Type::Kind::object) return type_name(type_named(type.of));
+  const auto* found = std::ranges::find(kPrimitives, type.kind, &Primitive::kind);
+  return found == kPrimitives.end() ? "int" : std::string(found->name);
 }
 
 std::string Classes::wrong_class(const std::string& name) {

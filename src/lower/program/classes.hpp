@@ -24,6 +24,13 @@ inline constexpr std::string_view kObjectMethods = "#methods", kConstants = "#co
 /// The only made class with objects: models make lists of them. No input is one.
 inline constexpr std::string_view kPair = "#pair";
 
+/// How a member of a class is written in Javalite, or why it cannot be.
+struct Member {
+  std::string owner{}, name{};
+  std::string wrong{};
+  bool takes_receiver = false;  // a static method, whose first argument is what it is called on
+};
+
 class Classes {
  public:
   struct Reached {

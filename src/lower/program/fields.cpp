@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "java/lambda_types.hpp"
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 
@@ -14,9 +13,8 @@ namespace heapsum::lower {
 namespace {
 
 using classfile::FieldType;
-using classfile::TypeKind;
 
-FieldType type_named(std::string_view descriptor) {
+FieldType type_described(std::string_view descriptor) {
   const auto type = classfile::parse_field_descriptor(descriptor);
   HS_CHECK(type.has_value());
   return *type;
@@ -33,19 +31,7 @@ bool is_runtimes_own(const FieldPlace& place) {
 }  // namespace
 
 std::string empty_value(const FieldType& type) {
-  if (type.is_reference()) return "null";
-  switch (type.kind) {
-    case TypeKind::boolean: return "false";
-    case TypeKind::byte: return "(byte 0)";
-    case TypeKind::short_: return "(short 0)";
-    case TypeKind::char_: return "(char 0)";
-    case TypeKind::float_: return "0f";
-    case TypeKind::double_: return "0.0";
-    case TypeKind::int_:
-    case TypeKind::long_:
-    case TypeKind::reference: break;
-  }
-  return "0";
+  return type.is_reference() ? "null" : std::string(primitive(type.kind).zero);
 }
 
 /// Javalite knows a field by its name: a class has none that one above or below it has.
@@ -77,6 +63,12 @@ bool Fields::is_as_initialised(const FieldPlace& place) {
          std::ranges::none_of(state.cells, [](const auto& cell) { return cell.path.size() == 1; });
 }
 
+syntax::Class& Fields::holder_of(const FieldPlace& place) {
+  const bool is_constant = place.field->flags.is_static() && place.owner->is_interface();
+  return is_constant ? classes_.constants_of(place.owner->name)
+                     : classes_.reach(place.owner->name).as;
+}
+
 std::string Fields::name(const FieldPlace& place) {
   const std::string& owner = place.owner->name;
   const Key key{owner, std::string(place.field->name)};
@@ -85,12 +77,11 @@ std::string Fields::name(const FieldPlace& place) {
   if (is_taken(owner, wish)) wish += "-" + classes_.reach(owner).as.name;
   for (std::size_t n = 2; is_taken(owner, wish); ++n) wish += fmt::format("-{}", n);
   const bool is_static = place.field->flags.is_static();
-  syntax::Class& in = is_static && place.owner->is_interface() ? classes_.constants_of(owner)
-                                                               : classes_.reach(owner).as;
+  syntax::Class& in = holder_of(place);
   auto& all = is_static ? in.of_class : in.fields;
   names_.emplace(key, wish);
   syntax::TypeName type{classes_.type_name(place.field->type), {}};
-  if (place.field->type.kind == TypeKind::reference && !place.owner->is_lambda() &&
+  if (place.field->type.kind == classfile::TypeKind::reference && !place.owner->is_lambda() &&
       !lambda_in(place) && !(is_static && is_as_initialised(place))) {
     if (!is_runtimes_own(place)) types_.emplace(place.field->type.class_name);
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
@@ -130,8 +121,7 @@ std::string Fields::left_by_earlier_calls(const assumptions::Cell& cell) {
   const JavaNames::Member java = member_of(cell.path);
   std::string wish = member_name(java.name) + "-before";
   while (is_taken(java.owner, wish)) wish += "-";
-  syntax::Class& in = hierarchy_.find(java.owner).is_interface() ? classes_.constants_of(java.owner)
-                                                                 : classes_.reach(java.owner).as;
+  syntax::Class& in = holder_of(place_of(cell.path[0]));
   in.of_class.push_back({{classes_.type_name(cell.path.back().field->type), {}}, wish, {}});
   added_.emplace(java.owner, wish);
   left_[{in.name, wish}] = java;
@@ -190,11 +180,7 @@ Member Fields::field(const FieldPlace& place) {
         {},
         fmt::format("the field {}.{}", classfile::java_name(place.owner->name), place.field->name)};
   std::string written = name(place);
-  const bool of_interface = place.field->flags.is_static() && place.owner->is_interface();
-  return {of_interface ? classes_.constants_of(place.owner->name).name
-                       : classes_.reach(place.owner->name).as.name,
-          std::move(written),
-          {}};
+  return {holder_of(place).name, std::move(written), {}};
 }
 
 std::string Fields::added(const std::string& in, const std::string& name_wanted,
@@ -206,7 +192,7 @@ std::string Fields::added(const std::string& in, const std::string& name_wanted,
       return written;
     }
   if (!added_.emplace(in, name_wanted).second) return name_wanted;
-  const FieldType type = type_named(descriptor);
+  const FieldType type = type_described(descriptor);
   std::string type_written = classes_.type_name(type);
   syntax::Class& c = classes_.home(in);
   (of_class ? c.of_class : c.fields).push_back({{std::move(type_written), {}}, name_wanted, {}});
@@ -242,10 +228,10 @@ std::string Fields::named(const std::vector<std::string>& words) {
   if (words[0] == "input") {
     if (added_.emplace(words[1], words[2]).second)
       classes_.home(words[1]).of_class.push_back(
-          {{classes_.type_name(type_named(words[3])), {}}, words[2], {}});
+          {{classes_.type_name(type_described(words[3])), {}}, words[2], {}});
     return words[2];
   }
-  if (words[0].starts_with('[')) return classes_.type_name(type_named(words[0]));
+  if (words[0].starts_with('[')) return classes_.type_name(type_described(words[0]));
   return classes_.home(words[0]).name;
 }
 

@@ -17,7 +17,6 @@
 #include "classes.hpp"
 #include "java/lambdas.hpp"
 #include "java/passed_over.hpp"
-#include "member.hpp"
 
 namespace heapsum::lower {
 
@@ -94,6 +93,7 @@ class Fields {
   using Key = std::pair<std::string, std::string>;  // owner, name
 
   std::string name(const FieldPlace& place);
+  syntax::Class& holder_of(const FieldPlace& place);
   Member without_first_value(const FieldPlace& place);
   bool is_as_initialised(const FieldPlace& place);
   bool has_first_value(const FieldPlace& place);

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "first_values.hpp"
 
-#include <algorithm>
-
 #include <fmt/format.h>
-
-#include "names.hpp"
 
 namespace heapsum::lower {
 

@@ -8,15 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "fields.hpp"
-#include "java/remarks.hpp"
+#include "part.hpp"
 
 namespace heapsum::lower {
 
-class FirstValues {
+class FirstValues : Part {
  public:
-  FirstValues(assumptions::Facts& facts, Classes& classes, Fields& fields, Remarks& remarks)
-      : facts_(facts), classes_(classes), fields_(fields), remarks_(remarks) {}
+  explicit FirstValues(const Part& part) : Part(part) {}
 
   /// Without this nothing is assumed.
   void use() { is_used_ = true; }
@@ -38,10 +36,6 @@ class FirstValues {
   std::string beside(const FieldPlace& field, std::string_view what, std::string_view descriptor);
   std::string related(const FieldPlace& field, const assumptions::Invariant& fact);
 
-  assumptions::Facts& facts_;
-  Classes& classes_;
-  Fields& fields_;
-  Remarks& remarks_;
   bool is_used_ = false;
   std::set<std::uint32_t> lengths_{};
 };

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "fitting.hpp"
 
-#include <memory>
-
 #include <fmt/format.h>
-
-#include "java/types.hpp"
 
 namespace heapsum::lower {
 
@@ -18,10 +14,7 @@ std::string compared_with(const classfile::ClassFile& file) {
         m.code)
       for (const classfile::Instruction& i : m.code->instructions)
         if (i.opcode == classfile::Opcode::checkcast)
-          return std::string(file.pool
-                                 .get<classfile::ClassConstant>(
-                                     std::get<classfile::PoolOperand>(i.operand).constant)
-                                 .name);
+          return std::string(classfile::constant_of<classfile::ClassConstant>(file, i).name);
   return {};
 }
 
@@ -44,22 +37,19 @@ Member Fitting::promised_not(const std::string& of) {
 
 Member Fitting::assuming(const std::string& what, const std::string& condition) {
   const std::string name = methods_.name("promised " + condition, {"promised-to-be-" + what});
-  const std::string in = classes_.made(kConstants).name;
-  if (!asked_.insert(condition).second) return {in, name, {}};
-  const auto parameter = std::make_shared<classfile::MethodDescriptor>();
-  parameter->parameters.push_back({classfile::TypeKind::reference, 0, kObject});
+  if (!asked_.insert(condition).second) return helper(name);
   const std::string body = fmt::format(
       "(begin (assume ((p0 = null) or ({0} or ((p0 instanceof {1}) and ((cast {1} "
       "p0) $ {2}))))) p0)",
       condition, classes_.class_of_objects(), made_by_program());
-  methods_.add_static(std::string(kConstants), name, parameter,
-                      classes_.type_name(object(std::string(kObject))), body);
-  return {in, name, {}};
+  methods_.add_function(kConstants, name, {type_named(kObject)},
+                        classes_.type_name(type_named(kObject)), body);
+  return helper(name);
 }
 
 Member Fitting::comparable() {
   has_comparable_ = true;
-  return {classes_.made(kConstants).name, methods_.name("#comparable", {"are-comparable"}), {}};
+  return helper(methods_.name("#comparable", {"are-comparable"}));
 }
 
 void Fitting::add_comparable() {
@@ -73,11 +63,8 @@ void Fitting::add_comparable() {
     all += fmt::format("(assume ((not (p0 instanceof {})) or (({} @ {} p1) = p1))) ",
                        classes_.home(name).name, fits.owner, fits.name);
   }
-  const auto two = std::make_shared<classfile::MethodDescriptor>();
-  two->parameters.assign(2, {classfile::TypeKind::reference, 0, kObject});
-  methods_.add_static(std::string(kConstants), comparable().name, two, "bool",
-                      fmt::format("(begin {}true)", all));
-  methods_.add_texts();
+  methods_.add_function(kConstants, comparable().name, {type_named(kObject), type_named(kObject)},
+                        "bool", fmt::format("(begin {}true)", all));
 }
 
 void Fitting::mark_made(syntax::Program& program) {

@@ -8,16 +8,13 @@
 
 #include <heapsum/syntax/ast.hpp>
 
-#include "classes.hpp"
-#include "fields.hpp"
-#include "methods.hpp"
+#include "part.hpp"
 
 namespace heapsum::lower {
 
-class Fitting {
+class Fitting : Part {
  public:
-  Fitting(Classes& classes, Fields& fields, Methods& methods)
-      : classes_(classes), fields_(fields), methods_(methods) {}
+  explicit Fitting(const Part& part) : Part(part) {}
 
   /// The static method that takes what is promised to be of the class or array, and gives it back.
   Member promised(const std::string& of);
@@ -35,9 +32,6 @@ class Fitting {
  private:
   Member assuming(const std::string& what, const std::string& condition);
 
-  Classes& classes_;
-  Fields& fields_;
-  Methods& methods_;
   std::set<std::string> asked_{};
   bool has_comparable_ = false, is_marked_ = false;
 };

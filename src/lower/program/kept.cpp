@@ -2,15 +2,12 @@
 #include "kept.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include <fmt/format.h>
 
-#include "java/lambda_types.hpp"
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
-#include "names.hpp"
 
 namespace heapsum::lower {
 
@@ -43,13 +40,13 @@ bool is_sole(const FieldPlace& field) {
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
 std::string Kept::condition(const FieldPlace& field) {
-  if (field.field->flags.is_static()) return parts_.first.condition(field);
+  if (field.field->flags.is_static()) return first_.condition(field);
   return classfile::is_of_the_runtime(field.owner->name) ? library_condition(field)
                                                          : own_condition(field);
 }
 
 const std::vector<assumptions::Fact>& Kept::facts(const FieldPlace& field) {
-  return parts_.facts.of({field.owner->name, field.field}).facts;
+  return facts_.of({field.owner->name, field.field}).facts;
 }
 
 std::string Kept::own_condition(const FieldPlace& field) {
@@ -72,63 +69,59 @@ std::string Kept::own_condition(const FieldPlace& field) {
               [](const Invariant&) { return std::string(); },
               [](WithoutNull) { return std::string(); }},
         fact.predicate);
-    if (!one.empty()) parts_.remarks.assume(fact);
+    if (!one.empty()) remarks_.assume(fact);
     add(std::move(one));
   }
-  add(parts_.first.condition(field));
+  add(first_.condition(field));
   return all;
 }
 
 /// An input may hold whatever the program stores in the field.
 void Kept::note_held(const FieldPlace& field) {
   const assumptions::FieldName name{field.owner->name, field.field};
-  const assumptions::FieldFacts& known = parts_.facts.of(name);
-  if (field.field->flags.is_static() ? parts_.facts.state_of(name).is_immutable
+  const assumptions::FieldFacts& known = facts_.of(name);
+  if (field.field->flags.is_static() ? facts_.state_of(name).is_immutable
                                      : field.owner->file->flags.is_enum())
     return;
-  for (const std::string& of : known.classes) parts_.classes.type_name(object(of));
+  for (const std::string& of : known.classes) classes_.type_name(object(of));
   if (known.is_unmodelled)
-    parts_.remarks.doubts.insert(
+    remarks_.doubts.insert(
         fmt::format("{}.{} may hold a view or an immutable collection, and no input had one",
                     classfile::java_name(name.owner), field.field->name));
 }
 
 /// What constructors make sure of together. It is assumed once of an object: it is about fields that never change.
 std::string Kept::accepted(const Klass& of, const std::string& condition) {
-  const std::string in = parts_.classes.home(of.name).name;
+  const std::string in = classes_.home(of.name).name;
   const std::string key = fmt::format("accepted {}", of.name);
-  const std::string written = parts_.methods.name(key, {fmt::format("accepted-in-{}", in)});
+  const std::string written = methods_.name(key, {fmt::format("accepted-in-{}", in)});
   if (asked_.insert(key).second) {
-    const std::string seen =
-        parts_.fields.added(of.name, fmt::format("accepted-in-{}!", in), "Z", false);
-    const auto type = std::make_shared<classfile::MethodDescriptor>();
-    type->parameters = {{classfile::TypeKind::reference, 0, of.name}};
-    parts_.methods.add_static(
-        of.name, written, type, "bool",
-        fmt::format("(if (p0 $ {0}) true else (begin (p0 $ {0} := true) {1}))", seen,
-                    resolved(condition)));
+    const std::string seen = fields_.added(of.name, fmt::format("accepted-in-{}!", in), "Z", false);
+    methods_.add_function(of.name, written, {type_named(of.name)}, "bool",
+                          fmt::format("(if (p0 $ {0}) true else (begin (p0 $ {0} := true) {1}))",
+                                      seen, resolved(condition)));
   }
   return fmt::format("({} @ {} p1)", in, written);
 }
 
 /// What the field was seen to hold last; null where nothing has read it.
 std::string Kept::seen(const FieldPlace& field) {
-  return parts_.fields.added(field.owner->name,
-                             fmt::format("seen-in-{}!", member_name(field.field->name)),
-                             std::string(field.field->descriptor), false);
+  return fields_.added(field.owner->name,
+                       fmt::format("seen-in-{}!", member_name(field.field->name)),
+                       std::string(field.field->descriptor), false);
 }
 
 std::string Kept::held(const std::set<std::string>& made) {
   if (std::ranges::any_of(
-          made, [&](const std::string& name) { return !parts_.classes.wrong_class(name).empty(); }))
+          made, [&](const std::string& name) { return !classes_.wrong_class(name).empty(); }))
     return {};
   std::string all = "(p0 = null)";
   for (const std::string& name : made) {
     const bool is_of_objects = name.starts_with("[L") || name.starts_with("[[");
-    all = fmt::format(
-        "({} or {})", all,
-        is_of_objects ? fmt::format("({} p0)", parts_.arrays.is_exactly(name))
-                      : fmt::format("(p0 instanceof {})", parts_.classes.type_name(object(name))));
+    all = fmt::format("({} or {})", all,
+                      is_of_objects
+                          ? fmt::format("({} p0)", arrays_.is_exactly(name))
+                          : fmt::format("(p0 instanceof {})", classes_.type_name(object(name))));
   }
   return all;
 }
@@ -145,8 +138,8 @@ std::string Kept::length(const std::set<std::int32_t>& lengths) {
 
 void Kept::note_part(const std::optional<FieldPlace>& field) {
   if (!field || !is_sole(*field)) return;
-  const std::string name = parts_.fields.field(*field).name;
-  for (syntax::Field& f : parts_.classes.home(field->owner->name).fields)
+  const std::string name = fields_.field(*field).name;
+  for (syntax::Field& f : classes_.home(field->owner->name).fields)
     if (f.name == name) {
       f.is_part = is_part(*field);
       f.is_sole = are_collections_built();
@@ -157,33 +150,32 @@ void Kept::note_part(const std::optional<FieldPlace>& field) {
 std::string Kept::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) {
     if (words[0] == "field" && !words[1].starts_with('#'))
-      note_part(parts_.hierarchy.field(words[1], words[2], words[3]));
+      note_part(hierarchy_.field(words[1], words[2], words[3]));
     if (words[0] == "rows") return are_rows(words[1]);
     if (words[0] == "late") {
       late_.emplace(words[1], words[2]);
-      return parts_.methods.name("late " + words[1], {words[1]});
+      return methods_.name("late " + words[1], {words[1]});
     }
-    return words[0] == "call" ? helper(words[1], words[2], words[3]) : parts_.fields.named(words);
+    return words[0] == "call" ? shared_method(words[1], words[2], words[3]) : fields_.named(words);
   });
 }
 
 /// A static method that takes an array of arrays, an index and a length: the rows from there on are so long, and each is another.
 std::string Kept::are_rows(const std::string& descriptor) {
-  const std::string of(kObject), in = parts_.classes.home(of).name;
+  const std::string of(kObject), in = classes_.home(of).name;
   const auto name = [&](const std::string& what) {
-    return parts_.methods.name(fmt::format("{} {}", what, descriptor), {what});
+    return methods_.name(fmt::format("{} {}", what, descriptor), {what});
   };
   const std::string written = name("are-rows"), differs = name("is-another-row");
   const std::string call = fmt::format("{} @ {}", in, written);
   if (!asked_.insert("rows " + descriptor).second) return call;
-  const auto type = std::make_shared<classfile::MethodDescriptor>();
-  type->parameters = {*classfile::parse_field_descriptor(descriptor), {}, {}};
-  parts_.methods.add_static(
+  const std::vector<classfile::FieldType> type{type_named(descriptor), {}, {}};
+  methods_.add_function(
       of, written, type, "bool",
       fmt::format("(if (p1 >= (p0 $ length)) true else (and ((p0 at p1) != null)"
                   " (((p0 at p1) $ length) = p2) ({} @ {} p0 p1 (p1 - 1)) ({} p0 (p1 + 1) p2)))",
                   in, differs, call));
-  parts_.methods.add_static(
+  methods_.add_function(
       of, differs, type, "bool",
       fmt::format(
           "(if (p2 < 0) true else (and ((p0 at p1) != (p0 at p2)) ({} @ {} p0 p1 (p2 - 1))))", in,
@@ -192,16 +184,16 @@ std::string Kept::are_rows(const std::string& descriptor) {
 }
 
 /// A static method that such texts share.
-std::string Kept::helper(const std::string& of, const std::string& name,
-                         const std::string& descriptor) {
+std::string Kept::shared_method(const std::string& of, const std::string& name,
+                                const std::string& descriptor) {
   const std::string key = fmt::format("kept {}.{}{}", of, name, descriptor);
-  const std::string written = parts_.methods.name(key, {name});
+  const std::string written = methods_.name(key, {name});
   if (!asked_.insert(key).second) return written;
   const auto type = classfile::parse_method_descriptor(descriptor);
   const auto body = model(of, name, descriptor);
   HS_CHECK(type.has_value() && body.has_value());
-  parts_.methods.add_static(of, written, std::make_shared<classfile::MethodDescriptor>(*type),
-                            parts_.classes.type_name(*type->returns), resolved(*body));
+  methods_.add_function(of, written, type->parameters, classes_.type_name(*type->returns),
+                        resolved(*body));
   return written;
 }
 
@@ -212,17 +204,16 @@ std::string Kept::library_condition(const FieldPlace& field) {
                        classfile::java_name(field.owner->name));
   const auto text = kept_model(field);
   if (!text) return {};
-  parts_.remarks.trust(assumptions::Trust::jdk_objects,
-                       field.owner->name.substr(field.owner->name.rfind('/') + 1));
+  remarks_.trust(assumptions::Trust::jdk_objects,
+                 field.owner->name.substr(field.owner->name.rfind('/') + 1));
   const bool is_always_null = text->substr(text->find_first_not_of(" \n")).starts_with(kIsNull);
-  if (field.field->type.is_reference() && !is_always_null) parts_.fields.is_kept(field);
+  if (field.field->type.is_reference() && !is_always_null) fields_.is_kept(field);
   note_part(field);
   const std::string said = resolved(*text);
   constexpr std::string_view kObjects = "[Ljava/lang/Object;";
   return field.field->descriptor != kObjects
              ? said
-             : fmt::format("({} and ({} p0))", said,
-                           parts_.arrays.is_exactly(std::string(kObjects)));
+             : fmt::format("({} and ({} p0))", said, arrays_.is_exactly(std::string(kObjects)));
 }
 
 /// Gives p0 back.
@@ -240,7 +231,7 @@ std::string Kept::checked(const FieldPlace& field) {
 
 /// Of an object of the input, the lambda is made where it is read first.
 std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
-  const Klass& k = *lambda_klass(parts_.hierarchy, site);
+  const Klass& k = *lambda_klass(hierarchy_, site);
   const classfile::MethodRef& target = *std::get<LambdaTypes>(lambda_types(site)).target;
   const bool has_object = !site.site.type->parameters.empty();
   lambdas_.push_back({{field.owner->name, std::string(field.field->name)},
@@ -248,40 +239,39 @@ std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
                       std::string(target.descriptor),
                       has_object});
   const std::string constructor =
-      parts_.methods.request_constructor({&k, &k.file->methods.front()}, k.name).name;
+      methods_.request_constructor({&k, &k.file->methods.front()}, k.name).name;
   return fmt::format(
       "(if (p1 $ {0}) p0 else (begin (assume (p0 = null)) (if ((p1 $ {1}) = null) (p1 $ {1} := "
       "((new {2}) @ {3} {4})) else null) (p1 $ {1})))",
-      made_here(*field.owner), seen(field), parts_.classes.home(k.name).name, constructor,
+      made_here(*field.owner), seen(field), classes_.home(k.name).name, constructor,
       has_object ? "p1" : "");
 }
 
 std::optional<Member> Kept::read(const FieldPlace& field) {
   const bool is_static = field.field->flags.is_static();
   if (has_input_) note_held(field);
-  if (!has_input_ || (is_static && !parts_.first.knows(field))) return {};
+  if (!has_input_ || (is_static && !first_.knows(field))) return {};
   const std::string& of = field.owner->name;
   const std::string key = fmt::format("kept {}.{}", of, field.field->name);
-  const std::string in = parts_.classes.home(of).name;
+  const std::string in = classes_.home(of).name;
   const std::string wish = fmt::format("kept-in-{}-{}", in, member_name(field.field->name));
-  if (asked_.contains(key)) return Member{in, parts_.methods.name(key, {wish}), {}};
-  const auto site = parts_.fields.lambda_in(field);
+  if (asked_.contains(key)) return Member{in, methods_.name(key, {wish}), {}};
+  const auto site = fields_.lambda_in(field);
   const std::string body = site ? with_lambda(field, *site) : checked(field);
   if (body.empty()) return {};
   asked_.insert(key);
-  const std::string written = parts_.methods.name(key, {wish});
-  const auto type = std::make_shared<classfile::MethodDescriptor>();
-  type->parameters = {field.field->type, {classfile::TypeKind::reference, 0, field.owner->name}};
-  if (is_static) type->parameters.pop_back();
-  parts_.methods.add_static(of, written, type, parts_.classes.type_name(field.field->type), body);
+  const std::string written = methods_.name(key, {wish});
+  std::vector type{field.field->type};
+  if (!is_static) type.push_back(type_named(of));
+  methods_.add_function(of, written, type, classes_.type_name(field.field->type), body);
   return Member{in, written, {}};
 }
 
 /// A boolean that is false in each object of the input.
 std::string Kept::made_here(const Klass& of) {
-  if (of.name == kString) return parts_.fields.added(of.name, std::string(kMade), "Z", false);
-  return parts_.fields.added(of.name, fmt::format("made-as-{}!", parts_.classes.home(of.name).name),
-                             "Z", false);
+  if (of.name == kString) return fields_.added(of.name, std::string(kMade), "Z", false);
+  return fields_.added(of.name, fmt::format("made-as-{}!", classes_.home(of.name).name), "Z",
+                       false);
 }
 
 std::string Kept::begun(const Klass& of) {
@@ -292,7 +282,7 @@ std::string Kept::begun(const Klass& of) {
                        const FieldPlace field{&of, &f};
                        return is_of_runtime
                                   ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
-                                  : !facts(field).empty() || parts_.first.knows(field);
+                                  : !facts(field).empty() || first_.knows(field);
                      });
   return keeps ? fmt::format("(this $ {} := true)", made_here(of)) : std::string{};
 }
@@ -300,9 +290,8 @@ std::string Kept::begun(const Klass& of) {
 std::string Kept::as_input(const Klass& of) {
   std::string all;
   for (const classfile::Field& f : of.file->fields) {
-    if (parts_.fields.lambda_in({&of, &f})) return {};  // an input has null there
-    if (const std::string mark = f.flags.is_static() ? "" : parts_.first.mark({&of, &f});
-        !mark.empty())
+    if (fields_.lambda_in({&of, &f})) return {};  // an input has null there
+    if (const std::string mark = f.flags.is_static() ? "" : first_.mark({&of, &f}); !mark.empty())
       all += fmt::format("(it $ {} := false) ", mark);
   }
   return begun(of).empty() ? all : fmt::format("{}(it $ {} := false) ", all, made_here(of));

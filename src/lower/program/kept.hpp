@@ -11,28 +11,14 @@
 #include <string>
 
 #include "array_classes.hpp"
-#include "classes.hpp"
-#include "fields.hpp"
 #include "first_values.hpp"
-#include "member.hpp"
-#include "methods.hpp"
 
 namespace heapsum::lower {
 
-class Kept {
+class Kept : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    assumptions::Facts& facts;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    ArrayClasses& arrays;
-    FirstValues& first;
-    Remarks& remarks;
-  };
-
-  Kept(const Below& parts, bool has_input) : parts_(parts), has_input_(has_input) {}
+  Kept(const Part& part, ArrayClasses& arrays, FirstValues& first)
+      : Part(part), arrays_(arrays), first_(first) {}
 
   /// Nothing is taken for granted of the runtime's classes: the program is about one of them, or the user says so.
   void leave_library_raw() { is_library_raw_ = true; }
@@ -70,10 +56,12 @@ class Kept {
   void note_part(const std::optional<FieldPlace>& field);
   std::string resolved(std::string_view text);
   std::string are_rows(const std::string& descriptor);
-  std::string helper(const std::string& of, const std::string& name, const std::string& descriptor);
+  std::string shared_method(const std::string& of, const std::string& name,
+                            const std::string& descriptor);
 
-  Below parts_;
-  bool has_input_, is_library_raw_ = false, are_built_ = false;
+  ArrayClasses& arrays_;
+  FirstValues& first_;
+  bool is_library_raw_ = false, are_built_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};

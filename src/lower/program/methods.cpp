@@ -6,8 +6,9 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/overriding.hpp>
+
 #include "java/left_out.hpp"
-#include "made/graft.hpp"
+#include "models/graft.hpp"
 
 namespace heapsum::lower {
 
@@ -102,32 +103,26 @@ void Methods::implement(const Klass& k, const MethodPlace& resolved, const Metho
     request(selected, call);
 }
 
-void Methods::add_static(const std::string& in, const std::string& written,
-                         const classfile::MethodType& type, const std::string& result,
-                         const std::string& body) {
-  syntax::Method m{};
-  m.name = written;
-  m.result.name = result;
+void Methods::add_function(std::string_view in, const std::string& written,
+                           const std::vector<classfile::FieldType>& parameters,
+                           const std::string& result, const std::string& body) {
+  std::vector<syntax::Parameter> all;
+  for (const classfile::FieldType& type : parameters)
+    all.push_back({{classes_.type_name(type), {}}, fmt::format("p{}", all.size()), {}});
+  syntax::Method& m = add_method(in, written, result, body);
   m.kind = syntax::Method::Kind::of_class;
-  for (std::size_t i = 0; i < type->parameters.size(); ++i)
-    m.parameters.push_back(
-        {{classes_.type_name(type->parameters[i]), {}}, fmt::format("p{}", i), {}});
-  add(in, std::move(m), body);
+  m.parameters = std::move(all);
 }
 
-void Methods::add_method(const std::string& in, const std::string& written,
-                         const std::string& result, const std::string& body) {
-  syntax::Method m{};
+syntax::Method& Methods::add_method(std::string_view in, const std::string& written,
+                                    const std::string& result, const std::string& body) {
+  texts_.emplace_back(syntax::MethodId(program_.methods.size()), body);
+  classes_.home(std::string(in)).methods.emplace_back(program_.methods.size());
+  syntax::Method& m = program_.methods.emplace_back();
   m.name = written;
   m.result.name = result;
-  add(in, std::move(m), body);
-}
-
-void Methods::add(const std::string& in, syntax::Method m, const std::string& body) {
-  m.where = places_.model_span(in);
-  texts_.emplace_back(syntax::MethodId(program_.methods.size()), body);
-  classes_.home(in).methods.emplace_back(program_.methods.size());
-  program_.methods.push_back(std::move(m));
+  m.where = places_.model_span(std::string(in));
+  return m;
 }
 
 void Methods::add_texts() {

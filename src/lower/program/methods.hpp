@@ -14,7 +14,6 @@
 #include <heapsum/syntax/ast.hpp>
 
 #include "classes.hpp"
-#include "member.hpp"
 #include "names.hpp"
 #include "places.hpp"
 
@@ -29,6 +28,11 @@ struct Job {
   bool is_missing = false;  // the class should have it and has not
   bool is_own = false;      // what the class says, whatever the contract
 };
+
+/// Returns the parameters of a well-formed method descriptor. The result points into it.
+inline std::vector<classfile::FieldType> parameters_of(std::string_view descriptor) {
+  return classfile::parse_method_descriptor(descriptor).value().parameters;
+}
 
 class Methods {
  public:
@@ -64,12 +68,17 @@ class Methods {
     return names_.of(key, wishes);
   }
 
-  /// A static method, whose body is this text.
+  /// Adds a method of the objects of the class, without parameters, whose body is this text.
+  syntax::Method& add_method(std::string_view in, const std::string& name,
+                             const std::string& result, const std::string& body);
+  /// Likewise a static method, with the parameters p0, p1, ...
+  void add_function(std::string_view in, const std::string& name,
+                    const std::vector<classfile::FieldType>& parameters, const std::string& result,
+                    const std::string& body);
   void add_static(const std::string& in, const std::string& name, const classfile::MethodType& type,
-                  const std::string& result, const std::string& body);
-  /// Of the objects of the class, without parameters.
-  void add_method(const std::string& in, const std::string& name, const std::string& result,
-                  const std::string& body);
+                  const std::string& result, const std::string& body) {
+    add_function(in, name, type->parameters, result, body);
+  }
   /// Bodies that are texts wait until no method is being lowered: that may be done twice.
   void add_texts();
 
@@ -78,7 +87,6 @@ class Methods {
 
  private:
   Request usual(const MethodPlace& place);
-  void add(const std::string& in, syntax::Method m, const std::string& body);
   void declare(syntax::Method& m, const MethodPlace& place, bool is_constructor);
   void miss(const MethodPlace& place, Request missing);
   void implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected);

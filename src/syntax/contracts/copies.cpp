@@ -11,7 +11,7 @@
 #include <heapsum/syntax/print.hpp>
 #include <heapsum/syntax/standard.hpp>
 
-#include "flow/each_child.hpp"
+#include <heapsum/syntax/each_child.hpp>
 #include "numbers.hpp"
 
 namespace heapsum::syntax {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/syntax/children.hpp>
 
-#include "flow/each_child.hpp"
+#include <heapsum/syntax/each_child.hpp>
 
 namespace heapsum::syntax {
 

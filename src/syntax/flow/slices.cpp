@@ -5,9 +5,8 @@
 #include <utility>
 
 #include <heapsum/syntax/contract.hpp>
+#include <heapsum/syntax/each_child.hpp>
 #include <heapsum/syntax/parse.hpp>
-
-#include "flow/each_child.hpp"
 
 namespace heapsum::syntax {
 

@@ -8,8 +8,8 @@
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/standard.hpp>
 
+#include <heapsum/syntax/each_child.hpp>
 #include "check/scope.hpp"
-#include "flow/each_child.hpp"
 #include "inference.hpp"
 
 namespace heapsum::syntax {

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "body.hpp"
-
+// The body of one method. Each basic block is executed on a stack of expressions: what an instruction pushes is an
+// expression over variables, and what has an effect stays there until the next effect, or a jump, needs it
+// in a variable. Blocks are executed until the types of all variables at their starts are known, and then once more:
+// what they gave last is the method's.
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "flow.hpp"
+#include "body/flow.hpp"
 #include "instructions/arrays.hpp"
 #include "instructions/dynamic.hpp"
 #include "instructions/jumps.hpp"
 #include "instructions/numbers.hpp"
 #include "instructions/objects.hpp"
-#include "references.hpp"
+#include "jobs.hpp"
 
 namespace heapsum::lower {
 
@@ -33,7 +35,7 @@ syntax::Node first_value(Type::Kind kind) {
 /// The parts of a body, each of which asks those above it.
 class Body {
  public:
-  Body(World& world, const Job& job);
+  Body(World& world, const Job& job) : method_{world, job} {}
   ExprId run();
 
  private:
@@ -46,42 +48,23 @@ class Body {
   bool variable_instruction(const classfile::Instruction& i, std::size_t next);
 
   MethodCode method_;
-  Blocks blocks_;
-  Variables variables_;
-  Expressions expr_;
-  Operands stack_;
-  Locals locals_;
-  Flow flow_;
-  References references_;
-  ConstantInstructions constants_;
-  NumberInstructions numbers_;
-  Conditions conditions_;
-  Jumps jumps_;
-  ObjectInstructions objects_;
-  ArrayLoops loops_;
-  ArrayInstructions arrays_;
-  CallInstructions calls_;
-  DynamicInstructions dynamic_;
+  Blocks blocks_ = blocks_of(method_.declared());
+  Variables variables_{method_.world.classes};
+  Expressions expr_{method_};
+  Operands stack_{expr_, variables_};
+  Locals locals_{method_, expr_, stack_, variables_};
+  Flow flow_{method_, blocks_, locals_, expr_, stack_, variables_};
+  References references_{method_, expr_, stack_};
+  ConstantInstructions constants_{method_, expr_, stack_};
+  NumberInstructions numbers_{expr_, stack_};
+  Conditions conditions_{expr_, stack_, references_};
+  Jumps jumps_{method_, blocks_, {expr_, stack_, flow_, conditions_}};
+  ObjectInstructions objects_{method_, {expr_, stack_, references_, constants_}};
+  ArrayLoops loops_{method_, expr_, stack_, references_};
+  ArrayInstructions arrays_{method_, {expr_, stack_, references_, loops_}};
+  CallInstructions calls_{method_, {expr_, stack_, locals_, references_, loops_}};
+  DynamicInstructions dynamic_{method_, {expr_, stack_, constants_, calls_}};
 };
-
-Body::Body(World& world, const Job& job)
-    : method_{world, job},
-      blocks_(blocks_of(method_.declared())),
-      variables_(world.classes),
-      expr_(method_),
-      stack_(expr_, variables_),
-      locals_(method_, expr_, stack_, variables_),
-      flow_(method_, blocks_, {expr_, stack_, locals_, variables_}),
-      references_(method_, expr_, stack_),
-      constants_(method_, expr_, stack_),
-      numbers_(expr_, stack_),
-      conditions_(expr_, stack_, references_),
-      jumps_(method_, blocks_, {expr_, stack_, flow_, conditions_}),
-      objects_(method_, {expr_, stack_, references_, constants_}),
-      loops_(method_, expr_, stack_, references_),
-      arrays_(method_, {expr_, stack_, references_, loops_}),
-      calls_(method_, {expr_, stack_, locals_, references_, loops_}),
-      dynamic_(method_, {expr_, stack_, constants_, calls_}) {}
 
 ExprId Body::run() {
   syntax::Program& program = method_.world.program;
