@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "signatures.hpp"
-
 namespace heapsum::lower {
 
 namespace {
+
+using classfile::Signatures;
 
 constexpr unsigned kMostSearched = 200;  // types, in a search for one of them
 

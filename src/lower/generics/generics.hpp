@@ -10,22 +10,13 @@
 #include <string_view>
 #include <vector>
 
+#include <heapsum/classfile/signatures.hpp>
+
 #include "java/java.hpp"
 
 namespace heapsum::lower {
 
-/// `List<? extends T>[]`
-struct GenericType {
-  std::string name{};  // of the class, internal; of the variable; of numbers the letter
-  unsigned dimensions = 0;
-  bool is_variable = false;
-  bool is_open = false;   // `?`, or below or above something that does not matter here
-  bool is_bound = false;  // `? extends`: the type is this one or any below it
-  bool of_elements =
-      false;  // an array whose declared elements are of a type variable: its class may say less
-  std::vector<GenericType>
-      arguments{};  // those of outer objects first; none: raw, or no generic class
-};
+using classfile::GenericType;
 /// Null: nothing is known.
 using Generic = std::shared_ptr<const GenericType>;
 

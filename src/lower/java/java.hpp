@@ -6,15 +6,16 @@
 #include <string>
 #include <string_view>
 
-#include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/classfile/hierarchy.hpp>
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
 namespace heapsum::lower {
 
 using classfile::element_of, classfile::is_above_arrays, classfile::kAssertionsOff;
 using classfile::FieldPlace, classfile::Hierarchy, classfile::Klass, classfile::MethodPlace;
 using classfile::kEnum, classfile::kObject, classfile::kString, classfile::kThrowable;
-using classfile::MadeClass;
+using classfile::LambdaSite, classfile::LambdaTypes, classfile::record_method,
+    classfile::switch_method;
+using classfile::MadeClass, classfile::name_in_box, classfile::Pool;
 
 /// Returns Javalite's name for the class, if the language has it built in.
 std::optional<std::string_view> language_class(std::string_view name);

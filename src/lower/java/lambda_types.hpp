@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Declared with the other call sites.
+// These declarations are in heapsum/classfile/call_sites.
 #pragma once
 
-#include "lambdas.hpp"
+#include "java.hpp"

@@ -1,52 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A lambda is an object of a class that the runtime makes up: what it captured in fields, and one method that calls
-// what the call site names. Here it is a class file made up likewise, and lowered like any other.
+// These declarations are in heapsum/classfile/call_sites.
 #pragma once
 
-#include <memory>
-#include <optional>
-#include <string>
-#include <variant>
-#include <vector>
-
-#include <heapsum/classfile/class_file.hpp>
-
 #include "java.hpp"
-
-namespace heapsum::lower {
-
-struct LambdaSite {
-  const classfile::ClassFile& in;
-  const classfile::InvokeDynamic& site;
-  std::string name;  // internal, of the class that is made
-  std::uint16_t line;
-};
-
-/// A lambda implements the method of each `declared` type, as the source instantiates it, by the target.
-struct LambdaTypes {
-  const classfile::MethodHandle* handle;
-  const classfile::MethodRef* target;
-  std::vector<classfile::FieldType> wanted;   // by the target, its receiver included
-  std::optional<classfile::FieldType> given;  // by the target; the object that a constructor makes
-  const classfile::MethodDescriptor* instantiated;
-  std::vector<const classfile::MethodTypeConstant*> declared;
-  std::vector<std::string_view> interfaces;  // besides that of the call site
-};
-
-/// Or why there is no such lambda.
-std::variant<LambdaTypes, std::string> lambda_types(const LambdaSite& at);
-
-/// A class with one static method: equals, hashCode or toString of a record, whichever the call site is.
-std::unique_ptr<MadeClass> record_method(const LambdaSite& at);  // records.cpp
-
-/// A class with one static method, which says which case of a switch on patterns is the first that fits. Null: the call site is
-/// none that javac makes of Java 21 to 25.
-std::unique_ptr<MadeClass> switch_method(const LambdaSite& at);  // switches.cpp
-
-/// Returns the site of an invokedynamic instruction, with a class name that depends only on the class file.
-LambdaSite lambda_site(const classfile::ClassFile& file, const classfile::Method& method,
-                       const classfile::Instruction& i);
-/// Returns the site's class, which is added to the hierarchy once; null if the site describes no lambda.
-const Klass* lambda_klass(Hierarchy& hierarchy, const LambdaSite& at);
-
-}  // namespace heapsum::lower

@@ -8,7 +8,6 @@
 
 #include <heapsum/syntax/standard.hpp>
 
-#include "java/assembler.hpp"
 #include "java/left_out.hpp"
 #include "unknown/answer_list.hpp"
 

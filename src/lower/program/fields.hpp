@@ -15,7 +15,6 @@
 #include <heapsum/lower/lower.hpp>
 
 #include "classes.hpp"
-#include "java/lambdas.hpp"
 #include "java/passed_over.hpp"
 
 namespace heapsum::lower {

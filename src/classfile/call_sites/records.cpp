@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "assembler.hpp"
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
-
-using classfile::FieldType;
-using classfile::Opcode;
-using classfile::TypeKind;
 
 const std::string kStringBuilder = "java/lang/StringBuilder", kObjectsClass = "java/util/Objects";
 const FieldType kReference{TypeKind::reference, 0, kObject};
@@ -36,10 +32,10 @@ bool is_right(const LambdaSite& at) {
                                                           : "";
   if (at.site.descriptor != wanted) return false;
   const auto& arguments = at.in.bootstrap_methods[at.site.bootstrap_method].arguments;
-  return std::ranges::all_of(arguments, [&](classfile::PoolIndex i) {
-    const auto* getter = std::get_if<classfile::MethodHandle>(&at.in.pool[i]);
+  return std::ranges::all_of(arguments, [&](PoolIndex i) {
+    const auto* getter = std::get_if<MethodHandle>(&at.in.pool[i]);
     if (getter == nullptr) return true;
-    const auto* field = std::get_if<classfile::FieldRef>(&at.in.pool[getter->reference]);
+    const auto* field = std::get_if<FieldRef>(&at.in.pool[getter->reference]);
     return field != nullptr && field->owner.name == at.in.name;
   });
 }
@@ -47,9 +43,9 @@ bool is_right(const LambdaSite& at) {
 class RecordMaker {
  public:
   explicit RecordMaker(const LambdaSite& at) : at_(at), code_(at) {
-    for (const classfile::PoolIndex i : at.in.bootstrap_methods[at.site.bootstrap_method].arguments)
-      if (const auto* getter = std::get_if<classfile::MethodHandle>(&at.in.pool[i]))
-        components_.push_back(at.in.pool.get<classfile::FieldRef>(getter->reference));
+    for (const PoolIndex i : at.in.bootstrap_methods[at.site.bootstrap_method].arguments)
+      if (const auto* getter = std::get_if<MethodHandle>(&at.in.pool[i]))
+        components_.push_back(at.in.pool.get<FieldRef>(getter->reference));
   }
 
   std::unique_ptr<MadeClass> run() {
@@ -63,15 +59,15 @@ class RecordMaker {
   }
 
  private:
-  void get(const classfile::FieldRef& component, std::uint16_t of) {
+  void get(const FieldRef& component, std::uint16_t of) {
     code_.load(kReference, of);
     code_.op(Opcode::getfield, pool_.add(component));
   }
 
-  void number(std::int32_t n) { code_.op(Opcode::sipush, classfile::Immediate{n}); }
+  void number(std::int32_t n) { code_.op(Opcode::sipush, Immediate{n}); }
 
   /// The jump that is taken where the component is another.
-  std::size_t differs(const classfile::FieldRef& component) {
+  std::size_t differs(const FieldRef& component) {
     get(component, 0);
     get(component, 2);
     const std::string by = helper(component.type), type = descriptor_of(component.type);
@@ -92,8 +88,8 @@ class RecordMaker {
     differ.push_back(code_.jump(Opcode::ifeq));
     code_.load(kReference, 1);
     code_.op(Opcode::checkcast, record);
-    code_.op(Opcode::astore, classfile::Local{2});
-    for (const classfile::FieldRef& c : components_) differ.push_back(differs(c));
+    code_.op(Opcode::astore, Local{2});
+    for (const FieldRef& c : components_) differ.push_back(differs(c));
     number(1);
     code_.op(Opcode::ireturn);
     for (const std::size_t jump : differ) code_.land(jump);
@@ -103,7 +99,7 @@ class RecordMaker {
 
   void hash() {
     number(0);
-    for (const classfile::FieldRef& c : components_) {
+    for (const FieldRef& c : components_) {
       number(31);
       code_.op(Opcode::imul);
       get(c, 0);
@@ -121,7 +117,7 @@ class RecordMaker {
                "(" + type + ")L" + kStringBuilder + ";");
   }
   void append_text(const std::string& what) {
-    code_.op(Opcode::ldc, pool_.add(classfile::StringConstant{pool_.text(what)}));
+    code_.op(Opcode::ldc, pool_.add(StringConstant{pool_.text(what)}));
     append("Ljava/lang/String;");
   }
 
@@ -133,7 +129,7 @@ class RecordMaker {
     code_.op(Opcode::dup);
     code_.call(Opcode::invokespecial, kStringBuilder, "<init>", "()V");
     std::string before = name + "[";
-    for (const classfile::FieldRef& c : components_) {
+    for (const FieldRef& c : components_) {
       append_text(before + std::string(c.name) + "=");
       before = ", ";
       get(c, 0);
@@ -148,7 +144,7 @@ class RecordMaker {
   const LambdaSite& at_;
   Assembler code_;
   Pool& pool_ = code_.pool();
-  std::vector<classfile::FieldRef> components_{};
+  std::vector<FieldRef> components_{};
 };
 
 }  // namespace
@@ -157,4 +153,4 @@ std::unique_ptr<MadeClass> record_method(const LambdaSite& at) {
   return is_right(at) ? RecordMaker(at).run() : nullptr;
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

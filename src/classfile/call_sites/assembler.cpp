@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "assembler.hpp"
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
 #include <array>
 #include <memory>
@@ -7,13 +7,9 @@
 
 #include <fmt/format.h>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
-
-using classfile::FieldType;
-using classfile::Opcode;
-using classfile::TypeKind;
 
 struct Wrapper {
   std::string_view name, value;  // of the class, of its method
@@ -55,7 +51,7 @@ Opcode after(Opcode first, unsigned n) {
 std::string name_in_box(std::string_view box) {
   if (box == "java/lang/Void") return "void";
   const auto kind = wrapped(box);
-  return kind ? classfile::java_name(FieldType{*kind, 0, {}}) : "";
+  return kind ? java_name(FieldType{*kind, 0, {}}) : "";
 }
 
 bool can_adapt(const FieldType& from, const FieldType& to) {
@@ -73,37 +69,34 @@ std::string_view Pool::text(std::string t) {
   return *made_.texts.emplace_back(std::make_unique<std::string>(std::move(t)));
 }
 
-classfile::PoolIndex Pool::add(classfile::Constant c) {
+PoolIndex Pool::add(Constant c) {
   constants_.push_back(std::move(c));
-  return classfile::PoolIndex(constants_.size() - 1);
+  return PoolIndex(constants_.size() - 1);
 }
 
-classfile::PoolIndex Pool::class_of(const std::string& name) {
+PoolIndex Pool::class_of(const std::string& name) {
   const std::string_view kept = text(name);
-  return add(classfile::ClassConstant{kept, *classfile::parse_class_constant(kept)});
+  return add(ClassConstant{kept, *parse_class_constant(kept)});
 }
 
-classfile::PoolIndex Pool::field(const std::string& owner, const std::string& name,
-                                 const std::string& descriptor) {
+PoolIndex Pool::field(const std::string& owner, const std::string& name,
+                      const std::string& descriptor) {
   const std::string_view of = text(owner), type = text(descriptor);
-  return add(classfile::FieldRef{{of, *classfile::parse_class_constant(of)},
-                                 text(name),
-                                 type,
-                                 *classfile::parse_field_descriptor(type)});
+  return add(
+      FieldRef{{of, *parse_class_constant(of)}, text(name), type, *parse_field_descriptor(type)});
 }
 
-classfile::PoolIndex Pool::method(const std::string& owner, const std::string& name,
-                                  const std::string& descriptor) {
+PoolIndex Pool::method(const std::string& owner, const std::string& name,
+                       const std::string& descriptor) {
   const std::string_view of = text(owner), type = text(descriptor);
-  return add(classfile::MethodRef{
-      {of, *classfile::parse_class_constant(of)},
-      text(name),
-      type,
-      std::make_shared<classfile::MethodDescriptor>(*classfile::parse_method_descriptor(type)),
-      false});
+  return add(MethodRef{{of, *parse_class_constant(of)},
+                       text(name),
+                       type,
+                       std::make_shared<MethodDescriptor>(*parse_method_descriptor(type)),
+                       false});
 }
 
-void Pool::finish() { made_.file.pool = classfile::ConstantPool(std::move(constants_), nullptr); }
+void Pool::finish() { made_.file.pool = ConstantPool(std::move(constants_), nullptr); }
 
 Assembler::Assembler(const LambdaSite& at) : at_(at) {
   file().major_version = at.in.major_version;
@@ -112,13 +105,13 @@ Assembler::Assembler(const LambdaSite& at) : at_(at) {
   file().source_file = at.in.source_file;
 }
 
-void Assembler::op(Opcode opcode, classfile::Operand operand) {
-  const auto pc = static_cast<classfile::Pc>(code_.instructions.size());
+void Assembler::op(Opcode opcode, Operand operand) {
+  const auto pc = static_cast<Pc>(code_.instructions.size());
   code_.instructions.push_back({pc, opcode, std::move(operand)});
 }
 
 void Assembler::load(const FieldType& type, std::uint16_t index) {
-  op(after(Opcode::iload, family_of(type)), classfile::Local{index});
+  op(after(Opcode::iload, family_of(type)), Local{index});
 }
 
 void Assembler::give_back(const std::optional<FieldType>& type) {
@@ -131,13 +124,13 @@ void Assembler::call(Opcode opcode, const std::string& owner, const std::string&
 }
 
 std::size_t Assembler::jump(Opcode opcode) {
-  op(opcode, classfile::Branch{0});
+  op(opcode, Branch{0});
   return code_.instructions.size() - 1;
 }
 
 void Assembler::land(std::size_t jump) {
-  const auto here = static_cast<classfile::Pc>(code_.instructions.size());
-  code_.instructions[jump].operand = classfile::Branch{here};
+  const auto here = static_cast<Pc>(code_.instructions.size());
+  code_.instructions[jump].operand = Branch{here};
 }
 
 void Assembler::widen(TypeKind from, TypeKind to) {
@@ -172,7 +165,7 @@ void Assembler::adapt(const FieldType& from, const FieldType& to) {
   }
 }
 
-void Assembler::end_method(classfile::Method method, std::uint16_t locals) {
+void Assembler::end_method(Method method, std::uint16_t locals) {
   code_.max_locals = locals;
   code_.length = static_cast<std::uint32_t>(code_.instructions.size());
   code_.line_numbers.push_back({0, at_.line});
@@ -192,4 +185,4 @@ std::unique_ptr<MadeClass> Assembler::finish_as_function(std::uint16_t locals) {
   return finish();
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

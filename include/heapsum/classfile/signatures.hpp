@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The text of a Signature attribute, taken apart from its front.
+// The text of a Signature attribute [jvms, 4.7.9.1], taken apart from its front.
 #pragma once
 
 #include <optional>
@@ -8,9 +8,20 @@
 #include <utility>
 #include <vector>
 
-#include "generics.hpp"
+namespace heapsum::classfile {
 
-namespace heapsum::lower {
+/// `List<? extends T>[]`
+struct GenericType {
+  std::string name{};  // of the class, internal; of the variable; of numbers the letter
+  unsigned dimensions = 0;
+  bool is_variable = false;
+  bool is_open = false;   // `?`, or below or above something that does not matter here
+  bool is_bound = false;  // `? extends`: the type is this one or any below it
+  bool of_elements =
+      false;  // an array whose declared elements are of a type variable: its class may say less
+  std::vector<GenericType>
+      arguments{};  // those of outer objects first; none: raw, or no generic class
+};
 
 class Signatures {
  public:
@@ -34,4 +45,4 @@ class Signatures {
   std::string_view text_;
 };
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

@@ -3,16 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "assembler.hpp"
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
-
-using classfile::FieldType;
-using classfile::MethodDescriptor;
-using classfile::MethodTypeConstant;
-using classfile::ReferenceKind;
 
 // What the flags of altMetafactory say is there besides.
 constexpr std::int32_t kSerializable = 1, kMarkers = 2, kBridges = 4;
@@ -29,25 +24,25 @@ class Arguments {
   const Kind* next() {
     return has_more() ? std::get_if<Kind>(&pool_[all_[next_++]]) : nullptr;
   }
-  [[nodiscard]] const classfile::Constant& at(classfile::PoolIndex i) const { return pool_[i]; }
+  [[nodiscard]] const Constant& at(PoolIndex i) const { return pool_[i]; }
 
  private:
-  const classfile::ConstantPool& pool_;
-  const std::vector<classfile::PoolIndex>& all_;
+  const ConstantPool& pool_;
+  const std::vector<PoolIndex>& all_;
   std::size_t next_ = 0;
 };
 
 /// More interfaces, more types of the method; false: something is wrong with them.
 bool add_more(Arguments& arguments, LambdaTypes& to) {
-  const auto* flags = arguments.next<classfile::IntegerConstant>();
+  const auto* flags = arguments.next<IntegerConstant>();
   if (flags == nullptr) return false;
   if ((flags->value & kSerializable) != 0) to.interfaces.emplace_back("java/io/Serializable");
   for (const std::int32_t part : {kMarkers, kBridges}) {
     if ((flags->value & part) == 0) continue;
-    const auto* count = arguments.next<classfile::IntegerConstant>();
+    const auto* count = arguments.next<IntegerConstant>();
     if (count == nullptr) return false;
     for (std::int32_t i = 0; i < count->value; ++i) {
-      const auto* marker = part == kMarkers ? arguments.next<classfile::ClassConstant>() : nullptr;
+      const auto* marker = part == kMarkers ? arguments.next<ClassConstant>() : nullptr;
       const auto* bridge = part == kBridges ? arguments.next<MethodTypeConstant>() : nullptr;
       if (marker != nullptr && !marker->type.is_array())
         to.interfaces.push_back(marker->name);
@@ -104,11 +99,11 @@ std::variant<LambdaTypes, std::string> lambda_types(const LambdaSite& at) {
   Arguments arguments(at);
   LambdaTypes t{};
   const auto* declared = arguments.next<MethodTypeConstant>();
-  t.handle = arguments.next<classfile::MethodHandle>();
+  t.handle = arguments.next<MethodHandle>();
   const auto* instantiated = arguments.next<MethodTypeConstant>();
   if (declared == nullptr || t.handle == nullptr || instantiated == nullptr) return wrong;
   if (t.handle->kind < ReferenceKind::invoke_virtual) return "a lambda that is a field";
-  t.target = std::get_if<classfile::MethodRef>(&arguments.at(t.handle->reference));
+  t.target = std::get_if<MethodRef>(&arguments.at(t.handle->reference));
   t.instantiated = instantiated->type.get();
   t.declared.push_back(declared);
   const auto& interface = at.site.type->returns;
@@ -123,4 +118,4 @@ std::variant<LambdaTypes, std::string> lambda_types(const LambdaSite& at) {
   return t;
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

@@ -5,13 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include "assembler.hpp"
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
-
-using classfile::Opcode;
 
 class SwitchMaker {
  public:
@@ -22,9 +20,8 @@ class SwitchMaker {
     misses_.push_back(code_.jump(Opcode::ifnonnull));
     answer(-1);
     std::int32_t number = 0;
-    for (const classfile::PoolIndex label :
-         at_.in.bootstrap_methods[at_.site.bootstrap_method].arguments) {
-      code_.load({classfile::TypeKind::int_, 0, {}}, 1);
+    for (const PoolIndex label : at_.in.bootstrap_methods[at_.site.bootstrap_method].arguments) {
+      code_.load({TypeKind::int_, 0, {}}, 1);
       push(number);
       misses_.push_back(code_.jump(Opcode::if_icmpgt));
       if (!test(at_.in.pool[label])) return nullptr;
@@ -35,10 +32,10 @@ class SwitchMaker {
   }
 
  private:
-  [[nodiscard]] const classfile::FieldType& type() const { return at_.site.type->parameters[0]; }
+  [[nodiscard]] const FieldType& type() const { return at_.site.type->parameters[0]; }
   void load_value() { code_.load(type(), 0); }
-  void constant(Opcode opcode, classfile::Constant c) { code_.op(opcode, pool_.add(std::move(c))); }
-  void push(std::int32_t n) { constant(Opcode::ldc, classfile::IntegerConstant{n}); }
+  void constant(Opcode opcode, Constant c) { code_.op(opcode, pool_.add(std::move(c))); }
+  void push(std::int32_t n) { constant(Opcode::ldc, IntegerConstant{n}); }
 
   /// Ends a case; the next begins where it has missed.
   void answer(std::int32_t number) {
@@ -48,23 +45,22 @@ class SwitchMaker {
   }
 
   /// False: there is no such label.
-  bool test(const classfile::Constant& label) {
-    if (const auto* of = std::get_if<classfile::ClassConstant>(&label))
+  bool test(const Constant& label) {
+    if (const auto* of = std::get_if<ClassConstant>(&label))
       return misses_.push_back(unless_instance(std::string(of->name))), true;
-    if (const auto* n = std::get_if<classfile::IntegerConstant>(&label))
-      return is_number(n->value), true;
-    if (const auto* text = std::get_if<classfile::StringConstant>(&label))
+    if (const auto* n = std::get_if<IntegerConstant>(&label)) return is_number(n->value), true;
+    if (const auto* text = std::get_if<StringConstant>(&label))
       return at_.site.name == "enumSwitch" ? is_constant(std::string(type().class_name), text->text)
                                            : (is_text(*text), true);
     // A constant of an enum among classes: EnumDesc.of(ClassDesc.of("p.E"), "A").
-    const auto* of = std::get_if<classfile::StringConstant>(argument(argument(&label, 1), 1));
-    const auto* name = std::get_if<classfile::StringConstant>(argument(&label, 2));
+    const auto* of = std::get_if<StringConstant>(argument(argument(&label, 1), 1));
+    const auto* name = std::get_if<StringConstant>(argument(&label, 2));
     return of != nullptr && name != nullptr && is_constant(std::string(of->text), name->text);
   }
 
   /// Of the method that makes a constant; null: there is none.
-  const classfile::Constant* argument(const classfile::Constant* of, std::size_t i) const {
-    const auto* made = std::get_if<classfile::Dynamic>(of);
+  const Constant* argument(const Constant* of, std::size_t i) const {
+    const auto* made = std::get_if<Dynamic>(of);
     if (made == nullptr) return nullptr;
     const auto& all = at_.in.bootstrap_methods[made->bootstrap_method].arguments;
     return i < all.size() ? &at_.in.pool[all[i]] : nullptr;
@@ -76,7 +72,7 @@ class SwitchMaker {
     return code_.jump(Opcode::ifeq);
   }
 
-  void is_text(const classfile::StringConstant& text) {
+  void is_text(const StringConstant& text) {
     constant(Opcode::ldc, text);
     load_value();
     code_.call(Opcode::invokevirtual, std::string(kString), "equals", "(Ljava/lang/Object;)Z");
@@ -94,12 +90,11 @@ class SwitchMaker {
   /// The cast makes an enum of the input the constant that it stands for. False: `of` is no name of a class.
   bool is_constant(std::string of, std::string_view name) {
     std::ranges::replace(of, '.', '/');
-    if (!classfile::parse_field_descriptor("L" + of + ";")) return false;
+    if (!parse_field_descriptor("L" + of + ";")) return false;
     misses_.push_back(unless_instance(of));
     load_value();
     code_.op(Opcode::checkcast, pool_.class_of(of));
-    code_.op(Opcode::getstatic,
-             classfile::PoolOperand{pool_.field(of, std::string(name), "L" + of + ";")});
+    code_.op(Opcode::getstatic, PoolOperand{pool_.field(of, std::string(name), "L" + of + ";")});
     misses_.push_back(code_.jump(Opcode::if_acmpne));
     return true;
   }
@@ -120,4 +115,4 @@ std::unique_ptr<MadeClass> switch_method(const LambdaSite& at) {
   return SwitchMaker(at).run();
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

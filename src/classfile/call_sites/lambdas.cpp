@@ -1,23 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "lambdas.hpp"
+#include <heapsum/classfile/call_sites/lambdas.hpp>
 
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "assembler.hpp"
+#include <heapsum/classfile/call_sites/assembler.hpp>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
 
-using classfile::FieldType;
-using classfile::MethodDescriptor;
-using classfile::Opcode;
-using classfile::ReferenceKind;
-
-constexpr classfile::AccessFlags kPublicSynthetic{0x1001};
-constexpr FieldType kThis{classfile::TypeKind::reference, 0, kObject};
+constexpr AccessFlags kPublicSynthetic{0x1001};
+constexpr FieldType kThis{TypeKind::reference, 0, kObject};
 
 class Maker {
  public:
@@ -25,12 +20,12 @@ class Maker {
       : at_(at), types_(types), code_(at), captured_(at.site.type->parameters) {}
 
   std::unique_ptr<MadeClass> run() {
-    classfile::ClassFile& c = code_.file();
+    ClassFile& c = code_.file();
     c.flags = kPublicSynthetic;
     c.interfaces.push_back(at_.site.type->returns->class_name);
     c.interfaces.insert(c.interfaces.end(), types_.interfaces.begin(), types_.interfaces.end());
     add_constructor();
-    for (const classfile::MethodTypeConstant* declared : types_.declared) add_method(*declared);
+    for (const MethodTypeConstant* declared : types_.declared) add_method(*declared);
     return code_.finish();
   }
 
@@ -64,9 +59,9 @@ class Maker {
   }
 
   /// Implements the interface's method of this type: as the source instantiates it, then as the target wants it.
-  void add_method(const classfile::MethodTypeConstant& declared) {
+  void add_method(const MethodTypeConstant& declared) {
     const MethodDescriptor& instantiated = *types_.instantiated;
-    const classfile::MethodRef& target = *types_.target;
+    const MethodRef& target = *types_.target;
     const std::vector<FieldType>& want = types_.wanted;
     const bool makes = types_.handle->kind == ReferenceKind::new_invoke_special;
     if (makes) {
@@ -108,14 +103,13 @@ class Maker {
   const LambdaTypes& types_;
   Assembler code_;
   const std::vector<FieldType>& captured_;
-  std::vector<classfile::PoolIndex> fields_{};  // by captured value
+  std::vector<PoolIndex> fields_{};  // by captured value
 };
 
 }  // namespace
 
-LambdaSite lambda_site(const classfile::ClassFile& file, const classfile::Method& method,
-                       const classfile::Instruction& i) {
-  return {file, classfile::constant_of<classfile::InvokeDynamic>(file, i),
+LambdaSite lambda_site(const ClassFile& file, const Method& method, const Instruction& i) {
+  return {file, constant_of<InvokeDynamic>(file, i),
           fmt::format("{}$$Lambda${}${}", file.name, &method - file.methods.data(), i.pc),
           method.code->line_of(i.pc).value_or(0)};
 }
@@ -127,4 +121,4 @@ const Klass* lambda_klass(Hierarchy& hierarchy, const LambdaSite& at) {
   return right == nullptr ? nullptr : &hierarchy.add(Maker(at, *right).run());
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "signatures.hpp"
+#include <heapsum/classfile/signatures.hpp>
 
 #include <algorithm>
 
-namespace heapsum::lower {
+namespace heapsum::classfile {
 
 namespace {
 
@@ -100,4 +100,4 @@ bool Signatures::add_arguments(GenericType& type, unsigned depth) {
   return true;
 }
 
-}  // namespace heapsum::lower
+}  // namespace heapsum::classfile
