@@ -44,9 +44,48 @@ bool is_harmless(const classfile::ClassFile& c, const classfile::Code& code, std
                                  !is_within(op, Opcode::idiv, Opcode::lrem));
 }
 
+/// Storing constants and new, empty objects in the class's own static fields cannot fail.
+bool may_fail_to_initialise(const classfile::ClassFile& c) {
+  if (!has_initialiser(c)) return false;
+  const auto& code = *std::ranges::find(c.methods, "<clinit>", &classfile::Method::name)->code;
+  for (std::size_t at = 0; at < code.instructions.size(); ++at) {
+    const classfile::Instruction& i = code.instructions[at];
+    const bool is_own = is_within(i.opcode, Opcode::getstatic, Opcode::putstatic) &&
+                        field_of(c, i).owner.name == c.name;
+    const bool asks_for_assertions =
+        i.opcode == Opcode::invokevirtual && called(c, i).name == "desiredAssertionStatus";
+    if (!is_own && !asks_for_assertions && !is_harmless(c, code, at)) return true;
+  }
+  return false;
+}
+
+/// A caller's `new` may be what initialises the class, and its interfaces with it.
+bool may_initialise(const classfile::ClassFile& c, const classfile::Method& m) {
+  return m.name == "<init>" && !m.flags.is_private() && !c.flags.is_abstract() &&
+         is_nameable_outside(c);
+}
+
+bool is_generated(const classfile::ClassFile& c, const classfile::Method& m) {
+  if (m.flags.is_synthetic()) return !m.name.starts_with("lambda$");
+  return c.flags.is_enum() && m.flags.is_static() && (m.name == "values" || m.name == "valueOf");
+}
+
+/// An initialiser without effect, or a constructor that only stores its arguments.
+bool is_idle(const classfile::ClassFile& c, const classfile::Method& m) {
+  if (m.name == "<clinit>") return !has_initialiser(c);
+  return m.name == "<init>" &&
+         std::ranges::all_of(m.code->instructions, [&](const classfile::Instruction& i) {
+           return family(i.opcode) < Opcode::iaload || i.opcode == Opcode::putfield ||
+                  i.opcode == Opcode::return_ ||
+                  (i.opcode == Opcode::invokespecial &&
+                   classfile::is_of_the_runtime(called(c, i).owner.name));
+         });
+}
+
 }  // namespace
 
 bool can_fail(const classfile::ClassFile& c, const classfile::Method& m) {
+  if (may_initialise(c, m) && may_fail_to_initialise(c)) return true;
   const bool has_only_this = m.name == "<init>" && m.type->parameters.empty();
   for (std::size_t at = 0; at < m.code->instructions.size(); ++at)
     if (!is_harmless(c, *m.code, at) ||
@@ -105,26 +144,21 @@ std::vector<std::string> JavaSubject::methods_beyond(
     const std::set<const classfile::Method*>& reached) {
   std::vector<std::string> all;
   if (!wanted_.entry.empty() || !wanted_.all_classes || has_contracts()) return all;
+  classfile::Hierarchy hierarchy(classes_,
+                                 [](std::string_view) { return std::optional<std::string>(); });
+  const auto may_fail = [](const classfile::Klass* k) {
+    return k->file != nullptr && !classfile::is_of_the_runtime(k->name) &&
+           may_fail_to_initialise(*k->file);
+  };
   std::set<std::string> names(beside_.begin(), beside_.end());
   names.insert(name_);
   for (const std::string& name : names) {
     if (!is_of_file(name)) continue;
     const classfile::ClassFile& file = *classes_.find(name).value();
     for (const classfile::Method& m : file.methods) {
-      const bool is_generated = m.flags.is_synthetic()
-                                    ? !m.name.starts_with("lambda$")
-                                    : file.flags.is_enum() && m.flags.is_static() &&
-                                          (m.name == "values" || m.name == "valueOf");
-      const bool only_stores =
-          m.code && std::ranges::all_of(m.code->instructions, [&](const classfile::Instruction& i) {
-            return family(i.opcode) < Opcode::iaload || i.opcode == Opcode::putfield ||
-                   i.opcode == Opcode::return_ ||
-                   (i.opcode == Opcode::invokespecial &&
-                    classfile::is_of_the_runtime(called(file, i).owner.name));
-          });
-      const bool is_idle =
-          m.name == "<clinit>" ? !has_initialiser(file) : m.name == "<init>" && only_stores;
-      if (m.code && !is_generated && !is_idle && !reached.contains(&m) && can_fail(file, m))
+      if (!m.code || reached.contains(&m) || is_generated(file, m)) continue;
+      if ((!is_idle(file, m) && can_fail(file, m)) ||
+          (may_initialise(file, m) && std::ranges::any_of(hierarchy.above_of(name), may_fail)))
         all.push_back(fmt::format("{}.{}", classfile::java_name(name), m.name));
     }
   }

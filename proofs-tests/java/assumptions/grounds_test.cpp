@@ -57,6 +57,28 @@ TEST(Grounds, JsonAndSarifHaveTheSameGrounds) {
   EXPECT_EQ(sarif["runs"][0]["properties"]["assumptions"], grounds);
 }
 
+TEST(Grounds, AConstructorThatFailsOnlyInAnInitializerIsCheckedOrListed) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(
+    class Starts {
+      static int one() { return 1; }
+      static class Broken { static int share = 1 / (one() - 1); }
+      interface Sized { int SIZE = 1 / (one() - 1); default int size() { return 1; } }
+      static class Box implements Sized {}
+      static class Fine { static int[] none = new int[0]; }
+    })",
+                         ".java");
+  const Json report = Json::parse(heapsum({"check", file.name(), "--report", "json"}).out);
+  std::set<std::string> named = column(report["assumptions"]["not_checked"], "method");
+  EXPECT_TRUE(named.contains("Starts$Box.<init>")) << report["assumptions"];
+  named.merge(column(report["methods"], "entry"));
+  const auto names_constructor = [&](const std::string& of) {
+    return named.contains(of + "." + of) || named.contains("Starts$" + of + ".<init>");
+  };
+  EXPECT_TRUE(names_constructor("Broken")) << Json(named);
+  EXPECT_FALSE(names_constructor("Fine")) << Json(named);
+}
+
 TEST(Grounds, AnInheritedMethodIsNotSafeIfItFailsOnASubclass) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(
@@ -136,6 +158,20 @@ TEST(Grounds, ATestSetsTheStaticStateThatItsPathNeeds) {
                             folder.path("out") + " && cat " + folder.path("out/MeterTest.java"));
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_TRUE(says(run, "Meter.class, \"ONLY.reading\", -")) << run.out << run.err;
+  EXPECT_TRUE(says(run, "2 tests generated, 2 compiled, 2 passed")) << run.out << run.err;
+}
+
+TEST(Grounds, GeneratedTestsDoNotHideAClassNamedReflection) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("Reflection.java", R"(
+    class Reflection {
+      private int angle;
+      void turn(int by) { angle += by; }
+      int sign() { return angle < 0 ? -1 : 1; }
+    })");
+  const ToolRun run = heapsum({"testgen", file, "--entry", "sign", "-o", folder.path("out")});
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_TRUE(says(run, "2 tests generated, 2 compiled, 2 passed")) << run.out << run.err;
 }
 
