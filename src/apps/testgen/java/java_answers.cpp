@@ -16,9 +16,9 @@ void JavaInput::make_stub(std::size_t object, const Stub& stub) {
   scene_.stubs.emplace(name, stub);
   const bool is_empty = is_made_empty(stub, scene_.view);
   if (!is_empty) scene_.uses_reflection = true;
-  declare(
-      object, name,
-      is_empty ? fmt::format("new {}()", name) : fmt::format("Reflection.make({}.class)", name));
+  declare(object, name,
+          is_empty ? fmt::format("new {}()", name)
+                   : fmt::format("{}.make({}.class)", scene_.view.helper(), name));
 }
 
 /// Call by call; the last answer is given again and again.
@@ -57,10 +57,10 @@ void JavaInput::set_lambdas(std::size_t object) {
   for (const lower::JavaNames::Lambda& l : scene_.names.lambdas) {
     if (!scene_.value(input_.objects[object], l.field)) continue;
     scene_.uses_reflection = true;
-    lines_.push_back(fmt::format(R"(Reflection.setLambda({}, {}, "{}", {}, "{}", "{}", {});)",
-                                 variables_.at(object), scene_.class_literal(l.field.owner),
-                                 l.field.name, scene_.class_literal(l.method.owner), l.method.name,
-                                 l.descriptor, l.has_object));
+    lines_.push_back(fmt::format(
+        R"({}.setLambda({}, {}, "{}", {}, "{}", "{}", {});)", scene_.view.helper(),
+        variables_.at(object), scene_.class_literal(l.field.owner), l.field.name,
+        scene_.class_literal(l.method.owner), l.method.name, l.descriptor, l.has_object));
   }
 }
 

@@ -120,7 +120,8 @@ std::optional<std::string> JavaInput::enum_constant(const Object& o, const std::
   const std::string in = scene_.view.enum_of(of);
   if (const auto name = scene_.view.name(in)) return fmt::format("{}.{}", *name, all[n]);
   scene_.uses_reflection = true;
-  return fmt::format("Reflection.get(null, {}, \"{}\")", scene_.class_literal(in), all[n]);
+  return fmt::format("{}.get(null, {}, \"{}\")", scene_.view.helper(), scene_.class_literal(in),
+                     all[n]);
 }
 
 /// The object of a static field.
@@ -128,7 +129,7 @@ std::string JavaInput::held_by(const Member& field, const std::string& of) {
   if (scene_.view.can_read(field))
     return fmt::format("{}.{}", *scene_.view.name(field.owner), field.name);
   scene_.uses_reflection = true;
-  return fmt::format("({}) Reflection.get(null, {}, \"{}\")", scene_.type(of),
+  return fmt::format("({}) {}.get(null, {}, \"{}\")", scene_.type(of), scene_.view.helper(),
                      scene_.class_literal(field.owner), field.name);
 }
 
@@ -154,8 +155,8 @@ void JavaInput::make_box(std::size_t object, const std::string& of) {
   const auto value = scene_.value(input_.objects[object], "value").value_or(std::int64_t{0});
   const std::string simple = of.substr(of.rfind('/') + 1);
   scene_.uses_reflection = true;
-  declare(object, simple, fmt::format("Reflection.make({}.class)", simple));
-  lines_.push_back(fmt::format("Reflection.set({}, {}.class, \"value\", {});",
+  declare(object, simple, fmt::format("{}.make({}.class)", scene_.view.helper(), simple));
+  lines_.push_back(fmt::format("{}.set({}, {}.class, \"value\", {});", scene_.view.helper(),
                                variables_.at(object), simple, java_literal(value, type)));
 }
 
@@ -274,7 +275,8 @@ bool JavaInput::construct(std::size_t object, const std::string& of, bool by_for
   }
   if (!all.empty() && !by_force) return false;
   scene_.uses_reflection = true;
-  declare(object, scene_.type(of), fmt::format("Reflection.make({})", scene_.class_literal(of)));
+  declare(object, scene_.type(of),
+          fmt::format("{}.make({})", scene_.view.helper(), scene_.class_literal(of)));
   return true;
 }
 
@@ -319,7 +321,7 @@ void JavaInput::set(const std::string& holder, const Object& o, const Member& m,
                                  argument(value, field->type, setter->is_overloaded)));
   } else {
     scene_.uses_reflection = true;
-    lines_.push_back(fmt::format("Reflection.set({}, {}, \"{}\", {});", holder,
+    lines_.push_back(fmt::format("{}.set({}, {}, \"{}\", {});", scene_.view.helper(), holder,
                                  scene_.class_literal(m.owner), m.name, written));
   }
 }
@@ -338,7 +340,7 @@ void JavaInput::set_statics() {
       lines_.push_back(fmt::format("{}.{} = {};", *scene_.view.name(m->owner), m->name, written));
     } else {
       scene_.uses_reflection = true;
-      lines_.push_back(fmt::format("Reflection.set(null, {}, \"{}\", {});",
+      lines_.push_back(fmt::format("{}.set(null, {}, \"{}\", {});", scene_.view.helper(),
                                    scene_.class_literal(m->owner), m->name, written));
     }
   }

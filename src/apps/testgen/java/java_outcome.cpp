@@ -120,8 +120,8 @@ std::string JavaOutcome::read(const std::string& holder, const Object& o, const 
   if (const auto getter = scene_.view.getter(m); is_seen && getter)
     return fmt::format("{}.{}()", scene_.as_declaring(holder, o, m), *getter);
   scene_.uses_reflection = true;
-  return fmt::format("({}) Reflection.get({}, {}, \"{}\")", scene_.view.type(type), holder,
-                     scene_.class_literal(m.owner), m.name);
+  return fmt::format("({}) {}.get({}, {}, \"{}\")", scene_.view.type(type), scene_.view.helper(),
+                     holder, scene_.class_literal(m.owner), m.name);
 }
 
 /// What changed, and what is not null, false or 0.
@@ -173,10 +173,9 @@ void JavaOutcome::statics() {
       continue;
     const bool can_read = scene_.view.can_read(*m);
     if (!can_read) scene_.uses_reflection = true;
-    expect(can_read
-               ? fmt::format("{}.{}", *scene_.view.name(m->owner), m->name)
-               : fmt::format("({}) Reflection.get(null, {}, \"{}\")", scene_.view.type(field->type),
-                             scene_.class_literal(m->owner), m->name),
+    expect(can_read ? fmt::format("{}.{}", *scene_.view.name(m->owner), m->name)
+                    : fmt::format("({}) {}.get(null, {}, \"{}\")", scene_.view.type(field->type),
+                                  scene_.view.helper(), scene_.class_literal(m->owner), m->name),
            field->type, after.fields[f]);
   }
 }

@@ -119,7 +119,7 @@ std::string JavaScene::class_literal(const std::string& internal) {
   std::string name = internal;
   for (char& c : name)
     if (c == '/') c = '.';
-  return fmt::format("Reflection.type(\"{}\")", name);
+  return fmt::format("{}.type(\"{}\")", view.helper(), name);
 }
 
 std::string JavaScene::type(const std::string& internal) { return view.type(type_of(internal)); }

@@ -121,7 +121,7 @@ class Written {
                                     : input_.expression(test_.input.arguments[i], parameters[i]);
       values.push_back(parameters[i].is_reference() ? "(Object) " + value : value);
     }
-    return fmt::format("Reflection.call({}, {}, \"{}\", new Class<?>[] {{{}}}{}{})",
+    return fmt::format("{}.call({}, {}, \"{}\", new Class<?>[] {{{}}}{}{})", scene_.view.helper(),
                        receiver.empty() ? "null" : receiver,
                        scene_.class_literal(std::string(method_.in->name)), method_.method->name,
                        fmt::join(types, ", "), values.empty() ? "" : ", ", fmt::join(values, ", "));

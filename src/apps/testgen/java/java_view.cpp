@@ -37,6 +37,13 @@ const ClassFile* JavaView::file(std::string_view internal) {
   return found ? found.value() : nullptr;
 }
 
+std::string JavaView::helper() {
+  const std::string folder = package_.empty() ? "" : package_ + "/";
+  std::string name = "Reflection";
+  while (file(folder + name) != nullptr) name += '_';
+  return name;
+}
+
 bool JavaView::in_package(std::string_view internal) const {
   return package_of(internal) == package_;
 }

@@ -32,6 +32,8 @@ class JavaView {
 
   /// Null where there is none.
   const classfile::ClassFile* file(std::string_view internal);
+  /// The name of the generated helper class: "Reflection", unless the package has a class of that name.
+  std::string helper();
   /// "Outer.Inner"; nothing where no source of the package may say it.
   std::optional<std::string> name(std::string_view internal);
   /// The type, or Object where it cannot be said: never wrong for a variable that has a value of it.

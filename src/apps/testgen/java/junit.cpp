@@ -23,6 +23,15 @@ std::string simple_name(const std::string& internal) {
   return name;
 }
 
+/// Gives the helper class this name throughout its source.
+std::string renamed(std::string source, const std::string& name) {
+  constexpr std::string_view kUsual = "Reflection";
+  for (auto at = source.find(kUsual); at != std::string::npos;
+       at = source.find(kUsual, at + name.size()))
+    source.replace(at, kUsual.size(), name);
+  return source;
+}
+
 /// The classes whose static fields the program writes, in order.
 std::set<std::string> with_statics(const JavaMethod& m, JavaView& view) {
   std::set<std::string> all;
@@ -49,7 +58,8 @@ class ClassWriter {
   JavaTests all(const std::vector<JavaMethod>& methods) {
     JavaTests tests;
     for (const bool defects : {false, true}) file(methods, defects, tests);
-    if (uses_reflection_) tests.files.push_back({folder() + "Reflection.java", helper(), {}});
+    if (uses_reflection_)
+      tests.files.push_back({folder() + view_.helper() + ".java", helper(), {}});
     return tests;
   }
 
@@ -66,8 +76,9 @@ class ClassWriter {
   [[nodiscard]] const char* test_annotation() const {
     return settings_.junit == JUnit::four ? "org.junit.Test" : "org.junit.jupiter.api.Test";
   }
-  [[nodiscard]] std::string helper() const {
-    return "// Made by heapsum testgen.\n" + package_line() + std::string(jvm::reflection_source());
+  std::string helper() {
+    const std::string source = renamed(std::string(jvm::reflection_source()), view_.helper());
+    return "// Made by heapsum testgen.\n" + package_line() + source;
   }
 
   void file(const std::vector<JavaMethod>& methods, bool defects, JavaTests& into) {
@@ -183,8 +194,8 @@ class ClassWriter {
     for (const std::string& c : classes) literals.push_back(scene.class_literal(c));
     const bool is_four = settings_.junit == JUnit::four;
     return fmt::format(
-        "  @org.junit.{}\n  {}void restoreStaticFields() {{\n    Reflection.restore({});\n  }}\n",
-        is_four ? "Before" : "jupiter.api.BeforeEach", is_four ? "public " : "",
+        "  @org.junit.{}\n  {}void restoreStaticFields() {{\n    {}.restore({});\n  }}\n",
+        is_four ? "Before" : "jupiter.api.BeforeEach", is_four ? "public " : "", view_.helper(),
         fmt::join(literals, ", "));
   }
 
