@@ -41,5 +41,30 @@ TEST(OmittedFields, AreNamedByProbAndSampleIfAnInputWouldHaveThem) {
   EXPECT_FALSE(says(all, "never mentions")) << all.out;
 }
 
+TEST(OmittedFields, AreNamedByEnumerateIfAStructureWouldHaveThem) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("Chain.java", R"(class Chain {
+    static final class Link { Link next; int key; }
+    static final class Unrelated { int other; }
+    Link first;
+    int size;
+    boolean isShort() { return new Unrelated() != null && (first == null || first.next == null); }
+  })");
+  const ToolRun run = heapsum({"enumerate", file, "--assume-method", "isShort", "--count"});
+  EXPECT_EQ(run.exit_code, 0) << run.err;
+  EXPECT_EQ(run.out, "2\n");
+  EXPECT_TRUE(says(run, "never mentions them: Chain.size, Link.key\n")) << run.err;
+}
+
+TEST(VoidMethods, ReturnNoValueInProb) {
+  HS_NEEDS_JDK();
+  const ScratchFile file("class Half { static void of(int n) { int half = 2 / n; } }", ".java");
+  const ToolRun run = heapsum({"prob", file.name(), "--entry", "of", "--range", "n=0..3"});
+  EXPECT_EQ(run.exit_code, 0) << run.err;
+  EXPECT_TRUE(says(run, "returned")) << run.out;
+  EXPECT_FALSE(says(run, "returned true")) << run.out;
+}
+
 }  // namespace
 }  // namespace heapsum::testing::omitted_fields_test

@@ -9,6 +9,7 @@
 
 #include <heapsum/apps/enumerate/enumerate.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 namespace heapsum::enumerate {
@@ -55,24 +56,30 @@ Result<Target, std::string> turned_to(const Target& target, const std::string& i
   return Failure{std::move(wrong)};
 }
 
-Result<Target, std::string> read_target(programs::Wanted wanted, double timeout_seconds) {
+Result<programs::Targets, std::string> read_target(programs::Wanted wanted,
+                                                   double timeout_seconds) {
   const std::string invariant = wanted.assumed.at(0);
   wanted.assumed.clear();
   // A Racket module may have no entry of its own.
   if (programs::is_java(wanted.program) || has_extension(wanted.program, ".rkt")) {
     wanted.entry = invariant;
-    return programs::read(wanted, timeout_seconds);
+    return programs::read_with_classes(wanted, timeout_seconds);
   }
   const auto target = programs::read(wanted, timeout_seconds);
-  return target ? turned_to(target.value(), invariant) : target;
+  auto turned = target ? turned_to(target.value(), invariant) : target;
+  if (!turned) return Failure{turned.error()};
+  programs::Targets one{.file = wanted.program};
+  one.methods.push_back(std::move(turned).value());
+  return one;
 }
 
 }  // namespace
 
-Result<Target, std::string> invariant_of(const programs::Wanted& wanted, double timeout_seconds) {
+Result<programs::Targets, std::string> invariant_of(const programs::Wanted& wanted,
+                                                    double timeout_seconds) {
   auto target = read_target(wanted, timeout_seconds);
   if (!target) return target;
-  if (std::string why = complaint(target.value().program); !why.empty())
+  if (std::string why = complaint(target.value().methods[0].program); !why.empty())
     return Failure{std::move(why)};
   return target;
 }
@@ -89,6 +96,24 @@ Result<programs::Targets, std::string> invariant_to_test(const programs::Wanted&
   if (std::string why = complaint(targets.value().methods[0].program); !why.empty())
     return Failure{std::move(why)};
   return targets;
+}
+
+std::set<std::string> omitted_from_structures(const programs::Targets& targets) {
+  const Program& program = targets.methods[0].program;
+  programs::OmittedFields omitted = programs::omitted_fields(targets);
+  std::set<std::string> all;
+  std::set<syntax::ClassId> seen{program.entry_owner};
+  for (std::vector<syntax::ClassId> waiting{program.entry_owner}; !waiting.empty();) {
+    const syntax::Class& c = program[waiting.back()];
+    waiting.pop_back();
+    all.insert(omitted.of_objects[c.name].begin(), omitted.of_objects[c.name].end());
+    for (const syntax::Field& f : c.fields) {
+      if (f.is_ghost || !f.type.resolved.is_reference()) continue;
+      for (const syntax::ClassId next : program[f.type.resolved.of].concrete)
+        if (seen.insert(next).second) waiting.push_back(next);
+    }
+  }
+  return all;
 }
 
 }  // namespace heapsum::enumerate

@@ -32,12 +32,12 @@ Estimate::Row row(std::string what, std::uint64_t hits, std::uint64_t draws) {
 /// How the runs of inputs end.
 class Runs {
  public:
-  Runs(const syntax::Program& program, std::uint64_t most_steps)
-      : program_(program), most_steps_(most_steps) {}
+  Runs(const programs::Target& target, std::uint64_t most_steps)
+      : target_(target), most_steps_(most_steps) {}
 
   void add(const semantics::InputHeap& input) {
     ++draws_;
-    explore::run_concretely(program_, input, most_steps_,
+    explore::run_concretely(target_.program, input, most_steps_,
                             [&](const semantics::Config& ended) { note(ended.outcome()); });
   }
 
@@ -49,7 +49,7 @@ class Runs {
                                    row("not known", draws_ - success - failure, draws_)};
     merge_numbers(ends_);
     for (const OutcomeSum& o : ends_)
-      all.push_back(row(report::words(described(program_, o)), hits(o), draws_));
+      all.push_back(row(report::words(described(target_, o)), hits(o), draws_));
     return all;
   }
 
@@ -66,7 +66,7 @@ class Runs {
     ends_[at->second].inputs += 1;
   }
 
-  const syntax::Program& program_;
+  const programs::Target& target_;
   std::uint64_t most_steps_;
   std::uint64_t draws_ = 0;
   std::vector<OutcomeSum> ends_{};
@@ -85,7 +85,7 @@ Result<Estimate, std::string> estimated(const programs::Target& target, const Se
                 .rows = {},
                 .reasons = drawn.shown.reasons};
   if (drawn.inputs.empty()) return made;
-  Runs runs(target.program, settings.most_steps);
+  Runs runs(target, settings.most_steps);
   for (const semantics::InputHeap& input : drawn.inputs) runs.add(input);
   made.rows = runs.rows();
   return made;

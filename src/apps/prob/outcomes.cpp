@@ -68,9 +68,12 @@ std::vector<std::size_t> merge_numbers(std::vector<OutcomeSum>& outcomes) {
   return now;
 }
 
-report::LikelyOutcome described(const syntax::Program& program, const OutcomeSum& o) {
+report::LikelyOutcome described(const programs::Target& target, const OutcomeSum& o) {
+  const syntax::Program& program = target.program;
   report::LikelyOutcome made{
       .kind = o.key.kind, .value = o.key.value, .inputs = o.inputs, .paths = o.paths};
+  // A void method of Java returns true in Javalite.
+  if (target.java && target.java->entry_descriptor.ends_with(")V")) made.value.clear();
   if (o.key.kind == OutcomeKind::returned) return made;
   made.where = report::describe(program, o.key.where);
   if (o.key.kind == OutcomeKind::exception) made.exception = program[o.key.exception].name;

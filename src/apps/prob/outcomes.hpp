@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/programs/target.hpp>
 #include <heapsum/report/probability.hpp>
 #include <heapsum/semantics/outcome.hpp>
 #include <heapsum/syntax/ast.hpp>
@@ -37,6 +38,6 @@ struct OutcomeSum {
 /// before.
 std::vector<std::size_t> merge_numbers(std::vector<OutcomeSum>& outcomes);
 
-report::LikelyOutcome described(const syntax::Program& program, const OutcomeSum& o);
+report::LikelyOutcome described(const programs::Target& target, const OutcomeSum& o);
 
 }  // namespace heapsum::prob

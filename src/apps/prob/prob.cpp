@@ -118,7 +118,8 @@ void sort_by_probability(Probabilities& found) {
 Probabilities findings(const Inquiry& inquiry, const PlaceList& list, const Sums& sums) {
   const Program& program = inquiry.program();
   Probabilities found{.of = inquiry.described()};
-  for (const OutcomeSum& o : sums.outcomes) found.outcomes.push_back(described(program, o));
+  for (const OutcomeSum& o : sums.outcomes)
+    found.outcomes.push_back(described(inquiry.task.target, o));
   found.paths = shown_paths(program, inquiry.settings, sums.paths);
   found.all_paths = sums.paths.size();
   found.places = places(list, sums.places);

@@ -2,13 +2,14 @@
 // The application behind `heapsum enumerate`: all structures on which an invariant is true, within bounds, each once up to
 // isomorphism. explore/candidates.hpp has the search.
 //
-//   const auto target = enumerate::invariant_of(wanted, 60);
-//   const report::EnumerationTail tail = enumerate::enumerated(target.value(), settings, {}, writer.get());
+//   const auto read = enumerate::invariant_of(wanted, 60);
+//   const report::EnumerationTail tail = enumerate::enumerated(read.value().methods[0], settings, {}, writer.get());
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 
 #include <heapsum/base/result.hpp>
@@ -35,12 +36,15 @@ struct Settings {
 inline constexpr std::uint32_t kScope = 3;
 
 /// The invariant that `wanted` assumes as the entry: "C.m", or "m" of the program's class. The error is ready to print.
-Result<programs::Target, std::string> invariant_of(const programs::Wanted& wanted,
-                                                   double timeout_seconds);
+Result<programs::Targets, std::string> invariant_of(const programs::Wanted& wanted,
+                                                    double timeout_seconds);
 
 /// The same of a Java program, with what tests of it need.
 Result<programs::Targets, std::string> invariant_to_test(const programs::Wanted& wanted,
                                                          double timeout_seconds);
+
+/// Returns the Java fields that a structure would have, and that the invariant never mentions: "Node.key".
+std::set<std::string> omitted_from_structures(const programs::Targets& targets);
 
 struct Hooks {
   std::function<void(const explore::Census&)> on_progress{};

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/apps/enumerate/enumerate.hpp>
 #include <heapsum/base/files.hpp>
@@ -42,7 +43,7 @@ void say_reasons(const options::Enumerate& options, const report::EnumerationTai
     fmt::print(stderr, "heapsum: some structures may be missing: {}\n", reason);
 }
 
-report::EnumerationTail enumerated_of(const programs::Target& target,
+report::EnumerationTail enumerated_of(const programs::Targets& targets,
                                       const options::Enumerate& options, enumerate::Hooks hooks,
                                       report::StructureWriter& writer) {
   enumerate::Settings how = options.how;
@@ -51,9 +52,14 @@ report::EnumerationTail enumerated_of(const programs::Target& target,
   how.how.budget.memory = &memory;
   Progress progress(options.progress, task::Clock::now(), "");
   hooks.on_progress = [&](const explore::Census& so_far) { progress.show(so_far); };
-  report::EnumerationTail tail = enumerate::enumerated(target, how, hooks, writer);
+  report::EnumerationTail tail = enumerate::enumerated(targets.methods[0], how, hooks, writer);
   progress.erase();
   say_reasons(options, tail);
+  if (const auto fields = enumerate::omitted_from_structures(targets); !fields.empty())
+    fmt::print(stderr,
+               "heapsum: note: structures do not include these fields, because the invariant never "
+               "mentions them: {}\n",
+               fmt::join(fields, ", "));
   return tail;
 }
 
@@ -63,15 +69,16 @@ int exit_code(const report::EnumerationTail& tail) {
 }
 
 int write_structures(const options::Enumerate& options) {
-  const auto target = enumerate::invariant_of(options.what, options.how.how.budget.timeout_seconds);
-  if (!target) return complain(target.error(), kBadInput);
-  if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
+  const auto read = enumerate::invariant_of(options.what, options.how.how.budget.timeout_seconds);
+  if (!read) return complain(read.error(), kBadInput);
+  if (const auto bounds = task::bounds_of(options.how.how, read.value().methods[0].program);
+      !bounds)
     return complain(bounds.error(), kUsage);
   const auto opened = open_output(options.output, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   const auto writer = writer_of(options, out.stream());
-  const report::EnumerationTail tail = enumerated_of(target.value(), options, {}, *writer);
+  const report::EnumerationTail tail = enumerated_of(read.value(), options, {}, *writer);
   return out.finish() ? exit_code(tail) : kUsage;
 }
 
@@ -92,7 +99,7 @@ int write_structure_tests(const options::Enumerate& options) {
   hooks.on_shown = [&](semantics::InputHeap heap) { inputs.push_back(std::move(heap)); };
   std::ostringstream unread;
   const auto writer = report::make_structure_count(unread);
-  const report::EnumerationTail tail = enumerated_of(target, options, hooks, *writer);
+  const report::EnumerationTail tail = enumerated_of(targets.value(), options, hooks, *writer);
   if (inputs.size() < tail.census.structures)
     fmt::print(stderr,
                "heapsum: note: {} of {} structures get a test; --structures chooses how many\n",
