@@ -106,6 +106,8 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
       lower_model(world, *job, *answers);
     else if (!m.code)
       lower_nothing(world, *job);
+    else if (wish.is_deferred && wish.is_deferred(*job))
+      end_at(world, *job, fmt::format("{}, which was not lowered in time", java_name(job->place)));
     else if (const auto wrong = ill_typed(world, job->place))
       return render(*wrong);
     else

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -16,6 +17,7 @@ enum class Bodies : std::uint8_t { own, left_out };
 struct Wish {
   bool keeps_output;
   Bodies bodies;
+  std::function<bool(const Job&)> is_deferred{};  // asked before any bytecode is lowered
 };
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.
