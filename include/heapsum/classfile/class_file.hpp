@@ -106,6 +106,12 @@ struct ParameterElement {
   PoolIndex value;                    // a constant of the pool
 };
 
+/// An annotation of a parameter, or of the parameter's type as a whole [jvms, 4.7.18 to 4.7.21].
+struct ParameterAnnotation {
+  std::size_t parameter;
+  std::string_view annotation;  // the descriptor of its class
+};
+
 struct Method {
   AccessFlags flags;
   std::string_view name, descriptor;
@@ -113,6 +119,8 @@ struct Method {
   std::optional<Code> code;  // none exactly if native or abstract
   std::optional<std::string_view> signature{};
   std::vector<ParameterElement> parameter_elements{};
+  std::vector<ParameterAnnotation> parameter_annotations{};
+  std::vector<std::string_view> exceptions{};  // of its `throws` clause
 };
 
 struct BootstrapMethod {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Annotations of parameters [jvms, 4.7.16 and 4.7.18].
+// Annotations of parameters, and the `throws` clause [jvms, 4.7.5, 4.7.16 and 4.7.18 to 4.7.21].
 #pragma once
 
-#include <vector>
+#include <string_view>
 
 #include <heapsum/classfile/class_file.hpp>
 
@@ -11,7 +11,8 @@
 
 namespace heapsum::classfile {
 
-/// Of the content of RuntimeVisibleParameterAnnotations. None where it is damaged: a virtual machine runs such a class too.
-std::vector<ParameterElement> read_parameter_elements(Bytes content, const Lookup& lookup);
+/// Reads one of these attributes into the method; returns false for any other. A damaged one adds nothing, since a virtual
+/// machine runs such a class too.
+bool read_declaration(std::string_view name, Cursor& content, const Lookup& lookup, Method& into);
 
 }  // namespace heapsum::classfile

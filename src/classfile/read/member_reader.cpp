@@ -99,10 +99,7 @@ void read_method_attributes(Cursor& at, const Lookup& lookup, std::uint16_t majo
       read_signature(m.signature, name, content, lookup);
       return true;
     }
-    if (name == "RuntimeVisibleParameterAnnotations") {
-      m.parameter_elements = read_parameter_elements(content.take(content.left(), name), lookup);
-      return true;
-    }
+    if (read_declaration(name, content, lookup, m)) return true;
     if (name != "Code") return false;
     expect_first(!m.code, name, content);
     if (!needs_code)
