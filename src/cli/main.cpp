@@ -21,6 +21,7 @@
 #include "commands/pages/contract.hpp"
 #include "commands/pages/effects.hpp"
 #include "commands/pages/view.hpp"
+#include "commands/projects/scan.hpp"
 #include "commands/run.hpp"
 #include "commands/show.hpp"
 #include "commands/testgen.hpp"
@@ -41,6 +42,7 @@ int main(int argc, char** argv) {
                        [](const options::Diff& o) { return run_diff(o); },
                        [](const options::Compare& o) { return run_compare(o); },
                        [](const options::Check& o) { return run_check(o); },
+                       [](const options::Scan& o) { return run_scan(o); },
                        [](const options::Testgen& o) { return run_testgen(o); },
                        [](const options::Show& o) { return run_show(o); },
                        [](const options::Weave& o) { return run_weave(o); },

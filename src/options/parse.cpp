@@ -22,6 +22,7 @@
 #include "pages/contract.hpp"
 #include "pages/effects.hpp"
 #include "pages/view.hpp"
+#include "results/scan.hpp"
 #include "run.hpp"
 #include "show.hpp"
 #include "testgen.hpp"
@@ -58,6 +59,7 @@ struct All {
   Weave weave{};
   Check check{};
   CheckFlags check_flags{}, view_flags{};
+  Scan scan{};
   Testgen testgen{};
   CompletionFlags completion{};
   ManFlags man{};
@@ -80,7 +82,8 @@ class CommandList {
     CLI::App& command = *app_.add_subcommand(name, text);
     fill(command, options, flags...);
     finish(command, [&options, &all = all_] {
-      if constexpr (std::is_same_v<Options, Run> || std::is_base_of_v<Check, Options>)
+      if constexpr (std::is_same_v<Options, Run> || std::is_same_v<Options, Scan> ||
+                    std::is_base_of_v<Check, Options>)
         options.color = all.color;
       return Command(std::move(options));
     });
@@ -123,6 +126,8 @@ Commands add_commands(CLI::App& app, All& all) {
            add_compare, all.compare);
   list.add("check", "Check the methods of a class, and show a counterexample for each defect",
            add_check, all.check, all.check_flags);
+  list.add("scan", "Search a Java project for bugs, and show the calls that cause each", add_scan,
+           all.scan);
   list.section("Test and input commands");
   list.add("testgen", "Generate tests for the methods of a class, and run them", add_testgen,
            all.testgen);

@@ -13,19 +13,12 @@
 
 #include "grounds/grounds.hpp"
 #include "json/json_parts.hpp"
-#include "text/text_layout.hpp"
 
 namespace heapsum::report {
 
 namespace {
 
 using nlohmann::json;
-
-std::string hash_of(const std::string& text) {
-  std::uint64_t hash = 14695981039346656037U;  // FNV-1a
-  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211U;
-  return fmt::format("{:016x}", hash);
-}
 
 /// A reference to the file as RFC 3986 has it: bytes that a path may not have there are %XX.
 std::string uri(const std::string& file) {
@@ -98,9 +91,14 @@ class Log {
     return hash_of(fmt::format("{}|{}|{}|{}", rule_id(d.kind), d.where.file, d.where.text, before));
   }
 
+  static std::string kind_of(const Defect& d) {
+    return d.is_endless_loop() ? title(d) : std::string(word(d.kind));
+  }
+
   static std::string summary(const Defect& d) {
-    std::string text = fmt::format("{} in {}. Counterexample: {}.",
-                                   with_exception(d.kind, d.exception), d.where.text, d.call);
+    std::string text = fmt::format("{} in {}. ", title(d), d.where.text);
+    text += d.java.empty() ? fmt::format("Counterexample: {}.", d.call)
+                           : fmt::format("To reproduce it: {}", fmt::join(d.java, " "));
     if (!d.made_by.empty())
       text += fmt::format(" It is reached by {}.", fmt::join(d.made_by, "; "));
     if (!d.why_no_jvm.empty()) text += fmt::format(" It was not run on a JVM: {}.", d.why_no_jvm);
@@ -108,12 +106,12 @@ class Log {
   }
 
   json result(const Defect& d) {
-    kinds_.emplace(word(d.kind), d.kind);
+    kinds_.emplace(kind_of(d), d.kind);
     const std::string found = path_of(d.where);
     const std::string& path = found.empty() ? d.where.file : found;
     const std::string subject =
         fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.text);
-    return {
+    json all = {
         {"ruleId", rule_id(d.kind)},
         {"kind", d.unconfirmed.empty() ? "fail" : "review"},
         {"level", d.unconfirmed.empty() ? "error" : "none"},
@@ -122,6 +120,11 @@ class Log {
         {"partialFingerprints",
          {{"property/v1", property_fingerprint(d)}, {"defect/v1", fingerprint(subject)}}},
         {"codeFlows", json::array({{{"threadFlows", json::array({{{"locations", flow(d)}}})}}})}};
+    if (d.label) all["properties"] = {{"label", word(*d.label)}};
+    if (d.fingerprint.empty()) return all;
+    all["partialFingerprints"] = {{"finding/v1", d.fingerprint}};
+    if (d.label != Label::bug) all["level"] = "warning";
+    return all;
   }
 
   /// Steps in files that were not found are left out; the last one names where a library throws.
@@ -136,7 +139,7 @@ class Log {
     for (const Decision& step : d.decisions)
       if (!path_of(step.where).empty()) add(step.where, sentence(step));
     const std::string thrown = d.thrown_at ? ", thrown at " + shown(*d.thrown_at) : std::string();
-    add(d.where, fmt::format("{}: {}{}", word(d.kind), d.where.text, thrown));
+    add(d.where, fmt::format("{}: {}{}", kind_of(d), d.where.text, thrown));
     return steps;
   }
 

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -17,6 +18,7 @@
 #include <heapsum/apps/enumerate/enumerate.hpp>
 #include <heapsum/apps/prob/prob.hpp>
 #include <heapsum/apps/prob/sample.hpp>
+#include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/apps/testgen/testgen.hpp>
 #include <heapsum/programs/wanted.hpp>
 #include <heapsum/task/exploration.hpp>
@@ -114,6 +116,22 @@ struct Check {
   When progress = When::automatic, color = When::automatic;
 };
 
+enum class ScanFormat : std::uint8_t { text, json, sarif };
+
+struct Scan {
+  programs::Wanted what{};
+  scan::Settings how{};
+  std::set<report::Label> shown{report::Label::bug}, failing{report::Label::bug};
+  std::string baseline{}, new_baseline{};  // files; empty: none
+  std::string tests{};                     // a folder; empty: none
+  scan::JUnit junit = scan::JUnit::four;
+  ScanFormat format = ScanFormat::text;
+  std::string output{};  // always standard output: -o names the folder of tests
+  std::vector<Report<ScanFormat>> reports{};
+  bool quiet = false, verbose = false;
+  When progress = When::automatic, color = When::automatic;
+};
+
 struct Testgen {
   programs::Wanted what{};
   testgen::Settings how{};
@@ -206,8 +224,9 @@ struct Ended {
   bool is_mistake;
 };
 
-using Command = std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Testgen, Show,
-                             JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Texts, Ended>;
+using Command =
+    std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Scan, Testgen, Show,
+                 JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Texts, Ended>;
 
 struct Invocation {
   Command command;

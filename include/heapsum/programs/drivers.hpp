@@ -1,68 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
-// Programs that make an object as others have to make it, by a constructor and a few calls, and then call a method on it. Which
-// constructor, which calls, and what they are given are unknown: what fails in such a program fails on an object that can be made.
+// Drivers: generated programs that build a method's receiver and arguments as a caller has to, and then call the method. Their
+// parameters select the constructors, factories and calls, and supply the numbers and strings. So what fails in a driver fails
+// for a caller (docs/decisions/0013-calls-that-lead-to-a-defect.md).
+//
+// A driver starts with fresh static fields. It returns true after the call, and false if building the input fails.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
+#include <heapsum/cage/run.hpp>
+#include <heapsum/programs/api.hpp>
 #include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
 
-/// A constructor or a method, and what it is given: parameters of the program, or texts as they stand.
-struct DrivenCall {
-  struct Argument {
-    std::string parameter{};  // empty: the text alone
-    std::string text{};       // before its value: "(char) "
-  };
-  std::string name;  // "new Stack", "push"
-  std::vector<Argument> arguments{};
+/// The name of each driver's class and source file begins with this.
+inline constexpr std::string_view kDriver = "HeapsumDriver";
 
-  [[nodiscard]] bool is_constructor() const { return name.starts_with("new "); }
+struct DriverWish {
+  std::string owner, method;  // "p/C" and "m(I)V"
+  std::size_t calls = 0;      // that change the input between its construction and the method
+  bool is_repeated = false;   // the one call is made up to 40 times
 };
 
-/// One of these is done, as the parameter says; a number beyond them: none.
-struct DrivenChoice {
-  std::string by;
-  std::vector<DrivenCall> calls{};
+enum class Notation : std::uint8_t {
+  statements,  // "Stack stack = new Stack(1);", "stack.pop();"
+  calls        // "new Stack(1)", "pop()"
 };
 
 class Drivers {
  public:
-  /// For methods of a class, "m(I)V". Fails, in a sentence, where others cannot make its objects.
-  static Result<std::unique_ptr<Drivers>, std::string> make(JavaSubject& java,
-                                                            const std::string& of_class,
-                                                            const std::vector<std::string>& methods,
-                                                            std::size_t calls);
+  /// Compiles the drivers in one run of javac, or in a few if it refuses some. Fails, in a sentence, if javac cannot run.
+  static Result<std::unique_ptr<Drivers>, std::string> make(Api& api, const JavaPlace& place,
+                                                            const std::vector<DriverWish>& wishes,
+                                                            const cage::Patience& patience);
+  Drivers(const Drivers&) = delete;
+  Drivers& operator=(const Drivers&) = delete;
+  ~Drivers();
 
+  /// Failures at the lines of these clauses are those of contracts.
+  void use_clauses(std::vector<ClausePlace> clauses);
+  /// Says why a wish has no driver; empty if it has one.
+  [[nodiscard]] const std::string& obstacle(std::size_t wish) const;
+  /// Several threads may call it at once. The target must not outlive the drivers.
+  [[nodiscard]] Result<Target, std::string> target(std::size_t wish,
+                                                   const lower::Demand& demand) const;
+
+  /// Returns the value of a parameter of the driver, as a report shows it.
   using Value = std::function<std::string(const std::string& parameter)>;
-
-  /// The program for one of the methods, by its place among them, with so many calls before it.
-  Result<Target, std::string> target(std::size_t method, std::size_t calls, Deadline deadline);
-  /// How the object is made, each call, and the method, where the parameters have these values.
-  [[nodiscard]] std::vector<std::string> calls(std::size_t method, std::size_t calls,
-                                               const Value& value) const;
-  [[nodiscard]] const JavaPlace& place() const { return java_->place(); }
+  /// Returns the Java that the driver executes for these values. It is written for the package of the method's class.
+  [[nodiscard]] std::vector<std::string> java(std::size_t wish, const Value& value,
+                                              Notation notation) const;
+  /// The class path with the drivers.
+  [[nodiscard]] const JavaPlace& place() const;
 
  private:
-  Drivers(Wanted wanted, std::unique_ptr<cage::Scratch> scratch, std::unique_ptr<JavaSubject> java,
-          std::vector<DrivenChoice> steps, std::vector<DrivenCall> last)
-      : wanted_(std::move(wanted)),
-        scratch_(std::move(scratch)),
-        java_(std::move(java)),
-        steps_(std::move(steps)),
-        last_(std::move(last)) {}
+  struct Content;
+  explicit Drivers(std::unique_ptr<Content> content);
 
-  Wanted wanted_;
-  std::unique_ptr<cage::Scratch> scratch_;  // has the source
-  std::unique_ptr<JavaSubject> java_;
-  std::vector<DrivenChoice> steps_;
-  std::vector<DrivenCall> last_;
+  std::unique_ptr<Content> content_;
 };
 
 }  // namespace heapsum::programs

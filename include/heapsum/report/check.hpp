@@ -21,6 +21,30 @@ enum class Verdict : std::uint8_t { safe, within_bounds, violation, inconclusive
 /// Of a property. Open: nothing was found, but not everything was looked at.
 enum class Standing : std::uint8_t { pass, fail, open, not_reached };
 
+/// What a failure of a Java method means for its author, the most convincing first (docs/scan.md).
+enum class Label : std::uint8_t { bug, rejected_argument, unreached_state, null_argument };
+
+/// How a Java failure came about. Its label is derived from this.
+struct Cause {
+  struct Frame {
+    std::string owner;   // an internal name
+    std::string method;  // as lowering names it
+    std::uint32_t line = 0;
+    bool is_users = false;
+  };
+  /// How the operands of the failing operation or library call depend on the entry's arguments.
+  enum class Flow : std::uint8_t { none, computed, direct };
+
+  std::vector<Frame> stack{};  // the innermost first, without generated methods
+  std::string thrown{};        // the internal name of the exception's class
+  bool is_by_throw = false;    // a throw statement, and not the JVM, raised it
+  Flow from_number = Flow::none, from_object = Flow::none;
+  bool is_checked = false;  // the code compares the number, or passes it to a check
+  bool is_element = false;  // the operand is an element of an argument
+  std::vector<std::size_t> null_arguments{};  // the path needs these parameters to be null
+  bool is_plain = false;  // the input has no object of the program and no static state
+};
+
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
 struct Defect {
   OutcomeKind kind = OutcomeKind::assertion_failure;
@@ -40,9 +64,17 @@ struct Defect {
   std::vector<std::string> made_by{};
   std::string not_made{};
   std::vector<std::string>
-      refused{};             // what the replay tried and its sandbox refused: "to delete /a/b"
-  bool is_on_jvm = false;    // a JVM reproduced it
-  std::string why_no_jvm{};  // no JVM could be asked, for this reason
+      refused{};                 // what the replay tried and its sandbox refused: "to delete /a/b"
+  bool is_on_jvm = false;        // a JVM reproduced it
+  std::string why_no_jvm{};      // no JVM could be asked, for this reason
+  std::optional<Cause> cause{};  // of Java only, as are the next three
+  std::optional<Label> label{};
+  std::string label_reason{};       // "a deliberate throw"
+  std::vector<std::string> java{};  // statements that reproduce it
+  std::string fingerprint{};        // of a finding of `scan`
+
+  /// Only `scan` reports these.
+  [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }
 };
 
 struct Property {
@@ -114,6 +146,12 @@ struct CheckFindings {
 
 const char* word(Verdict verdict);
 const char* word(Standing standing);
+/// "rejected argument"
+const char* word(Label label);
+/// "null dereference", "uncaught exception Full", "endless loop"
+std::string title(const Defect& defect);
+/// Returns 16 hexadecimal digits, the same in every release.
+std::string hash_of(const std::string& text);
 const char* word(Induction::Shows shows);
 /// "assertion-failure": the name of the rule in SARIF and JUnit.
 std::string rule_id(OutcomeKind kind);

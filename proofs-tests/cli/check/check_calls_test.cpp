@@ -113,7 +113,7 @@ TEST(CheckCalls, AreGivenWhatTheyTake) {
   std::map<std::string, std::string> by_method;
   for (const json& d : found["defects"])
     by_method[d["entry"]] = d.value("made_by", json::array()).dump();
-  EXPECT_NE(by_method["Inner.first"].find("new Given.Inner((char) 'x')"), std::string::npos)
+  EXPECT_NE(by_method["Inner.first"].find("new Given.Inner('x')"), std::string::npos)
       << by_method["Inner.first"];
   for (const std::string method : {"second", "third", "fourth", "fifth"})
     EXPECT_NE(by_method["Inner." + method].find(method + "()"), std::string::npos)

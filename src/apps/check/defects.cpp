@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "defects.hpp"
 
+#include <algorithm>
 #include <optional>
 
 #include <fmt/format.h>
@@ -8,10 +9,14 @@
 
 #include <heapsum/apps/check/replay.hpp>
 #include <heapsum/explore/concrete.hpp>
+#include <heapsum/explore/witness.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include "java/parting.hpp"
+#include "labels/cause.hpp"
+#include "labels/endless.hpp"
 #include "stack.hpp"
 #include "values.hpp"
 
@@ -22,8 +27,23 @@ namespace {
 using semantics::Config;
 using semantics::OutcomeKind;
 
-constexpr std::uint64_t kMoreSteps = 1'000'000;  // than the path has
-constexpr std::uint64_t kDeepSteps = 3'000'000;  // to fill the stack of Java
+constexpr std::uint64_t kMoreSteps = 1'000'000;           // than the path has
+constexpr std::uint64_t kDeepSteps = 3'000'000;           // to fill the stack of Java
+constexpr std::int64_t kSmall = 1000, kSmallInHunt = 40;  // numbers that explain no endless run
+// A recursion this deep on smaller numbers is worth asking a JVM about.
+constexpr std::uint32_t kSuspectDepth = 200;
+constexpr std::uint64_t kSuspectSteps = 400'000;
+constexpr std::size_t kVariantsInHunt = 13;  // of one input
+constexpr std::chrono::milliseconds kForEndlessLoop{1500};
+
+/// A full stack may end in a callee of the recursion; this drops the calls inside the innermost one that repeats.
+std::vector<explore::Active> from_recursion(std::vector<explore::Active> stack) {
+  const auto repeated = std::ranges::find_if(stack, [&](const explore::Active& a) {
+    return std::ranges::count(stack, a.at, &explore::Active::at) > 1;
+  });
+  if (repeated != stack.end()) stack.erase(stack.begin(), repeated);
+  return stack;
+}
 
 class Confirmer {
  public:
@@ -40,6 +60,7 @@ class Confirmer {
     std::optional<report::Defect> first;
     has_hung_ = false;
     for (const Config& path : paths) {
+      if (java_.hunt != nullptr && is_passed_over(site, path)) continue;
       has_moved_keys_ = false;
       report::Defect d = defect(site, path);
       if (d.unconfirmed.empty()) {
@@ -51,6 +72,7 @@ class Confirmer {
       if (has_hung_) break;  // the next would as well
     }
     if (first) return all_.unconfirmed.push_back(std::move(*first));
+    if (java_.hunt != nullptr) return;
     all_.doubts.push_back(fmt::format("{} fails only on collections that add and put cannot build",
                                       report::shown(explored_.place_of(site.where))));
   }
@@ -63,6 +85,13 @@ class Confirmer {
         if (has_hung_ || overflows(path)) break;
   }
 
+  /// The same for loops.
+  void loop(const Ledger& ledger) {
+    for (const auto& [jump, paths] : ledger.loops())
+      for (const Config& path : paths)
+        if (loops_forever(path, &path == &paths.front() ? kVariantsInHunt : 1)) break;
+  }
+
   Defects take() { return std::move(all_); }
 
  private:
@@ -73,8 +102,7 @@ class Confirmer {
       d.unconfirmed = "the solver found no input that takes the path";
       return d;
     }
-    fails_on(d, *input);
-    lead(d, *input, path);
+    explain(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
     if (const std::string& dropped = task_.target.contracts.dropped_assumption;
         d.unconfirmed.empty() && !dropped.empty())
@@ -86,8 +114,42 @@ class Confirmer {
     return d;
   }
 
+  /// A model that the path has at hand is much cheaper than the smallest input.
+  std::optional<semantics::InputHeap> any_input_of(const Config& path) {
+    if (!path.path.model()) return desk_.input_of(path);
+    return explore::witness(program_, desk_.terms(), path, path.path.model());
+  }
+
+  /// A defect that the hunt does not want is told as it is, without a replay.
+  bool is_passed_over(const Site& site, const Config& path) {
+    const auto input = any_input_of(path);
+    if (!input) return true;
+    report::Defect d = described(site, path);
+    explain(d, *input, path);
+    if (java_.hunt->is_wanted(d)) return false;
+    all_.confirmed.push_back(std::move(d));
+    return true;
+  }
+
+  void explain(report::Defect& d, const semantics::InputHeap& input, const Config& path) {
+    fails_on(d, input);
+    lead(d, input, path);
+    if (const report::JavaView* java = explored_.places.java())
+      d.cause = cause_of(*java, *task_.target.java, input, path);
+  }
+
+  /// A hunt shows neither conditions nor decisions.
+  report::PathFinding finding_of(const Config& path) {
+    if (java_.hunt == nullptr) return desk_.describe(path);
+    report::PathFinding found;
+    found.outcome = path.outcome().kind;
+    if (found.outcome == OutcomeKind::exception)
+      found.exception = explored_.places.java()->type(path.outcome().of);
+    return found;
+  }
+
   report::Defect described(const Site& site, const Config& path) {
-    const report::PathFinding found = desk_.describe(path);
+    const report::PathFinding found = finding_of(path);
     report::Defect d{.kind = found.outcome,
                      .exception = found.exception,
                      .where = explored_.place_of(site.where),
@@ -105,7 +167,9 @@ class Confirmer {
     std::erase_if(d.decisions, [&](const report::Decision& step) {
       return task::as_written(task_.target, step.where).text != step.where.text;
     });
-    d.call = fmt::format("{}({})", d.entry, fmt::join(parameters(found.heap), ", "));
+    d.call = d.entry;
+    if (java_.hunt == nullptr)
+      d.call += fmt::format("({})", fmt::join(parameters(found.heap), ", "));
     return d;
   }
 
@@ -125,25 +189,68 @@ class Confirmer {
     d.where = explored_.place_of(*call);
   }
 
+  /// The defect that a cut path has if it goes on without an end.
+  report::Defect without_end(const Site& site, const Config& path,
+                             const semantics::InputHeap& input,
+                             const std::vector<explore::Active>& stack) {
+    report::Defect d = described(site, path);
+    d.kind = site.kind;
+    d.condition = {"the input is this counterexample"};
+    fails_on(d, input);
+    d.replayed_on = "the concrete machine";
+    d.cause = cause_at(*explored_.places.java(), input, stack);
+    d.cause->null_arguments = null_arguments(program_, path);
+    if (site.kind == OutcomeKind::exception) d.exception = "StackOverflowError";
+    return d;
+  }
+
+  std::vector<semantics::InputHeap> variants_of(const Config& path, std::size_t most) {
+    const auto input = java_.hunt != nullptr ? any_input_of(path) : desk_.input_of(path);
+    if (!input) return {};
+    if (java_.hunt == nullptr) return small_ones(program_, *input, kSmall);
+    std::vector<semantics::InputHeap> all = small_ones(program_, *input, kSmallInHunt);
+    all.resize(std::min(all.size(), most));
+    return all;
+  }
+
+  /// A recursion over collections takes too many steps to fill the stack of the concrete machine; there a JVM decides alone.
   bool overflows(const Config& path) {
-    const auto input = desk_.input_of(path);
-    if (!input) return false;
-    for (const semantics::InputHeap& one : small_ones(program_, *input)) {
+    const bool is_hunt = java_.hunt != nullptr;
+    const auto stack = from_recursion(active_methods(program_, path, path.outcome().where));
+    for (const semantics::InputHeap& one : variants_of(path, kVariantsInHunt)) {
       if (has_hung_) return false;  // the next would as well
       if (task::Clock::now() >= java_.patience.latest) return false;
-      const auto call = explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
-      if (!call) continue;
-      const Site site{OutcomeKind::exception, *call};
+      const auto call = is_hunt
+                            ? std::nullopt
+                            : explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
+      const bool is_suspect = !call && (is_hunt || has_small_arguments(one, 1)) &&
+                              explore::beyond_stack(program_, one, kSuspectDepth, kSuspectSteps);
+      if (!call && !is_suspect) continue;
+      const Site site{OutcomeKind::exception, call.value_or(stack.front().at)};
       if (all_.failing.contains(site)) return true;
-      report::Defect d = described(site, path);
-      d.kind = OutcomeKind::exception;
-      d.exception = "StackOverflowError";
-      d.condition = {"the input is this counterexample"};
-      fails_on(d, one);
-      d.replayed_on = "the concrete machine";
+      report::Defect d = without_end(site, path, one, stack);
+      if (is_hunt && !java_.hunt->is_wanted(d)) return true;
       replay_in_java(d, site, one, "java.lang.StackOverflowError");
-      if (!d.unconfirmed.empty()) continue;
+      if (!d.unconfirmed.empty() || (is_suspect && !d.is_on_jvm)) continue;
       all_.overflows.insert(site);
+      all_.failing.emplace(site, d.where);
+      all_.confirmed.push_back(std::move(d));
+      return true;
+    }
+    return false;
+  }
+
+  /// The concrete machine sees the state repeat, and a JVM does not get to the end either.
+  bool loops_forever(const Config& path, std::size_t variants) {
+    for (const semantics::InputHeap& one : variants_of(path, variants)) {
+      if (task::Clock::now() >= java_.patience.latest) return false;
+      const auto stack = endless_loop(program_, one, std::min(path.steps, kSuspectSteps));
+      if (stack.empty()) continue;
+      const Site site{OutcomeKind::cut, stack.front().at};
+      report::Defect d = without_end(site, path, one, stack);
+      if (all_.failing.contains(site) || !java_.hunt->is_wanted(d)) return true;
+      if (java_.machine != nullptr) replay_in_java(d, site, one, {});
+      if (!d.unconfirmed.empty()) continue;
       all_.failing.emplace(site, d.where);
       all_.confirmed.push_back(std::move(d));
       return true;
@@ -178,8 +285,9 @@ class Confirmer {
 
   void replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
                       const std::string& thrown) {
+    const auto at_most = d.is_endless_loop() ? kForEndlessLoop : java_.at_most;
     const jvm::Ending end =
-        java_.machine->run(program_, *task_.target.java, input, java_.at_most, java_.patience);
+        java_.machine->run(program_, *task_.target.java, input, at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
     has_hung_ = end.kind == jvm::Ending::Kind::timed_out;
@@ -189,30 +297,13 @@ class Confirmer {
       d.why_no_jvm = (is_absent ? "no Java virtual machine: " : "no sandbox for a JVM: ") + end.why;
       if (!is_absent) d.why_no_jvm += " (--replay trusted runs it without one)";
       d.replayed_on += "; " + d.why_no_jvm;
-    } else if (jvm::shows(end, thrown, program_, site.where)) {
+    } else if (d.is_endless_loop() ? has_hung_ : jvm::shows(end, thrown, program_, site.where)) {
       d.is_on_jvm = true;
       d.replayed_on += " and a Java virtual machine";
     } else {
-      d.unconfirmed = "on a Java virtual machine " + jvm::worded(end) + parting(end, input);
+      d.unconfirmed =
+          "on a Java virtual machine " + jvm::worded(end) + parting(program_, end, input);
     }
-  }
-
-  /// Where Java leaves the path, by the first line that the concrete machine does not come to. The text of the entry is
-  /// where it begins.
-  std::string parting(const jvm::Ending& end, const semantics::InputHeap& input) const {
-    if (end.lines.empty()) return {};
-    std::set<std::pair<std::string, int>> lines;
-    for (const syntax::ExprId at : explore::evaluated(program_, input, kMoreSteps)) {
-      const std::uint32_t begin = program_[at].where.begin;
-      lines.emplace(program_.source.file_at(begin),
-                    static_cast<int>(program_.source.place(begin).line));
-    }
-    const auto at = jvm::parting(end, [&](const jvm::SourceFrame& f) {
-      return lines.contains({f.file, f.line});
-    });
-    if (!at || at->before.line < 1) return {};
-    return fmt::format("; it leaves the path after {}:{} and goes on at {}:{}", at->before.file,
-                       at->before.line, at->at.file, at->at.line);
   }
 
   /// The roots of a picture are the receiver and the parameters, with the source's names.
@@ -244,8 +335,10 @@ Defects defects_of(const Explored& explored, const Java& java, Recursions recurs
   Confirmer confirmer(explored, java);
   for (const auto& [origin, paths] : explored.ledger.failures())
     confirmer.confirm(origin.first, paths);
-  if (java.machine != nullptr && recursions == Recursions::tried)
+  const bool is_driver = java.hunt != nullptr && java.hunt->is_driver;
+  if (java.machine != nullptr && recursions == Recursions::tried && (is_driver || !java.hunt))
     confirmer.overflow(explored.ledger);
+  if (is_driver) confirmer.loop(explored.ledger);
   return confirmer.take();
 }
 

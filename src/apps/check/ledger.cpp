@@ -5,6 +5,8 @@
 
 #include <heapsum/report/describe.hpp>
 
+#include "labels/cause.hpp"
+
 namespace heapsum::check {
 
 using semantics::OutcomeKind;
@@ -25,10 +27,21 @@ std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantic
     return semantics::is_decision(e) && java_->is_users(e.where);
   });
   const auto last = own == events.rend() ? std::nullopt : std::optional(own->where);
-  if (++alike_[{site, last, static_cast<std::size_t>(own - events.rbegin())}] > 2 * kPathsKept)
-    return {};
+  const auto after = static_cast<std::size_t>(own - events.rbegin());
+  if (++alike_[{site, last, after, needs_null(failed)}] > 2 * kPathsKept) return {};
   const auto call = report::library_call(*java_, terms_, failed);
   return Origin(site, call ? call : last);
+}
+
+bool Ledger::needs_null(const semantics::Config& failed) const {
+  return java_ != nullptr && !null_arguments(program_, failed).empty();
+}
+
+void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
+  const auto nulls = std::ranges::find_if(kept, [&](const auto& c) { return needs_null(c); });
+  const bool is_null = needs_null(failed);
+  if (static_cast<std::size_t>(is_null ? kept.end() - nulls : nulls - kept.begin()) < kPathsKept)
+    kept.insert(is_null ? kept.end() : nulls, failed);
 }
 
 void Ledger::see(const semantics::Config& ended) {
@@ -41,13 +54,19 @@ void Ledger::see(const semantics::Config& ended) {
     std::vector<semantics::Config>& kept = deep_[outcome.where];
     if (kept.size() < kPathsKept) kept.push_back(ended);
   }
+  if (outcome.bound == semantics::Bound::iterations && java_ != nullptr &&
+      java_->is_users(outcome.where)) {
+    std::vector<semantics::Config>& kept = loops_[outcome.where];
+    if (kept.size() < 2 * kPathsKept) kept.push_back(ended);
+  }
+  if (outcome.kind == OutcomeKind::returned || semantics::is_error(outcome.kind)) ++ended_;
+  if (const auto* truth = std::get_if<guard::Formula>(&outcome.value); truth && truth->is_false())
+    ++returned_false_;
   if (!semantics::is_error(outcome.kind) || is_allowed(program_, outcome.where)) return;
   const Site site{outcome.kind, outcome.where};
   looked_at_.insert(site);
   const std::optional<Origin> origin = origin_of(site, ended);
-  if (!origin) return;
-  std::vector<semantics::Config>& kept = failures_[*origin];
-  if (kept.size() < kPathsKept) kept.push_back(ended);
+  if (origin) keep(failures_[*origin], ended);
 }
 
 }  // namespace heapsum::check

@@ -20,7 +20,7 @@ namespace heapsum::check {
 class Ledger {
  public:
   /// Of the paths that end in an error at a site, the first are kept: a witness of one may be easier to
-  /// confirm than that of another.
+  /// confirm than that of another. Of Java, as many again are kept that need a null argument, after the others.
   static constexpr std::size_t kPathsKept = 3;
 
   /// A site, and for one inside a library the user's call that led there.
@@ -43,6 +43,13 @@ class Ledger {
   [[nodiscard]] const std::map<syntax::ExprId, std::vector<semantics::Config>>& deep() const {
     return deep_;
   }
+  /// Paths that were cut in a loop of the user's Java code, by its jump; some of each.
+  [[nodiscard]] const std::map<syntax::ExprId, std::vector<semantics::Config>>& loops() const {
+    return loops_;
+  }
+  /// Counts the paths that returned or failed, and those of them that returned a constant false.
+  [[nodiscard]] std::uint64_t ended() const { return ended_; }
+  [[nodiscard]] std::uint64_t returned_false() const { return returned_false_; }
   /// Where paths end at what is not supported.
   [[nodiscard]] const std::set<syntax::ExprId>& unsupported() const { return unsupported_; }
   /// No input satisfies what is assumed: paths were seen, and all are excluded.
@@ -53,17 +60,20 @@ class Ledger {
   /// Returns nothing if enough paths like this one were seen.
   std::optional<Origin> origin_of(const Site& site, const semantics::Config& failed);
 
+  [[nodiscard]] bool needs_null(const semantics::Config& failed) const;
+  void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
+
   const syntax::Program& program_;
   const guard::Terms& terms_;
   const report::JavaView* java_;
   Assertions assertions_;
-  /// Counts paths by their site, their last event in the user's code, and the number of events after that.
-  std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t>, std::size_t> alike_;
+  /// Counts paths by their site, their last event in the user's code, the number of events after that, and a null argument.
+  std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t, bool>, std::size_t> alike_;
   std::set<Site> looked_at_;
   std::map<Origin, std::vector<semantics::Config>> failures_;
   std::set<syntax::ExprId> unsupported_;
-  std::map<syntax::ExprId, std::vector<semantics::Config>> deep_;
-  std::uint64_t paths_ = 0, excluded_ = 0;
+  std::map<syntax::ExprId, std::vector<semantics::Config>> deep_, loops_;
+  std::uint64_t paths_ = 0, excluded_ = 0, ended_ = 0, returned_false_ = 0;
 };
 
 }  // namespace heapsum::check

@@ -3,31 +3,29 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
+#include <filesystem>
 #include <map>
-#include <new>
-#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include <heapsum/programs/drivers.hpp>
+#include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/apps/check/labels.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "java/origins.hpp"
-#include "method.hpp"
 
 namespace heapsum::check {
 
 namespace {
 
 using report::Defect;
+using report::Label;
 using task::Clock;
 
-constexpr Work kAtMost = 5'000'000;  // for the calls that may lead into a method
-constexpr std::chrono::seconds kForReplay{10}, kForLateReplays{2};  // a call; beyond --timeout
+constexpr task::Work kAtMost = 5'000'000;           // for the calls that may lead into a method
+constexpr std::chrono::seconds kForLateReplays{2};  // beyond --timeout
 
 bool is_same(const report::PlaceInSource& a, const report::PlaceInSource& b) {
   return a.file == b.file && a.line == b.line && a.text == b.text;
@@ -40,137 +38,138 @@ bool is_same(const Defect& a, const Defect& by_calls) {
           (by_calls.thrown_at && is_same(a.where, *by_calls.thrown_at)));
 }
 
-/// Returns the value as Java writes it; nothing if the input does not name it.
-std::optional<std::string> value_of(const report::JavaInput& input, const std::string& path) {
-  for (const auto& [name, value] : input.assignments)
-    if (name == path) return value;
-  return {};
+/// A caller can write down numbers, strings, arrays and the JDK's collections, so such an input needs no search.
+void label_all(const programs::Targets& targets, const programs::Project* project,
+               report::CheckFindings& findings) {
+  classfile::ClassPath& classes = targets.java->classes();
+  std::map<std::string, report::SourceFile> files;
+  if (project == nullptr) files = source_files(targets, findings);
+  const auto source = [&](const std::string& owner) -> std::string {
+    if (project != nullptr)
+      return std::filesystem::path(project->root()) / project->source_of(owner);
+    const auto found = classes.find(owner);
+    if (!found || found.value() == nullptr) return {};
+    const auto at = files.find(std::string(found.value()->source_file.value_or("")));
+    return at == files.end() ? "" : at->second.path;
+  };
+  const Labeller labeller(classes, source, targets.methods.front().encoding);
+  for (Defect& d : findings.defects) {
+    labeller.label(d);
+    if (d.label != Label::unreached_state) continue;
+    const auto* entry =
+        d.cause->stack.empty() ? nullptr : labeller.method_of(d.cause->stack.back());
+    if (d.cause->is_plain && entry != nullptr && !entry->flags.is_private())
+      d.label = Label::bug;
+    else
+      d.label_reason = "--calls and scan search for calls that build it";
+  }
 }
 
 class Makers {
  public:
-  Makers(const programs::Targets& targets, const Settings& settings, task::Clock::time_point begin,
-         report::CheckFindings& findings)
-      : targets_(targets),
-        settings_(settings),
-        findings_(findings),
-        end_(task::deadline_of(settings.how.budget.timeout_seconds, begin)) {}
+  Makers(const programs::Targets& targets, const Settings& settings, Clock::time_point begin,
+         jvm::Machine* java)
+      : targets_(targets), settings_(settings), levels_(*settings.calls + 1) {
+    attempt_.deadline = task::deadline_of(settings.how.budget.timeout_seconds, begin);
+    attempt_.java = java;
+    attempt_.patience = {
+        attempt_.deadline ? *attempt_.deadline + kForLateReplays : Clock::time_point::max(),
+        settings.how.budget.cancel};
+    attempt_.is_library = [all = library_classes(targets)](const std::string& name) {
+      return all.contains(name);
+    };
+  }
 
-  void tell(jvm::Machine* java) {
-    std::map<std::string, std::vector<const programs::Target*>> by_class;
-    for (const programs::Target& t : targets_.methods)
-      if (t.java && !defects_of(t).empty()) by_class[t.java->entry_owner].push_back(&t);
-    for (const auto& [owner, methods] : by_class) tell(owner, methods, java);
+  void tell(report::CheckFindings& findings) {
+    std::vector<std::vector<Defect*>> wanted;
+    std::vector<programs::DriverWish> wishes;
+    for (const programs::Target& t : targets_.methods) {
+      std::vector<Defect*> defects = defects_of(t, findings);
+      if (defects.empty()) continue;
+      wanted.push_back(std::move(defects));
+      const std::string& name = t.java->entry_method;
+      for (std::size_t n = 0; n < levels_; ++n)
+        wishes.push_back({t.java->entry_owner, name + t.java->entry_descriptor, n});
+    }
+    if (wishes.empty()) return;
+    std::vector<std::string> own = targets_.java->beside();
+    programs::Api api(targets_.java->classes(), std::move(own), programs::Access::package);
+    const auto drivers =
+        programs::Drivers::make(api, targets_.java->place(), wishes, attempt_.patience);
+    if (drivers) drivers.value()->use_clauses(targets_.java->clauses());
+    if (drivers && attempt_.java != nullptr)
+      attempt_.java->use(drivers.value()->place().class_path);
+    for (std::size_t i = 0; i < wanted.size(); ++i) {
+      const std::string why =
+          drivers ? search(*drivers.value(), i * levels_, wanted[i]) : drivers.error();
+      for (Defect* d : wanted[i]) conclude(*d, why);
+    }
   }
 
  private:
-  std::vector<Defect*> defects_of(const programs::Target& t) {
+  static std::vector<Defect*> defects_of(const programs::Target& t,
+                                         report::CheckFindings& findings) {
     std::vector<Defect*> all;
     const std::string entry = report::DescribedPlaces(t.program, t.java).entry();
     const bool has_object = !t.java->entry_is_static || t.java->entry_method == "<init>";
-    for (Defect& d : findings_.defects)
-      if (d.entry == entry && has_object) all.push_back(&d);
+    for (Defect& d : findings.defects)
+      if (d.entry == entry && (has_object || d.label == Label::unreached_state)) all.push_back(&d);
     return all;
   }
 
-  void tell(const std::string& owner, const std::vector<const programs::Target*>& methods,
-            jvm::Machine* java) {
-    std::vector<std::string> names;
-    for (const programs::Target* t : methods)
-      names.push_back(t->java->entry_method + t->java->entry_descriptor);
-    auto made = programs::Drivers::make(*targets_.java, owner, names, *settings_.calls);
-    if (!made) {
-      for (const programs::Target* t : methods)
-        for (Defect* d : defects_of(*t)) d->not_made = made.error();
-      return;
-    }
-    programs::Drivers& drivers = *made.value();
-    if (java != nullptr) java->use(drivers.place().class_path);
-    for (std::size_t i = 0; i < methods.size(); ++i)
-      tell(drivers, i, java, defects_of(*methods[i]));
+  static void conclude(Defect& d, const std::string& why_not) {
+    d.not_made = d.made_by.empty() ? why_not : "";
+    if (!d.label || d.label == Label::rejected_argument) return;
+    d.label_reason.clear();
+    if (!d.made_by.empty()) d.label = Label::bug;
   }
 
-  /// The fewest calls first.
-  void tell(programs::Drivers& drivers, std::size_t method, jvm::Machine* java,
-            const std::vector<Defect*>& wanted) {
-    left_ = settings_.how.budget;
-    left_.max_work = std::min(left_.max_work.value_or(kAtMost), kAtMost);
-    const auto is_made = [](const Defect* d) { return !d->made_by.empty(); };
+  /// Tries the fewest calls first. Returns what to say of the defects that it does not reach.
+  std::string search(const programs::Drivers& drivers, std::size_t first,
+                     const std::vector<Defect*>& wanted) {
+    if (!drivers.obstacle(first).empty()) return drivers.obstacle(first);
+    task::Budget& left = attempt_.how.budget = settings_.how.budget;
+    left.max_work = std::min(left.max_work.value_or(kAtMost), kAtMost);
+    attempt_.is_wanted = [&](const Defect& by_calls) {
+      return std::ranges::any_of(
+          wanted, [&](const Defect* d) { return d->made_by.empty() && is_same(*d, by_calls); });
+    };
+    const auto is_open = [](const Defect* d) { return d->made_by.empty(); };
+    lower::Demand demand{.instructions = lower::kFirstInstructions};
     bool is_whole = true;
-    for (std::size_t n = 0; n <= *settings_.calls && !std::ranges::all_of(wanted, is_made); ++n)
-      is_whole &= has_budget() && tell(drivers, method, n, java, wanted);
-    for (Defect* d : wanted)
-      if (!is_made(d))
-        d->not_made = fmt::format(
-            "not reached by a constructor followed by up to {} calls{}", *settings_.calls,
-            is_whole ? "" : ", as far as the limits on work and time allowed");
-  }
-
-  [[nodiscard]] bool has_budget() const {
-    return left_.work() != 0 && (!end_ || Clock::now() < *end_);
-  }
-
-  /// False: not all such calls were looked at.
-  bool tell(programs::Drivers& drivers, std::size_t method, std::size_t calls, jvm::Machine* java,
-            const std::vector<Defect*>& wanted) {
-    const auto target = drivers.target(method, calls, end_);
-    if (!target) return false;
-    const CheckedMethod found = driven(target.value(), java);
-    left_.spend(found.work);
-    for (Defect* d : wanted)
-      for (const Defect& by_calls : found.defects)
-        if (d->made_by.empty() && by_calls.input && by_calls.input->java && is_same(*d, by_calls))
-          d->made_by = calls_of(drivers, method, calls, *by_calls.input->java);
-    return !found.is_stopped;
-  }
-
-  /// With what earlier calls left in static fields, where that is not 0.
-  static std::vector<std::string> calls_of(const programs::Drivers& drivers, std::size_t method,
-                                           std::size_t calls, const report::JavaInput& input) {
-    std::vector<std::string> all;
-    for (const report::FieldPicture& field : input.picture.statics)
-      if (const auto value = value_of(input, field.name))
-        all.push_back(fmt::format("{} = {}", field.name, *value));
-    std::ranges::move(drivers.calls(method, calls,
-                                    [&](const std::string& parameter) {
-                                      return value_of(input, parameter).value_or("0");
-                                    }),
-                      std::back_inserter(all));
-    return all;
-  }
-
-  CheckedMethod driven(const programs::Target& target, jvm::Machine* java) {
-    task::Settings how;
-    how.limits.k = 2;
-    how.budget = left_;
-    task::Task task = task::task_of(target, how).value();
-    task.deadline = end_;
-    task::Reporter reporter(settings_.on_progress, 1);
-    const cage::Patience patience{end_ ? *end_ + kForLateReplays : Clock::time_point::max(),
-                                  how.budget.cancel};
-    try {
-      return check_method(task, {java, patience, kForReplay, libraries_}, {}, reporter);
-    } catch (const std::bad_alloc&) {
-      CheckedMethod nothing;
-      nothing.is_stopped = true;
-      return nothing;
+    for (std::size_t n = first; n < first + levels_ && std::ranges::any_of(wanted, is_open); ++n) {
+      if (!drivers.obstacle(n).empty()) continue;
+      is_whole &= left.work() != 0 && (!attempt_.deadline || Clock::now() < *attempt_.deadline);
+      if (!is_whole) break;
+      const Attempted found = attempt_driver(drivers, n, demand, attempt_);
+      left.spend(found.work);
+      is_whole &= !found.is_stopped;
+      for (Defect* d : wanted) take_calls(*d, found.defects);
     }
+    return fmt::format("not reached by a constructor followed by up to {} calls{}",
+                       *settings_.calls,
+                       is_whole ? "" : ", as far as the limits on work and time allowed");
+  }
+
+  static void take_calls(Defect& d, const std::vector<Defect>& found) {
+    for (const Defect& by_calls : found)
+      if (d.made_by.empty() && is_same(d, by_calls)) d.made_by = by_calls.made_by;
   }
 
   const programs::Targets& targets_;
   const Settings& settings_;
-  report::CheckFindings& findings_;
-  const task::Deadline end_;
-  const std::set<std::string> libraries_ = library_classes(targets_);
-  task::Budget left_{};  // for the method at hand
+  const std::size_t levels_;  // drivers of a method: with no call, with one, and so on
+  Attempt attempt_{};
 };
 
 }  // namespace
 
 void tell_what_makes(const programs::Targets& targets, const Settings& settings,
-                     task::Clock::time_point begin, jvm::Machine* java,
-                     report::CheckFindings& findings) {
-  if (settings.calls && targets.java) Makers(targets, settings, begin, findings).tell(java);
+                     Clock::time_point begin, jvm::Machine* java, report::CheckFindings& findings,
+                     const programs::Project* project) {
+  if (!targets.java || targets.methods.empty() || findings.defects.empty()) return;
+  label_all(targets, project, findings);
+  if (settings.calls) Makers(targets, settings, begin, java).tell(findings);
 }
 
 }  // namespace heapsum::check

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether calls that others may make lead to a defect: a constructor of its class, and a few methods on the object.
+// Labels the defects of Java methods, and with --calls searches for the calls that lead to them.
 #pragma once
 
-#include <cstddef>
-
 #include <heapsum/apps/check/check.hpp>
+#include <heapsum/programs/project.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::check {
 
-/// Each defect of a method of an object is told which calls lead to it, or why none are known. The time counts from `begin`.
-/// The calls are replayed on `java`, unless it is null.
+/// The time counts from `begin`. The calls are replayed on `java`, unless it is null. `project` says where the sources are, if
+/// the targets are from one.
 void tell_what_makes(const programs::Targets& targets, const Settings& settings,
                      task::Clock::time_point begin, jvm::Machine* java,
-                     report::CheckFindings& findings);
+                     report::CheckFindings& findings, const programs::Project* project = nullptr);
 
 }  // namespace heapsum::check

@@ -41,7 +41,8 @@ class MethodRun {
         ledger_(program_, desk_.terms(), places_.java()) {}
 
   CheckedMethod run() {
-    describe(can_fail(program_) ? explored() : explore::Result{});
+    describe(can_fail(program_) || java_.hunt != nullptr ? explored() : explore::Result{});
+    if (java_.hunt != nullptr) return hunted();
     confirm();
     prove();
     judge();
@@ -49,6 +50,17 @@ class MethodRun {
   }
 
  private:
+  CheckedMethod hunted() {
+    const bool is_void =
+        java_.hunt->may_widen && std::ranges::any_of(checked_.unsupported, [&](syntax::ExprId at) {
+          return task_.target.deferred.contains(at);
+        });
+    if (!is_void) confirm();
+    checked_.ended = ledger_.ended();
+    checked_.returned_false = ledger_.returned_false();
+    return std::move(checked_);
+  }
+
   explore::Result explored() {
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {

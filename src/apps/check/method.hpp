@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,7 +33,15 @@ struct CheckedMethod {
   std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
   std::vector<report::Property> properties;
   std::vector<report::Defect> defects, unconfirmed;
-  std::set<syntax::ExprId> unsupported{};  // where paths ended at unsupported code
+  std::set<syntax::ExprId> unsupported{};       // where paths ended at unsupported code
+  std::uint64_t ended = 0, returned_false = 0;  // paths, as the ledger counts them
+};
+
+/// A search for bugs, which needs no verdict. Only the defects that it wants get a small input and a replay.
+struct Hunt {
+  std::function<bool(const report::Defect&)> is_wanted;
+  bool is_driver = false;  // endless loops are looked for too
+  bool may_widen = false;  // a path that ends at a deferred method makes this exploration void
 };
 
 /// The virtual machine that defects of a Java program must be met by, too.
@@ -41,6 +50,7 @@ struct Java {
   cage::Patience patience{};            // for all replays
   std::chrono::milliseconds at_most{};  // a call
   std::set<std::string> libraries{};    // classes beyond the JDK's that are not the user's
+  const Hunt* hunt = nullptr;
 };
 
 /// What is said of bounds.

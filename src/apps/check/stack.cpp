@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "stack.hpp"
 
+#include <algorithm>
 #include <cstdint>
 
 namespace heapsum::check {
@@ -9,11 +10,9 @@ namespace {
 
 using semantics::InputHeap;
 
-constexpr std::int64_t kSmall = 1000;
-
-bool is_small(const semantics::InputValue& v) {
+bool is_small(const semantics::InputValue& v, std::int64_t limit) {
   const auto* n = std::get_if<std::int64_t>(&v);
-  return n == nullptr || (*n <= kSmall && *n >= -kSmall);
+  return n == nullptr || (*n <= limit && *n >= -limit);
 }
 
 bool is_whole_number(syntax::Type type) {
@@ -23,10 +22,15 @@ bool is_whole_number(syntax::Type type) {
 
 }  // namespace
 
-std::vector<InputHeap> small_ones(const syntax::Program& program, const InputHeap& like) {
+bool has_small_arguments(const InputHeap& input, std::int64_t limit) {
+  return std::ranges::all_of(input.arguments, [&](const auto& v) { return is_small(v, limit); });
+}
+
+std::vector<InputHeap> small_ones(const syntax::Program& program, const InputHeap& like,
+                                  std::int64_t limit) {
   InputHeap small = like;
-  const auto make_small = [](semantics::InputValue& v) {
-    if (!is_small(v)) v = std::get<std::int64_t>(v) < 0 ? -kSmall : kSmall;
+  const auto make_small = [&](semantics::InputValue& v) {
+    if (!is_small(v, limit)) v = std::get<std::int64_t>(v) < 0 ? -limit : limit;
   };
   const auto& parameters = program[program.entry].parameters;
   for (std::size_t i = 0; i < small.arguments.size(); ++i)

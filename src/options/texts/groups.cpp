@@ -27,6 +27,9 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"check",
      "--entry --class --class-path --assume-method --k --unwind --accept --timeout --report "
      "--verbose"},
+    {"scan",
+     "--class-path --include --exclude --show --fail-on --baseline --write-baseline --timeout "
+     "--report --output"},
     {"testgen",
      "--entry --class --class-path --assume-method --k --cover --defects --junit --timeout "
      "--output"},

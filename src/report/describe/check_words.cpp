@@ -12,6 +12,8 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/report/describe.hpp>
 
+#include "text/text_layout.hpp"
+
 namespace heapsum::report {
 
 namespace {
@@ -105,7 +107,28 @@ const char* word(Standing standing) {
   return "?";
 }
 
+const char* word(Label label) {
+  switch (label) {
+    case Label::bug: return "bug";
+    case Label::rejected_argument: return "rejected argument";
+    case Label::unreached_state: return "unreached state";
+    case Label::null_argument: return "null argument";
+  }
+  return "?";
+}
+
+std::string title(const Defect& defect) {
+  return defect.is_endless_loop() ? "endless loop" : with_exception(defect.kind, defect.exception);
+}
+
+std::string hash_of(const std::string& text) {
+  std::uint64_t hash = 14695981039346656037U;  // FNV-1a
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211U;
+  return fmt::format("{:016x}", hash);
+}
+
 std::string rule_id(OutcomeKind kind) {
+  if (kind == OutcomeKind::cut) return "endless-loop";
   std::string id(word(kind));
   std::ranges::replace(id, ' ', '-');
   return id;

@@ -9,14 +9,15 @@
 
 namespace heapsum::report {
 
-namespace {
-
 using nlohmann::json;
 
-json json_of(const Defect& d) {
-  json result = {{"kind", word(d.kind)},     {"where", part(d.where)},
-                 {"entry", d.entry},         {"call", d.call},
-                 {"condition", d.condition}, {"decisions", part(d.decisions)}};
+json to_json(const Defect& d) {
+  json result = {{"kind", d.is_endless_loop() ? title(d) : std::string(word(d.kind))},
+                 {"where", part(d.where)},
+                 {"entry", d.entry},
+                 {"call", d.call},
+                 {"condition", d.condition},
+                 {"decisions", part(d.decisions)}};
   if (!d.exception.empty()) result["exception"] = d.exception;
   if (d.thrown_at) result["thrown_at"] = part(*d.thrown_at);
   if (d.input) result["input"] = part(*d.input);
@@ -27,12 +28,18 @@ json json_of(const Defect& d) {
   if (!d.not_made.empty()) result["not_made"] = d.not_made;
   if (!d.values.empty()) result["values"] = d.values;
   if (!d.refused.empty()) result["refused"] = d.refused;
+  if (d.label) result["label"] = word(*d.label);
+  if (!d.label_reason.empty()) result["label_reason"] = d.label_reason;
+  if (!d.java.empty()) result["java"] = d.java;
+  if (!d.fingerprint.empty()) result["fingerprint"] = d.fingerprint;
   return result;
 }
 
+namespace {
+
 json json_of(const std::vector<Defect>& defects) {
   json result = json::array();
-  for (const Defect& d : defects) result.push_back(json_of(d));
+  for (const Defect& d : defects) result.push_back(to_json(d));
   return result;
 }
 

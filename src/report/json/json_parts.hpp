@@ -35,6 +35,8 @@ nlohmann::json or_null(const std::optional<T>& value) {
   return value ? nlohmann::json(*value) : nlohmann::json(nullptr);
 }
 
+struct Defect;
+nlohmann::json to_json(const Defect& d);
 nlohmann::json to_json(const Options& options);
 /// Counts by the word of the outcome.
 nlohmann::json to_json(const std::map<OutcomeKind, std::uint64_t>& by_outcome);

@@ -50,8 +50,8 @@ class CheckText {
   void defect(const Defect& d) {
     const std::string severity =
         d.unconfirmed.empty() ? ink_.bad("error") : ink_.warning("warning") + ": unconfirmed";
-    const std::string kind = with_exception(d.kind, d.exception);
-    fmt::print(out_, "{}: {}: {}: {}\n", ink_.bold(place(d.where)), severity, kind, d.where.text);
+    fmt::print(out_, "{}: {}: {}: {}\n", ink_.bold(place(d.where)), severity, title(d),
+               d.where.text);
     if (const auto& at = d.thrown_at)
       lines("thrown",
             {fmt::format("at {}{}{}", shown(*at), at->text.empty() ? "" : ": ", at->text)});
@@ -64,6 +64,8 @@ class CheckText {
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
     if (!d.not_made.empty()) lines("calls", {d.not_made});
     replay(d);
+    if (d.label)
+      lines("label", {word(*d.label) + (d.label_reason.empty() ? "" : ": " + d.label_reason)});
     if (!d.refused.empty())
       lines("sandbox", {fmt::format("refused {}", fmt::join(d.refused, ", "))});
     if (style_.trace) trace(d.decisions);
@@ -265,7 +267,7 @@ class CheckText {
     const std::size_t asked = by_calls + count([](const Defect& d) { return !d.not_made.empty(); });
     if (asked == 0) return;
     fmt::print(out_, "{}: {} reached by calls\n",
-               counted(asked, "defect of an object's method", "defects of objects' methods"),
+               counted(asked, "defect that needs an object", "defects that need objects"),
                by_calls);
   }
 

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sorts the failures of Java methods into bugs, rejected arguments, null arguments and unreached states (docs/scan.md).
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+
+#include <heapsum/classfile/class_path.hpp>
+#include <heapsum/programs/project.hpp>
+#include <heapsum/report/check.hpp>
+
+namespace heapsum::check {
+
+/// Finds the files with these paths in the project, and their paths in its repository.
+std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
+                                                     const std::set<std::string>& files);
+
+/// Several threads may use it at once.
+class Labeller {
+ public:
+  /// Returns the path of a class's source. The file need not exist.
+  using Sources = std::function<std::string(const std::string& internal_name)>;
+
+  /// `classes` must outlive it.
+  Labeller(classfile::ClassPath& classes, Sources sources, std::string encoding);
+  Labeller(const Labeller&) = delete;
+  Labeller& operator=(const Labeller&) = delete;
+  ~Labeller();
+
+  /// Sets the label of a defect that has a cause. One that would be a bug if calls led to it is an unreached state.
+  void label(report::Defect& defect) const;
+  /// An annotation or comment silences the line of the defect, or of a call that leads there.
+  [[nodiscard]] bool is_suppressed(const report::Cause& cause) const;
+  /// Returns null if the class or the method is not found.
+  [[nodiscard]] const classfile::Method* method_of(const report::Cause::Frame& frame) const;
+
+ private:
+  class Code;
+  class Rules;
+
+  std::unique_ptr<Code> code_;
+};
+
+}  // namespace heapsum::check

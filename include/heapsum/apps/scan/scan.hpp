@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// The application behind `heapsum scan`: it searches the methods of a project for failures that a caller can cause.
+//
+//   const auto project = programs::Project::open(wanted);
+//   const report::ScanFindings found = scan::scanned(*project.value(), {}, task::Clock::now());
+//
+// It proves nothing. With a limit on work and none on time, the result is the same on every machine and for every number of
+// threads. Read next: src/apps/scan/scan.cpp.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/jvm/replay.hpp>
+#include <heapsum/programs/project.hpp>
+#include <heapsum/report/scan.hpp>
+#include <heapsum/task/methods.hpp>
+
+namespace heapsum::scan {
+
+struct Settings {
+  task::Budget budget{};
+  std::uint32_t jobs = 0;  // 0: one for each core
+  jvm::Trust trust = jvm::Trust::caged;
+  std::set<std::string> baseline{};  // fingerprints
+  // One call at a time each.
+  task::OnProgress on_progress{};
+  std::function<void(const report::Defect&)> on_bug{};
+};
+
+/// The timeout counts from `begin`.
+report::ScanFindings scanned(const programs::Project& project, const Settings& settings,
+                             task::Clock::time_point begin);
+
+enum class JUnit : std::uint8_t { four, five };
+
+/// Writes a test for each new bug below the folder, a class for each class of the project. Returns an error that is ready to
+/// print, or nothing.
+std::string write_tests(const programs::Project& project, const report::ScanFindings& found,
+                        const std::string& folder, JUnit junit);
+
+}  // namespace heapsum::scan

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of a set of classes that a caller may use: its entry points, and the members that produce objects of a type.
+//
+// One thread at a time may use an Api. Its class path must outlive it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <heapsum/classfile/hierarchy.hpp>
+
+namespace heapsum::programs {
+
+enum class Access : std::uint8_t {
+  package,      // every member that is not private
+  outermost,    // the public members, and the others if no public one leads to them
+  public_only,  // the public members of public classes
+};
+
+/// A constructor, method or static field that yields an object.
+struct Producer {
+  const classfile::ClassFile* owner;
+  const classfile::Method* method;  // null: it is the field
+  const classfile::Field* field;
+  std::string yields;  // the internal name of the declared class
+};
+
+class Api {
+ public:
+  /// `own` has the internal names of the program's classes.
+  Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access);
+
+  [[nodiscard]] Access access() const { return access_; }
+  classfile::Hierarchy& hierarchy() { return hierarchy_; }
+  /// Returns null if the class is missing or unreadable.
+  const classfile::ClassFile* find(std::string_view name);
+  /// Code in the package, such as "p/q", can name the class.
+  bool is_named(std::string_view name, std::string_view package);
+  /// A caller in the package may call the method.
+  bool is_open(const classfile::ClassFile& c, const classfile::Method& m, std::string_view package);
+  /// Returns the members that yield the type or a subtype, the most direct first. Not all of them need be open.
+  const std::vector<Producer>& producers(const std::string& type);
+
+ private:
+  void find_inner_methods();
+  void index(const classfile::ClassFile& c);
+  void add(const Producer& producer);
+
+  classfile::ClassPath& classes_;
+  classfile::Hierarchy hierarchy_;
+  std::vector<std::string> own_;
+  Access access_;
+  std::set<const classfile::Method*> inner_{};  // a public method leads to them
+  std::set<const classfile::ClassFile*> indexed_{};
+  std::map<std::string, std::vector<Producer>> candidates_{}, ranked_{};
+};
+
+/// The class and the classes around it are public.
+bool is_public(const classfile::ClassFile& c);
+/// Returns "p/q" for "p/q/C".
+std::string package_of(std::string_view internal_name);
+/// Finds "m(I)V" among the methods that the class declares; null if there is none.
+const classfile::Method* declared_method(const classfile::ClassFile& c, std::string_view method);
+/// The parameter has an annotation such as @Nullable or @CheckForNull, of any package.
+bool is_nullable(const classfile::Method& m, std::size_t parameter);
+
+}  // namespace heapsum::programs

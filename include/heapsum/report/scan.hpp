@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `heapsum scan` found and covered, as plain data, and its writers.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <ostream>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/base/result.hpp>
+#include <heapsum/report/check.hpp>
+
+namespace heapsum::report {
+
+struct ScanFinding {
+  Defect defect;          // with a label and a fingerprint
+  std::string owner{};    // the internal name of the class whose method is called
+  bool is_known = false;  // the baseline has it
+};
+
+struct ScannedMethod {
+  std::string entry, descriptor;  // "p.C.m" and "(I)V"
+  bool is_public = false;
+  bool is_tried = false;     // the limits left time for it
+  bool is_called = false;    // a path through it ends, on an input that calls have built
+  bool is_complete = false;  // a path through it ends, on any input
+  std::string obstacle{};    // why one of the two is false, if that is known
+};
+
+struct ScanFindings {
+  std::string tool_version{}, solver_version{};
+  std::string file{};
+  std::map<std::string, SourceFile> sources{};  // by PlaceInSource::file
+  std::vector<ScanFinding> findings{};          // by source location
+  std::vector<ScannedMethod> methods{};
+  std::size_t suppressed = 0;   // bugs that the sources silence
+  std::size_t unconfirmed = 0;  // failures of calls that a JVM did not reproduce
+  std::string stop{};           // the limit that ended the scan; empty: none did
+  std::string trouble{};        // why calls could not be compiled; empty: they could
+  double seconds = 0;
+
+  /// Leaves out those of the baseline.
+  [[nodiscard]] std::size_t count(Label label) const;
+};
+
+struct ScanStyle {
+  std::set<Label> shown{Label::bug};
+  bool color = false;
+  bool verbose = false;  // the methods that were not covered
+};
+
+void write_text(const ScanFindings& findings, const ScanStyle& style, std::ostream& out);
+/// One object, schema: docs/scan.schema.json.
+void write_json(const ScanFindings& findings, const ScanStyle& style, std::ostream& out);
+void write_sarif(const ScanFindings& findings, const ScanStyle& style, std::ostream& out);
+
+/// Writes the findings with the shown labels, known or new, as a baseline.
+void write_baseline(const ScanFindings& findings, const ScanStyle& style, std::ostream& out);
+/// Returns the fingerprints. The error is ready to print.
+Result<std::set<std::string>, std::string> read_baseline(const std::string& file);
+
+}  // namespace heapsum::report

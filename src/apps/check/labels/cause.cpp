@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cause.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include <heapsum/jvm/thrown.hpp>
+#include <heapsum/programs/drivers.hpp>
+
+#include "argument_flow.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using explore::Active;
+using semantics::OutcomeKind;
+
+constexpr std::uint64_t kStepsAfterPath = 10'000;
+
+struct Raised {
+  OutcomeKind kind;
+  std::vector<Active> stack;
+  std::optional<syntax::ClassId> of;
+};
+
+std::optional<syntax::ClassId> class_of(const syntax::Program& program, const semantics::Config& c,
+                                        const semantics::Thrown& thrown) {
+  if (thrown.kind != OutcomeKind::exception) return semantics::error_class(program, thrown.kind);
+  if (!thrown.object.is_certain() || !thrown.object.location().is_object()) return {};
+  return c.heap[thrown.object.location()].of;
+}
+
+/// `finally`, `synchronized` and many handlers throw again what they caught; its first throw counts.
+std::optional<Raised> last_raised(const syntax::Program& program, const semantics::InputHeap& input,
+                                  std::uint64_t most_steps) {
+  std::optional<Raised> last;
+  bool was_thrown = false;
+  const auto each = [&](const guard::Terms&, const semantics::Config& c) {
+    const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
+    if (std::exchange(was_thrown, thrown != nullptr) || thrown == nullptr) return;
+    const auto* statement = std::get_if<syntax::Throw>(&program[thrown->at].node);
+    const auto of = class_of(program, c, *thrown);
+    const bool is_again = last && last->of == of && statement != nullptr &&
+                          std::holds_alternative<syntax::Variable>(program[statement->value].node);
+    if (!is_again) last = Raised{thrown->kind, active_methods(program, c, thrown->at), of};
+  };
+  explore::follow_concretely(program, input, most_steps, each,
+                             [](const guard::Terms&, const semantics::Config&) {});
+  return last;
+}
+
+bool is_generated(const report::JavaView& java, const syntax::Method& m) {
+  const std::string_view owner = java.internal_name(m.owner);
+  return owner.empty() || m.role == syntax::Method::Role::wrapper ||
+         owner.substr(owner.rfind('/') + 1).starts_with(programs::kDriver) ||
+         owner.find("$$Lambda$") != std::string_view::npos;
+}
+
+bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {
+  const syntax::Program& program = java.program();
+  if (program.has_this()) return false;
+  for (std::size_t i = semantics::given_inputs(program); i < input.objects.size(); ++i) {
+    const syntax::ClassId of = input.objects[i].of;
+    if (!syntax::is_array(program, of) && !java.extends(of, "java/lang/Enum") &&
+        !java.is_result_list(of) && !classfile::is_of_the_runtime(java.internal_name(of)))
+      return false;
+  }
+  for (std::size_t f = 0; program.statics && f < input.objects[0].fields.size(); ++f)
+    if (java.field(*program.statics, syntax::FieldSlot(f)).role ==
+        report::JavaField::Role::initial_value)
+      return false;
+  return true;
+}
+
+}  // namespace
+
+std::vector<std::size_t> null_arguments(const syntax::Program& program,
+                                        const semantics::Config& ended) {
+  std::vector<std::size_t> all;
+  std::vector<semantics::Event> events;
+  constexpr std::size_t kFirst = 1;  // a static method has a slot for `this` too
+  for (std::size_t i = 0; i < program[program.entry].parameters.size(); ++i) {
+    const auto* given = std::get_if<semantics::Reference>(&(*ended.roots)[kFirst + i]);
+    if (given == nullptr) continue;
+    const guard::Formula is_null = ended.current(*given).guard_of(semantics::Location::null());
+    if (is_null.is_false()) continue;
+    if (events.empty()) events = ended.history.events();
+    if (is_null.is_true() || std::ranges::any_of(events, [&](const semantics::Event& e) {
+          return !e.forced && e.added == is_null;
+        }))
+      all.push_back(i);
+  }
+  return all;
+}
+
+std::vector<Active> active_methods(const syntax::Program& program, const semantics::Config& state,
+                                   syntax::ExprId at) {
+  std::vector<Active> all;
+  state.kont.each_of_oldest(state.kont.depth(), [&](const semantics::Frame& frame) {
+    if (const auto* call = std::get_if<semantics::PopTo>(&frame))
+      all.push_back({call->callee, std::exchange(at, call->call)});
+  });
+  all.push_back({program.entry, at});
+  return all;
+}
+
+report::Cause cause_at(const report::JavaView& java, const semantics::InputHeap& input,
+                       const std::vector<Active>& stack) {
+  const syntax::Program& program = java.program();
+  report::Cause cause;
+  for (const Active& active : stack) {
+    const syntax::Method& m = program[active.in];
+    if (is_generated(java, m)) continue;
+    const std::string owner(java.internal_name(m.owner));
+    const std::uint32_t line = program.source.place(program[active.at].where.begin).line;
+    cause.stack.push_back({owner, m.name, line, java.is_users(active.at)});
+  }
+  cause.is_plain = is_plain(java, input);
+  return cause;
+}
+
+report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& names,
+                       const semantics::InputHeap& input, const semantics::Config& failed) {
+  const syntax::Program& program = java.program();
+  const semantics::Outcome& outcome = failed.outcome();
+  Raised raised{outcome.kind, active_methods(program, failed, outcome.where), {}};
+  // An exception has unwound the stack. The concrete machine runs no contracts.
+  if (failed.kont.empty() && program.throwable && program.by_contract.empty())
+    raised = last_raised(program, input, failed.steps + kStepsAfterPath).value_or(raised);
+  report::Cause cause = cause_at(java, input, raised.stack);
+  cause.thrown = jvm::thrown_by(outcome.kind, program, names, outcome.of);
+  std::ranges::replace(cause.thrown, '.', '/');
+  cause.is_by_throw = raised.kind == OutcomeKind::exception;
+  cause.null_arguments = null_arguments(program, failed);
+  std::vector<Active>& stack = raised.stack;
+  const auto is_own = [&](const Active& a) {
+    return java.is_users(a.at) && !is_generated(java, program[a.in]);
+  };
+  stack.erase(stack.begin(), std::ranges::find_if(stack, is_own));
+  while (!stack.empty() && !is_own(stack.back())) stack.pop_back();
+  add_argument_flow(program, stack, cause);
+  return cause;
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the cause of a Java failure by running its input on the concrete machine.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include <heapsum/explore/concrete.hpp>
+#include <heapsum/report/check.hpp>
+#include <heapsum/report/java_view.hpp>
+
+namespace heapsum::check {
+
+/// Returns the parameters that the path has decided to be null.
+std::vector<std::size_t> null_arguments(const syntax::Program& program,
+                                        const semantics::Config& ended);
+
+/// Returns the active methods of a state that is at `at`, the innermost first.
+std::vector<explore::Active> active_methods(const syntax::Program& program,
+                                            const semantics::Config& state, syntax::ExprId at);
+
+/// Returns a cause with nothing but the stack and what it says of the input.
+report::Cause cause_at(const report::JavaView& java, const semantics::InputHeap& input,
+                       const std::vector<explore::Active>& stack);
+
+/// `input` takes the path, which ends in an error.
+report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& names,
+                       const semantics::InputHeap& input, const semantics::Config& failed);
+
+}  // namespace heapsum::check

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "endless.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include <heapsum/semantics/operators.hpp>
+
+#include "cause.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using semantics::Config;
+using syntax::ExprId;
+
+// The loop settles, then its code is collected, then its states are compared.
+constexpr std::uint64_t kStepsOfPhase = 8000;
+constexpr std::size_t kMostValues = 4000;  // of one state
+
+/// Names a variable or a field; empty for other expressions.
+std::string name_read(const syntax::Node& node) {
+  if (const auto* variable = std::get_if<syntax::Variable>(&node)) return variable->name;
+  if (const auto* field = std::get_if<syntax::ReadField>(&node)) return "." + field->field;
+  return {};
+}
+
+/// Adds the reads of numbers that only flow into the value of the expression, and cannot make it fail.
+void add_summands(const syntax::Program& program, ExprId value, std::vector<ExprId>& into) {
+  for (std::vector<ExprId> pending{value}; !pending.empty();) {
+    const ExprId at = pending.back();
+    pending.pop_back();
+    const syntax::Node& node = program[at].node;
+    if (!program[at].type.is_number()) continue;
+    if (!name_read(node).empty()) into.push_back(at);
+    if (const auto* wider = std::get_if<syntax::Convert>(&node)) pending.push_back(wider->operand);
+    if (const auto* sum = std::get_if<syntax::Arithmetic>(&node)) {
+      pending.push_back(sum->left);
+      if (!semantics::divides(sum->op)) pending.push_back(sum->right);
+    }
+  }
+}
+
+/// Returns the variables and fields that can influence what these expressions do.
+std::set<std::string> relevant_names(const syntax::Program& program, const std::set<ExprId>& code) {
+  std::map<std::string, std::vector<ExprId>> summands;  // by what is assigned
+  for (const ExprId at : code) {
+    if (const auto* assign = std::get_if<syntax::Assign>(&program[at].node))
+      add_summands(program, assign->value, summands[assign->variable]);
+    if (const auto* write = std::get_if<syntax::WriteField>(&program[at].node))
+      add_summands(program, write->value, summands["." + write->field]);
+  }
+  std::set<ExprId> used = code;
+  for (const auto& [name, reads] : summands)
+    for (const ExprId read : reads) used.erase(read);
+  std::set<std::string> names;
+  for (std::vector<ExprId> pending(used.begin(), used.end()); !pending.empty();) {
+    const std::string name = name_read(program[pending.back()].node);
+    pending.pop_back();
+    if (names.insert(name).second)
+      pending.insert(pending.end(), summands[name].begin(), summands[name].end());
+  }
+  return names;
+}
+
+class LoopWatch {
+ public:
+  LoopWatch(const syntax::Program& program, std::uint64_t begin)
+      : program_(program), begin_(begin) {}
+
+  void see(const Config& c) {
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    if (eval == nullptr || c.steps < begin_ || is_over_) return;
+    if (c.steps < begin_ + kStepsOfPhase) return collect(c, eval->expr);
+    is_over_ = !jump_ || !code_.contains(eval->expr);
+    if (!is_over_ && eval->expr == *jump_ && c.kont.depth() == depth_) compare(c);
+  }
+
+  std::vector<explore::Active> take() { return std::move(found_); }
+
+ private:
+  /// A cell of the state: its kind, and a number. Objects are numbered in the order in which they are reached.
+  using Cell = std::variant<std::monostate, guard::Formula, guard::NumberTerm, std::size_t>;
+
+  /// The outermost loop that still iterates is the one that does not end.
+  void collect(const Config& c, ExprId at) {
+    code_.insert(at);
+    const auto* jump = std::get_if<syntax::Goto>(&program_[at].node);
+    if (jump == nullptr || !jump->back || (jump_ && c.kont.depth() >= depth_)) return;
+    jump_ = at;
+    depth_ = c.kont.depth();
+  }
+
+  void compare(const Config& c) {
+    if (relevant_.empty()) relevant_ = relevant_names(program_, code_);
+    const auto& jump = std::get<syntax::Goto>(program_[*jump_].node);
+    const ExprId head =
+        std::get<syntax::Blocks>(program_[jump.blocks].node).blocks[jump.target].body;
+    std::vector<explore::Active> stack = active_methods(program_, c, head);
+    std::vector<Cell> state = state_of(c, program_[stack[0].in]);
+    const bool repeats = state == saved_;
+    is_over_ = repeats || state.size() > kMostValues;
+    if (repeats) found_ = std::move(stack);
+    // Brent's algorithm: the saved state moves on at each power of two.
+    if (std::has_single_bit(++iterations_)) saved_ = std::move(state);
+  }
+
+  [[nodiscard]] std::vector<Cell> state_of(const Config& c, const syntax::Method& in) const {
+    std::vector<Cell> cells(1);
+    std::vector<semantics::Location> objects;
+    const auto add = [&](const semantics::Value& value) {
+      cells.push_back(cell_of(value, objects));
+    };
+    for (std::size_t i = 0; i < in.local_names.size() && i < c.env.size(); ++i)
+      if (relevant_.contains(in.local_names[i])) add(c.env[syntax::LocalSlot(i)]);
+    if (program_.statics) add(c.roots->back());
+    for (std::size_t n = 0; n < objects.size() && cells.size() <= kMostValues; ++n) {
+      const semantics::Object& object = c.heap[objects[n]];
+      cells.emplace_back(object.of.index());
+      for (std::size_t f = 0; f < object.fields.size(); ++f)
+        if (is_relevant(object.of, f)) add(object.fields[f]);
+    }
+    return cells;
+  }
+
+  /// A static field is named "C.f".
+  [[nodiscard]] bool is_relevant(syntax::ClassId of, std::size_t slot) const {
+    if (syntax::is_array(program_, of)) return true;
+    const std::string& name = program_[of].fields[slot].name;
+    return !name.empty() && relevant_.contains("." + name.substr(name.rfind('.') + 1));
+  }
+
+  static Cell cell_of(const semantics::Value& value, std::vector<semantics::Location>& objects) {
+    if (const auto* truth = std::get_if<guard::Formula>(&value)) return *truth;
+    if (const auto* number = std::get_if<guard::NumberTerm>(&value)) return *number;
+    const auto* reference = std::get_if<semantics::Reference>(&value);
+    if (reference == nullptr || !reference->location().is_object()) return {};
+    const auto index = static_cast<std::size_t>(std::ranges::find(objects, reference->location()) -
+                                                objects.begin());
+    if (index == objects.size()) objects.push_back(reference->location());
+    return index;
+  }
+
+  const syntax::Program& program_;
+  const std::uint64_t begin_;
+  std::set<ExprId> code_{};
+  std::set<std::string> relevant_{};
+  std::optional<ExprId> jump_{};
+  std::size_t depth_ = 0, iterations_ = 0;
+  std::vector<Cell> saved_{};
+  std::vector<explore::Active> found_{};
+  bool is_over_ = false;
+};
+
+}  // namespace
+
+std::vector<explore::Active> endless_loop(const syntax::Program& program,
+                                          const semantics::InputHeap& input, std::uint64_t after) {
+  const std::uint64_t most = after + 4 * kStepsOfPhase;
+  bool ends = false;
+  explore::run_concretely(program, input, most, [&](const Config&) { ends = true; });
+  if (ends) return {};
+  LoopWatch watch(program, after + kStepsOfPhase);
+  explore::follow_concretely(
+      program, input, most, [&](const guard::Terms&, const Config& c) { watch.see(c); },
+      [](const guard::Terms&, const Config&) {});
+  return watch.take();
+}
+
+}  // namespace heapsum::check

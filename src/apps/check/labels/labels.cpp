@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/apps/check/labels.hpp>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+#include <heapsum/base/text_file.hpp>
+#include <heapsum/programs/api.hpp>
+
+#include "java/origins.hpp"
+#include "outline.hpp"
+
+namespace heapsum::check {
+
+using classfile::ClassFile;
+using classfile::Method;
+using report::Cause;
+
+namespace {
+
+constexpr std::size_t kMostSupertypes = 64;
+// Declaring one of these says nothing about a particular run-time exception.
+constexpr auto kVague =
+    std::to_array<std::string_view>({"Throwable", "Exception", "RuntimeException", "Error"});
+// The JDK's signals that an operation is not possible now.
+constexpr auto kRefusals =
+    std::to_array<std::string_view>({"NoSuchElementException", "EmptyStackException",
+                                     "IllegalStateException", "UnsupportedOperationException"});
+// Methods whose names begin so usually pass such a signal on.
+constexpr auto kAccessors = std::to_array<std::string_view>(
+    {"next", "previous", "pop", "peek", "top", "remove", "element", "first", "last", "getFirst",
+     "getLast", "dequeue", "take", "head", "tail"});
+
+std::string_view simple_name(std::string_view internal_name) {
+  return internal_name.substr(internal_name.find_last_of("/$") + 1);
+}
+
+/// Lowering writes '$' as '-', and appends to a name that is taken.
+bool is_lowered_as(const Method& m, std::string_view lowered) {
+  if (m.name == "<init>") return lowered.starts_with("init-");
+  if (m.name == "<clinit>") return lowered.starts_with("initialise-");
+  std::string name(m.name);
+  std::ranges::replace(name, '$', '-');
+  return lowered.starts_with(name) || lowered.starts_with("j-" + name);
+}
+
+bool has_line(const Method& m, std::uint32_t line) {
+  return m.code && std::ranges::count(m.code->line_numbers, line, &classfile::LineNumber::line) > 0;
+}
+
+}  // namespace
+
+/// The class files and sources.
+class Labeller::Code {
+ public:
+  Code(classfile::ClassPath& classes, Sources sources, std::string encoding)
+      : classes_(classes), sources_(std::move(sources)), encoding_(std::move(encoding)) {}
+
+  const ClassFile* find(std::string_view name) {
+    const auto found = classes_.find(name);
+    return found ? found.value() : nullptr;
+  }
+
+  const Method* method(const Cause::Frame& frame) {
+    const ClassFile* c = find(frame.owner);
+    if (c == nullptr) return nullptr;
+    const auto rank = [&](const Method& m) {
+      return std::pair(has_line(m, frame.line), m.name.size());
+    };
+    const Method* best = nullptr;
+    for (const Method& m : c->methods)
+      if (is_lowered_as(m, frame.method) && (best == nullptr || rank(m) > rank(*best))) best = &m;
+    return best;
+  }
+
+  /// The class itself comes first.
+  std::vector<std::string_view> supertypes(std::string_view name) {
+    std::vector<std::string_view> all{name};
+    for (std::size_t i = 0; i < all.size() && i < kMostSupertypes; ++i)
+      if (const ClassFile* c = find(all[i])) {
+        if (c->super_name) all.push_back(*c->super_name);
+        all.insert(all.end(), c->interfaces.begin(), c->interfaces.end());
+      }
+    return all;
+  }
+
+  /// Returns null if the source is not there.
+  const Outline* outline(std::string_view owner) {
+    const std::string path = sources_(std::string(owner));
+    const std::lock_guard lock(mutex_);
+    const auto [at, is_new] = outlines_.try_emplace(path);
+    std::error_code missing;
+    if (is_new && std::filesystem::is_regular_file(path, missing))
+      if (const auto text = read_text_file(path, TextKind::java, encoding_))
+        at->second.emplace(text.value());
+    return at->second ? &*at->second : nullptr;
+  }
+
+ private:
+  classfile::ClassPath& classes_;
+  Sources sources_;
+  std::string encoding_;
+  std::mutex mutex_{};
+  std::map<std::string, std::optional<Outline>> outlines_{};
+};
+
+/// The reasons why one failure is the method's way to reject its input.
+class Labeller::Rules {
+ public:
+  Rules(Code& code, const Cause& cause) : code_(code), cause_(cause) {
+    for (const std::string_view name : code.supertypes(cause.thrown))
+      thrown_.push_back(simple_name(name));
+    for (const Cause::Frame& frame : cause.stack)
+      if (frame.is_users)
+        own_.push_back(&frame);
+      else if (own_.empty())
+        callee_ = &frame;
+    if (own_.empty()) return;
+    entry_ = code.method(*own_.back());
+    has_source_ = code.outline(own_.back()->owner) != nullptr;
+  }
+
+  /// Empty if the failure is not a rejection.
+  [[nodiscard]] std::string_view rejection() const {
+    if (own_.empty() || is("AssertionError") || is("VirtualMachineError") || cause_.thrown.empty())
+      return {};
+    const Cause::Frame& thrower = cause_.stack.front();
+    if (cause_.is_by_throw && (thrower.is_users || !classfile::is_of_the_runtime(thrower.owner)))
+      return "a deliberate throw";
+    if (is_by_helper()) return "a precondition check of the JDK";
+    if (is("NullPointerException")) return {};
+    if (is_declared()) return "a declared exception";
+    if (is_documented()) return "a documented exception";
+    if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
+    if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
+    if (is("ArithmeticException") && !has_source_ && cause_.from_number != Cause::Flow::none)
+      return "a divisor from the arguments, in code without a source";
+    return cause_.is_by_throw ? refusal_by_jdk() : "";
+  }
+
+  [[nodiscard]] bool needs_null() const {
+    if (cause_.is_plain && cause_.is_element && is("NullPointerException")) return true;
+    return std::ranges::any_of(cause_.null_arguments, [&](std::size_t parameter) {
+      return entry_ == nullptr || !programs::is_nullable(*entry_, parameter);
+    });
+  }
+
+ private:
+  [[nodiscard]] bool is(std::string_view name) const {
+    return std::ranges::count(thrown_, name) > 0;
+  }
+  [[nodiscard]] bool is_covered_by(std::string_view name) const {
+    return is(name) && std::ranges::count(kVague, name) == 0;
+  }
+  [[nodiscard]] std::string_view entry_name() const { return entry_ ? entry_->name : ""; }
+  [[nodiscard]] std::string_view callee_name() const {
+    const Method* m = callee_ ? code_.method(*callee_) : nullptr;
+    return m ? m->name : "";
+  }
+
+  [[nodiscard]] bool is_by_helper() const {
+    const std::string_view name = callee_name();
+    if (name.empty()) return false;
+    if (callee_->owner == "java/util/Objects")
+      return name.starts_with("require") || name.starts_with("check");
+    return name.ends_with("Exact");
+  }
+
+  [[nodiscard]] bool is_declared() const {
+    if (!is("RuntimeException") && !is("Error")) return true;
+    return std::ranges::any_of(own_, [&](const Cause::Frame* frame) {
+      const Method* m = code_.method(*frame);
+      return m != nullptr && std::ranges::any_of(m->exceptions, [&](std::string_view name) {
+               return is_covered_by(simple_name(name));
+             });
+    });
+  }
+
+  /// Only the entry's documentation counts: a caller of a method that documents an exception has to avoid it.
+  [[nodiscard]] bool is_documented() const {
+    if (!has_source_) return false;
+    const Cause::Frame& entry = *own_.back();
+    std::set<std::string> names = code_.outline(entry.owner)->documented_at(entry.line);
+    for (const std::string_view type : code_.supertypes(entry.owner))
+      if (const Outline* above = type == entry.owner ? nullptr : code_.outline(type))
+        names.merge(above->documented_for(entry_name()));
+    return std::ranges::any_of(names, [&](const std::string& name) { return is_covered_by(name); });
+  }
+
+  [[nodiscard]] std::string_view bad_index() const {
+    if (cause_.from_number == Cause::Flow::direct && !cause_.is_checked)
+      return "an index or size that is passed on as it is";
+    if (cause_.from_number != Cause::Flow::none && !has_source_)
+      return "an index or size from the arguments, in code without a source";
+    return {};
+  }
+
+  /// Drivers use raw types, so they can break what generic code may assume.
+  [[nodiscard]] std::string_view bad_type() const {
+    if (entry_name() == "equals") return {};
+    const ClassFile* c = code_.find(own_.back()->owner);
+    const bool is_generic = (entry_ && entry_->signature) || (c && c->signature);
+    return is_generic || !has_source_ ? "an object of the wrong class" : "";
+  }
+
+  [[nodiscard]] std::string_view refusal_by_jdk() const {
+    if (is("IllegalArgumentException")) {
+      const bool is_passed_on =
+          cause_.from_number != Cause::Flow::none || cause_.from_object != Cause::Flow::none;
+      return !has_source_ || (is_passed_on && !is("IllegalFormatException"))
+                 ? "an argument that the JDK rejects"
+                 : "";
+    }
+    if (std::ranges::none_of(kRefusals, [&](std::string_view name) { return is(name); })) return {};
+    const std::string_view name = entry_name();
+    const bool is_accessor =
+        std::ranges::any_of(kAccessors, [&](std::string_view s) { return name.starts_with(s); });
+    return !has_source_ || is_accessor || name == callee_name()
+               ? "a refusal of the JDK that is passed on"
+               : "";
+  }
+
+  Code& code_;
+  const Cause& cause_;
+  std::vector<std::string_view> thrown_{};  // simple names of its class and supertypes
+  std::vector<const Cause::Frame*> own_{};  // the innermost first
+  const Cause::Frame* callee_ = nullptr;    // the library method that the user's code called
+  const Method* entry_ = nullptr;
+  bool has_source_ = false;
+};
+
+std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
+                                                     const std::set<std::string>& files) {
+  report::CheckFindings findings;
+  for (const std::string& file : files) findings.properties.emplace_back().where.file = file;
+  return source_files(project, findings);
+}
+
+Labeller::Labeller(classfile::ClassPath& classes, Sources sources, std::string encoding)
+    : code_(std::make_unique<Code>(classes, std::move(sources), std::move(encoding))) {}
+
+Labeller::~Labeller() = default;
+
+void Labeller::label(report::Defect& defect) const {
+  if (!defect.cause) return;
+  const Rules rules(*code_, *defect.cause);
+  defect.label_reason = rules.rejection();
+  defect.label = !defect.label_reason.empty() ? report::Label::rejected_argument
+                 : rules.needs_null()         ? report::Label::null_argument
+                                              : report::Label::unreached_state;
+}
+
+bool Labeller::is_suppressed(const Cause& cause) const {
+  return std::ranges::any_of(cause.stack, [&](const Cause::Frame& frame) {
+    const Outline* outline = frame.is_users ? code_->outline(frame.owner) : nullptr;
+    return outline != nullptr && outline->is_suppressed(frame.line);
+  });
+}
+
+const Method* Labeller::method_of(const Cause::Frame& frame) const { return code_->method(frame); }
+
+}  // namespace heapsum::check

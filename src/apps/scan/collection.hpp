@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// The most convincing failure at each source location, as a scan finds them.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/programs/project.hpp>
+#include <heapsum/report/scan.hpp>
+
+namespace heapsum::scan {
+
+/// File, line, kind of failure and expression.
+using Location = std::tuple<std::string, std::uint32_t, std::string, std::string>;
+
+enum class Input : std::uint8_t { symbolic, built };
+
+/// Several threads may call the const methods at once, while no thread adds.
+class Collection {
+ public:
+  explicit Collection(const programs::Project& project);
+
+  /// A driver's defect would be a new bug, if a replay confirms it.
+  [[nodiscard]] bool is_wanted(report::Defect defect) const;
+  [[nodiscard]] bool has_bug(const Location& at) const;
+
+  /// Returns the finding as it is kept; null if the defect is not the project's, or its location has a better one.
+  const report::Defect* add(report::Defect defect, const programs::Entry& entry, Input input);
+  void add_unconfirmed(report::Defect defect);
+  /// Returns the location if the defect would be a bug once calls lead to it.
+  [[nodiscard]] std::optional<Location> suspect(report::Defect defect) const;
+
+  void move_into(report::ScanFindings& found, const std::set<std::string>& baseline) &&;
+
+ private:
+  /// Labels the defect and gives it the project's path.
+  [[nodiscard]] std::optional<Location> place(report::Defect& defect) const;
+  [[nodiscard]] std::string subject_of(const report::Defect& defect) const;
+
+  const programs::Project& project_;
+  check::Labeller labeller_;
+  std::map<Location, report::ScanFinding> findings_{};
+  std::set<Location> suppressed_{}, unconfirmed_{};
+};
+
+}  // namespace heapsum::scan

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods that a scan starts in.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <heapsum/programs/api.hpp>
+#include <heapsum/programs/project.hpp>
+
+namespace heapsum::scan {
+
+/// Methods that run on one class path. A source with contracts has its own.
+struct Group {
+  struct Method {
+    programs::Entry entry;
+    bool is_public;
+  };
+  programs::JavaPlace place;
+  std::optional<classfile::ClassPath> classes{};  // unless they are the project's
+  std::unique_ptr<programs::Api> api{};
+  std::vector<programs::ClausePlace> clauses{};
+  std::vector<Method> methods{};
+};
+
+/// Takes only the public methods of a class in an archive.
+std::deque<Group> groups_of(const programs::Project& project);
+
+}  // namespace heapsum::scan

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scan.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/apps/scan/scan.hpp>
+
+#include "../../colours.hpp"
+#include "../../exit_codes.hpp"
+#include "../../interrupt.hpp"
+#include "../../outputs.hpp"
+#include "../../progress.hpp"
+
+namespace heapsum::cli {
+
+namespace {
+
+using options::ScanFormat;
+
+report::ScanFindings scan_with_progress(const programs::Project& project, scan::Settings how,
+                                        options::When when, task::Clock::time_point begin) {
+  const MemoryLimit memory(task::memory_of(how.budget));
+  how.budget.cancel = &interrupted();
+  how.budget.memory = &memory;
+  Progress progress(when, begin, "");
+  if (progress.is_on()) {
+    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+    how.on_bug = [&](const report::Defect& d) {
+      progress.note(fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry));
+    };
+  }
+  return scan::scanned(project, how, begin);
+}
+
+void write_scan_report(const report::ScanFindings& found, const options::Scan& options,
+                       const OpenReport<ScanFormat>& to) {
+  const report::ScanStyle style{options.shown, in_color(options.color, to.file), options.verbose};
+  if (options.quiet && to.is_printed_text()) return;
+  switch (to.kind) {
+    case ScanFormat::text: return report::write_text(found, style, to.out->stream());
+    case ScanFormat::json: return report::write_json(found, style, to.out->stream());
+    case ScanFormat::sarif: return report::write_sarif(found, style, to.out->stream());
+  }
+}
+
+/// An interrupted scan leaves the old baseline as it is.
+bool write_scan_files(const programs::Project& project, const report::ScanFindings& found,
+                      const options::Scan& options) {
+  if (!options.tests.empty())
+    if (const std::string why = scan::write_tests(project, found, options.tests, options.junit);
+        !why.empty())
+      return complain(why, kUsage) == kDone;
+  if (options.new_baseline.empty() || interrupting_signal() != 0) return true;
+  const auto out = open_output(options.new_baseline, {options.what.program});
+  if (!out) return complain(out.error(), kUsage) == kDone;
+  report::write_baseline(found, {options.shown}, out.value()->stream());
+  return out.value()->finish();
+}
+
+int scan_exit_code(const report::ScanFindings& found, const options::Scan& options) {
+  if (interrupting_signal() != 0) return kSignal + interrupting_signal();
+  const auto is_found = [&](report::Label label) { return found.count(label) > 0; };
+  if (options.new_baseline.empty() && std::ranges::any_of(options.failing, is_found)) return kFound;
+  const bool is_any_run = std::ranges::any_of(found.methods, &report::ScannedMethod::is_complete);
+  const bool is_any_called = std::ranges::any_of(found.methods, &report::ScannedMethod::is_called);
+  return is_any_called || (is_any_run && found.trouble.empty()) ? kDone : kInconclusive;
+}
+
+}  // namespace
+
+int run_scan(const options::Scan& options) {
+  const task::Clock::time_point begin = task::Clock::now();
+  catch_interrupts();
+  if (!programs::is_java(options.what.program) && !programs::is_project(options.what))
+    return complain(
+        fmt::format("{}: error: there is no Java file, folder, jar, class or package of this "
+                    "name\n  hint: heapsum check takes Javalite programs\n",
+                    options.what.program),
+        kBadInput);
+  scan::Settings how = options.how;
+  if (!options.baseline.empty()) {
+    auto known = report::read_baseline(options.baseline);
+    if (!known) return complain(known.error(), kBadInput);
+    how.baseline = std::move(known).value();
+  }
+  programs::Wanted what = options.what;
+  what.cancel = &interrupted();
+  const auto project = programs::Project::open(what);
+  if (interrupting_signal() != 0) return kSignal + interrupting_signal();
+  if (!project) return complain(project.error(), kBadInput);
+  std::vector<std::string> inputs = what.more;
+  inputs.insert(inputs.end(), {what.program, options.baseline});
+  const auto reports = open_reports(options, inputs);
+  if (!reports) return complain(reports.error(), kUsage);
+  if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
+      !why.empty())
+    return complain(why, kUsage);
+  for (const programs::LeftOut& c : project.value()->unreadable())
+    fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
+  const report::ScanFindings found =
+      scan_with_progress(*project.value(), how, options.progress, begin);
+  for (const OpenReport<ScanFormat>& to : reports.value()) write_scan_report(found, options, to);
+  const bool are_files_written = write_scan_files(*project.value(), found, options);
+  const int code = scan_exit_code(found, options);
+  return (finish_all(reports.value()) && are_files_written) || code == kFound ? code : kUsage;
+}
+
+}  // namespace heapsum::cli

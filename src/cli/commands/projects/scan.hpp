@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// heapsum scan: the bugs of a project, as reports, tests and a baseline.
+#pragma once
+
+#include <heapsum/options/options.hpp>
+
+namespace heapsum::cli {
+
+int run_scan(const options::Scan& options);
+
+}  // namespace heapsum::cli

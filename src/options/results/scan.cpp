@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scan.hpp"
+
+#include <map>
+#include <set>
+
+#include "../inputs/project.hpp"
+#include "reports.hpp"
+
+namespace heapsum::options {
+
+namespace {
+
+using report::Label;
+
+constexpr const char* kScanExamples = R"(Examples:
+  heapsum scan .                                     scan the built Maven or Gradle project in this folder
+  heapsum scan shop.jar --timeout 600 -o bug-tests   scan a jar, and write a JUnit test for each bug
+  heapsum scan src --show bug,null                   also list what fails on a null argument
+  heapsum scan . --write-baseline known.json         record today's bugs
+  heapsum scan . --baseline known.json --report sarif=scan.sarif
+
+A bug is a failure that accessible constructors, factories and calls lead to without a null argument. scan proves nothing.
+
+Exit codes: 0 no new finding has a label of --fail-on, 10 one has, 5 no method could be run, 1 wrong usage, 2 the program
+or the baseline cannot be read, 6 a bug in heapsum, 128+n stopped by signal n.)";
+
+const std::map<std::string, ScanFormat> kScanFormats{
+    {"text", ScanFormat::text}, {"json", ScanFormat::json}, {"sarif", ScanFormat::sarif}};
+const std::map<std::string, scan::JUnit> kScanJUnits{{"4", scan::JUnit::four},
+                                                     {"5", scan::JUnit::five}};
+const std::map<std::string, std::set<Label>> kLabels{
+    {"all", {Label::bug, Label::rejected_argument, Label::null_argument, Label::unreached_state}},
+    {"bug", {Label::bug}},
+    {"none", {}},
+    {"null", {Label::null_argument}},
+    {"rejected", {Label::rejected_argument}},
+    {"state", {Label::unreached_state}}};
+
+void add_labels(CLI::App& command, const char* name, std::set<Label>& into, const char* text) {
+  const auto read = [&into, name](const std::vector<std::string>& words) {
+    into.clear();
+    for (const std::string& word : words) {
+      const auto at = kLabels.find(word);
+      if (at == kLabels.end())
+        throw CLI::ValidationError(
+            fmt::format("{}: '{}' is not one of {}", name, word, words_of(kLabels, ", ")));
+      into.insert(at->second.begin(), at->second.end());
+    }
+  };
+  command.add_option_function<std::vector<std::string>>(name, read, text)
+      ->type_name("LABEL,...")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+}
+
+void add_scan_reports(CLI::App& command, Scan& into) {
+  const CLI::Option* format = add_choice(command, "--format", into.format, kScanFormats,
+                                         "Write the result in this format (default text)");
+  add_report(command, kScanFormats, [&into, format](std::vector<Report<ScanFormat>> reports) {
+    const auto given = format->empty() ? std::optional<ScanFormat>() : std::optional(into.format);
+    into.format = take_main_format(reports, given).value_or(into.format);
+    into.reports = last_for_each_file(reports);
+  });
+}
+
+}  // namespace
+
+void add_scan(CLI::App& command, Scan& into) {
+  command.footer(kScanExamples);
+  into.what.purpose = programs::Purpose::judge;
+  into.what.all_classes = true;
+  into.what.jml = jml::Null::by_annotation;
+  add_source(command, into.what);
+  add_project(command, into.what);
+  command.get_option("PROGRAM")->description(
+      "A .java or .class file, a folder of these, a jar, the name of a class or package, or the "
+      "root of a built Maven or Gradle project");
+  // These describe symbolic inputs, and a scan builds its inputs.
+  for (const char* name : {"--unknown", "--implementation", "--raw-library"})
+    command.remove_option(command.get_option(name));
+  add_labels(command, "--show", into.shown,
+             "List the findings with these labels: bug, rejected, null, state, all or none "
+             "(default bug), and those of --fail-on");
+  add_labels(command, "--fail-on", into.failing,
+             "Exit with 10 if a new finding has one of these labels (default bug)");
+  add_text(command, "--baseline", into.baseline, "Leave out the findings that FILE records",
+           "FILE");
+  add_text(command, "--write-baseline", into.new_baseline,
+           "Record the listed findings in FILE, and do not fail on them", "FILE");
+  add_text(command, "-o,--output", into.tests, "Write a JUnit test for each bug into DIR", "DIR");
+  add_choice(command, "--junit", into.junit, kScanJUnits,
+             "Write tests for this JUnit version (default 4)");
+  add_scan_reports(command, into);
+  add_budget(command, into.how.budget);
+  add_whole(command, "-j,--jobs", into.how.jobs,
+            "Work on N methods in parallel (default: one for each core)", kJobs);
+  add_replay(command, into.how.trust, into.what, "bugs");
+  command.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
+  command.add_flag("-v,--verbose", into.verbose,
+                   "List the methods that were not covered, with the reason");
+  add_progress(command, into.progress);
+  command.final_callback([&into] { into.shown.insert(into.failing.begin(), into.failing.end()); });
+}
+
+}  // namespace heapsum::options

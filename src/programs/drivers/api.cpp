@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/programs/api.hpp>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+namespace heapsum::programs {
+
+using classfile::ClassFile;
+using classfile::Method;
+
+namespace {
+
+std::optional<std::string> no_built_in(std::string_view) { return {}; }
+
+/// The test holds for the class if it is nested, and for each nested class around it.
+bool holds_around(const ClassFile& c, const auto& test) {
+  return std::ranges::all_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
+    const bool is_around =
+        c.name == nested.inner || c.name.starts_with(std::string(nested.inner) + "$");
+    return !is_around || (nested.outer && nested.name && test(nested.flags));
+  });
+}
+
+/// The methods that the code calls or makes lambdas of.
+std::vector<const classfile::MethodRef*> referred_to(const ClassFile& c, const Method& m) {
+  using classfile::Opcode;
+  std::vector<const classfile::MethodRef*> all;
+  for (const classfile::Instruction& i : m.code->instructions) {
+    if (classfile::is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface))
+      all.push_back(&called(c, i));
+    if (i.opcode != Opcode::invokedynamic) continue;
+    const auto& site = classfile::constant_of<classfile::InvokeDynamic>(c, i);
+    for (const classfile::PoolIndex argument : c.bootstrap_methods[site.bootstrap_method].arguments)
+      if (const auto* handle = std::get_if<classfile::MethodHandle>(&c.pool[argument]))
+        if (const auto* ref = std::get_if<classfile::MethodRef>(&c.pool[handle->reference]))
+          all.push_back(ref);
+  }
+  return all;
+}
+
+bool needs_receiver(const Producer& p) {
+  return p.method != nullptr && p.method->name != "<init>" && !p.method->flags.is_static();
+}
+
+/// Lower is better: the type itself, by its own class, from few and simple arguments.
+auto rank_of(const Producer& p, const std::string& type) {
+  std::size_t cost = 0;
+  if (p.method != nullptr)
+    for (const classfile::FieldType& t : p.method->type->parameters)
+      cost +=
+          t.kind == classfile::TypeKind::reference && t.class_name != classfile::kString ? 3 : 1;
+  const bool is_constructor = p.method != nullptr && p.method->name == "<init>";
+  return std::tuple(needs_receiver(p), p.yields != type, p.owner->name != p.yields, !is_constructor,
+                    p.method == nullptr, cost);
+}
+
+}  // namespace
+
+bool is_public(const ClassFile& c) {
+  return c.flags.is_public() &&
+         holds_around(c, [](classfile::AccessFlags flags) { return flags.is_public(); });
+}
+
+std::string package_of(std::string_view internal_name) {
+  const std::size_t slash = internal_name.rfind('/');
+  return std::string(internal_name.substr(0, slash == std::string_view::npos ? 0 : slash));
+}
+
+const Method* declared_method(const ClassFile& c, std::string_view method) {
+  const auto at = std::ranges::find_if(c.methods, [&](const Method& m) {
+    return method.starts_with(m.name) && method.substr(m.name.size()) == m.descriptor;
+  });
+  return at == c.methods.end() ? nullptr : &*at;
+}
+
+bool is_nullable(const Method& m, std::size_t parameter) {
+  constexpr auto kNames =
+      std::to_array<std::string_view>({"Nullable;", "CheckForNull;", "NullableDecl;"});
+  return std::ranges::any_of(m.parameter_annotations, [&](const auto& a) {
+    const std::size_t cut = a.annotation.find_last_of("/$");
+    const std::string_view simple = a.annotation.substr(
+        std::min(cut == std::string_view::npos ? 1 : cut + 1, a.annotation.size()));
+    return a.parameter == parameter && std::ranges::count(kNames, simple) > 0;
+  });
+}
+
+Api::Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access)
+    : classes_(classes), hierarchy_(classes, no_built_in), own_(std::move(own)), access_(access) {
+  if (access_ == Access::outermost) find_inner_methods();
+  for (const std::string& name : own_)
+    if (const ClassFile* c = find(name)) index(*c);
+}
+
+const ClassFile* Api::find(std::string_view name) {
+  const auto found = classes_.find(name);
+  return found ? found.value() : nullptr;
+}
+
+bool Api::is_named(std::string_view name, std::string_view package) {
+  const ClassFile* c = find(name);
+  if (c == nullptr) return false;
+  const ClassFile* top = find(classfile::top_level(std::string(name)));
+  if (is_public(*c) && (top == nullptr || top->flags.is_public())) return true;
+  return access_ != Access::public_only && package_of(name) == package &&
+         holds_around(*c, [](classfile::AccessFlags flags) { return !flags.is_private(); });
+}
+
+bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package) {
+  if (m.flags.is_private() || m.flags.is_synthetic() || m.name == "<clinit>" ||
+      m.name.find('$') != std::string_view::npos || !is_named(c.name, package))
+    return false;
+  if (m.flags.is_public() && is_public(c)) return true;
+  return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
+}
+
+/// A call may run every method of its name and descriptor in a related class.
+void Api::find_inner_methods() {
+  using Place = std::pair<const ClassFile*, const Method*>;
+  std::multimap<std::pair<std::string_view, std::string_view>, Place> hidden;
+  std::vector<Place> pending;
+  for (const std::string& name : own_) {
+    const ClassFile* c = find(name);
+    if (c == nullptr) continue;
+    for (const Method& m : c->methods)
+      if (!m.flags.is_public() || !is_public(*c))
+        hidden.emplace(std::pair(m.name, m.descriptor), Place(c, &m));
+      else if (m.name != "main")
+        pending.emplace_back(c, &m);
+  }
+  while (!pending.empty()) {
+    const auto [c, m] = pending.back();
+    pending.pop_back();
+    if (!m->code) continue;
+    for (const classfile::MethodRef* ref : referred_to(*c, *m)) {
+      const std::string named(ref->owner.name);
+      for (auto [at, end] = hidden.equal_range({ref->name, ref->descriptor}); at != end; ++at) {
+        const std::string owner(at->second.first->name);
+        const bool is_related =
+            owner == named || (ref->name != "<init>" && (hierarchy_.is_below(owner, named) ||
+                                                         hierarchy_.is_below(named, owner)));
+        if (is_related && inner_.insert(at->second.second).second) pending.push_back(at->second);
+      }
+    }
+  }
+}
+
+void Api::index(const ClassFile& c) {
+  if (!indexed_.insert(&c).second) return;
+  const auto is_object = [](const classfile::FieldType& t) {
+    return t.kind == classfile::TypeKind::reference && !t.is_array();
+  };
+  const bool has_new = !c.flags.is_abstract() && !c.flags.is_enum() &&
+                       holds_around(c, [](classfile::AccessFlags f) { return f.is_static(); });
+  for (const Method& m : c.methods) {
+    if (m.flags.is_private() || m.flags.is_synthetic()) continue;
+    if (m.name == "<init>" && has_new) add({&c, &m, nullptr, std::string(c.name)});
+    if (m.type->returns && is_object(*m.type->returns))
+      add({&c, &m, nullptr, std::string(m.type->returns->class_name)});
+  }
+  for (const classfile::Field& f : c.fields)
+    if (f.flags.is_public() && f.flags.is_static() && f.flags.is_final() && is_object(f.type))
+      add({&c, nullptr, &f, std::string(f.type.class_name)});
+}
+
+/// Only the JDK itself produces the JDK's types.
+void Api::add(const Producer& producer) {
+  for (const classfile::Klass* k : hierarchy_.above_of(producer.yields))
+    if (!classfile::is_of_the_runtime(k->name) || k->name == producer.owner->name)
+      candidates_[k->name].push_back(producer);
+}
+
+const std::vector<Producer>& Api::producers(const std::string& type) {
+  const auto [at, is_new] = ranked_.try_emplace(type);
+  if (!is_new) return at->second;
+  if (const ClassFile* c = find(type)) index(*c);
+  at->second = candidates_[type];
+  std::ranges::stable_sort(at->second, {}, [&](const Producer& p) { return rank_of(p, type); });
+  return at->second;
+}
+
+}  // namespace heapsum::programs

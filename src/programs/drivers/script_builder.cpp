@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "script_builder.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace heapsum::programs {
+
+namespace {
+
+constexpr std::size_t kMostParameterWords = 230;  // a method has at most 255
+constexpr std::size_t kCrowded = 400;             // statements
+// A selector is a byte, which tells it from the numbers of the input.
+constexpr const char* kSelector = "byte";
+
+}  // namespace
+
+std::size_t ScriptBuilder::parameter_slot(const std::string& type) {
+  std::vector<std::size_t>& all = parameters_[type];
+  const std::size_t n = used_[type]++;
+  if (n >= all.size() && (all.empty() || parameter_words_ < kMostParameterWords)) {
+    all.push_back(variable(Slot::Kind::parameter, type));
+    parameter_words_ += type == "long" || type == "double" ? 2U : 1U;
+  }
+  return all[n % all.size()];
+}
+
+std::string ScriptBuilder::parameter(const std::string& type) {
+  return Script::use(parameter_slot(type));
+}
+
+std::size_t ScriptBuilder::variable(Slot::Kind kind, const std::string& type) {
+  script_.slots.push_back({kind, type});
+  return script_.slots.size() - 1;
+}
+
+void ScriptBuilder::add(Statement::Kind kind, std::string text, std::size_t slot) {
+  block_.push_back({kind, std::move(text), slot});
+  ++statements_;
+}
+
+void ScriptBuilder::repeat(std::string text) {
+  add(Statement::Kind::repetition, std::move(text), parameter_slot(kSelector));
+}
+
+bool ScriptBuilder::is_crowded() const { return statements_ > kCrowded; }
+
+/// Only one option runs, so the options share their parameters.
+bool ScriptBuilder::choose(const std::vector<Option>& options, std::size_t most) {
+  Block before = std::exchange(block_, {});
+  const auto used_before = used_;
+  auto used_after = used_;
+  std::vector<Block> blocks;
+  for (const Option& option : options) {
+    if (blocks.size() >= (is_crowded() ? std::min<std::size_t>(most, 2) : most)) break;
+    used_ = used_before;
+    const bool is_possible = option();
+    Block block = std::exchange(block_, {});
+    if (!is_possible) continue;
+    blocks.push_back(std::move(block));
+    for (const auto& [type, n] : used_) used_after[type] = std::max(used_after[type], n);
+  }
+  block_ = std::move(before);
+  used_ = std::move(used_after);
+  if (blocks.empty()) return false;
+  if (blocks.size() == 1)
+    std::ranges::move(blocks[0], std::back_inserter(block_));
+  else
+    block_.push_back({Statement::Kind::choice, {}, parameter_slot(kSelector), std::move(blocks)});
+  return true;
+}
+
+void ScriptBuilder::end_setup() { script_.setup = std::exchange(block_, {}); }
+
+Script ScriptBuilder::take(std::optional<std::size_t> receiver) {
+  script_.last = std::move(block_);
+  script_.receiver = receiver;
+  return std::move(script_);
+}
+
+}  // namespace heapsum::programs

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// A scan for people:
+//
+//   shop/Price.java:3: bug: division by zero: total / n
+//       Price.each(0, 0);
+//
+//   Methods with a complete path: 1 of 1 (100 %)
+//   Methods run on inputs that calls build: 1 of 1 (100 %)
+//   1 bug
+#include <heapsum/report/scan.hpp>
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ostream.h>
+#include <fmt/ranges.h>
+
+#include "text/text_layout.hpp"
+
+namespace heapsum::report {
+
+namespace {
+
+void write_finding(const Defect& d, const Ink& ink, std::ostream& out) {
+  const PlaceInSource& where = d.where;
+  const std::string label = word(*d.label);
+  fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(where)),
+             d.label == Label::bug ? ink.bad(label) : ink.warning(label), title(d),
+             where.text.empty() ? "" : ": ", where.text);
+  for (const std::string& line : d.java) fmt::print(out, "    {}\n", line);
+  const auto note = [&](const char* name, const std::string& text) {
+    if (!text.empty()) fmt::print(out, "  {}{}\n", ink.faint(padded(name, 8)), text);
+  };
+  if (d.java.empty()) note("call", d.call);
+  if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
+  note("because", d.label_reason);
+  if (d.label == Label::bug && !d.is_on_jvm)
+    note("replay", "reproduced on the concrete machine only" +
+                       (d.why_no_jvm.empty() ? "" : "; " + d.why_no_jvm));
+  out << '\n';
+}
+
+void write_gaps(const ScanFindings& f, std::ostream& out) {
+  for (const ScannedMethod& m : f.methods)
+    if (m.is_tried && !m.is_called)
+      fmt::print(out, "{}{}: {}{}{}\n", m.entry, m.descriptor,
+                 m.is_complete ? "not called" : "no complete path", m.obstacle.empty() ? "" : ": ",
+                 m.obstacle);
+}
+
+void write_coverage(const ScanFindings& f, std::ostream& out) {
+  const auto count = [&](auto test) {
+    return static_cast<std::uint64_t>(std::ranges::count_if(f.methods, test));
+  };
+  const auto share = [](std::uint64_t part, std::uint64_t all) {
+    return fmt::format("{} of {} ({} %)", grouped(part), grouped(all),
+                       100 * part / std::max<std::uint64_t>(all, 1));
+  };
+  const std::uint64_t all = f.methods.size();
+  fmt::print(out, "Methods with a complete path: {}",
+             share(count(&ScannedMethod::is_complete), all));
+  if (const std::uint64_t open = count(&ScannedMethod::is_public); open > 0 && open < all)
+    fmt::print(
+        out, "; public ones: {}",
+        share(count([](const ScannedMethod& m) { return m.is_public && m.is_complete; }), open));
+  fmt::print(out, "\nMethods run on inputs that calls build: {}\n",
+             share(count(&ScannedMethod::is_called), all));
+  if (!f.trouble.empty()) fmt::print(out, "Some calls were not tried: {}\n", f.trouble);
+  if (f.stop.empty()) return;
+  const std::uint64_t left = all - count(&ScannedMethod::is_tried);
+  fmt::print(out, "{} ended the scan{}\n", f.stop,
+             left == 0 ? "" : fmt::format(", before it came to {}", counted(left, "method")));
+}
+
+}  // namespace
+
+std::size_t ScanFindings::count(Label label) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      findings, [&](const ScanFinding& f) { return !f.is_known && f.defect.label == label; }));
+}
+
+void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out) {
+  const Ink ink(style.color);
+  for (const ScanFinding& one : f.findings)
+    if (!one.is_known && style.shown.contains(*one.defect.label))
+      write_finding(one.defect, ink, out);
+  if (style.verbose) write_gaps(f, out);
+  write_coverage(f, out);
+  std::vector<std::string> others;
+  for (const Label label : {Label::rejected_argument, Label::null_argument, Label::unreached_state})
+    if (f.count(label) > 0) others.push_back(counted(f.count(label), word(label)));
+  const auto known = std::ranges::count_if(f.findings, &ScanFinding::is_known);
+  if (known > 0) others.push_back(fmt::format("{} in the baseline", known));
+  if (f.suppressed > 0) others.push_back(fmt::format("{} suppressed", f.suppressed));
+  if (f.unconfirmed > 0) others.push_back(fmt::format("{} not reproduced", f.unconfirmed));
+  if (!others.empty()) fmt::print(out, "Other failures: {}\n", fmt::join(others, ", "));
+  const std::size_t bugs = f.count(Label::bug);
+  const std::string kind = known > 0 ? "new bug" : "bug";
+  fmt::print(out, "{}\n", bugs == 0 ? "no " + kind + " found" : ink.bad(counted(bugs, kind)));
+}
+
+}  // namespace heapsum::report
