@@ -1,9 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "deferral.hpp"
 
+#include <algorithm>
+#include <array>
+
 #include <fmt/format.h>
 
 namespace heapsum::lower {
+
+namespace {
+
+// Sizes of methods: one that costs little more than its deferral, and one that is worth lowering with another of its class.
+constexpr std::size_t kTiny = 12, kModerate = 1000;
+
+/// Each byte of a string constant becomes an assignment, and some of the JDK's tables are strings of many thousand.
+std::size_t size_of(const MethodPlace& place) {
+  std::size_t size = 0;
+  for (const classfile::Instruction& i : place.method->code->instructions) {
+    const auto* operand = std::get_if<classfile::PoolOperand>(&i.operand);
+    const auto* string =
+        operand == nullptr
+            ? nullptr
+            : std::get_if<classfile::StringConstant>(&place.owner->file->pool[operand->constant]);
+    size += 1 + (string == nullptr ? 0 : string->text.size());
+  }
+  return size;
+}
+
+/// A path that needs one method of a class, or of the classes nested in it, usually needs more of them.
+bool has_needed_method(const std::set<std::string>& needed, const std::string& of) {
+  const std::string outermost = of.substr(0, of.find('$'));
+  return std::ranges::any_of(std::array{outermost + ".", outermost + "$"}, [&](const auto& prefix) {
+    const auto at = needed.lower_bound(prefix);
+    return at != needed.end() && at->starts_with(prefix);
+  });
+}
+
+}  // namespace
 
 bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& reached) {
   const std::size_t before = needed.size();
@@ -21,12 +54,15 @@ bool Deferral::is_deferred(const Job& job) {
   is_near_needed_.resize(program_.methods.size(), was_near_needed_);
   const classfile::Method& m = *job.place.method;
   std::string name = fmt::format("{}.{}{}", job.place.owner->name, m.name, m.descriptor);
-  const std::size_t size = m.code->instructions.size();
-  was_near_needed_ = demand_.needed.contains(name);
+  const std::size_t size = size_of(job.place);
+  was_near_needed_ =
+      demand_.needed.contains(name) ||
+      (size <= kModerate && has_needed_method(demand_.needed, job.place.owner->name));
   if (was_near_needed_) return false;
-  was_near_needed_ = is_near_needed_[job.id.index()] && near_needed_ < *demand_.instructions;
+  was_near_needed_ =
+      is_near_needed_[job.id.index()] && near_needed_ + size <= *demand_.instructions;
   std::size_t& used = was_near_needed_ ? near_needed_ : near_entry_;
-  if (used < *demand_.instructions) {
+  if (size <= kTiny || used + size <= *demand_.instructions) {
     used += size;
     return false;
   }

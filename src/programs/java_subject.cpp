@@ -189,7 +189,8 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
                     wanted_.program)};
   std::string whole = whole_entry(is_main ? std::string(kMain) : entry, in, classes_);
   if (has_contracts()) whole = with_contract(whole, classes_);
-  const auto [owner, method] = method_of(classes_, whole);
+  const auto [owner, method] = has_contracts() ? method_of(classes_, whole)
+                                               : std::pair<std::string, const classfile::Method*>();
   lower::Start start{std::move(whole),
                      inputs_ ? *inputs_ : beside_,
                      {},

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The methods of a Javalite class as targets.
 #include <algorithm>
+#include <memory>
+#include <mutex>
 #include <utility>
 
 #include <fmt/format.h>
@@ -17,15 +19,47 @@ namespace {
 
 using syntax::Unfit;
 
+/// Makes targets of slices. Each needs the whole source, and copying that for each would take quadratic time.
+class SlicedTargets : public std::enable_shared_from_this<SlicedTargets> {
+ public:
+  explicit SlicedTargets(syntax::Program parsed)
+      : source_(parsed.source), slices_(std::move(parsed)) {}
+
+  /// Returns null if there is no such slice.
+  std::shared_ptr<const Target> target(const std::string& file, const Entry& entry) {
+    auto part = slices_.from(entry.owner, entry.method, take_source());
+    if (!part) return nullptr;
+    return {new Target{file, *std::move(part)}, [self = shared_from_this()](Target* done) {
+              const std::unique_ptr<Target> owned(done);
+              const std::lock_guard lock(self->mutex_);
+              self->unused_.push_back(std::move(owned->program.source));
+            }};
+  }
+
+ private:
+  Source take_source() {
+    const std::lock_guard lock(mutex_);
+    if (unused_.empty()) return source_;
+    Source one = std::move(unused_.back());
+    unused_.pop_back();
+    return one;
+  }
+
+  Source source_;
+  syntax::Slices slices_;
+  std::mutex mutex_;
+  std::vector<Source> unused_;
+};
+
 /// Returns null where each method gets the whole program. Options may name any method, which a slice might lack.
-std::shared_ptr<const syntax::Slices> slices_of(const syntax::Program& all, const syntax::Class& of,
-                                                const Wanted& wanted) {
+std::shared_ptr<SlicedTargets> slices_of(const syntax::Program& all, const syntax::Class& of,
+                                         const Wanted& wanted) {
   if (of.methods.size() <= kFewMethods || !wanted.assumed.empty() || !wanted.regions.empty() ||
       wanted.contracts == Contracts::ignored || wanted.by_contract.every ||
       !wanted.by_contract.methods.empty() || syntax::is_racket(all.source))
     return nullptr;
   auto parsed = syntax::parse(all.source, of.name + ".");
-  return parsed ? std::make_shared<const syntax::Slices>(std::move(parsed).value()) : nullptr;
+  return parsed ? std::make_shared<SlicedTargets>(std::move(parsed).value()) : nullptr;
 }
 
 Result<TargetList, std::string> methods_of(const syntax::Program& all, const syntax::Class& of,
@@ -46,8 +80,7 @@ Result<TargetList, std::string> methods_of(const syntax::Program& all, const syn
   list.target = [slices, wanted, source = all.source, methods = list.methods](
                     std::size_t at, const lower::Demand&) -> TargetList::Made {
     const Entry& m = methods[at];
-    if (auto part = slices ? slices->from(m.owner, m.method) : std::nullopt)
-      return std::make_shared<const Target>(Target{wanted.program, *std::move(part)});
+    if (auto part = slices ? slices->target(wanted.program, m) : nullptr) return part;
     auto target =
         javalite_target(wanted, source, fmt::format("{}.{}", m.owner, m.method), Unfit::nothing);
     if (!target) return Failure{target.error()};

@@ -18,14 +18,14 @@ class Slices {
   explicit Slices(Program parsed);
 
   /// Returns the checked slice that starts in `C.m`, with its contracts as code. Returns nothing if the program has attributes
-  /// that a slice would lose, or if the slice has an error: `load` then says which.
-  [[nodiscard]] std::optional<Program> from(const std::string& of_class,
-                                            const std::string& method) const;
+  /// that a slice would lose, or if the slice has an error: `load` then says which. `source` is the program's: it is large, so callers reuse it.
+  [[nodiscard]] std::optional<Program> from(const std::string& of_class, const std::string& method,
+                                            Source source) const;
 
  private:
   class Copier;
 
-  Program rest_;  // without methods and expressions
+  Program rest_;  // without source, methods and expressions
   std::vector<Method> methods_;
   std::vector<Expr> exprs_;
   std::map<ExprId, std::string> written_;

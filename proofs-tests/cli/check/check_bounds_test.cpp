@@ -94,13 +94,13 @@ TEST(CheckBounds, WhatIsGivenStays) {
   EXPECT_NE(reasons(scope).find("--scope Box=4"), std::string::npos);
 }
 
-TEST(CheckBounds, AfterADefectAutoGoesAsFarAsTheDefaults) {
+TEST(CheckBounds, AfterADefectAutoGoesBeyondTheDefaults) {
   const auto defects = [](int nodes, const std::vector<std::string>& how) {
     return by_bounds(rising(nodes, "(assert (i != 5))"), how, 10)["defects"].size();
   };
   EXPECT_EQ(defects(2, {"--k", "1"}), 1U);
   EXPECT_EQ(defects(2, {"--bounds", "auto"}), 2U);
-  EXPECT_EQ(defects(3, {"--bounds", "auto"}), 1U);
+  EXPECT_EQ(defects(3, {"--bounds", "auto"}), 2U);
 }
 
 TEST(CheckBounds, WhereNoBoundIsTheReasonAutoEndsAtOnce) {

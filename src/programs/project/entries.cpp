@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "entries.hpp"
 
-#include <algorithm>
+#include <map>
+#include <set>
 
 #include <fmt/format.h>
+
+#include <heapsum/assumptions/facts.hpp>
 
 #include "contracts/contracts.hpp"
 
@@ -50,15 +53,22 @@ void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into) 
 }
 
 void add_inherited(JavaSubject& java, Entries& into) {
+  if (java.has_contracts()) return;
+  std::set<std::string> indexed;
+  std::map<Entry, const classfile::Method*> on_objects;
   for (std::size_t n = 0; n < into.methods.size(); ++n) {
     const Entry entry = into.methods[n];
-    const auto [owner, m] = method_of(
-        java.classes(), fmt::format("{}.{}", classfile::java_name(entry.owner), entry.method));
-    if (m == nullptr || m->flags.is_static() || m->name == "<init>") continue;
+    if (indexed.insert(entry.owner).second)
+      for (const classfile::Method& m : file_of(java.classes(), entry.owner)->methods)
+        if (!m.flags.is_static() && m.name != "<init>")
+          on_objects.emplace(Entry{entry.owner, fmt::format("{}{}", m.name, m.descriptor)}, &m);
+    const auto at = on_objects.find(entry);
+    if (at == on_objects.end() || java.facts().other_receivers(entry.owner, *at->second).empty())
+      continue;
     lower::JavaNames names;
-    names.entry_owner = owner;
-    names.entry_method = m->name;
-    names.entry_descriptor = m->descriptor;
+    names.entry_owner = entry.owner;
+    names.entry_method = at->second->name;
+    names.entry_descriptor = at->second->descriptor;
     add_hidden(java.inheriting(names), into);
   }
 }

@@ -88,6 +88,7 @@ Slices::Slices(Program parsed)
       exprs_(std::exchange(rest_.exprs, {})),
       written_(std::exchange(rest_.written, {})),
       owners_(methods_.size()) {
+  rest_.source = {};
   rest_.warnings.clear();
   for (std::size_t c = 0; c < rest_.classes.size(); ++c)
     for (const MethodId id : std::exchange(rest_.classes[c].methods, {})) {
@@ -96,14 +97,17 @@ Slices::Slices(Program parsed)
     }
 }
 
-std::optional<Program> Slices::from(const std::string& of_class, const std::string& method) const {
+std::optional<Program> Slices::from(const std::string& of_class, const std::string& method,
+                                    Source source) const {
   if (!rest_.assumptions.empty() || rest_.after_assuming || !rest_.allowed.empty()) return {};
   Program part = Copier(*this).slice(method);
   if (part.entry_class != of_class || part.entry_method != method) part.entry_called.clear();
   part.entry_class = of_class;
   part.entry_method = method;
-  if (has_contracts(part)) {
-    const auto checked = check_types(part);
+  std::optional<Program> copy = has_contracts(part) ? std::optional(part) : std::nullopt;
+  part.source = std::move(source);
+  if (copy) {
+    const auto checked = check_types(*std::move(copy));
     if (!checked || apply_contracts(part, checked.value(), {})) return {};
   }
   auto checked = check_types(std::move(part));
