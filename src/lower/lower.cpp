@@ -165,6 +165,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   }
   Deferral deferral(demand, world.program);
   Wish wish{start.keeps_output, bodies};
+  wish.is_deferred = [&](const Job& job) { return deferral.is_deferred(job); };
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
