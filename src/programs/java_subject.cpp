@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/java_home.hpp>
 #include <heapsum/programs/target.hpp>
@@ -88,8 +89,8 @@ bool takes_input(const classfile::ClassFile& c, const classfile::Method& m) {
       std::ranges::any_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
         return nested.inner == c.name && !nested.flags.is_static();
       });
-  return m.name == "<init>" && !c.flags.is_abstract() && !is_inner && may_fail(c, m) &&
-         can_fail(c, m);
+  return m.name == "<init>" && !c.flags.is_abstract() && !is_inner &&
+         (may_fail(c, m) || has_initialiser(c)) && can_fail(c, m);
 }
 
 std::string no_such_class(const Wanted& wanted, const JavaPlace& place) {
@@ -248,19 +249,6 @@ bool JavaSubject::turn_to(const std::string& of_class) {
   return at != known.end();
 }
 
-namespace {
-
-/// Neither the class nor one around it is private, local or anonymous.
-bool is_named_outside(const classfile::ClassFile& file) {
-  return std::ranges::all_of(file.inner_classes, [&](const classfile::InnerClass& nested) {
-    const bool is_around =
-        file.name == nested.inner || file.name.starts_with(std::string(nested.inner) + "$");
-    return !is_around || (nested.outer && nested.name && !nested.flags.is_private());
-  });
-}
-
-}  // namespace
-
 std::vector<std::string> JavaSubject::classes_of_file() {
   std::vector<std::string> all{name_};
   const auto own = classes_.find(name_);
@@ -271,7 +259,7 @@ std::vector<std::string> JavaSubject::classes_of_file() {
     const classfile::ClassFile& file = *found.value();
     const bool is_beside = file.source_file && file.source_file == own.value()->source_file;
     if ((is_beside || name.starts_with(name_ + "$")) &&
-        (is_named_outside(file) || has_obligations(contracts_of(name), name)))
+        (is_nameable_outside(file) || has_obligations(contracts_of(name), name)))
       all.push_back(name);
   }
   std::sort(all.begin() + 1, all.end());
@@ -298,7 +286,7 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
   for (const classfile::Method& m : found.value()->methods) {
     if (!m.code || m.flags.is_synthetic() || is_of_every_enum(*found.value(), m)) continue;
     const EntryRole role = entry_role(file, *found.value(), m, wanted_);
-    const bool is_usual = is_named_outside(*found.value()) || !has_obligations(file, name_);
+    const bool is_usual = is_nameable_outside(*found.value()) || !has_obligations(file, name_);
     const bool is_callable =
         is_usual && !m.flags.is_private() &&
         (!m.name.starts_with('<') || (wanted_.all_classes && takes_input(*found.value(), m)));
