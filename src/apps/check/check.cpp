@@ -168,7 +168,7 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
     CheckFindings found;
     for (const std::size_t at : methods)
       std::ranges::move(checked[at].defects, std::back_inserter(found.defects));
-    tell_what_makes(targets, settings, begin, java, found);
+    tell_what_makes(targets, settings, begin, java, found, list.project.get());
     auto told = found.defects.begin();
     for (const std::size_t at : methods)
       for (report::Defect& d : checked[at].defects) d = std::move(*told++);
