@@ -15,11 +15,12 @@ namespace fs = std::filesystem;
 /// Of the virtual machine; those that one does not know are passed over.
 const std::vector<std::string>& small_and_quiet() {
   static const std::vector<std::string> options{
-      "-XX:+IgnoreUnrecognizedVMOptions",  "-XX:+UseSerialGC",
-      "-XX:TieredStopAtLevel=1",           "-XX:-UsePerfData",
-      "-XX:+DisableAttachMechanism",       "-XX:-MaxFDLimit",
+      "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+      "-XX:-UsePerfData", "-XX:+DisableAttachMechanism", "-XX:-MaxFDLimit",
       "-XX:CompressedClassSpaceSize=128m", "-XX:ReservedCodeCacheSize=64m",
-      "-XX:MaxDirectMemorySize=64m",       "-Xmx1g"};
+      "-XX:MaxDirectMemorySize=64m", "-Xmx1g",
+      // Most runs take a second, and the JIT compiler would spend a third of it on methods that are nearly done.
+      "-XX:CompileThresholdScaling=5"};
   return options;
 }
 

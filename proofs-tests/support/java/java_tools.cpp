@@ -23,7 +23,8 @@ std::string jdk_home() {
 
 std::string jdk_tool(const std::string& name) {
   std::string line = jdk_home() + "/bin/" + name;
-  for (const char* option : {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"})
+  for (const char* option : {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+                             "-XX:CompileThresholdScaling=5"})
     line.append(name == "java" ? " " : " -J").append(option);
   return line;
 }
