@@ -1,0 +1,53 @@
+// Each line that fails says its label: first with this source, and after "jar:" without it, where that differs.
+import java.util.*;
+
+public class Labelled {
+  @interface Nullable {}
+
+  public static int passedOn(int[] values, int at) { return values[at]; } // rejected argument
+  public static int offByOne(int[] values, int at) { return at < 0 || at > values.length ? 0 : values[at]; } // bug, jar: rejected argument
+  public static int first(int[] values) { return values[0]; } // bug
+  public static int share(int total, int n) { return total / n; } // bug, jar: rejected argument
+  public static int declared(int[] values) throws ArithmeticException { return 9 / values.length; } // rejected argument
+  public static int vague(int[] values) throws Exception { return 9 / values.length; } // bug
+  /** @throws IndexOutOfBoundsException if the text is empty */
+  public static char documented(String text) { return text.charAt(0); } // rejected argument, jar: bug
+  public static int exact(int n) { return Math.negateExact(n); } // rejected argument
+  public static int length(String text) { return text.length(); } // null argument
+  public static int optional(@Nullable String text) { return text.length(); } // bug
+  public static void asserted(char c, long n, float f) { assert c != '\u00e9' || n != 1L << 40 || f == f; } // bug
+  public static int cleanedUp(int[] values) {
+    try {
+      return values[1]; // bug
+    } finally {
+      counter++;
+    }
+  }
+  public static int silenced(int[] values) { return values[0]; } // heapsum: ignore, jar: bug
+  @SuppressWarnings({"unused", "heapsum"})
+  public static int annotated(int[] values) {
+    return values[0]; // jar: bug
+  }
+  public static int throughHelper(int n) { return n > 0 ? helper(n) : 0; }
+  static int helper(int n) { return 12 / n; }
+
+  private static int counter;
+
+  public static class Countdown implements Iterator<Integer> {
+    private final int[] left = {1};
+    private int at;
+    public boolean hasNext() { return at < 1; }
+    public Integer next() { return left[at++]; } // unreached state
+  }
+
+  public static final class Gauge {
+    private final int step;
+    private Gauge(int step) { this.step = step; }
+    public static class Builder {
+      private int step = 1;
+      public Builder coarser() { step--; return this; }
+      public Gauge build() { return new Gauge(step); }
+    }
+    public int marks() { return 100 / step; } // bug
+  }
+}
