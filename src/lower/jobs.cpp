@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "contracts/by_contract.hpp"
+#include "initialisers/resumption.hpp"
 #include "made/literals.hpp"
 #include "models/graft.hpp"
 #include "models/models.hpp"
@@ -60,10 +61,6 @@ void lower_contract(World& world, const Job& job, const CalleeContract& contract
 
 /// A method without code: abstract, or native.
 void lower_nothing(World& world, const Job& job) {
-  if (job.place.owner->name == "java/lang/StrictMath")
-    return end_at(
-        world, job,
-        fmt::format("Math.{}, which needs a JDK of version 21 or later", job.place.method->name));
   end_at(
       world, job,
       fmt::format("the {} method {}", job.is_missing ? "missing" : "native", java_name(job.place)));
@@ -89,6 +86,7 @@ void lower_left_out(World& world, const Job& job) {
 
 std::optional<std::string> lower_all(World& world, const Wish& wish) {
   const auto text_of = wish.keeps_output ? model : silent_model;
+  Resumption resumption(world);
   while (const auto job = world.next()) {
     if (world.is_late()) return {};
     const classfile::Method& m = *job->place.method;
@@ -111,8 +109,9 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     else if (const auto wrong = ill_typed(world, job->place))
       return render(*wrong);
     else
-      lower_body(world, *job);
+      lower_body(world, resumption.with_handlers(*job));
   }
+  resumption.finish();
   return {};
 }
 

@@ -147,9 +147,6 @@ ExprId Body::block(std::size_t index) {
 }
 
 void Body::step(std::size_t& at) {
-  if (method_.job.is_initialiser)
-    for (const PassedOver& statement : method_.world.fields.passed_over_in(method_.owner()))
-      if (statement.begin == at) return void(at = statement.end);
   const classfile::Instruction& i = method_.code().instructions[at];
   expr_.go_to(i);
   ++at;

@@ -132,7 +132,6 @@ JavaNames World::java_names() {
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
   if (entry.has_input()) names.assumed.assign(remarks.doubts.begin(), remarks.doubts.end());
-  std::ranges::move(fields.not_initialised(), std::back_inserter(names.assumed));
   return names;
 }
 

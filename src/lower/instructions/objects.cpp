@@ -26,6 +26,8 @@ bool is_assertions_off(const classfile::FieldRef& ref) {
 }  // namespace
 
 bool ObjectInstructions::instruction(const classfile::Instruction& i) {
+  // In an initializer, what is unsupported throws (initialisers/resumption.hpp).
+  if (method_.job.is_initialiser) expr_.may_throw();
   switch (i.opcode) {
     case Opcode::getfield: get_field(i, false); return true;
     case Opcode::getstatic: get_field(i, true); return true;

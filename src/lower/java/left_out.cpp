@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <string>
 
 #include "models/models.hpp"
@@ -44,7 +45,25 @@ constexpr auto kLowered = std::to_array<std::string_view>(
      "jdk/internal/util/DecimalDigits", "jdk/internal/util/NullableKeyValueHolder",
      "jdk/internal/util/random/RandomSupport", "java/util/concurrent/ConcurrentHashMap",
      "java/util/concurrent/ConcurrentMap", "java/util/concurrent/CopyOnWriteArrayList",
-     "java/util/concurrent/locks/Lock"});
+     "java/util/concurrent/locks/Lock", "java/util/concurrent/TimeUnit",
+     "java/util/concurrent/Callable", "java/lang/ThreadLocal$Supplied",
+     "java/lang/reflect/Modifier", "java/text/ParsePosition"});
+
+// The streams of java.io that work in memory are lowered too. models/texts/streams.txt describes the inputs of the first list.
+constexpr auto kInputStreams = std::to_array<std::string_view>(
+    {"BufferedReader", "ByteArray", "Closeable", "Filter", "Flushable", "InputStream",
+     "OutputStream", "PrintWriter", "Reader", "StringReader", "StringWriter", "Writer"});
+constexpr auto kOnlyMadeStreams = std::to_array<std::string_view>(
+    {"BufferedInput", "BufferedOutput", "BufferedWriter", "CharArray", "Data", "LineNumberReader",
+     "Pushback", "StreamTokenizer"});
+
+bool is_stream_among(const Klass& k, std::span<const std::string_view> prefixes) {
+  constexpr std::string_view kPackage = "java/io/";
+  return k.name.starts_with(kPackage) &&
+         std::ranges::any_of(prefixes, [&](std::string_view prefix) {
+           return std::string_view(k.name).substr(kPackage.size()).starts_with(prefix);
+         });
+}
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
@@ -97,13 +116,16 @@ bool is_not_initialised(const Klass& k) {
 }
 
 bool is_only_made(const Klass& k) {
-  return std::ranges::any_of(kOnlyMade,
+  return is_stream_among(k, kOnlyMadeStreams) ||
+         std::ranges::any_of(kOnlyMade,
                              [&](std::string_view prefix) { return k.name.starts_with(prefix); });
 }
 
 bool is_left_out(Hierarchy& hierarchy, const Klass& k) {
   const auto is_named = [&](std::string_view prefix) { return k.name.starts_with(prefix); };
-  if (std::ranges::any_of(kLowered, is_named)) return false;
+  if (std::ranges::any_of(kLowered, is_named) || is_stream_among(k, kInputStreams) ||
+      is_stream_among(k, kOnlyMadeStreams))
+    return false;
   const bool is_of_runtime = std::ranges::any_of(kLeftOut, is_named);
   return is_of_runtime && !hierarchy.is_below(k.name, std::string(kThrowable));
 }

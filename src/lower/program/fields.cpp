@@ -139,39 +139,7 @@ std::optional<LambdaSite> Fields::lambda_in(const FieldPlace& place) {
   return {};
 }
 
-const std::vector<PassedOver>& Fields::passed_over_in(const Klass& of) {
-  const auto [at, is_new] = passed_over_.try_emplace(of.name);
-  if (is_new && passes_over_) at->second = passed_over(hierarchy_, of);
-  return at->second;
-}
-
-std::vector<std::string> Fields::not_initialised() const {
-  std::vector<std::string> all;
-  for (const auto& [of, statements] : passed_over_)
-    for (const PassedOver& one : statements)
-      all.push_back(fmt::format(
-          "the first value of {}.{} is not supported: it was taken to be made without an exception",
-          classfile::java_name(of), one.field->name));
-  return all;
-}
-
-/// A number or a text is an input that no replay sets: the initialiser may never give that value. Code that cannot make another object
-/// mostly cannot use it either.
-Member Fields::without_first_value(const FieldPlace& place) {
-  const classfile::Field& f = *place.field;
-  const std::string& of = place.owner->name;
-  if (place.owner->is_interface() || !f.flags.is_final() ||
-      (f.type.is_reference() && f.descriptor != "Ljava/lang/String;"))
-    return {{}, {}, fmt::format("the value of {}.{}", classfile::java_name(of), f.name)};
-  return {classes_.home(of).name,
-          named({"input", of, member_name(f.name) + "-unknown", std::string(f.descriptor)}),
-          {}};
-}
-
 Member Fields::field(const FieldPlace& place) {
-  if (place.field->flags.is_static() &&
-      std::ranges::count(passed_over_in(*place.owner), place.field, &PassedOver::field) > 0)
-    return without_first_value(place);
   const bool is_unknown = place.field->flags.is_static() && !place.field->constant_value &&
                           is_not_initialised(*place.owner);
   if ((is_left_out(hierarchy_, *place.owner) || is_unknown) && !is_modelled(place))

@@ -15,7 +15,6 @@
 #include <heapsum/lower/lower.hpp>
 
 #include "classes.hpp"
-#include "java/passed_over.hpp"
 
 namespace heapsum::lower {
 
@@ -38,11 +37,9 @@ class Fields {
       : hierarchy_(hierarchy), facts_(facts), classes_(classes), is_first_(is_first) {}
 
   Member field(const FieldPlace& place);
-  /// From now on initialisers pass over what they cannot execute.
+  /// From now on initialisers pass over what they cannot execute (initialisers/resumption.hpp).
   void pass_over() { passes_over_ = true; }
-  const std::vector<PassedOver>& passed_over_in(const Klass& of);
-  /// A sentence for each such field.
-  [[nodiscard]] std::vector<std::string> not_initialised() const;
+  [[nodiscard]] bool passes_over() const { return passes_over_; }
   /// Notes a read by code other than the initialiser of the field's class.
   void is_read(const FieldPlace& place);
   [[nodiscard]] bool reads(const classfile::Field* field) const { return read_.contains(field); }
@@ -93,7 +90,6 @@ class Fields {
 
   std::string name(const FieldPlace& place);
   syntax::Class& holder_of(const FieldPlace& place);
-  Member without_first_value(const FieldPlace& place);
   bool is_as_initialised(const FieldPlace& place);
   bool has_first_value(const FieldPlace& place);
   bool is_taken(const std::string& owner, const std::string& wish);
@@ -109,7 +105,6 @@ class Fields {
   std::set<const classfile::Field*> read_{};
   std::vector<assumptions::FieldName> statics_read_{};
   std::set<std::string> types_{}, own_types_{};
-  std::map<std::string, std::vector<PassedOver>> passed_over_{};  // by class
   bool is_first_, passes_over_ = false;
 };
 
