@@ -20,6 +20,17 @@ std::uint64_t bits(NumberTerm t) {
   return static_cast<std::uint64_t>(t.value()) ^ tag << 40U;
 }
 
+/// Unrolled, so that the rules are inlined: most conjunctions match none of them.
+template <std::size_t... i>
+std::optional<Formula> by_first_rule(Terms& terms, Formula a, Formula b,
+                                     std::index_sequence<i...>) {
+  std::optional<Formula> simpler;
+  static_cast<void>((((simpler = kConjunctionRules[i](terms, a, b)) ||
+                      (simpler = kConjunctionRules[i](terms, b, a))) ||
+                     ...));
+  return simpler;
+}
+
 }  // namespace
 
 std::size_t Terms::Hash::operator()(const FormulaNode& n) const {
@@ -89,10 +100,8 @@ Formula Terms::symbol(BoolSymbol s) {
 }
 
 Formula Terms::both(Formula a, Formula b) {
-  for (const ConjunctionRule rule : kConjunctionRules) {
-    if (const auto simpler = rule(*this, a, b)) return *simpler;
-    if (const auto simpler = rule(*this, b, a)) return *simpler;
-  }
+  const auto rules = std::make_index_sequence<std::size(kConjunctionRules)>();
+  if (const auto simpler = by_first_rule(*this, a, b, rules)) return *simpler;
   if (comes_before(b, a)) std::swap(a, b);
   return intern({.kind = FormulaKind::conjunction, .a = a.code(), .b = b.code()},
                 has_numbers(a) || has_numbers(b));

@@ -12,6 +12,12 @@
 
 namespace heapsum::guard {
 
+namespace {
+
+constexpr std::size_t kDeepestRecursion = 128;
+
+}  // namespace
+
 std::int64_t Model::value(NumberSymbol s, NumberType type) const {
   return wrapped(type, at(numbers_, s.index()));
 }
@@ -44,12 +50,15 @@ void Evaluator::forget() {
   numbers_.clear();
 }
 
+// An operand is evaluated at once, by recursion. Each 128th task of the stack waits for `run` instead, which bounds the depth.
 void Evaluator::want(Formula f) {
-  if (!known(f)) stack_.push_back({false, f.node()});
+  stack_.push_back({false, f.node()});
+  if (stack_.size() % kDeepestRecursion != 0 && try_formula(f.node())) stack_.pop_back();
 }
 
 void Evaluator::want(NumberTerm t) {
-  if (!known(t)) stack_.push_back({true, t.node()});
+  stack_.push_back({true, t.node()});
+  if (stack_.size() % kDeepestRecursion != 0 && try_number(t.node())) stack_.pop_back();
 }
 
 bool Evaluator::holds(Formula f, const ModelPtr& model) {
@@ -84,6 +93,7 @@ bool Evaluator::try_formula(std::uint32_t node) {
     formulas_.set(node, value ? Truth::yes : Truth::no);
     return true;
   };
+  const auto has = [&](auto operand) { return known(operand) || (want(operand), known(operand)); };
   if (formulas_.get(node) != Truth::unknown) return true;
   if (base_.evaluator != nullptr && terms_->newest(node) < base_.from)
     return settle(base_.evaluator->holds(Formula::from_code(node << 1U), base_.model));
@@ -94,15 +104,15 @@ bool Evaluator::try_formula(std::uint32_t node) {
     case FormulaKind::conjunction: {
       const Formula left = n.left_child();
       const Formula right = n.right_child();
-      if (!known(left)) return want(left), false;
+      if (!has(left)) return false;
       if (!answer(left)) return settle(false);
-      if (!known(right)) return want(right), false;
+      if (!has(right)) return false;
       return settle(answer(right));
     }
     case FormulaKind::less:
     case FormulaKind::equal:
     case FormulaKind::same: {
-      if (!known(n.left) || !known(n.right)) return want(n.left), want(n.right), false;
+      if (!has(n.left) || !has(n.right)) return false;
       const std::int64_t a = answer(n.left), b = answer(n.right);
       return settle(guard::holds(n.kind, n.left.width(), a, b));
     }
@@ -116,17 +126,18 @@ bool Evaluator::try_number(std::uint32_t node) {
     numbers_.set(node, value);
     return true;
   };
+  const auto has = [&](auto operand) { return known(operand) || (want(operand), known(operand)); };
   if (numbers_.get(node)) return true;
   if (base_.evaluator != nullptr && terms_->newest_of_number(node) < base_.from)
     return settle(base_.evaluator->value(terms_->number_term(node), base_.model));
   if (n.kind == NumberKind::symbol) return settle(model_->value(NumberSymbol(n.symbol), n.type));
   if (n.kind == NumberKind::if_then_else) {
-    if (!known(n.condition)) return want(n.condition), false;
+    if (!has(n.condition)) return false;
     const NumberTerm chosen = answer(n.condition) ? n.left : n.right;
-    if (!known(chosen)) return want(chosen), false;
+    if (!has(chosen)) return false;
     return settle(answer(chosen));
   }
-  if (!known(n.left) || !known(n.right)) return want(n.left), want(n.right), false;
+  if (!has(n.left) || !has(n.right)) return false;
   return settle(folded(n.kind, n.left.width(), n.type, answer(n.left), answer(n.right)));
 }
 

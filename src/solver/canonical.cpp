@@ -37,7 +37,7 @@ class Search {
          std::span<const guard::ChoiceId> choices)
       : terms_(&terms),
         limits_(limits),
-        sat_(terms, limits),
+        sat_(terms, limits, Reasoning::differences),
         z3_(terms, limits),
         evaluator_(terms) {
     question_.path = &path;
@@ -45,7 +45,7 @@ class Search {
     question_.conjuncts = question_.sent;
     question_.unknowns = Supports(terms).unknowns(question_.sent, guard::yes());
     sort_unknowns(choices);
-    by_orders_ = !Arithmetic(terms).in(question_);
+    by_orders_ = Arithmetic(terms).needed(question_) != Reasoning::arithmetic;
   }
 
   guard::Verdict run() {

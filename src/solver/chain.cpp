@@ -8,8 +8,10 @@
 #include <vector>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/base/sparse_table.hpp>
 
 #include "layers.hpp"
+#include "models/model_pool.hpp"
 #include "sat/arithmetic.hpp"
 #include "stats.hpp"
 #include "z3/z3_core.hpp"
@@ -60,11 +62,19 @@ class Chain : public Solver {
   }
 
   std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {
-    begin(path, guard::yes());
     stats_.glances += goals.size();
-    std::vector<bool> admitted(goals.size(), false);
-    for (const Step& step : steps_) step.layer->admit(question_, goals, admitted);
-    return refuted_of(goals, admitted);
+    if (path.newest() != glanced_at_.newest()) {
+      glanced_at_ = path;
+      glanced_.clear();
+    }
+    new_goals_.clear();
+    for (const Formula goal : goals)
+      if (glanced_.get(goal.code()) == Glanced::not_yet) new_goals_.push_back(goal);
+    if (!new_goals_.empty()) glance(path);
+    std::vector<bool> refuted(goals.size());
+    for (std::size_t i = 0; i < goals.size(); ++i)
+      refuted[i] = glanced_.get(goals[i].code()) == Glanced::refuted;
+    return refuted;
   }
 
   [[nodiscard]] const Stats& stats() const override { return stats_; }
@@ -108,7 +118,7 @@ class Chain : public Solver {
 
   [[nodiscard]] std::uint64_t Stats::*answerer(std::size_t by) {
     if (steps_[by].answered != &Stats::sat || !speaks_of_integers()) return steps_[by].answered;
-    return arithmetic_.in(question_) ? &Stats::parts : &Stats::orders;
+    return arithmetic_.needed(question_) == Reasoning::arithmetic ? &Stats::parts : &Stats::orders;
   }
 
   static const char* word(std::uint64_t Stats::*answered) {
@@ -122,18 +132,21 @@ class Chain : public Solver {
     stats_.slowest = slowest_of(std::move(stats_.slowest), {q});
   }
 
-  /// What has a model need not be looked at.
-  std::vector<bool> refuted_of(std::span<const Formula> goals, const std::vector<bool>& admitted) {
-    std::vector<Formula> open;
-    for (std::size_t i = 0; i < goals.size(); ++i)
-      if (!admitted[i]) open.push_back(goals[i]);
-    std::vector<bool> marks(open.size(), false);
-    if (!open.empty())
-      for (const Step& step : steps_) step.layer->refute(question_, open, marks);
-    std::vector<bool> refuted(goals.size(), false);
-    for (std::size_t i = 0, at = 0; i < goals.size(); ++i)
-      if (!admitted[i]) refuted[i] = marks[at++];
-    return refuted;
+  /// At the new goals. What has a model need not be propagated.
+  void glance(const Path& path) {
+    begin(path, guard::yes());
+    marks_.assign(new_goals_.size(), false);
+    for (const Step& step : steps_) step.layer->admit(question_, new_goals_, marks_);
+    open_goals_.clear();
+    for (std::size_t i = 0; i < new_goals_.size(); ++i) {
+      glanced_.set(new_goals_[i].code(), Glanced::not_refuted);
+      if (!marks_[i]) open_goals_.push_back(new_goals_[i]);
+    }
+    if (open_goals_.empty()) return;
+    marks_.assign(open_goals_.size(), false);
+    for (const Step& step : steps_) step.layer->refute(question_, open_goals_, marks_);
+    for (std::size_t i = 0; i < open_goals_.size(); ++i)
+      if (marks_[i]) glanced_.set(open_goals_[i].code(), Glanced::refuted);
   }
 
   [[nodiscard]] bool speaks_of_integers() const {
@@ -149,6 +162,11 @@ class Chain : public Solver {
   std::vector<Step> steps_;
   Question question_;
   std::uint32_t place_ = 0;
+  enum class Glanced : std::uint8_t { not_yet, not_refuted, refuted };
+  Path glanced_at_;
+  SparseTable<Glanced> glanced_;  // on that path, by code
+  std::vector<Formula> new_goals_, open_goals_;
+  std::vector<bool> marks_;
 };
 
 /// An empty Z3 solver for each query, so that no earlier query decides an answer.
@@ -186,9 +204,12 @@ class BareZ3 : public Solver {
 std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   auto chain = std::make_unique<Chain>(terms);
   Trail& trail = chain->trail();
-  chain->add(syntactic_layer(trail), &Stats::syntactic);
-  if (o.reuse_models) chain->add(model_layer(terms), &Stats::model);
-  if (o.sat) chain->add(propagation_layer(terms), &Stats::sat, &Stats::sat_seconds);
+  chain->add(syntactic_layer(terms, trail), &Stats::syntactic);
+  auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
+  ModelPool* const pool = models.get();
+  if (models) chain->add(std::move(models), &Stats::model);
+  if (o.sat) chain->add(propagation_layer(terms, pool), &Stats::sat, &Stats::sat_seconds);
+  if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
   if (o.cache) chain->add(cache_layer(), &Stats::cache);
   chain->add(limits_layer(o.limits));

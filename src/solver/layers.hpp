@@ -12,11 +12,14 @@
 
 namespace heapsum::solver {
 
+class ModelPool;
+
 using LayerPtr = std::unique_ptr<Layer>;
 
-LayerPtr syntactic_layer(const Trail& trail);
-LayerPtr model_layer(const guard::Terms& terms);
-LayerPtr propagation_layer(const guard::Terms& terms);
+LayerPtr syntactic_layer(const guard::Terms& terms, Trail& trail);
+/// `models` may be null, and else outlives the layer.
+LayerPtr propagation_layer(const guard::Terms& terms, ModelPool* models);
+LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);
 LayerPtr cache_layer();

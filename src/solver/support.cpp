@@ -95,7 +95,6 @@ std::vector<Unknown> Supports::unknowns(std::span<const guard::Formula> formulas
   for (const guard::Formula f : formulas) add_unknowns(f, found);
   add_unknowns(goal, found);
   std::ranges::sort(found);
-  found.erase(std::unique(found.begin(), found.end()), found.end());
   return found;
 }
 
@@ -113,8 +112,8 @@ void Supports::add_unknowns(guard::Formula f, std::vector<Unknown>& found) {
     const SetId id = slot(n);
     if (id != kEverything) {
       if (!is_new(round_of_set_, id)) continue;
-      const auto set = members(id);
-      found.insert(found.end(), set.begin(), set.end());
+      for (const Unknown u : members(id))
+        if (is_new(round_of_unknown_, u.code())) found.push_back(u);
     } else if (is_new(n.is_number ? round_of_number_ : round_of_formula_, n.index)) {
       guard::for_each_child(*terms_, n, [&](guard::NodeRef child) { stack_.push_back(child); });
     }

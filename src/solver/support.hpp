@@ -45,8 +45,8 @@ class Supports {
   std::unordered_map<std::uint64_t, SetId> joined_;
   std::vector<guard::NodeRef> stack_;
   std::vector<Unknown> scratch_;
-  // The last call of unknowns() that came by, by node and by set.
-  std::vector<std::uint32_t> round_of_formula_, round_of_number_, round_of_set_;
+  // The last call of unknowns() that came by, by node, by set and by unknown.
+  std::vector<std::uint32_t> round_of_formula_, round_of_number_, round_of_set_, round_of_unknown_;
   std::uint32_t round_ = 0;
 };
 

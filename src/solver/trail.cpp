@@ -16,8 +16,17 @@ void Trail::follow(const guard::Path& path) {
   for (; node && nodes_[node->size - 1] != node; node = node->before.get()) ahead_.push_back(node);
   const std::size_t shared = node ? node->size : 0;
   while (nodes_.size() > shared) pop();
+  for (; !learnt_.empty() && learnt_.back().second > shared; learnt_.pop_back())
+    is_learnt_[learnt_.back().first.code()] = false;
   for (auto it = ahead_.rbegin(); it != ahead_.rend(); ++it) push(*it);
   path_ = path;
+}
+
+void Trail::learn(guard::Formula f) {
+  if (implies(f)) return;
+  if (is_learnt_.size() <= f.code()) is_learnt_.resize(f.code() + std::size_t{1});
+  is_learnt_[f.code()] = true;
+  learnt_.emplace_back(f, nodes_.size());
 }
 
 void Trail::push(const guard::PathNode* node) {

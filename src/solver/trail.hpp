@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include <heapsum/guard/oracle.hpp>
@@ -22,6 +23,12 @@ class Trail {
   [[nodiscard]] const std::vector<guard::Formula>& conjuncts() const { return conjuncts_; }
   [[nodiscard]] bool contains(guard::Formula f) const {
     return f.code() < occurs_.size() && occurs_[f.code()] > 0;
+  }
+  /// The path implies the formula, and so does every longer one.
+  void learn(guard::Formula f);
+  /// It is a conjunct, or was learnt of this path or of a prefix.
+  [[nodiscard]] bool implies(guard::Formula f) const {
+    return contains(f) || (f.code() < is_learnt_.size() && is_learnt_[f.code()]);
   }
   /// The conjuncts that share unknowns with the question's goal, directly or through each other.
   void slice(Question& q);
@@ -59,8 +66,10 @@ class Trail {
   guard::Path path_;  // keeps the nodes below alive
   std::vector<const guard::PathNode*> nodes_;
   std::vector<guard::Formula> conjuncts_;
-  std::vector<std::size_t> changes_before_;   // length of changes_ before each that was united
-  std::vector<std::uint32_t> occurs_;         // by formula code
+  std::vector<std::size_t> changes_before_;  // length of changes_ before each that was united
+  std::vector<std::uint32_t> occurs_;        // by formula code
+  std::vector<bool> is_learnt_;              // by formula code
+  std::vector<std::pair<guard::Formula, std::size_t>> learnt_;  // each with the length of its path
   std::uint32_t unsliceable_ = 0;             // conjuncts whose support is everything
   std::vector<Component> components_;         // by unknown code
   std::vector<std::uint32_t> next_member_;    // by unknown code

@@ -2,7 +2,7 @@
 // Laws of models near a known one: what is found is a model, whatever was asked before and however
 // far one looks; and what is one choice away, or two that hang together, is found.
 #include "../../../src/solver/models/nearby.hpp"
-#include "../../../src/solver/models/witnesses.hpp"
+#include "../../../src/solver/models/model_pool.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -23,7 +23,7 @@ using guard::ChoiceId;
 using guard::Formula;
 using guard::Model;
 using guard::ModelPtr;
-using solver::Known;
+using guard::ModelTable;
 using solver::Nearby;
 using testing::FormulaGarden;
 using testing::FormulaRecipe;
@@ -33,19 +33,21 @@ using testing::FormulaVocabulary;
 std::size_t found_in(FormulaVocabulary words) {
   FormulaGarden garden(words);
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
-  Known known(garden.terms, garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>()));
-  Nearby nearby(garden.terms);
+  ModelTable table(garden.terms);
+  const auto known = table.add(garden.model(*rc::gen::arbitrary<std::vector<std::int32_t>>()));
+  Nearby nearby(garden.terms, table);
   std::size_t found = 0;
   for (int asked = 0; asked < 10; ++asked) {
     std::vector<Formula> conjuncts;
     for (const Formula f : formulas)
-      if (*rc::gen::inRange(0, 3) == 0) conjuncts.push_back(known.holds(f) ? f : !f);
+      if (*rc::gen::inRange(0, 3) == 0) conjuncts.push_back(table.holds(f, known) ? f : !f);
     const Formula goal = *rc::gen::elementOf(formulas);
     const Nearby::Reach reach{.ways = *rc::gen::inRange(1U, 4U),
                               .mendings = *rc::gen::inRange(0U, 4U),
                               .conjuncts = *rc::gen::inRange<std::size_t>(0, 20)};
-    const ModelPtr model = nearby.find(known, conjuncts, goal, reach);
-    if (!model) continue;
+    const auto seat = nearby.find(known, conjuncts, goal, reach);
+    if (!seat) continue;
+    const ModelPtr model = table.model(*seat);
     ++found;
     guard::Evaluator evaluator(garden.terms);
     RC_ASSERT(evaluator.holds(goal, model));
@@ -70,8 +72,10 @@ class NearbyChoices : public ::testing::Test {
  protected:
   /// Of a model in which all pick 0.
   ModelPtr find(const std::vector<Formula>& conjuncts, Formula goal, Nearby::Reach reach) {
-    Known known(terms, std::make_shared<const Model>());
-    return Nearby(terms).find(known, conjuncts, goal, reach);
+    ModelTable table(terms);
+    const auto zeros = table.add(std::make_shared<const Model>());
+    const auto seat = Nearby(terms, table).find(zeros, conjuncts, goal, reach);
+    return seat ? table.model(*seat) : nullptr;
   }
   Formula a(std::uint32_t value) { return terms.picks(first, value); }
   Formula b(std::uint32_t value) { return terms.picks(second, value); }
@@ -125,13 +129,40 @@ TEST_F(NearbyChoices, NothingIsLookedForBeyondTheReach) {
   EXPECT_TRUE(find(conjuncts, b(3), {.ways = 1, .mendings = 0, .conjuncts = 2}));
 }
 
+TEST_F(NearbyChoices, ABooleanIsFlipped) {
+  const ModelPtr model = find({}, terms.symbol(guard::BoolSymbol(3)), kNoMending);
+  ASSERT_TRUE(model);
+  EXPECT_TRUE(model->value(guard::BoolSymbol(3)));
+}
+
+TEST_F(NearbyChoices, ANumberIsMovedIntoWhatItsComparisonsLeave) {
+  const guard::NumberSymbol older(0), newer(1);
+  const guard::NumberTerm x = terms.symbol(older), y = terms.symbol(newer);
+  const auto number = [](int n) { return guard::NumberTerm::literal(n); };
+  const ModelPtr between = find({terms.less(y, number(10))}, terms.less(x, y),
+                                {.ways = 1, .mendings = 1, .conjuncts = 10});
+  ASSERT_TRUE(between);
+  EXPECT_EQ(between->value(older), 0);
+  EXPECT_EQ(between->value(newer), 5) << "there is room on both sides";
+  const guard::NumberTerm cases = terms.if_then_else(a(0), y, number(3));
+  const ModelPtr exact = find({}, terms.equal(terms.subtract(x, cases), number(2)), kNoMending);
+  ASSERT_TRUE(exact);
+  EXPECT_EQ(exact->value(newer), -2);
+}
+
+bool shows(solver::ModelPool& pool, const guard::Path& path, Formula goal) {
+  const std::vector<Formula> conjuncts = path.conjuncts();
+  solver::Question q;
+  q.path = &path;
+  q.conjuncts = conjuncts;
+  return pool.shows(q, goal);
+}
+
 /// Two choices that are not both to be 1.
 class WitnessesOfAPath : public NearbyChoices {
  protected:
-  bool show(const guard::Path& of, Formula goal) {
-    return witnesses.show(of, of.conjuncts(), goal);
-  }
-  solver::Witnesses witnesses{terms};
+  bool show(const guard::Path& of, Formula goal) { return shows(witnesses, of, goal); }
+  solver::ModelPool witnesses{terms};
   const ModelPtr zeros = std::make_shared<const Model>();
   const guard::Path path = guard::Path().with(!terms.both(a(1), b(1)), zeros);
 };
@@ -153,9 +184,9 @@ TEST_F(WitnessesOfAPath, ShowNothingThatWhatIsNewRulesOut) {
   EXPECT_FALSE(show(beside, b(2)));
 }
 
-TEST_F(WitnessesOfAPath, ShowNothingOfAPathWithoutAModel) {
-  EXPECT_TRUE(show(path, b(1)));
+TEST_F(WitnessesOfAPath, AreNotLookedForNearAPathWithoutAModel) {
   EXPECT_FALSE(show(path.with_model(nullptr), b(1)));
+  EXPECT_TRUE(show(path, b(1)));
 }
 
 /// What is shown is so, whatever was asked of other paths.
@@ -165,7 +196,7 @@ TEST(Witnesses, ShowOnlyWhatThePathAdmits) {
     FormulaGarden garden(FormulaVocabulary::propositional);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const auto chain = solver::make_bare_z3(garden.terms, {});
-    solver::Witnesses witnesses(garden.terms);
+    solver::ModelPool witnesses(garden.terms);
     std::vector<guard::Path> paths{guard::Path()};
     for (int asked = 0; asked < 12; ++asked) {
       guard::Path path = *rc::gen::elementOf(paths);
@@ -175,7 +206,7 @@ TEST(Witnesses, ShowOnlyWhatThePathAdmits) {
       path = path.with_model(whole.model);
       paths.push_back(path);
       const Formula goal = *rc::gen::elementOf(formulas);
-      if (!witnesses.show(path, path.conjuncts(), goal)) continue;
+      if (!shows(witnesses, path, goal)) continue;
       ++shown;
       RC_ASSERT(chain->ask(path, goal).answer == guard::Answer::sat);
     }

@@ -32,6 +32,8 @@ struct SolverLayers : ::testing::Test {
 
   static NumberTerm number(std::int32_t n) { return NumberTerm::literal(n); }
 
+  /// It has one model, which is near no other.
+  [[nodiscard]] Formula wraps() { return terms.less(terms.add(x, number(1)), x); }
   /// Distributivity over 32 bits: true, and out of reach for a search by bits.
   [[nodiscard]] Path hard_path() {
     return Path().with(terms.equal(terms.symbol(NumberSymbol(3)), terms.add(y, z)),
@@ -69,13 +71,13 @@ TEST_F(SolverLayers, TheModelAnswersOnlyWhatItSatisfies) {
   const auto chain = solver::make_chain(terms, {});
   EXPECT_EQ(chain->ask({}, !a).answer, Answer::sat);
   EXPECT_EQ(chain->stats().model, 1U);
-  EXPECT_EQ(chain->ask({}, a).answer, Answer::sat);
+  EXPECT_EQ(chain->ask({}, wraps()).answer, Answer::sat);
   EXPECT_EQ(chain->stats().model, 1U);
-  EXPECT_EQ(chain->stats().sat, 1U);
+  EXPECT_EQ(chain->stats().orders, 1U);
 }
 
 TEST_F(SolverLayers, TheCacheKnowsASliceFromAnotherPath) {
-  const auto chain = solver::make_chain(terms, {});
+  const auto chain = solver::make_chain(terms, {.limits = {}, .reuse_models = false});
   const Formula together = terms.iff(a, b);
   const Path first = Path().with(together, Path().model());
   const Verdict on_first = chain->ask(first, a);
@@ -254,7 +256,7 @@ TEST_F(SolverLayers, ACancelStopsASearch) {
   user.join();
   EXPECT_EQ(v.answer, Answer::unknown);
   EXPECT_EQ(v.reason, "interrupted");
-  EXPECT_EQ(chain->ask({}, a).reason, "interrupted");
+  EXPECT_EQ(chain->ask({}, wraps()).reason, "interrupted");
 }
 
 TEST_F(SolverLayers, PastTheDeadlineOnlyTheCheapLayersAnswer) {
@@ -262,7 +264,7 @@ TEST_F(SolverLayers, PastTheDeadlineOnlyTheCheapLayersAnswer) {
   o.limits.deadline = std::chrono::steady_clock::now();
   const auto chain = solver::make_chain(terms, o);
   EXPECT_EQ(chain->ask({}, !a).answer, Answer::sat);
-  const Verdict v = chain->ask({}, a);
+  const Verdict v = chain->ask({}, wraps());
   EXPECT_EQ(v.answer, Answer::unknown);
   EXPECT_EQ(v.reason, "timeout");
 }

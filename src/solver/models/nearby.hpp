@@ -1,39 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Models near a known one. A question mostly speaks of what is newest on its path: the choice that
-// was made last is to be made otherwise. So the goal is asked which choices it wants changed, the
-// changed model is evaluated on what speaks of them, and a conjunct that it breaks is asked in turn.
+// was made last is to be made otherwise, or the number that was read last. So the goal is asked which unknowns it wants
+// changed, the changed model is evaluated on what speaks of them, and a conjunct that it breaks is asked in turn.
 // A model that satisfies everything is an answer; that none is seen says nothing.
 #pragma once
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <span>
 #include <tuple>
-#include <utility>
 #include <vector>
 
-#include <heapsum/guard/formula.hpp>
-#include <heapsum/guard/model.hpp>
+#include <heapsum/guard/model_table.hpp>
+
+#include "../question.hpp"
 
 namespace heapsum::solver {
-
-/// A model with what it was evaluated on so far.
-struct Known {
-  Known(const guard::Terms& terms, guard::ModelPtr m) : model(std::move(m)), evaluator(terms) {}
-  bool holds(guard::Formula f) { return evaluator.holds(f, model); }
-  /// What speaks only of older unknowns than those in which the two differ is asked of the other, which has evaluated much of it.
-  void lean_on(std::shared_ptr<Known> other, const guard::Terms& terms);
-
-  guard::ModelPtr model;
-  guard::Evaluator evaluator;
-
- private:
-  std::shared_ptr<Known> base_{};
-  unsigned bases_ = 0;  // below it: an evaluation may go through all of them
-};
 
 /// Whether to look at all: where nearly nothing is found, only some are looked for.
 class Patience {
@@ -53,6 +36,7 @@ class Patience {
 
 class Nearby {
  public:
+  using Seat = guard::ModelTable::Seat;
   /// How far to look: in how many ways to make the goal true, how often to mend what breaks, and at
   /// how many conjuncts.
   struct Reach {
@@ -60,16 +44,18 @@ class Nearby {
     std::size_t conjuncts = 1;
   };
 
-  explicit Nearby(const guard::Terms& terms) : terms_(&terms), evaluator_(terms) {}
-  /// A model of the conjuncts and the goal; null where none is seen. The known one satisfies the
-  /// conjuncts.
-  guard::ModelPtr find(Known& known, std::span<const guard::Formula> conjuncts, guard::Formula goal,
-                       Reach reach);
+  Nearby(const guard::Terms& terms, guard::ModelTable& table) : terms_(&terms), table_(&table) {}
+
+  /// Seats a model of the conjuncts and the goal, if one is seen. The known one satisfies the
+  /// conjuncts, and keeps its seat.
+  std::optional<Seat> find(Seat known, std::span<const guard::Formula> conjuncts,
+                           guard::Formula goal, Reach reach);
 
  private:
   struct Change {
-    guard::ChoiceId choice;
-    std::uint32_t value = 0;
+    Unknown unknown;
+    std::int64_t value = 0;
+    guard::IntRange room{};  // of a number: what the comparisons so far leave it
   };
   struct Part {  // of a disjunction; the easiest is the least
     unsigned cost = 0;
@@ -80,32 +66,39 @@ class Nearby {
       return std::tuple(cost, o.newest, o.value) < std::tuple(o.cost, newest, value);
     }
   };
+  /// A symbol with which a term rises one for one, or falls, as long as its cases stay.
+  struct Lever {
+    Unknown unknown;
+    bool rises = true;
+  };
 
-  bool go(Known& known, std::span<const guard::Formula> conjuncts, guard::Formula goal,
-          Reach reach);
-  [[nodiscard]] bool is_within(std::span<const guard::Formula> conjuncts, std::size_t most) const;
+  bool go(std::span<const guard::Formula> conjuncts, guard::Formula goal, Reach reach);
+  bool find_affected(std::span<const guard::Formula> conjuncts, std::size_t most);
   bool aim(guard::Formula f);
   bool aim_at_atom(guard::Formula f);
+  bool aim_at_comparison(guard::Formula f);
+  std::optional<Lever> lever_of(guard::NumberTerm t, bool rises);
+  bool pull(Lever lever, std::int64_t by, bool is_exact);
   std::optional<guard::Formula> part_of(guard::Formula disjunction);
   void find_parts(guard::Formula disjunction);
   Part part(guard::Formula f);
   void add_cost(guard::Formula operand, Part& of);
-  [[nodiscard]] const Change* change_of(guard::ChoiceId c) const;
-  void make_changes(Known& known);
-  std::optional<guard::Formula> broken(std::span<const guard::Formula> conjuncts,
-                                       guard::Formula goal);
-  bool holds(guard::Formula f) { return now_->holds(f, model_); }
+  [[nodiscard]] Change* change_of(Unknown u);
+  void make_changes();
+  std::optional<guard::Formula> broken(guard::Formula goal);
+  bool holds(guard::Formula f) { return table_->holds(f, now_); }
   [[nodiscard]] bool is_disjunction(guard::Formula f) const;
 
   const guard::Terms* terms_;
-  guard::Evaluator evaluator_;       // of the changed model
-  guard::Evaluator* now_ = nullptr;  // of the model at hand, which is
-  guard::ModelPtr model_;
+  guard::ModelTable* table_;
+  Seat known_ = 0, now_ = 0;     // the second: of the model at hand
+  std::optional<Seat> trial_;    // of the changed model
   std::vector<Change> changes_;  // of the known model
-  std::uint32_t from_ = 0;       // no choice that is changed is older
-  unsigned way_ = 0;             // which part of the first disjunction to take, by cost
+  guard::ChangedUnknowns changed_;
+  unsigned way_ =
+      0;  // which part of the first disjunction to take, by cost, or which side of the first comparison
   bool has_more_ways_ = false;
-  std::vector<guard::Formula> wanted_, open_;
+  std::vector<guard::Formula> wanted_, open_, affected_;
   std::vector<Part> parts_;
 };
 

@@ -40,7 +40,7 @@ class PartTable {
   /// Larger than what is asked again makes worth while.
   [[nodiscard]] bool is_full() const;
   const std::vector<Unknown>& unknowns(guard::Formula f);
-  bool has_arithmetic(guard::Formula f) { return arithmetic_.in(f); }
+  bool has_arithmetic(guard::Formula f) { return arithmetic_.needed(f) != Reasoning::orders; }
   /// Until the next question. `base`, the model of the path, is guessed first.
   const PartAnswer& ask(std::span<const guard::Formula> formulas, const guard::ModelPtr& base);
 

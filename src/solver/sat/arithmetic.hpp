@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which formulas speak of what is computed (products, bits, conversions …) or compare 64 bits or
-// floats: those that orders alone do not decide. A sum with a known number is no computation to them.
+// Classifies formulas by the reasoning that their numbers need: orders, differences, or more.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include <heapsum/guard/walk.hpp>
+
 #include "question.hpp"
 
 namespace heapsum::solver {
@@ -20,19 +19,34 @@ struct SumWithKnown {
 };
 std::optional<SumWithKnown> sum_with_known(const guard::Terms& terms, guard::NumberTerm t);
 
+/// Each includes the ones before it.
+enum class Reasoning : std::uint8_t {
+  orders,       // x + 1 < y, of 32 bits, with any cases
+  differences,  // x - y < 2
+  arithmetic    // other sums, products, bits, conversions, 64 bits, floats
+};
+
 class Arithmetic {
  public:
   explicit Arithmetic(const guard::Terms& terms) : terms_(&terms) {}
-  bool in(guard::Formula f);
-  bool in(const Question& q);
+
+  Reasoning needed(guard::Formula f);
+  Reasoning needed(const Question& q);
 
  private:
-  enum class Known : std::uint8_t { not_yet, without, with };
-  Known& slot(guard::NodeRef n) { return n.is_number ? numbers_[n.index] : formulas_[n.index]; }
-  [[nodiscard]] bool computes(guard::NodeRef n) const;
+  /// Of a term: how many unknowns are left in the worst of its cases. Of a formula it is `none`.
+  enum class Unknowns : std::uint8_t { not_yet, none, one, two };
+  struct Class {
+    Unknowns unknowns = Unknowns::not_yet;
+    Reasoning reasoning = Reasoning::orders;
+  };
+  Class& slot(guard::NodeRef n) { return n.is_number ? numbers_[n.index] : formulas_[n.index]; }
+  [[nodiscard]] Unknowns unknowns_of(guard::NumberTerm t) const;
+  [[nodiscard]] Class of_number(std::uint32_t node) const;
+  [[nodiscard]] Class of_formula(std::uint32_t node) const;
 
   const guard::Terms* terms_;
-  std::vector<Known> formulas_, numbers_;
+  std::vector<Class> formulas_, numbers_;
   std::vector<guard::NodeRef> stack_;
 };
 

@@ -14,6 +14,7 @@ namespace {
 constexpr std::uint32_t kTrueNow = 0xFFFFFFFFU;  // above every level, in an order of watches
 constexpr std::uint32_t kOpen = 0xFFFFFFFEU;
 constexpr std::uint32_t kLiteralBits = 0x7FFFFFFFU;
+constexpr std::size_t kUsualWatches = 7;  // of one literal
 
 }  // namespace
 
@@ -33,7 +34,8 @@ void Cdcl::belongs_to_theory(int variable) {
 }
 
 void Cdcl::clause(std::span<const int> literals) {
-  std::vector<Lit> lits;
+  std::vector<Lit>& lits = added_;
+  lits.clear();
   for (const int l : literals) lits.push_back(lit(l));
   if (lits.size() == 1) {
     HS_CHECK(value(lits[0]) == 0);
@@ -73,6 +75,7 @@ Cdcl::ClauseRef Cdcl::attach(std::span<const Lit> literals, bool learnt) {
   pool_.push_back(static_cast<Lit>(literals.size()));
   pool_.push_back(learnt ? static_cast<Lit>(learnts_.size()) : kGiven);
   pool_.insert(pool_.end(), literals.begin(), literals.end());
+  for (const Lit watched : literals.first(2)) watches_[watched].reserve(kUsualWatches);
   watches_[literals[0]].push_back({ref, literals[1] & kLiteralBits, binary & 1U});
   watches_[literals[1]].push_back({ref, literals[0] & kLiteralBits, binary & 1U});
   (learnt ? learnts_ : given_).push_back(ref);
@@ -136,7 +139,7 @@ void Cdcl::imply(Lit l, ClauseRef reason, std::uint32_t at_level, ClauseRef& con
 }
 
 /// Looks at one clause of which a watched literal became false. True where the watch stays.
-bool Cdcl::visit(Lit falsified, Watch& watch, ClauseRef& conflict) {
+inline bool Cdcl::visit(Lit falsified, Watch& watch, ClauseRef& conflict) {
   if (value(watch.blocker) > 0) return true;
   if (watch.binary != 0) {
     imply(watch.blocker, watch.clause, level_of_[var(falsified)], conflict);

@@ -137,7 +137,7 @@ class Cdcl {
   std::size_t told_up_to_ = 0;          // trail position
   std::vector<Lit> assumptions_;
   std::vector<Lit> inputs_;
-  std::vector<Lit> learnt_;
+  std::vector<Lit> learnt_, added_;
   double bump_ = 1;
   float clause_bump_ = 1;
   bool contradictory_ = false;

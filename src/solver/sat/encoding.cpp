@@ -22,8 +22,6 @@ using guard::NumberTerm;
 constexpr int kPairwiseValues = 6;  // up to here exactly-one is written out in pairs
 constexpr std::size_t kWidestGate = 24;
 constexpr int kTrue = 1;  // the variable that is always true
-constexpr guard::IntRange kInts = guard::range_of(guard::NumberType::int32);
-constexpr std::int64_t kWrap = std::int64_t{1} << 32U;
 
 std::uint64_t packed(NumberTerm t) {
   return t.is_literal() ? static_cast<std::uint64_t>(t.value())
@@ -33,7 +31,7 @@ std::uint64_t packed(NumberTerm t) {
 }  // namespace
 
 std::size_t Encoding::HashTask::operator()(const Task& t) const {
-  std::uint64_t h = static_cast<std::uint64_t>(t.kind);
+  std::uint64_t h = static_cast<std::uint64_t>(t.kind) * 2 + (t.is_not_above ? 1 : 0);
   for (const std::uint64_t part :
        {packed(t.left), packed(t.right), static_cast<std::uint64_t>(t.more)}) {
     h = (h ^ part) * 0x9FB21C651E98DF25U;
@@ -42,7 +40,8 @@ std::size_t Encoding::HashTask::operator()(const Task& t) const {
   return static_cast<std::size_t>(h);
 }
 
-Encoding::Encoding(const guard::Terms& terms) : terms_(&terms), orders_(terms), solver_(&orders_) {
+Encoding::Encoding(const guard::Terms& terms, Reasoning reasoning)
+    : terms_(&terms), reasoning_(reasoning), orders_(terms), solver_(&orders_) {
   solver_.fresh();
   solver_.clause({kTrue});
 }
@@ -149,7 +148,8 @@ void Encoding::gather_inputs(const guard::FormulaNode& conjunction) {
 }
 
 int Encoding::gate() {
-  std::vector<int> inputs;
+  std::vector<int>& inputs = gate_;
+  inputs.clear();
   for (const Formula input : inputs_) {
     const int l = literal(input);
     if (l == kTrue || std::ranges::find(inputs, l) != inputs.end()) continue;
@@ -159,12 +159,12 @@ int Encoding::gate() {
   if (inputs.empty()) return kTrue;
   if (inputs.size() == 1) return inputs.front();
   const int x = solver_.fresh();
-  std::vector<int> wide{x};
-  for (const int l : inputs) {
+  for (int& l : inputs) {
     solver_.clause({-x, l});
-    wide.push_back(-l);
+    l = -l;
   }
-  solver_.clause(wide);
+  inputs.insert(inputs.begin(), x);
+  solver_.clause(inputs);
   return x;
 }
 
@@ -201,14 +201,22 @@ Encoding::Kind Encoding::kind_of(const guard::FormulaNode& comparison) {
 }
 
 Encoding::Task Encoding::comparison(Kind kind, NumberTerm left, std::int64_t more,
-                                    NumberTerm right) const {
-  if (!left.is_wide() && left.is_literal()) more += std::exchange(left, {}).value();
-  if (!right.is_wide() && right.is_literal()) more -= std::exchange(right, {}).value();
-  if (kind == Kind::equal && right < left) std::swap(left, right), more = -more;
+                                    NumberTerm right) {
+  if (left.is_wide()) {
+    if (kind == Kind::equal && right < left) std::swap(left, right);
+    return {.kind = kind, .left = left, .right = right};
+  }
+  if (left.is_literal()) more += std::exchange(left, {}).value();
+  if (right.is_literal()) more -= std::exchange(right, {}).value();
+  if (kind == Kind::less) return {.kind = kind, .left = left, .right = right, .more = more};
+  if (const auto sum = whole_sum(left)) left = sum->term, more += sum->known;
+  if (const auto sum = whole_sum(right)) right = sum->term, more -= sum->known;
+  if (right < left) std::swap(left, right), more = -more;  // a literal comes first
+  more = static_cast<std::int32_t>(more);
   return {.kind = kind, .left = left, .right = right, .more = more};
 }
 
-std::optional<Encoding::Split> Encoding::split(const Task& t) const {
+std::optional<Encoding::Split> Encoding::split(const Task& t) {
   for (const NumberTerm side : {t.left, t.right}) {
     if (side.is_literal()) continue;
     const guard::NumberNode& n = terms_->node(side);
@@ -219,16 +227,19 @@ std::optional<Encoding::Split> Encoding::split(const Task& t) const {
     };
     if (n.kind == guard::NumberKind::if_then_else)
       return Split{n.condition, {}, with(n.left, 0), with(n.right, 0)};
-    const auto sum = sum_with_known(*terms_, side);
+    const auto sum = whole_sum(side);
     if (!sum) continue;
     const auto [part, known] = *sum;
     const bool is_up = known > 0;
     const Task overflow = is_up ? comparison(Kind::less, {}, kInts.greatest - known, part)
                                 : comparison(Kind::less, part, known - kInts.least, {});
     const std::int64_t around = is_up ? known - kWrap : known + kWrap;
-    return Split{{}, overflow, with(part, around), with(part, known)};
+    // Only the last number wraps by one step, and that saves a second comparison of all cases of both sides.
+    const NumberTerm last = NumberTerm::literal(is_up ? kInts.greatest : kInts.least);
+    const bool is_step = known == 1 || known == -1;
+    return Split{{}, overflow, with(is_step ? last : part, around), with(part, known)};
   }
-  return std::nullopt;
+  return reasoning_ == Reasoning::differences ? split_difference(t) : std::nullopt;
 }
 
 int Encoding::compare(const Task& t) {
@@ -239,7 +250,13 @@ int Encoding::compare(const Task& t) {
     return if_then_else(condition, yes, no);
   }
   if (t.kind == Kind::less) return less(t, false);
-  return both(-less(t, false), -less(t, true));
+  const auto exactly = [&](std::int64_t more) {
+    const Task whole{.kind = t.kind, .left = t.left, .right = t.right, .more = more};
+    return both(-less(whole, false), -less(whole, true));
+  };
+  const int without_wrap = exactly(t.more);
+  if (t.more == 0) return without_wrap;
+  return -both(-without_wrap, -exactly(t.more > 0 ? t.more - kWrap : t.more + kWrap));
 }
 
 /// left + more < right, or right < left + more.
@@ -264,6 +281,7 @@ int Encoding::both(int a, int b) {
 
 int Encoding::if_then_else(int condition, int yes, int no) {
   if (yes == no) return yes;
+  if (condition == kTrue || condition == -kTrue) return condition == kTrue ? yes : no;
   if (yes == kTrue || yes == condition) return -both(-condition, -no);
   if (yes == -kTrue || yes == -condition) return both(-condition, no);
   if (no == kTrue || no == -condition) return -both(condition, -yes);

@@ -5,7 +5,8 @@
 //
 // A comparison is taken apart until it compares symbols and literals, which is the theory's part
 // (orders.hpp): (if c then a else b) < t is (c and a < t) or (not c and b < t), and x + 1 < t is
-// x < t - 1 of whole numbers, or x - 2^32 < t - 1 where x + 1 is beyond 32 bits. Other sums and products stay
+// x < t - 1 of whole numbers, or x - 2^32 < t - 1 where x + 1 is beyond 32 bits. So is x - y < 2, if the
+// encoding is for differences, with a case for each end of the range. Other sums and products stay
 // whole, but for the conditions in them. A comparison of floats or of 64 bits is a truth of its own.
 #pragma once
 
@@ -17,6 +18,7 @@
 #include <heapsum/guard/formula.hpp>
 
 #include <heapsum/guard/walk.hpp>
+#include "sat/arithmetic.hpp"
 #include "sat/cdcl.hpp"
 #include "sat/orders.hpp"
 
@@ -32,7 +34,7 @@ class Encoding {
     std::vector<Unknown> symbols;       // below it
   };
 
-  explicit Encoding(const guard::Terms& terms);
+  Encoding(const guard::Terms& terms, Reasoning reasoning);
   Encoding(const Encoding&) = delete;
   Encoding& operator=(const Encoding&) = delete;
 
@@ -58,14 +60,19 @@ class Encoding {
   }
 
  private:
+  static constexpr guard::IntRange kInts = guard::range_of(guard::NumberType::int32);
+  static constexpr std::int64_t kWrap = std::int64_t{1} << 32U;
+
   enum class Kind : std::uint8_t { formula, less, equal };
   /// Something to encode: a node of the graph of formulas, or a comparison of two terms as whole numbers,
-  /// left + more with right. Of 32 bits a literal counts in `more` alone.
+  /// left + more with right. Of 32 bits a literal counts in `more` alone, and equality is modulo 2^32: so it
+  /// needs no cases for sums and differences that wrap.
   struct Task {
     Kind kind = Kind::formula;
     std::uint32_t node = 0;
     guard::NumberTerm left{}, right{};
     std::int64_t more = 0;
+    bool is_not_above = false;  // one side is a difference, which is known not to exceed the range
     bool operator==(const Task&) const = default;
   };
   /// What a comparison says in each of two cases; the condition is a formula or a comparison.
@@ -91,9 +98,10 @@ class Encoding {
   int less(const Task& t, bool swapped);
   int boolean(std::uint32_t symbol);
   static Kind kind_of(const guard::FormulaNode& comparison);
-  [[nodiscard]] Task comparison(Kind kind, guard::NumberTerm left, std::int64_t more,
-                                guard::NumberTerm right) const;
-  [[nodiscard]] std::optional<Split> split(const Task& t) const;
+  Task comparison(Kind kind, guard::NumberTerm left, std::int64_t more, guard::NumberTerm right);
+  std::optional<Split> split(const Task& t);
+  std::optional<Split> split_difference(const Task& t);
+  std::optional<SumWithKnown> whole_sum(guard::NumberTerm t);
   void need_conditions(guard::NumberTerm t);
   int compare(const Task& t);
   int both(int a, int b);
@@ -102,14 +110,17 @@ class Encoding {
   void exactly_one(int base, int values);
 
   const guard::Terms* terms_;
+  Reasoning reasoning_;
   Orders orders_;
   Cdcl solver_;
   std::vector<int> literals_;  // by node; 0: not encoded
   std::unordered_map<Task, int, HashTask> comparisons_;
+  std::unordered_map<std::uint32_t, SumWithKnown> whole_sums_;  // by node, of sums of sums
   std::vector<int> choices_;   // first variable, by choice; 0: not encoded
   std::vector<int> booleans_;  // variable, by symbol; 0: not encoded
   std::vector<Task> stack_;
   std::vector<guard::Formula> inputs_;
+  std::vector<int> gate_;          // the literals of these
   std::vector<bool> looked_into_;  // by node of numbers: its conditions are encoded
   std::vector<guard::NodeRef> walk_;
   std::vector<Truth> truths_;

@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "layers.hpp"
-#include "models/witnesses.hpp"
+#include "models/model_pool.hpp"
 #include "sat/propagator.hpp"
 
 namespace heapsum::solver {
@@ -40,10 +40,9 @@ class Credit {
 
 class Propagation : public Layer {
  public:
-  explicit Propagation(const guard::Terms& terms) : propagator_(terms), witnesses_(terms) {}
+  Propagation(const guard::Terms& terms, ModelPool* models) : propagator_(terms), models_(models) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    if (is_last_refuted(q)) return unsat_verdict();
     if (propagator_.ahead(q.conjuncts) > kFarAhead || !credit_.is_left()) return std::nullopt;
     const std::uint64_t before = propagator_.work();
     propagator_.follow(q.conjuncts);
@@ -51,8 +50,6 @@ class Propagation : public Layer {
     const std::uint64_t work = propagator_.work() - before;
     if (!refuted) return credit_.spent(work), std::nullopt;
     credit_.rewarded(work);
-    refuted_path_ = *q.path;
-    refuted_goal_ = q.goal;
     q.sent.assign(q.conjuncts.begin(), q.conjuncts.end());
     return unsat_verdict();
   }
@@ -60,7 +57,7 @@ class Propagation : public Layer {
   void refute(const Question& q, std::span<const guard::Formula> goals,
               std::vector<bool>& marks) override {
     propagator_.follow(q.conjuncts, [&](guard::Formula part) {
-      return witnesses_.show(*q.path, q.conjuncts, part);
+      return models_ != nullptr && models_->shows(q, part);
     });
     for (std::size_t i = 0; i < goals.size(); ++i)
       if (!marks[i]) marks[i] = propagator_.refutes_within(goals[i], kWorkOfGlance);
@@ -78,24 +75,17 @@ class Propagation : public Layer {
     return path.shared_with(lemma_path_) == lemma_path_.size() ? lemma_ : guard::yes();
   }
 
-  /// Rules ask what a reference may be, and then decide by it.
-  [[nodiscard]] bool is_last_refuted(const Question& q) const {
-    return q.path->newest() == refuted_path_.newest() && q.goal == refuted_goal_;
-  }
-
   Propagator propagator_;
-  Witnesses witnesses_;
+  ModelPool* models_;
   Credit credit_;
-  guard::Path refuted_path_;  // holds on to its nodes: no other path has the newest
-  guard::Formula refuted_goal_ = guard::no();
   guard::Path lemma_path_;
   guard::Formula lemma_ = guard::yes();
 };
 
 }  // namespace
 
-LayerPtr propagation_layer(const guard::Terms& terms) {
-  return std::make_unique<Propagation>(terms);
+LayerPtr propagation_layer(const guard::Terms& terms, ModelPool* models) {
+  return std::make_unique<Propagation>(terms, models);
 }
 
 }  // namespace heapsum::solver

@@ -23,12 +23,6 @@ constexpr Formula formula_of(std::uint32_t node) { return Formula::from_code(nod
 
 }  // namespace
 
-Propagator::Truth Propagator::truth(Formula f) const {
-  if (f.is_constant()) return f.is_true() ? Truth::yes : Truth::no;
-  const Truth t = cells_[f.node()].truth;
-  return f.negated() ? static_cast<Truth>(-static_cast<int>(t)) : t;
-}
-
 bool Propagator::splits(Formula f) const {
   return f.negated() && terms_->node(f).kind == FormulaKind::conjunction;
 }
@@ -41,7 +35,10 @@ bool Propagator::takes_part() {
 }
 
 void Propagator::follow(std::span<const Formula> conjuncts, const Admits& admits) {
-  if (cells_.size() < terms_->size()) cells_.resize(terms_->size());
+  if (cells_.size() < terms_->size()) {
+    cells_.resize(terms_->size());
+    truths_.resize(2 * terms_->size());
+  }
   if (choices_.size() < terms_->choice_count()) choices_.resize(terms_->choice_count());
   const std::size_t shared = conjuncts.size() - ahead(conjuncts);
   while (levels_.size() > shared) leave();
@@ -184,6 +181,7 @@ void Propagator::load(Node n) {
   const FormulaNode& node = terms_->node(n);
   Cell& cell = cells_[n];
   cell.loaded = true;
+  cell.kind = node.kind;
   loaded_.push_back(n);
   if (node.kind == FormulaKind::pick) return load_pick(n);
   if (node.kind != FormulaKind::conjunction) return;
@@ -201,42 +199,45 @@ void Propagator::load_pick(Node n) {
   pick_last(guard::ChoiceId(node.a));
 }
 
-void Propagator::unload(Node n) {
-  const FormulaNode& node = terms_->node(n);
+inline void Propagator::unload(Node n) {
   Cell& cell = cells_[n];
   cell.loaded = false;
-  if (node.kind == FormulaKind::pick) choice(node).newest = cell.next_use[0];
-  if (node.kind != FormulaKind::conjunction) return;
-  cells_[node.right_child().node()].first_use = cell.next_use[1];
-  cells_[node.left_child().node()].first_use = cell.next_use[0];
+  if (cell.kind == FormulaKind::pick) choice(terms_->node(n)).newest = cell.next_use[0];
+  if (cell.kind != FormulaKind::conjunction) return;
+  cells_[cell.children[1].node()].first_use = cell.next_use[1];
+  cells_[cell.children[0].node()].first_use = cell.next_use[0];
 }
 
-void Propagator::make_true(Formula f) {
+inline void Propagator::make_true(Formula f) {
   if (truth(f) == Truth::yes) return;
   if (truth(f) == Truth::no) {
     contradiction_ = true;
     return;
   }
+  make_known(f);
+}
+
+inline void Propagator::make_known(Formula f) {
   const Node n = f.node();
-  cells_[n].truth = f.negated() ? Truth::no : Truth::yes;
+  truths_[f.code()] = Truth::yes;
+  truths_[(!f).code()] = Truth::no;
   trail_.push_back(n);
-  const FormulaNode& node = terms_->node(n);
-  if (node.kind != FormulaKind::pick) return;
+  if (cells_[n].kind != FormulaKind::pick) return;
   if (f.negated()) {
-    ++choice(node).refuted;
+    ++choice(terms_->node(n)).refuted;
   } else {
-    choice(node).picked = n;
+    choice(terms_->node(n)).picked = n;
   }
 }
 
-void Propagator::undo(Node n) {
-  const FormulaNode& node = terms_->node(n);
-  const Truth was = std::exchange(cells_[n].truth, Truth::open);
-  if (node.kind != FormulaKind::pick) return;
+inline void Propagator::undo(Node n) {
+  const Truth was = std::exchange(truths_[formula_of(n).code()], Truth::open);
+  truths_[(!formula_of(n)).code()] = Truth::open;
+  if (cells_[n].kind != FormulaKind::pick) return;
   if (was == Truth::no) {
-    --choice(node).refuted;
+    --choice(terms_->node(n)).refuted;
   } else {
-    choice(node).picked = kNone;
+    choice(terms_->node(n)).picked = kNone;
   }
 }
 
@@ -244,7 +245,7 @@ void Propagator::propagate() {
   while (!contradiction_ && propagated_ < trail_.size() && work_ < last_work_) {
     const Node n = trail_[propagated_++];
     ++work_;
-    const FormulaKind kind = terms_->node(n).kind;
+    const FormulaKind kind = cells_[n].kind;
     if (kind == FormulaKind::conjunction) look_down(n);
     if (kind == FormulaKind::pick) look_across(n);
     for (Link use = cells_[n].first_use; use != kNone && !contradiction_;
@@ -254,9 +255,9 @@ void Propagator::propagate() {
 }
 
 /// From a gate to its children.
-void Propagator::look_down(Node gate) {
+inline void Propagator::look_down(Node gate) {
   const auto [left, right] = cells_[gate].children;
-  if (cells_[gate].truth == Truth::yes) {
+  if (truth(formula_of(gate)) == Truth::yes) {
     make_true(left);
     make_true(right);
     return;
@@ -266,19 +267,19 @@ void Propagator::look_down(Node gate) {
 }
 
 /// From a child to the gate, or to the other child.
-void Propagator::look_up(Node gate) {
+inline void Propagator::look_up(Node gate) {
   const Cell& cell = cells_[gate];
   const Truth left = truth(cell.children[0]);
   const Truth right = truth(cell.children[1]);
   if (left == Truth::no || right == Truth::no) return make_true(!formula_of(gate));
   if (left == Truth::yes && right == Truth::yes) return make_true(formula_of(gate));
-  if (cell.truth == Truth::no && left != right) look_down(gate);
+  if (truth(formula_of(gate)) == Truth::no && left != right) look_down(gate);
 }
 
 /// From a pick to the others of its choice.
 void Propagator::look_across(Node pick) {
   const FormulaNode& node = terms_->node(pick);
-  if (cells_[pick].truth == Truth::no) return pick_last(guard::ChoiceId(node.a));
+  if (truth(formula_of(pick)) == Truth::no) return pick_last(guard::ChoiceId(node.a));
   for (Node other = choice(node).newest; other != kNone; other = cells_[other].next_use[0])
     if (other != pick) make_true(!formula_of(other));
 }
@@ -292,7 +293,7 @@ void Propagator::pick_last(guard::ChoiceId id) {
     return;
   }
   for (Node n = c.newest; n != kNone; n = cells_[n].next_use[0])
-    if (cells_[n].truth == Truth::open) return make_true(formula_of(n));
+    if (truth(formula_of(n)) == Truth::open) return make_true(formula_of(n));
 }
 
 }  // namespace heapsum::solver

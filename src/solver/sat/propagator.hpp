@@ -48,7 +48,7 @@ class Propagator {
   static constexpr std::uint32_t kNone = 0xFFFFFFFFU;
   enum class Truth : std::int8_t { no = -1, open = 0, yes = 1 };
   struct Cell {
-    Truth truth = Truth::open;
+    guard::FormulaKind kind{};
     bool loaded = false;
     Link first_use = kNone;                      // gates that it is a child of, the newest first
     std::array<Link, 2> next_use{kNone, kNone};  // of a gate, for each child: the use before; of a
@@ -66,7 +66,7 @@ class Propagator {
     bool contradictory = false;
   };
 
-  [[nodiscard]] Truth truth(guard::Formula f) const;
+  [[nodiscard]] Truth truth(guard::Formula f) const { return truths_[f.code()]; }
   void enter(guard::Formula conjunct);
   void leave();
   [[nodiscard]] bool splits(guard::Formula f) const;
@@ -80,6 +80,7 @@ class Propagator {
   void unload(Node n);
   void load_pick(Node n);
   void make_true(guard::Formula f);
+  void make_known(guard::Formula f);
   void undo(Node n);
   void propagate();
   void look_down(Node gate);
@@ -89,7 +90,8 @@ class Propagator {
   Choice& choice(const guard::FormulaNode& pick) { return choices_[pick.a]; }
 
   const guard::Terms* terms_;
-  std::vector<Cell> cells_;  // by node
+  std::vector<Cell> cells_;                           // by node
+  std::vector<Truth> truths_{Truth::yes, Truth::no};  // by code
   std::vector<Choice> choices_;
   std::vector<Level> levels_;
   std::vector<Node> loaded_;

@@ -18,21 +18,22 @@ using guard::ModelPtr;
 using Node = DifferenceGraph::Node;
 
 constexpr std::int64_t kRoomToGrow = 4'000;  // variables beyond those of the first question, and
-constexpr std::int64_t kGrowth = 1;          // times as many
+constexpr std::int64_t kGrowth = 2;          // one more for so many of those
 constexpr unsigned kEffortOfLook = 5;        // what is done between two looks
 constexpr unsigned kMostLooksWithObjections = 8;  // then it is time to ask somebody else
 
 }  // namespace
 
-SatCore::SatCore(const guard::Terms& terms, const Limits& limits)
+SatCore::SatCore(const guard::Terms& terms, const Limits& limits, Reasoning reasoning)
     : terms_(&terms),
       limits_(limits),
-      encoding_(std::make_unique<Encoding>(terms)),
+      reasoning_(reasoning),
+      encoding_(std::make_unique<Encoding>(terms, reasoning)),
       of_base_(terms) {}
 
 void SatCore::assume(const Question& q) {
-  if (encoding_->solver().variables() > kGrowth * needed_ + kRoomToGrow) {
-    encoding_ = std::make_unique<Encoding>(*terms_);
+  if (encoding_->solver().variables() > needed_ + needed_ / kGrowth + kRoomToGrow) {
+    encoding_ = std::make_unique<Encoding>(*terms_, reasoning_);
     needed_ = 0;
   }
   assumptions_.clear();

@@ -40,7 +40,8 @@ struct Found {
 
 class SatCore {
  public:
-  SatCore(const guard::Terms& terms, const Limits& limits);
+  /// Differences are taken apart only by a core for them; to another one they are unknowns too.
+  SatCore(const guard::Terms& terms, const Limits& limits, Reasoning reasoning);
 
   /// Of the core's proposals, where it makes some: literals that are true and contradict each other for a
   /// reason that the core cannot see.
@@ -66,6 +67,7 @@ class SatCore {
 
   const guard::Terms* terms_;
   Limits limits_;
+  Reasoning reasoning_;
   std::unique_ptr<Encoding> encoding_;
   guard::Evaluator of_base_;
   std::int64_t needed_ = 0;  // variables of the first question after a restart; 0: not yet asked

@@ -19,7 +19,8 @@ namespace {
 class SatLayer : public Layer {
  public:
   SatLayer(const guard::Terms& terms, const Limits& limits, PartStats& of_parts)
-      : core_(terms, limits),
+      : core_(terms, limits, Reasoning::orders),
+        of_differences_(terms, limits, Reasoning::differences),
         parts_(terms, limits, of_parts),
         limits_(limits),
         arithmetic_(terms),
@@ -27,8 +28,9 @@ class SatLayer : public Layer {
         terms_(&terms) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    if (arithmetic_.in(q)) return answer_by_parts(q);
-    Found found = core_.solve(q, q.path->model());
+    const Reasoning needed = arithmetic_.needed(q);
+    if (needed == Reasoning::arithmetic) return answer_by_parts(q);
+    Found found = (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
     if (found.answer == guard::Answer::unsat) return unsat_verdict();
     if (found.answer == guard::Answer::unknown) return unknown_verdict(found.reason);
     guard::ModelPtr model = extended(q, found.values);
@@ -59,7 +61,8 @@ class SatLayer : public Layer {
     return holds(q.goal) && std::ranges::all_of(q.sent, holds);
   }
 
-  SatCore core_;
+  // Beside other arithmetic a difference stays whole: the core then sees that x - y < z and z < x - y contradict.
+  SatCore core_, of_differences_;
   Parts parts_;
   Limits limits_;
   Arithmetic arithmetic_;
