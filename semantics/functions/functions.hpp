@@ -59,6 +59,10 @@ inline std::uint32_t most_elements(const Object& array) {
 /// field is initialised on all of them, so l_un is not among the values.
 LocationSet value_set(const Step& s, Config& c, const Places& places);
 
+/// The same of a certain place that was initialised just now, all at once. The path says only that its new choice picks an object
+/// that exists, so the objects are looked at instead of the cells: the model of the path shows most of them to exist.
+LocationSet first_value_set(const Step& s, const Config& c, const Place& place);
+
 /// ∨ (φ0 ∧ φ1) over the locations that both may be [design S5].
 Formula same_reference(const Step& s, const Reference& a, const Reference& b);
 

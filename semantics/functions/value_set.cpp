@@ -2,6 +2,8 @@
 // Live objects and value sets: what a reference, and a field behind it, may be on this path.
 #include "functions/functions.hpp"
 
+#include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -9,19 +11,35 @@ namespace heapsum::semantics {
 
 namespace {
 
+constexpr std::size_t kSmallSet = 4;  // cells
+
 /// A set of which one cell is left is certain: the path implies the guard.
 LocationSet settled(LocationSet set) { return set.size() == 1 ? LocationSet(set[0].value) : set; }
 
-/// The cells that the path of c does not refute at sight.
-LocationSet live(const Step& s, const Config& c, const LocationSet& set) {
+/// The cells of which the path of c does not refute `condition_of(cell)` at sight. The path and the cell's guard imply that.
+LocationSet live(const Step& s, const Config& c, LocationSet set, const auto& condition_of) {
   if (set.size() == 1) return LocationSet(set[0].value);
-  std::vector<Formula> guards;
-  for (const auto& cell : set) guards.push_back(cell.guard);
-  const std::vector<bool> refuted = s.oracle.refutes(c.path, guards);
+  std::vector<Formula> conditions;
+  conditions.reserve(set.size());
+  for (const auto& cell : set) conditions.push_back(condition_of(cell));
+  const std::vector<bool> refuted = s.oracle.refutes(c.path, conditions);
+  if (std::ranges::find(refuted, true) == refuted.end()) return set;
   LocationSet kept;
   for (std::size_t i = 0; i < set.size(); ++i)
     if (!refuted[i]) kept.add(s.terms, set[i].guard, set[i].value);
   return settled(std::move(kept));
+}
+
+LocationSet live(const Step& s, const Config& c, LocationSet set) {
+  return live(s, c, std::move(set), [](const auto& cell) { return cell.guard; });
+}
+
+/// The cell whose guard the model satisfies. It is most often that of the newest object, which is the last.
+std::optional<Location> meant(guard::Evaluator& evaluator, const LocationSet& set,
+                              const guard::ModelPtr& model) {
+  for (std::size_t i = set.size(); i-- > 0;)
+    if (evaluator.holds(set[i].guard, model)) return set[i].value;
+  return std::nullopt;
 }
 
 /// Those of the objects that the path admits, if they are one or two and not all: models show them, and a question says
@@ -31,10 +49,11 @@ std::optional<LocationSet> one_or_two(const Step& s, Config& c, const LocationSe
   guard::Evaluator evaluator(s.terms);
   LocationSet alive;
   for (guard::ModelPtr model = c.path.model(); model && alive.size() < kMostAlive;) {
+    const std::optional<Location> shown = meant(evaluator, objects, model);
     Formula another = guard::no();
     for (const auto& [guard, l] : objects) {
       if (!alive.guard_of(l).is_false()) continue;
-      if (evaluator.holds(guard, model)) {
+      if (l == shown) {
         alive.add(s.terms, guard, l);
       } else {
         another = s.terms.either(another, guard);
@@ -82,7 +101,14 @@ LocationSet value_set(const Step& s, Config& c, const Places& places) {
   for (const auto& [guard, l, f] : places)
     for (const auto& [field_guard, target] : std::get<Reference>(c.heap[l].fields[f.index()]).set())
       if (!target.is_uninitialised()) values.add(s.terms, s.terms.both(guard, field_guard), target);
-  return live(s, c, values);
+  return live(s, c, std::move(values));
+}
+
+LocationSet first_value_set(const Step& s, const Config& c, const Place& place) {
+  const auto& field = std::get<Reference>(c.heap[place.location].fields[place.field.index()]);
+  return live(s, c, field.set(), [&](const auto& cell) {
+    return cell.value.is_input() ? c.heap.input(cell.value).exists : guard::yes();
+  });
 }
 
 LocationSet strengthen(const Step& s, Config& c, const Reference& r, const Reference& old,
@@ -90,7 +116,14 @@ LocationSet strengthen(const Step& s, Config& c, const Reference& r, const Refer
   LocationSet both;
   for (const auto& [guard, l] : r.set()) both.add(s.terms, s.terms.both(when, guard), l);
   for (const auto& [guard, l] : old.set()) both.add(s.terms, s.terms.both(!when, guard), l);
-  return live(s, c, both);
+  if (both.size() <= kSmallSet) return live(s, c, std::move(both));
+  // Most of a large set is never read, and a read drops dead cells anyway. Only a dead l_un would cost it a query.
+  const std::array unread{both.guard_of(Location::uninitialised())};
+  if (unread[0].is_false() || !s.oracle.refutes(c.path, unread)[0]) return both;
+  LocationSet initialised;
+  for (const auto& [guard, l] : both)
+    if (!l.is_uninitialised()) initialised.add(s.terms, guard, l);
+  return initialised;
 }
 
 void contradicts(Config& c, syntax::ExprId at) {

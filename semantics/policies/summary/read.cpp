@@ -34,10 +34,27 @@ void narrow_variables(Config& c, const Reference& r, const LocationSet& alive) {
   }
 }
 
+/// Nor need the field of a certain object from which r was read: it loses the cells that r has lost.
+void narrow_origin(Config& c, const Reference& r, const LocationSet& alive) {
+  const AccessPathPtr origin = r.origin();
+  if (!origin || !origin->base) return;
+  for (std::size_t i = c.heap.input_count(); i-- > 0;) {
+    const Location holder = Location::input(i);
+    if (c.heap.input(holder).name != origin->base) continue;
+    if (origin->field.index() >= c.heap[holder].fields.size()) return;
+    const auto* field = std::get_if<Reference>(&c.heap[holder].fields[origin->field.index()]);
+    if (field == nullptr || field->is_certain() || !(field->stored_set() == r.stored_set())) return;
+    return c.heap.put(holder, origin->field, Reference(alive, field->origin(), field->of_input()));
+  }
+}
+
 /// The objects that r may be. What an alias that is dead holds would only make new aliases.
 LocationSet looked_at(const Step& s, Config& c, const Reference& r) {
   LocationSet objects = alive_objects(s, c, r);
-  if (!r.is_certain() && objects.size() < r.stored_set().size()) narrow_variables(c, r, objects);
+  if (!r.is_certain() && objects.size() < r.stored_set().size()) {
+    narrow_origin(c, r, objects);
+    narrow_variables(c, r, objects);
+  }
   return objects;
 }
 
@@ -60,10 +77,13 @@ bool read_places(const Step& s, Config& c, const Reference& r, const Places& pla
     return true;
   }
   const std::size_t unknowns = c.inputs.references.size();
+  const auto& before = std::get<Reference>(c.heap[l].fields[f.index()]);
+  const bool is_first_read = places.size() == 1 && guard.is_true() && before.is_certain() &&
+                             before.location().is_uninitialised();
   initialise(s, c, places);
   if (c.ended()) return false;
   if (places.size() > 2 && c.inputs.references.size() == unknowns) hint_existence(s, c, places);
-  LocationSet values = value_set(s, c, places);
+  LocationSet values = is_first_read ? first_value_set(s, c, places[0]) : value_set(s, c, places);
   AccessPathPtr origin = origin_of_field(s, c, r, places);
   if (guard.is_true()) remember(c, l, f, values);
   c.yields(Reference(std::move(values), std::move(origin)));
