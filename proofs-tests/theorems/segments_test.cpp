@@ -4,6 +4,7 @@
 // bucket, look back, and write, which is what forgetting has to get right.
 #include <limits>
 #include <random>
+#include <regex>
 #include <string>
 #include <vector>
 
@@ -90,14 +91,32 @@ std::string random_table(std::mt19937& random) {
                            left_out == 0 ? 1 : 0, left_out == 2 ? 1 : 2, looks));
 }
 
+/// The same table with a field for each bucket.
+std::string with_fields(std::string text) {
+  static const std::vector<std::pair<std::regex, const char*>> changes{
+      {std::regex(R"(\[\(array Node\) all\])"), "[Node b0] [Node b1] [Node b2]"},
+      {std::regex(R"(var \(array Node\) t := \(this \$ all\))"), "var Table t := this"},
+      {std::regex(R"(\(t \$ length\))"), "3"},
+      {std::regex(R"(\(t at i := old\))"), "(t @ put i old)"},
+      {std::regex(R"(\(t at (\w)\))"), "(t @ get $1)"},
+      {std::regex(R"(\(bool holds )"),
+       R"((Node get [int i] (if (i = 0) (this $$ b0) else (if (i = 1) (this $$ b1) else (this $$ b2))))
+          (Node put [int i] [Node n] (if (i = 0) (this $$ b0 := n) else (if (i = 1) (this $$ b1 := n) else (this $$ b2 := n))))
+          (bool holds )"}};
+  for (const auto& [from, to] : changes) text = std::regex_replace(text, from, to);
+  return text;
+}
+
 struct Searched {
   explore::Result result;
   std::uint64_t refused = 0, wrongly = 0;  // by element
 };
 
+constexpr std::uint64_t kNever = std::numeric_limits<std::uint64_t>::max();
+
 /// With at most two nodes and one leaf.
 Searched searched(const std::string& text, PolicyName policy,
-                  std::uint32_t k = semantics::kUnbounded) {
+                  std::uint32_t k = semantics::kUnbounded, std::uint64_t first_list = kNever) {
   const syntax::Program whole = syntax::load(Source("table", text), {}, {"Table.holds"}).value();
   const syntax::Program body = syntax::without_assumptions(whole),
                         invariant = syntax::assumptions_alone(whole);
@@ -109,15 +128,15 @@ Searched searched(const std::string& text, PolicyName policy,
   semantics::Machine asking(invariant, policy, bounds, terms, *solver),
       machine(body, policy, bounds, terms, *solver);
   const explore::Budget any;
-  explore::Completions completions(asking, whole, terms, any,
-                                   std::numeric_limits<std::uint64_t>::max());
+  explore::Completions completions(asking, whole, terms, any, first_list),
+      plain(asking, whole, terms, any, kNever);
   Searched s;
   const auto keep = [&](semantics::Config& c, explore::Result& note) {
     if (completions.has_one(c, note)) return true;
     if (completions.searches().by_element == s.refused) return false;
     ++s.refused;
     explore::Result unused;
-    if (completions.completed(c, unused)) ++s.wrongly;
+    if (plain.completed(c, unused)) ++s.wrongly;
     return false;
   };
   s.result = explore::explore(machine, machine.start(), any, {{}, {}, keep});
@@ -136,6 +155,18 @@ TEST(Segments, RefuseNoPathThatHasAValidInput) {
     refused += s.refused;
   }
   EXPECT_GT(refused, 15'000U);
+}
+
+TEST(Segments, OfFieldsRefuseNoPathThatHasAValidInput) {
+  std::mt19937 random(22);
+  std::uint64_t refused = 0;
+  for (std::size_t i = 0; i < 450; ++i) {
+    const std::string text = with_fields(random_table(random));
+    const Searched s = searched(text, kLazyOnes[i % 3], i % 2 == 0 ? 2 : semantics::kUnbounded, 1);
+    ASSERT_EQ(s.wrongly, 0U) << i << text;
+    refused += s.refused;
+  }
+  EXPECT_GT(refused, 1000U);
 }
 
 TEST(Segments, RefuseWhatOneElementShows) {

@@ -90,9 +90,14 @@ bool Completions::is_remembered(const Config& c) {
 }
 
 bool Completions::is_refuted_by_element(const Config& c, Result& note) {
-  if (!decides_shapes(machine_.policy_name()) || !SegmentGraph::is_for(machine_, c)) return false;
+  if (!decides_shapes(machine_.policy_name())) return false;
+  // Fields of one class need not be buckets, so they get a graph only once the plain search has cost much.
+  using enum SegmentGraph::Buckets;
+  const bool has_elements = SegmentGraph::is_for(machine_, c, elements);
+  const bool is_costly = segments_ || list_ || of_questions() >= next_list_;
+  if (!has_elements && !(is_costly && SegmentGraph::is_for(machine_, c, fields))) return false;
   if (!segments_) {
-    segments_ = std::make_unique<SegmentGraph>(machine_, budget_);
+    segments_ = std::make_unique<SegmentGraph>(machine_, budget_, has_elements ? elements : fields);
     searches_.candidates += segments_->candidates();
   }
   return segments_->refutes(c, note);
@@ -110,6 +115,11 @@ std::optional<Config> Completions::completed(const Config& c, Result& note) {
     std::optional<Config> found;
     const bool is_answered = first_below(c, {}, next_list_, search, found);
     if (!is_answered && of_questions() >= next_list_) {
+      if (!segments_ && is_refuted_by_element(c, note)) {
+        ++searches_.by_element;
+        next_list_ += of_questions();
+        return std::nullopt;
+      }
       go_on_with_list();
       continue;
     }

@@ -50,11 +50,42 @@ bool is_at_new_element(const syntax::Program& program, const Config& c) {
          std::get<semantics::Reference>(fields[slot]).location().is_uninitialised();
 }
 
+/// The field is one of several that each begin a chain: of one linked class, which is not the holder's.
+bool is_bucket(const syntax::Program& program, semantics::ClassId holder, std::size_t slot) {
+  constexpr std::ptrdiff_t kFewestBuckets = 3;
+  if (syntax::is_array(program, holder)) return false;
+  if (!syntax::has_slot(program, holder, syntax::FieldSlot(slot))) return false;
+  const syntax::Type type = program[holder].fields[slot].type.resolved;
+  if (!type.is_reference() || syntax::is_subclass(program, holder, type.of)) return false;
+  const auto is_of_type = [&](const syntax::Field& f) {
+    return !f.is_gap() && f.type.resolved.is_reference() && f.type.resolved.of == type.of;
+  };
+  return std::ranges::count_if(program[holder].fields, is_of_type) >= kFewestBuckets &&
+         std::ranges::any_of(program[type.of].fields, is_of_type);
+}
+
+/// The next step reads such a field of the input that nobody has read.
+bool is_at_new_bucket(const syntax::Program& program, const Config& c) {
+  const auto* given = std::get_if<semantics::Return>(&c.control);
+  if (given == nullptr || c.kont.empty()) return false;
+  const auto* k = std::get_if<semantics::ReadOf>(&c.kont.top());
+  if (k == nullptr) return false;
+  const Location holder = c.current(std::get<semantics::Reference>(given->value)).location();
+  if (!holder.is_input()) return false;
+  const std::size_t slot = std::get<syntax::ReadField>(program[k->at].node).slot.index();
+  const auto* content = std::get_if<semantics::Reference>(&c.heap[holder].fields[slot]);
+  return content != nullptr && content->location().is_uninitialised() &&
+         is_bucket(program, c.heap[holder].of, slot);
+}
+
 }  // namespace
 
 class SegmentGraph::Builder {
  public:
-  explicit Builder(SegmentGraph& graph) : graph_(graph), machine_(graph.machine_) {}
+  Builder(SegmentGraph& graph, Buckets buckets)
+      : graph_(graph),
+        machine_(graph.machine_),
+        is_at_border_(buckets == Buckets::elements ? is_at_new_element : is_at_new_bucket) {}
 
   /// False where it is given up.
   bool build(const Budget& budget) {
@@ -88,7 +119,7 @@ class SegmentGraph::Builder {
     std::vector<Config> forks;
     for (const std::uint64_t last = o.state.steps + kWhile;
          o.state.steps < last && forks.empty() && !o.state.ended();) {
-      if (is_at_new_element(machine_.program(), o.state)) {
+      if (is_at_border_(machine_.program(), o.state)) {
         if (!o.walk) o.walk = std::make_shared<Walk>(mark_of(o.state));
         if (can_forget(machine_.program(), o.state, o.walk->mark)) return end_segment(std::move(o));
       }
@@ -131,24 +162,31 @@ class SegmentGraph::Builder {
 
   SegmentGraph& graph_;
   semantics::Machine& machine_;
-  std::deque<Open> open_{};  // the last is next
+  bool (*is_at_border_)(const syntax::Program&, const Config&);  // between two segments
+  std::deque<Open> open_{};                                      // the last is next
   std::uint64_t most_candidates_ = kFreeCandidates;
   std::size_t segments_ = 0, words_ = 0;
 };
 
-bool SegmentGraph::is_for(const semantics::Machine& machine, const Config& c) {
+bool SegmentGraph::is_for(const semantics::Machine& machine, const Config& c, Buckets buckets) {
   if (!machine.bounds().symbolic_alias || !machine.bounds().symbolic_null) return false;
+  const auto has_buckets = [&](Location l) {
+    if (buckets == Buckets::elements) return is_array_of_references(machine.program(), c, l);
+    for (std::size_t slot = 0; slot < c.heap[l].fields.size(); ++slot)
+      if (is_bucket(machine.program(), c.heap[l].of, slot)) return true;
+    return false;
+  };
   for (std::size_t i = 0; i < c.heap.input_count(); ++i)
-    if (is_array_of_references(machine.program(), c, Location::input(i))) return true;
+    if (has_buckets(Location::input(i))) return true;
   return false;
 }
 
 /// An object that is forgotten is found again as a new one, and that may be further away than k admits.
-SegmentGraph::SegmentGraph(semantics::Machine machine, const Budget& budget)
+SegmentGraph::SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets)
     : machine_(std::move(machine)) {
   machine_.lift_k();
   machine_.remember([](const semantics::Event&) { return false; });
-  if (!Builder(*this).build(budget)) edges_.clear();
+  if (!Builder(*this, buckets).build(budget)) edges_.clear();
 }
 
 /// Depth first, so that a way is seen after few segments where there is one.

@@ -3,7 +3,7 @@
 //
 // An invariant walks the buckets of a hash table one after the other. If a path has a cycle in the last bucket, a plain search finds
 // that out once for each way to fill the buckets before it. Here the invariant runs once, on any input, and forgets what it has decided
-// whenever it comes to a new element of an array of references. States that are alike then are one node of a graph; a way from one
+// whenever it comes to a new bucket. States that are alike then are one node of a graph; a way from one
 // to the next is a segment. Sixteen buckets with ten entries have five million shapes, and a thousand segments.
 //
 // What is forgotten may be anything when it is read again, so each run of the invariant is a way through the graph. Where no way to
@@ -22,12 +22,16 @@ namespace heapsum::explore {
 
 class SegmentGraph {
  public:
-  /// The state has met an array of references, and a field that is read again may hold what it held.
-  static bool is_for(const semantics::Machine& machine, const semantics::Config& c);
+  /// Where the chains begin: at the elements of an array, or at three or more fields of one object that have one linked class.
+  enum class Buckets : std::uint8_t { elements, fields };
+
+  /// The state has met such buckets, and a field that is read again may hold what it held.
+  static bool is_for(const semantics::Machine& machine, const semantics::Config& c,
+                     Buckets buckets);
 
   /// The machine is of a lazy policy; its program assumes the invariant and ends. Where forgetting does not pay, or the budget is
   /// spent, the graph is given up and refutes nothing.
-  SegmentGraph(semantics::Machine machine, const Budget& budget);
+  SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets);
 
   /// No input that c admits satisfies the invariant; then it is noted what the bounds left out. False says nothing.
   bool refutes(const semantics::Config& c, Result& note);
