@@ -31,6 +31,23 @@ TEST(Jobs, ManyPathsAreTheSameInTheSameOrder) {
   }
 }
 
+TEST(Jobs, MergedPathsAreTheSameInTheSameOrder) {
+  const std::vector<std::vector<std::string>> runs{
+      {"examples/trees/search-tree.javalite", "--assume-method", "Tree.rep-ok", "--k", "4"},
+      {"examples/papers/kiasan-treemap.javalite", "--entry", "TreeMap.get", "--k", "2"},
+      {"examples/lists/acyclic.javalite", "--assume-method", "List.ends", "--k", "6"}};
+  for (const std::vector<std::string>& words : runs) {
+    const auto run = [&](const char* jobs) {
+      std::vector<std::string> all{"run", "--merge", "calls", "-j", jobs};
+      all.insert(all.end(), words.begin(), words.end());
+      return heapsum(all);
+    };
+    const ToolRun one = run("1");
+    ASSERT_EQ(one.exit_code, 0) << words[0];
+    EXPECT_TRUE(run("4").out == one.out) << words[0];
+  }
+}
+
 TEST(Jobs, TheWorkAddsUp) {
   const auto counts = [](const char* jobs) {
     const nlohmann::json stats = findings(kContains, {"--k", "6", "-j", jobs, "-q"})["stats"];

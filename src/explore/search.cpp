@@ -20,29 +20,88 @@ std::uint64_t after(std::uint64_t steps) {
   return (steps / kStepsBetweenLooks + 1) * kStepsBetweenLooks;
 }
 
+/// The state from which the way goes on, or at which it ends.
+Waiting on_way(const std::vector<Waiting>& states, const Way& way) {
+  const auto found = std::ranges::find_if(states, [&](const Waiting& w) {
+    const std::vector<Turn> turns = w.at.way().turns;
+    const auto [mine, next] = std::ranges::mismatch(turns, way.turns);
+    return mine == turns.end() && (next == way.turns.end() || next->after >= w.at.passed);
+  });
+  HS_CHECK(found != states.end());
+  return *found;
+}
+
 }  // namespace
 
 bool Search::run() {
-  while (frontier_.size() > 0 && hooks_.go_on(*this)) {
-    result_.most_waiting = std::max<std::uint64_t>(result_.most_waiting, frontier_.size());
-    Waiting next = frontier_.pop();
-    if (follow(next)) continue;
-    frontier_.push(std::move(next));
-    return false;
-  }
+  while (frontier_.size() > 0 && hooks_.go_on(*this))
+    if (!follow_next(Until::end)) return false;
   return frontier_.size() == 0;
+}
+
+bool Search::run_to_fork() {
+  while (end_episode()) {
+    if (frontier_.size() != 1) return true;
+    if (!hooks_.go_on(*this) || !follow_next(Until::fork)) return false;
+  }
+  return false;
+}
+
+bool Search::follow_next(Until until) {
+  result_.most_waiting = std::max<std::uint64_t>(result_.most_waiting, frontier_.size());
+  Waiting next = take();
+  if (follow(next, until)) return true;
+  frontier_.push(std::move(next));
+  return false;
+}
+
+/// The frontier hands out a state without open forks only when no other state has any. That ends the episode.
+Waiting Search::take() {
+  Waiting next = frontier_.pop();
+  if (!episode_ || !next.forks.empty()) return next;
+  Episode episode = *std::exchange(episode_, std::nullopt);
+  if (frontier_.size() < episode.below) return next;
+  next.at = episode.next();
+  std::vector<Waiting> others;
+  while (frontier_.size() > episode.below) others.emplace_back(frontier_.pop()).at = episode.next();
+  add(std::move(others));
+  return next;
+}
+
+/// False where the search was stopped before the end.
+bool Search::end_episode() {
+  while (episode_ && frontier_.size() > 0) {
+    if (!hooks_.go_on(*this)) return false;
+    Waiting next = take();
+    if (episode_ && follow(next, Until::end)) continue;
+    frontier_.push(std::move(next));
+    if (episode_) return false;
+  }
+  episode_.reset();
+  return true;
+}
+
+std::vector<Waiting> Search::take_all() {
+  std::vector<Waiting> all;
+  while (frontier_.size() > 0) all.push_back(frontier_.pop());
+  return all;
+}
+
+void Search::add(std::vector<Waiting> states) {
+  for (auto w = states.rbegin(); w != states.rend(); ++w) frontier_.push(std::move(*w));
 }
 
 /// Steps a state until it ends, is dropped or goes back to the frontier; its siblings wait. False
 /// where the search was stopped on the way.
-bool Search::follow(Waiting& w) {
+bool Search::follow(Waiting& w, Until until) {
   Config& c = w.state;
   bool is_asked_about = true;  // initial states and successors of forks are
   while (!c.ended()) {
     if (!advance(c)) return false;
     is_asked_about = !forks_.empty();
     if (!forks_.empty() && !fork(w)) return true;
-    if (!w.forks.empty() && !c.ended() && frontier_.arrives(w)) {
+    const bool is_far_enough = until == Until::fork && is_asked_about && !episode_;
+    if (is_far_enough || (!w.forks.empty() && !c.ended() && frontier_.arrives(w))) {
       frontier_.push(std::move(w));
       return true;
     }
@@ -94,8 +153,10 @@ bool Search::fork(Waiting& here) {
     if (track_ == Track::positions) other.at = here.at.turned(i + 1);
   }
   forks_.clear();
-  ++here.at.passed;
+  const std::size_t waited = track_ == Track::positions ? frontier_.size() : 0;
   frontier_.fork(here, others_, shared_depth_);
+  if (track_ == Track::positions && !episode_ && !here.forks.empty()) episode_ = {here.at, waited};
+  ++here.at.passed;
   others_.clear();
   return is_kept;
 }
@@ -110,6 +171,7 @@ void Search::finish(Waiting& w) {
   machine_.settle_reservations(w.state);
   const semantics::Outcome& outcome = w.state.outcome();
   if (outcome.kind == OutcomeKind::infeasible) return;
+  if (episode_) w.at = episode_->next();
   hooks_.on_path(w.at, w.state);  // first: what it cannot take for want of memory does not count
   ++result_.ended[outcome.kind];
   if (outcome.kind == OutcomeKind::cut) ++result_.cuts[{outcome.bound, outcome.where}];
@@ -119,35 +181,20 @@ void Search::finish(Waiting& w) {
 }
 
 std::optional<Position> Search::give_away() {
+  if (episode_ && episode_->below == 0) return std::nullopt;
   auto last = frontier_.give_away();
+  if (episode_ && last) --episode_->below;
   return last ? std::optional(std::move(last->at)) : std::nullopt;
 }
 
-void Search::replay(const Way& way) {
-  auto turn = way.turns.begin();
-  const auto here = [&](std::uint32_t passed) {
-    return turn != way.turns.end() && turn->after == passed ? (turn++)->index : 0;
-  };
-  std::vector<Config> start = machine_.start();
-  Position at{nullptr, 1};
-  std::uint32_t index = here(0);
-  if (index > 0) at = Position{}.turned(index);
-  Config c = std::move(start[index]);
-  while (turn != way.turns.end()) {
-    HS_CHECK(!c.ended());
-    machine_.step(c, forks_);
-    if (forks_.empty()) continue;
-    index = here(at.passed);
-    HS_CHECK(index <= forks_.size());
-    if (index > 0) {
-      at = at.turned(index);
-      c = std::move(forks_[index - 1]);
-    } else {
-      ++at.passed;
-    }
-    forks_.clear();
+std::optional<Waiting> Search::replay(const std::vector<Waiting>& from, const Way& way) {
+  Waiting here = on_way(from, way);
+  while (here.at.way() != way) {
+    frontier_.push(std::move(here));
+    if (!follow_next(Until::fork) || !end_episode()) return std::nullopt;
+    here = on_way(take_all(), way);
   }
-  frontier_.push({std::move(c), std::move(at)});
+  return here;
 }
 
 }  // namespace heapsum::explore

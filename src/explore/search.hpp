@@ -41,14 +41,33 @@ class Search {
   bool run();
   /// Where the state is that would be explored last, which is no longer explored here.
   std::optional<Position> give_away();
-  /// Walks a way again, and adds the state where it ends.
-  void replay(const Way& way);
+  /// Explores until more than one state waits, or none. False where it was stopped. Requires: at most one waits, or `begin` came last.
+  bool run_to_fork();
+  /// Takes all waiting states, in their order. Requires: positions are kept, and no episode is under way.
+  std::vector<Waiting> take_all();
+  /// The states are next, in their order.
+  void add(std::vector<Waiting> states);
+  /// Walks a way again from that of the states which is on it. Nothing where it was stopped. Requires: no state waits.
+  std::optional<Waiting> replay(const std::vector<Waiting>& from, const Way& way);
 
   [[nodiscard]] const Result& result() const { return result_; }
   [[nodiscard]] std::size_t waiting() const { return frontier_.size(); }
 
  private:
-  bool follow(Waiting& w);
+  /// From a fork whose sides may be joined until all of them have ended or can be joined no more. For positions that is one fork,
+  /// whose successors are the paths that end in it, then the states that are left.
+  struct Episode {
+    Position at;
+    std::size_t below = 0;  // states that waited before
+    std::uint32_t successors = 0;
+    Position next() { return at.turned(++successors); }
+  };
+  enum class Until : std::uint8_t { end, fork };
+
+  Waiting take();
+  bool follow_next(Until until);
+  bool end_episode();
+  bool follow(Waiting& w, Until until);
   bool advance(semantics::Config& c);
   [[nodiscard]] std::uint64_t most_steps() const;
   bool fork(Waiting& here);
@@ -64,6 +83,7 @@ class Search {
   std::size_t shared_depth_ = 0;          // joins_: of the continuations after the last step
   std::vector<semantics::Config> forks_;  // of the last step
   std::vector<Waiting> others_;           // the same, with their positions
+  std::optional<Episode> episode_;
   Result result_;
 };
 

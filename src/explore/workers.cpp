@@ -65,9 +65,9 @@ class Ways {
  private:
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::vector<Way> ways_{Way{}};
+  std::vector<Way> ways_;
   std::atomic<std::uint32_t> wanted_ = 0;
-  std::size_t working_ = 0;
+  std::size_t working_ = 1;  // the first worker has the whole exploration
   bool stopped_ = false;
 };
 
@@ -83,6 +83,8 @@ void add(Result& sum, const Result& part) {
   sum.states += part.states;
   sum.steps += part.steps;
   sum.most_waiting += part.most_waiting;
+  sum.meetings.joined += part.meetings.joined;
+  for (const auto& [why, times] : part.meetings.refused) sum.meetings.refused[why] += times;
 }
 
 /// The workers together.
@@ -111,6 +113,8 @@ class Crew {
     Worker worker;
     Result done, at_work;  // of ways that are done, and of the one at hand when it was looked at
     Clock::time_point report_at{};
+    std::vector<Waiting>
+        trunk{};  // the successors of the first fork that leaves several; every way leads through one
   };
 
   /// Where there are no more threads, fewer do the same; without any, this one does it.
@@ -140,51 +144,91 @@ class Crew {
   }
 
   void work(Member& member) {
-    while (const auto way = ways_.take()) {
+    const bool is_first = &member == members_.front().get();
+    // What is merged before the first fork may take long, and each worker needs it: all do it at the same time.
+    if (!is_first && member.worker.frontier()->joins()) guarded([&] { again(member, nullptr); });
+    for (auto way = is_first ? std::optional(Way{}) : ways_.take(); way; way = ways_.take()) {
       if (!follow(member, *way)) ways_.stop();
       ways_.done();
     }
+    member.trunk.clear();  // states stay on their thread
     const std::lock_guard lock(mutex_);
     ++at_rest_;
     finished_.notify_one();
   }
 
-  static void start(const Worker& worker, Search& search, const Way& way) {
-    if (way.turns.empty()) return search.begin(worker.machine->start());
+  void guarded(const auto& action) {
+    try {
+      action();
+    } catch (const std::bad_alloc&) {  // of a limit that is not ours, such as ulimit -v
+      stop_ = Stop::out_of_memory;
+    }
+  }
+
+  /// Does again what another worker has done and counted: the trunk, if this one has none, and the way, if there is one.
+  std::optional<Waiting> again(Member& member, const Way* way) {
+    const Worker& worker = member.worker;
+    const std::unique_ptr<Frontier> frontier = worker.frontier();
+    Search search(*worker.machine, *frontier, Track::positions,
+                  {[](const Position&, const Config&) {},
+                   [&](Search&) { return is_within_budget(); }, worker.keep});
     worker.before_replay();
-    search.replay(way);
+    if (member.trunk.empty()) {
+      search.begin(worker.machine->start());
+      if (search.run_to_fork()) member.trunk = search.take_all();
+    }
+    std::optional<Waiting> found;
+    if (way != nullptr && is_within_budget()) found = search.replay(member.trunk, *way);
     worker.after_replay();
+    return found;
+  }
+
+  /// False where it was stopped.
+  bool start(Member& member, Search& search, const Way& way) {
+    if (!way.turns.empty()) {
+      std::optional<Waiting> state = again(member, &way);
+      if (state) search.add({*std::move(state)});
+      return state.has_value();
+    }
+    search.begin(member.worker.machine->start());
+    if (!search.run_to_fork()) return false;
+    member.trunk = search.take_all();
+    search.add(member.trunk);
+    return true;
   }
 
   /// True where everything below the way was explored, or given away.
   bool follow(Member& member, const Way& way) {
     const Worker& worker = member.worker;
-    const std::unique_ptr<Frontier> frontier = depth_first();
+    const std::unique_ptr<Frontier> frontier = worker.frontier();
     Search search(*worker.machine, *frontier, Track::positions,
                   {[&](const Position& at, const Config& c) { worker.on_path(at.way(), c); },
                    [&](Search& now) { return may_go_on(member, now); }, worker.keep});
-    std::uint64_t lost = 0;
+    std::uint64_t lost = 1;  // the state at hand
     bool all = false;
-    try {
-      start(worker, search, way);
-      all = search.run();
-    } catch (const std::bad_alloc&) {  // of a limit that is not ours, such as ulimit -v
-      stop_ = Stop::out_of_memory;
-      lost = 1;  // the state at hand
-    }
+    guarded([&] {
+      const bool has_started = start(member, search, way);
+      all = has_started && search.run();
+      lost = has_started || way.turns.empty() ? 0 : 1;
+    });
     Result part = search.result();
     part.unexplored = search.waiting() + lost;
+    part.meetings = frontier->meetings();
     const std::lock_guard lock(mutex_);
     add(member.done, part);
     member.at_work = {};
     return all;
   }
 
+  bool is_within_budget() {
+    if (budget_.cancel != nullptr && budget_.cancel->load()) stop_ = Stop::interrupted;
+    if (budget_.deadline && Clock::now() >= *budget_.deadline) stop_ = Stop::timeout;
+    if (budget_.memory != nullptr && budget_.memory->is_passed()) stop_ = Stop::memory;
+    return stop_.load() == Stop::finished;
+  }
+
   bool may_go_on(Member& member, Search& search) {
     const Clock::time_point now = Clock::now();
-    if (budget_.cancel != nullptr && budget_.cancel->load()) stop_ = Stop::interrupted;
-    if (budget_.deadline && now >= *budget_.deadline) stop_ = Stop::timeout;
-    if (budget_.memory != nullptr && budget_.memory->is_passed()) stop_ = Stop::memory;
     if (now >= member.report_at) {
       const std::lock_guard lock(mutex_);
       member.at_work = search.result();
@@ -192,7 +236,7 @@ class Crew {
     }
     if (ways_.are_wanted())
       if (const auto position = search.give_away()) ways_.give(position->way());
-    return stop_.load() == Stop::finished;
+    return is_within_budget();
   }
 
   const Budget& budget_;

@@ -77,11 +77,11 @@ void add_exploration(CLI::App& run, Run& into) {
   add_contracts(run, into.what);
   add_whole(run, "--max-paths", into.how.budget.max_paths, "Stop after N paths",
             {0, kGreatestCount});
-  add_whole(
-      run, "-j,--jobs", into.how.jobs,
-      "Explore with N threads; the result is the same. One thread is used with "
-      "--max-paths, --max-work, --path, --paths first, --trace, --merge, --format html, --report",
-      kJobs);
+  add_whole(run, "-j,--jobs", into.how.jobs,
+            "Explore with N threads; the result is the same. One thread is used with "
+            "--max-paths, --max-work, --path, --paths first, --trace, --merge all, --format html, "
+            "--report",
+            kJobs);
   add_text(run, "--heap", into.heap,
            "Read the input of concrete mode from FILE, in the form that --witness prints", "FILE");
 }

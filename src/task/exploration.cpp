@@ -35,9 +35,10 @@ class Exploration {
  public:
   Exploration(const Task& task, const Wish& wish, const Hooks& hooks, report::Writer* writer)
       : task_(task), wish_(wish), hooks_(hooks), writer_(wish.first == 0 ? nullptr : writer) {
-    // Which paths are the first, or the one that is asked for, one worker alone knows on the way.
+    // Which paths are the first, or the one that is asked for, one worker alone knows on the way. With --merge all there is
+    // nothing to share: any two states may still be joined.
     const bool in_order = task.input || task.searched_for ||
-                          task.settings.merge != explore::Merge::none ||
+                          task.settings.merge == explore::Merge::all ||
                           task.settings.budget.max_paths || task.settings.budget.max_work ||
                           wish.only_path || wish.first || hooks.on_rule || hooks.on_path;
     const std::uint32_t desks = in_order ? 1 : task.settings.jobs;
@@ -67,6 +68,8 @@ class Exploration {
            number <= wish_.first.value_or(number);
   }
 
+  std::size_t cases() const { return writer_ != nullptr ? wish_.cases : 0; }
+
   explore::Result one_by_one() {
     Desk& desk = *desks_[0];
     explore::Hooks hooks;
@@ -80,8 +83,7 @@ class Exploration {
     };
     hooks.on_progress = hooks_.on_progress;
     hooks.keep = desk.keep();
-    const std::unique_ptr<explore::Frontier> frontier =
-        desk.frontier({}, writer_ != nullptr ? wish_.cases : 0);
+    const std::unique_ptr<explore::Frontier> frontier = desk.frontier({}, cases());
     return explore::explore(desk.machine(), *frontier, desk.start(), desk.budget(), hooks);
   }
 
@@ -95,7 +97,8 @@ class Exploration {
                            if (writer_ != nullptr)
                              spool.add(i, way, writer_->rendered(described(desk, c)));
                          },
-                         [&] { desk.before_replay(); }, [&] { desk.after_replay(); }, desk.keep()});
+                         [&] { desk.before_replay(); }, [&] { desk.after_replay(); }, desk.keep(),
+                         [&] { return desk.frontier({}, cases()); }});
     }
     explore::Result result =
         explore::explore(std::move(workers), task_.budget(), hooks_.on_progress);

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 #include <heapsum/explore/engine.hpp>
@@ -23,6 +24,8 @@ struct Worker {
   /// Before and after a way is walked again: what is done in between was done before.
   std::function<void()> before_replay, after_replay;
   Keep keep{};  // as of Hooks; called on the thread of the worker
+  /// Makes an empty frontier. It hands out states of open forks before all others, and those last in, first out.
+  std::function<std::unique_ptr<Frontier>()> frontier = depth_first;
 };
 
 /// Runs the workers, one thread each. The limits on paths and on work are not obeyed: which paths come first is

@@ -81,10 +81,12 @@ class Merging : public Frontier {
   }
 
   Waiting pop() override {
-    const bool are_parked_above =
-        !parked_.empty() &&
-        (running_.empty() || running_.back().forks.back() < parked_.begin()->first.depth);
-    if (are_parked_above) return release();
+    while (!parked_.empty() &&
+           (running_.empty() || running_.back().forks.back() < parked_.begin()->first.depth)) {
+      Waiting released = release();
+      if (!released.forks.empty() || (parked_.empty() && running_.empty())) return released;
+      push_on(std::move(released));  // states of open forks come first
+    }
     std::vector<Waiting>& from = running_.empty() ? flows_ : running_;
     Waiting next = std::move(from.back());
     from.pop_back();
@@ -93,7 +95,13 @@ class Merging : public Frontier {
   }
 
   [[nodiscard]] std::size_t size() const override { return size_; }
-  std::optional<Waiting> give_away() override { return std::nullopt; }
+  std::optional<Waiting> give_away() override {
+    if (flows_.size() < 2) return std::nullopt;
+    Waiting first = std::move(flows_.front());
+    flows_.erase(flows_.begin());
+    --size_;
+    return first;
+  }
   [[nodiscard]] const Meetings& meetings() const override { return meetings_; }
 
  private:
