@@ -5,6 +5,7 @@ import argparse
 import re
 import sys
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # nothing is written into the sources
@@ -12,30 +13,41 @@ from measuring import ROOT, Bench  # noqa: E402
 from tables import TABLES  # noqa: E402
 
 
-def measured_rows(bench: Bench, name: str, rows: list[str], only: str) -> list[str]:
-    """An empty first cell repeats the one above it."""
-    subject, lines = "", []
+def parts_of(page: Path, name: str) -> tuple[str, str, str]:
+    """The text before the table, the table, and the text after it."""
+    before, begin, rest = page.read_text().partition(f"<!-- {name}: begin -->\n")
+    table, end, after = rest.partition(f"<!-- {name}: end -->\n")
+    if not end:
+        sys.exit(f"{page}: error: there is no table {name}")
+    return before + begin, table, end + after
+
+
+def rows_of(page: Path, name: str) -> list[str]:
+    """The first two are the heading and the rule below it."""
+    return [line for line in parts_of(page, name)[1].splitlines() if line.startswith("|")]
+
+
+def subjects(rows: list[str], only: str) -> Iterator[tuple[str, list[str]]]:
+    """The first cell of each matching row, and its cells. An empty first cell repeats the one above it."""
+    subject = ""
     for row in rows:
-        cells = [cell.strip() for cell in row.split("|")[1:-1]]
-        subject = cells[0] or subject
-        if not re.search(only, " | ".join([subject, *cells[1:]])):
-            continue
-        figures = TABLES[name](bench, [subject, *cells[1:]])
-        cells[-len(figures):] = figures
-        print(f"{name}: {' | '.join([subject, *cells[1:]])}", flush=True)
-        lines.append("|" + "".join(f" {cell} |" if cell else " |" for cell in cells))
-    return lines
+        first, *others = (cell.strip() for cell in row.split("|")[1:-1])
+        subject = first or subject
+        if re.search(only, " | ".join([subject, *others])):
+            yield first, [subject, *others]
 
 
 def measure(bench: Bench, name: str, page: Path, only: str) -> None:
-    before, begin, rest = page.read_text().partition(f"<!-- {name}: begin -->\n")
-    old, end, after = rest.partition(f"<!-- {name}: end -->\n")
-    if not end:
-        sys.exit(f"{page}: error: there is no table {name}")
-    heading, rule, *rows = (line for line in old.splitlines() if line.startswith("|"))
-    lines = [heading, rule, *measured_rows(bench, name, rows, only), "", bench.machine(), ""]
+    heading, rule, *rows = rows_of(page, name)
+    lines = [heading, rule]
+    for first, cells in subjects(rows, only):
+        figures = TABLES[name](bench, cells)
+        cells[-len(figures):] = figures
+        print(f"{name}: {' | '.join(cells)}", flush=True)
+        lines.append("|" + "".join(f" {cell} |" if cell else " |" for cell in [first, *cells[1:]]))
     if not only:
-        page.write_text(before + begin + "\n".join(lines) + end + after)
+        before, _, after = parts_of(page, name)
+        page.write_text(before + "\n".join([*lines, "", bench.machine(), ""]) + after)
 
 
 def main() -> None:

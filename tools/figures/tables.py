@@ -139,5 +139,5 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
     return [bench.heapsum(*words, cache=str(folder)).time]
 
 
-TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {
+TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
     table.__name__: table for table in [policies, merging, invariants, jdk, concrete, commands, cache]}
