@@ -30,7 +30,35 @@ std::vector<SourceLine> lines_of(const std::string& text) {
   return lines;
 }
 
+/// Paths and values alternate. Each ends with a comma, and has %XX for the bytes that are not plain.
+std::vector<std::pair<std::string, std::string>> state_of(const std::string& word) {
+  std::vector<std::string> texts(1);
+  for (std::size_t i = 0; i < word.size(); ++i) {
+    if (word[i] == ',') {
+      texts.emplace_back();
+    } else if (word[i] == '%') {
+      texts.back() += static_cast<char>(std::strtol(word.substr(i + 1, 2).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      texts.back() += word[i] == '+' ? ' ' : word[i];
+    }
+  }
+  std::vector<std::pair<std::string, std::string>> all;
+  for (std::size_t i = 0; i + 1 < texts.size(); i += 2) all.emplace_back(texts[i], texts[i + 1]);
+  return all;
+}
+
 }  // namespace
+
+std::string observing_lines(const Observed& observed) {
+  std::string lines = fmt::format("observe {} {}\n", observed.is_result_only ? "result" : "all",
+                                  observed.are_inputs_by_identity ? "identity" : "content");
+  for (const auto& [owner, name] : observed.statics)
+    lines += fmt::format("watch {} {}\n", owner, name);
+  for (const auto& [owner, name] : observed.ignored)
+    lines += fmt::format("ignore {} {}\n", owner, name);
+  return lines;
+}
 
 Ending read_answer(const std::string& answer) {
   const std::size_t bar = answer.rfind(" |");
@@ -39,6 +67,10 @@ Ending read_answer(const std::string& answer) {
   Ending end;
   std::string word;
   words >> word;
+  if (word.starts_with("state:")) {
+    end.state = state_of(word.substr(word.find(':') + 1));
+    words >> word;
+  }
   end.has_moved_keys = word == "moved";
   if (end.has_moved_keys) words >> word;
   if (word == "returned") {

@@ -16,6 +16,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
@@ -59,7 +60,20 @@ struct Ending {
   std::vector<std::string> refused{};  // what the call tried and the cage refused: "to delete /a/b"
   bool has_moved_keys =
       false;  // of a collection of the input, which add and put do not make as it was
+  /// If it was asked for: access paths after the call, with their values, breadth first. "#n" is object n of the input.
+  std::vector<std::pair<std::string, std::string>> state{};
 };
+
+/// The state that a call leaves: its result, what it prints, and what the input and some static fields reach.
+struct Observed {
+  using Field =
+      std::pair<std::string, std::string>;  // the internal name of its class, and its name
+  bool is_result_only = false;
+  bool are_inputs_by_identity = false;  // strings and boxes of the input too
+  std::vector<Field> statics{}, ignored{};
+};
+/// Returns the lines to put before those of a call, for Ending::state.
+std::string observing_lines(const Observed& observed);
 
 /// Where a call leaves what another run went through: the last line in common, and the first that is not. Nothing where
 /// it has no other line.
@@ -94,6 +108,9 @@ class Machine {
   /// One call at a time, whoever asks. The call itself may take `at_most`.
   Ending run(const syntax::Program& program, const lower::JavaNames& names,
              const semantics::InputHeap& input, std::chrono::milliseconds at_most,
+             const cage::Patience& patience);
+  /// The same for the result of call_lines.
+  Ending run(const std::string& call, std::chrono::milliseconds at_most,
              const cage::Patience& patience);
 
  private:

@@ -36,6 +36,7 @@ final class Replay {
   private final List<String[]> statics = new ArrayList<>();
   private final List<String> arguments = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
+  private Object result;
 
   /** An object of the input, by what was said of it. */
   private static final class Made {
@@ -183,8 +184,22 @@ final class Replay {
       else if (line[0].equals("lambda")) lambda(line);
     Lines.clear();
     String[] call = lines.get(lines.size() - 1);
+    State state = has(lines, "observe") ? observing(lines) : null;
     String end = ended(call, method(named(call[1]), call[2], call[3]));
-    return keys.haveMoved ? "moved " + end : end;
+    if (keys.haveMoved) end = "moved " + end;
+    return state == null ? end : "state:" + state.after(result) + " " + end;
+  }
+
+  /** An array or map in a field of the JDK is part of the object that holds it. */
+  private State observing(List<String[]> lines) {
+    State state = new State(lines, loader);
+    java.util.Set<String> held = new java.util.HashSet<>();
+    for (Made m : made.values())
+      for (String[] field : m.fields)
+        if (field[1].startsWith("java/") && !field[2].matches("key|value|item")) held.add(field[3]);
+    new java.util.TreeMap<>(made).forEach((number, m) ->
+        state.input("#" + number, m.object, !held.contains("#" + number) || !(m.of.isArray() || m.object instanceof Map)));
+    return state;
   }
 
   private static boolean has(List<String[]> lines, String word) {
@@ -333,7 +348,7 @@ final class Replay {
     Object receiver = call[4].equals("static") ? null : value("#0", Object.class);
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
-      Reflection.call(receiver, method.getDeclaringClass(), call[2], types, values);
+      result = Reflection.call(receiver, method.getDeclaringClass(), call[2], types, values);
       return "returned";
     } catch (Throwable thrown) {
       if (keys.failsAlike(thrown)) return "cannot add a key whose own code fails";

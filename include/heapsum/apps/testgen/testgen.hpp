@@ -29,8 +29,9 @@ enum class Cover : std::uint8_t { paths, branches, defects };
 enum class JUnit : std::uint8_t { four, five };
 /// What tests of defects say: that the exception comes, and they pass; or nothing, and they fail until it is mended.
 enum class Expected : std::uint8_t { exception, success };
-/// What a test of Java holds the method to: what it did when the test was made, or its contract in JML.
-enum class Oracle : std::uint8_t { outcome, contract };
+/// What a test of Java holds the method to: what it did when the test was made, or its contract in JML. `state` is
+/// the first in full: also the fields that stay null, false or 0, which objects are distinct, and the heap after an exception.
+enum class Oracle : std::uint8_t { outcome, contract, state };
 enum class Running : std::uint8_t { yes, no };
 /// What inputs of tests are: of paths that were explored, or drawn or enumerated by somebody else.
 enum class Inputs : std::uint8_t { of_paths, drawn, enumerated };

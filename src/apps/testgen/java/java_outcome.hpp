@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/apps/testgen/test.hpp>
+#include <heapsum/apps/testgen/testgen.hpp>
 
 #include "java_input.hpp"
 
@@ -14,11 +14,16 @@ namespace heapsum::testgen {
 class JavaOutcome {
  public:
   JavaOutcome(JavaScene& scene, JavaInput& input, const semantics::InputHeap& before,
-              const Ran& ran)
-      : scene_(scene), input_(input), before_(before), ran_(ran) {}
+              const Ran& ran, Oracle oracle = Oracle::outcome)
+      : scene_(scene),
+        input_(input),
+        before_(before),
+        ran_(ran),
+        is_full_(oracle == Oracle::state) {}
 
   /// `call` is what the method was called by; `type` what it gives, nothing if it is void.
   void write(const std::string& call, const classfile::FieldType* type);
+  void write_heap();
   [[nodiscard]] const std::vector<std::string>& lines() const { return lines_; }
 
  private:
@@ -32,6 +37,7 @@ class JavaOutcome {
   void elements_of(const Object& after, const std::string& variable, const Object* before);
   bool contents(const Object& after, const std::string& variable);
   void statics();
+  void expect_distinct(const std::string& variable, std::size_t object);
   std::string read(const std::string& holder, const Object& o, const Member& m,
                    const classfile::FieldType& type);
   bool is_own(const std::string& of) const;
@@ -40,6 +46,7 @@ class JavaOutcome {
   JavaInput& input_;
   const semantics::InputHeap& before_;
   const Ran& ran_;
+  bool is_full_;
   std::vector<std::string> lines_{};
   std::map<std::size_t, std::string> made_{};  // variables of objects that the program made
   std::vector<std::size_t> waiting_{};

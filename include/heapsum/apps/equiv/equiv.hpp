@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// The application behind `heapsum equiv`: do two versions of a program behave alike on every input heap? [S19]
+//
+//   const auto found = equiv::compared({.before = {.program = "old.jar"}, .after = "new.jar"}, {});
+//
+// A method is equivalent only if every path of both versions was explored and every pair of ends was proved alike. Anything
+// else is a reason in the findings. A difference counts once both versions have been run on it. Read next:
+// src/apps/equiv/README.md.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <heapsum/base/result.hpp>
+#include <heapsum/jvm/replay.hpp>
+#include <heapsum/programs/target.hpp>
+#include <heapsum/report/equivalence.hpp>
+#include <heapsum/task/methods.hpp>
+#include <heapsum/task/settings.hpp>
+
+namespace heapsum::equiv {
+
+struct Sources {
+  /// The old version. Its entry, assumptions and class path apply to both.
+  programs::Wanted before{};
+  /// The new version. If it is empty, `before` names the new version too.
+  std::string after{};
+  /// If it is not empty, the old version is `before` as this Git revision has it.
+  std::string revision{};
+  /// The method of the new version that is compared with the entry, if it has another name.
+  std::string other_entry{};
+};
+
+/// result: the outcome and the result, with the new objects that it reaches.
+enum class Compared : std::uint8_t { all, result };
+
+struct Settings {
+  task::Settings how{};
+  task::BoundKinds raised{};      // where they leave something out
+  bool is_raising_brief = false;  // for about a second of counted work
+  task::BoundKinds accepted{};
+  Compared compared = Compared::all;
+  std::vector<std::string> ignored{};  // fields, as "C.f" or "f"
+  std::size_t calls = 2;               // after the constructor, where the fields of a class differ
+  bool are_calls_accepted = false;
+  jvm::Trust trust = jvm::Trust::caged;
+  task::OnProgress on_progress{};  // one call at a time
+};
+
+/// A difference in a Java method, as a test generator needs it.
+struct Counterexample {
+  std::shared_ptr<const programs::Target> target;  // the old version
+  semantics::InputHeap input;
+  std::vector<std::string> condition;
+};
+
+class Versions;
+
+struct Comparison {
+  report::EquivFindings findings{};
+  std::vector<Counterexample> counterexamples{};
+  programs::JavaPlace before{}, after{};
+  std::shared_ptr<Versions> versions{};  // owns the folders of these
+};
+
+struct Error {
+  std::string message;  // ready to print
+  bool is_usage = false;
+};
+
+Result<Comparison, Error> compared(const Sources& sources, const Settings& settings);
+
+}  // namespace heapsum::equiv

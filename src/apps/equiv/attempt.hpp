@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The comparison of one pair: one exploration within given bounds, and the choice of those bounds.
+#pragma once
+
+#include <vector>
+
+#include <heapsum/task/work.hpp>
+
+#include "difference.hpp"
+
+namespace heapsum::equiv {
+
+struct Attempt {
+  report::MethodEquivalence method{};          // without its name
+  std::vector<semantics::InputHeap> inputs{};  // of its differences
+  task::BoundKinds left_out_by{};
+  bool is_stopped = false;  // by a limit on time, work or memory
+  task::Work work = 0;
+};
+
+struct Context {
+  const Settings& settings;
+  Jvms* jvms;  // null: there are none
+  task::Reporter& reporter;
+};
+
+/// Explores the pair within the task's bounds. The task is about `pair.before`.
+Attempt attempted(const Pair& pair, const task::Task& task, const Context& context);
+
+/// Compares the pair within the given bounds, and within smaller and larger ones where the settings allow that. The error is
+/// about the bounds, and ready to print.
+Result<Attempt, std::string> with_best_bounds(const Pair& pair, const task::Settings& how,
+                                              task::Deadline deadline, const Context& context);
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "difference.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/jvm/printed.hpp>
+#include <heapsum/jvm/thrown.hpp>
+#include <heapsum/report/check.hpp>
+
+namespace heapsum::equiv {
+
+using semantics::Config;
+using semantics::OutcomeKind;
+
+namespace {
+
+constexpr std::chrono::seconds kForCall{5}, kForReplay{90};
+
+/// Returns the class that a run throws, or its kind of failure; nothing if it returns.
+std::string failure_of(const Pair& pair, const semantics::Outcome& o) {
+  const syntax::Program& program = pair.after;
+  if (o.kind == OutcomeKind::returned) return {};
+  if (pair.java) return jvm::thrown_by(o.kind, program, pair.java->after, o.of);
+  if (o.kind == OutcomeKind::exception) return program[o.of].name;
+  if (program.throwable && o.kind != OutcomeKind::assertion_failure)
+    return program[semantics::error_class(program, o.kind)].name;
+  return std::string(word(o.kind));
+}
+
+semantics::Value value_of(const Held& concrete) {
+  if (const auto* set = std::get_if<LocationSet>(&concrete))
+    return semantics::Reference((*set)[0].value);
+  if (const auto* f = std::get_if<Formula>(&concrete)) return *f;
+  return std::get<NumberTerm>(concrete);
+}
+
+std::string on_one_line(const std::string& printed) {
+  std::string text = "\"";
+  for (const char c : printed) {
+    if (static_cast<unsigned char>(c) >= ' ')
+      text += c;
+    else
+      text += c == '\n' ? "\\n" : fmt::format("\\u{:04x}", static_cast<int>(c));
+  }
+  return text + "\"";
+}
+
+class Replay {
+ public:
+  Replay(const Workplace& at, const semantics::InputHeap& input)
+      : at_(at), pair_(at.programs.pair()), input_(input), terms_(at.desk.terms()) {}
+
+  Result<report::Difference, std::string> run(std::uint64_t most_steps) {
+    const auto machine = [&](Side side) {
+      return semantics::Machine(at_.programs[side], semantics::PolicyName::concrete, {}, terms_,
+                                at_.desk.solver());
+    };
+    semantics::Machine before = machine(Side::before), after = machine(Side::after);
+    start_ = before.start(input_);
+    Runs(at_.programs, before, after, {.max_steps = most_steps})
+        .concrete(input_, [&](const RunEnd& first, const RunEnd& second) {
+          ends_ = {{Side::before, first.state}, {Side::after, second.state}};
+          return true;
+        });
+    if (ends_.empty())
+      return Failure{std::string("the concrete machine does not complete both runs")};
+    auto first = first_mismatch();
+    if (!first) return Failure{std::string("the concrete machine shows none")};
+    if (first->kind == Mismatch::Kind::doubt) return Failure{first->place};
+    std::string replayed_on = "the concrete machine";
+    if (at_.jvms != nullptr) {
+      const auto jvm = on_jvm(*first);
+      if (!jvm) return Failure{jvm.error()};
+      replayed_on += jvm.value();
+    }
+    if (first->kind == Mismatch::Kind::opaque)
+      return Failure{
+          fmt::format("only a JVM can tell whether it shows in {}, and none ran", first->place)};
+    return described(*first, std::move(replayed_on));
+  }
+
+ private:
+  [[nodiscard]] std::string text(Side side, const Held& value) const {
+    return report::describe(at_.places, terms_, ends_.at(side), value_of(value));
+  }
+
+  [[nodiscard]] std::string outcome(Side side) const {
+    const semantics::Outcome& o = ends_.at(side).outcome();
+    if (o.kind == OutcomeKind::returned) {
+      const bool is_void = pair_.java && at_.places.java()->is_entry_void();
+      return is_void ? "returns" : "returns " + text(side, held_of(o.value));
+    }
+    const std::string failure = failure_of(pair_, o);
+    if (!pair_.java && o.kind != OutcomeKind::exception) return std::string(word(o.kind));
+    return "throws " + failure.substr(failure.rfind('.') + 1);
+  }
+
+  [[nodiscard]] std::optional<Mismatch> printed_mismatch() const {
+    const auto& printing = pair_.before.printing;
+    if (!printing || at_.settings.compared == Compared::result) return {};
+    const jvm::Printed was = jvm::printed(pair_.after, *printing, ends_.at(Side::before));
+    const jvm::Printed now = jvm::printed(pair_.after, *printing, ends_.at(Side::after));
+    const bool is_out = was.out != now.out;
+    if (!is_out && was.err == now.err) return {};
+    return Mismatch{guard::yes(), Mismatch::Kind::certain, is_out ? "System.out" : "System.err",
+                    on_one_line(is_out ? was.out : was.err),
+                    on_one_line(is_out ? now.out : now.err)};
+  }
+
+  std::optional<Mismatch> first_mismatch() {
+    const Config &before = ends_.at(Side::before), &after = ends_.at(Side::after);
+    if (!have_same_outcome(pair_, before.outcome(), after.outcome()))
+      return Mismatch{guard::yes(), Mismatch::Kind::certain, "outcome", outcome(Side::before),
+                      outcome(Side::after)};
+    SharedInput input(pair_.after, terms_, start_);
+    const Ends ends{input, before, after, [](Formula f) { return !f.is_false(); },
+                    [this](Side side, const Held& value) { return text(side, value); }};
+    std::vector<Mismatch> all = mismatches(at_.schema, ends, Collections::by_contents);
+    if (auto printed = printed_mismatch()) all.push_back(*std::move(printed));
+    if (all.empty()) return {};
+    return *std::ranges::min_element(all, {}, &Mismatch::kind);
+  }
+
+  [[nodiscard]] jvm::Observed observed(const Mismatch& first) const {
+    jvm::Observed what{.is_result_only = at_.settings.compared == Compared::result,
+                       .are_inputs_by_identity = first.is_of_input_value};
+    what.ignored.assign(pair_.java->uncompared.begin(), pair_.java->uncompared.end());
+    for (const auto& [lowered, field] : pair_.java->after.fields)
+      if (is_among(at_.settings.ignored, {field.owner, field.name}))
+        what.ignored.emplace_back(field.owner, field.name);
+    what.statics.assign(pair_.java->statics.begin(), pair_.java->statics.end());
+    return what;
+  }
+
+  /// A JVM names the n-th object of the input "#n".
+  [[nodiscard]] std::string with_names(const std::string& said) const {
+    std::size_t number = 0;
+    if (!said.starts_with('#')) return said;
+    const auto end = std::from_chars(said.data() + 1, said.data() + said.size(), number);
+    if (number >= input_.objects.size()) return said;
+    return text(Side::before, LocationSet(Location::input(number))) + end.ptr;
+  }
+
+  /// Returns what to add to `replayed_on`. A mismatch inside an object of the JDK becomes the one that the JVM shows.
+  Result<std::string, std::string> on_jvm(Mismatch& first) const {
+    using End = jvm::Ending::Kind;
+    std::map<Side, jvm::Ending> ended;
+    for (const Side side : {Side::before, Side::after}) {
+      const jvm::Ending& end = ended[side] = at_.jvms->run(pair_, side, input_, observed(first));
+      if (end.kind == End::absent || end.kind == End::no_cage) return "; " + jvm::worded(end);
+      if ((end.kind != End::returned && end.kind != End::threw) ||
+          end.exception != failure_of(pair_, ends_.at(side).outcome()))
+        return Failure{fmt::format("on a JVM, in the {} version {}",
+                                   side == Side::before ? "old" : "new", jvm::worded(end))};
+    }
+    const jvm::Ending &was = ended[Side::before], &now = ended[Side::after];
+    const auto [a, b] = std::ranges::mismatch(was.state, now.state);
+    if (was.exception == now.exception && a == was.state.end() && b == now.state.end())
+      return Failure{std::string("a JVM shows none")};
+    if (first.kind == Mismatch::Kind::opaque) {
+      if (a == was.state.end() || b == now.state.end() || a->first != b->first)
+        return Failure{fmt::format("a JVM does not show it in {}", first.place)};
+      first = {first.when, Mismatch::Kind::certain, with_names(a->first), with_names(a->second),
+               with_names(b->second)};
+    }
+    return std::string(" and a Java virtual machine");
+  }
+
+  report::HeapPicture picture(const Config& ended) const {
+    return report::describe(at_.places, terms_, 0, ended).heap;
+  }
+
+  report::Difference described(const Mismatch& first, std::string replayed_on) {
+    const Config &before = ends_.at(Side::before), &after = ends_.at(Side::after);
+    start_.ends({.kind = OutcomeKind::cut, .bound = semantics::Bound::inputs});
+    report::Difference d{.call = pair_.call,
+                         .place = first.place,
+                         .input = report::describe(at_.places, input_),
+                         .start = picture(start_),
+                         .before = {outcome(Side::before), first.before, picture(before)},
+                         .after = {outcome(Side::after), first.after, picture(after)},
+                         .is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
+                                          after.outcome().kind == OutcomeKind::returned,
+                         .replayed_on = std::move(replayed_on)};
+    if (d.call.empty()) {
+      std::vector<std::string> parameters;
+      for (std::size_t i = pair_.after.has_this() ? 1 : 0; i < d.start.roots.size(); ++i)
+        parameters.push_back(d.start.roots[i].name);
+      d.call = fmt::format("{}({})", at_.places.entry(), fmt::join(parameters, ", "));
+    }
+    if (const std::string values = report::in_one_line(d.input); !values.empty())
+      d.call += " with " + values;
+    return d;
+  }
+
+  const Workplace& at_;
+  const Pair& pair_;
+  const semantics::InputHeap& input_;
+  guard::Terms& terms_;
+  Config start_{};
+  std::map<Side, Config> ends_{};
+};
+
+}  // namespace
+
+Jvms::Jvms(const programs::JavaPlace& before, const programs::JavaPlace& after,
+           const Settings& settings)
+    : before_path_(before.class_path),
+      after_path_(after.class_path),
+      before_(before.home, before.class_path, settings.trust),
+      after_(after.home, after.class_path, settings.trust),
+      cancel_(settings.how.budget.cancel) {}
+
+jvm::Ending Jvms::run(const Pair& pair, Side side, const semantics::InputHeap& input,
+                      const jvm::Observed& observed) {
+  const bool is_old = side == Side::before;
+  const auto call =
+      jvm::call_lines(pair.program(side), is_old ? *pair.before.java : pair.java->after, input);
+  if (!call) return {.kind = jvm::Ending::Kind::impossible, .why = call.error()};
+  const std::lock_guard lock(one_at_a_time_);
+  jvm::Machine& machine = is_old ? before_ : after_;
+  const std::string& path = is_old ? before_path_ : after_path_;
+  machine.use(pair.java->driver.empty() ? path : pair.java->driver + ":" + path);
+  return machine.run(jvm::observing_lines(observed) + call.value(), kForCall,
+                     {cage::Clock::now() + kForReplay, cancel_});
+}
+
+bool have_same_outcome(const Pair& pair, const semantics::Outcome& a, const semantics::Outcome& b) {
+  return failure_of(pair, a) == failure_of(pair, b);
+}
+
+Result<report::Difference, std::string> confirmed(const Workplace& at,
+                                                  const semantics::InputHeap& input,
+                                                  std::uint64_t most_steps) {
+  return Replay(at, input).run(most_steps);
+}
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "callers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+namespace heapsum::equiv {
+
+namespace {
+
+using classfile::ClassFile;
+using classfile::Opcode;
+
+/// Changed methods are affected anyway, and the others have the same calls in both versions. So one version is indexed.
+class CallerIndex {
+ public:
+  explicit CallerIndex(const ClassFiles& files) : files_(files) {
+    for (const std::string& name : files.names) {
+      const ClassFile* file = files.after->file(name);
+      if (file == nullptr) continue;
+      for (const std::string& other : mentioned_classes(*file)) mentioning_[other].push_back(name);
+      for (const classfile::Method& m : file->methods) {
+        if (!m.code) continue;
+        const std::size_t id = methods_.size();
+        methods_.push_back({name, std::string(m.name), std::string(m.descriptor)});
+        initialising_[name].push_back(id);
+        for (const classfile::Instruction& i : m.code->instructions) add(*file, i, id);
+      }
+    }
+  }
+
+  Affected from(const Changes& changes) && {
+    for (const MemberName& m : changes.methods) reach(m);
+    while (!pending_.empty()) {
+      const MemberName m = std::move(pending_.back());
+      pending_.pop_back();
+      if (m.name == "<clinit>")
+        add_initialising(m.owner);
+      else
+        add_callers(m);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  struct Call {
+    std::size_t caller;
+    std::string_view owner;
+    bool is_lambda;
+  };
+
+  void add(const ClassFile& file, const classfile::Instruction& i, std::size_t id) {
+    const auto* operand = std::get_if<classfile::PoolOperand>(&i.operand);
+    if (operand == nullptr) return;
+    const classfile::Constant& constant = file.pool[operand->constant];
+    if (const auto* ref = std::get_if<classfile::MethodRef>(&constant))
+      add_call(*ref, {id, ref->owner.name, false});
+    if (i.opcode == Opcode::getstatic || i.opcode == Opcode::putstatic)
+      initialising_[std::string(field_of(file, i).owner.name)].push_back(id);
+    const auto* site = std::get_if<classfile::InvokeDynamic>(&constant);
+    if (site == nullptr) return;
+    calling_jdk_[methods_[id].owner].insert(id);
+    for (const classfile::PoolIndex argument :
+         file.bootstrap_methods[site->bootstrap_method].arguments)
+      if (const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[argument]))
+        if (const auto* ref = std::get_if<classfile::MethodRef>(&file.pool[handle->reference]))
+          add_call(*ref, {id, ref->owner.name, true});
+  }
+
+  void add_call(const classfile::MethodRef& ref, Call call) {
+    if (!classfile::is_of_the_runtime(ref.owner.name)) {
+      calls_[{ref.name, ref.descriptor}].push_back(call);
+      initialising_[std::string(ref.owner.name)].push_back(call.caller);
+    } else if (ref.name != "<init>" || !ref.type->parameters.empty()) {
+      calling_jdk_[methods_[call.caller].owner].insert(call.caller);
+    }
+  }
+
+  void reach(const MemberName& m) {
+    if (found_.methods.insert(m).second) pending_.push_back(m);
+  }
+
+  void add_initialising(const std::string& of) {
+    for (const std::size_t id : initialising_[of]) reach(methods_[id]);
+    for (const std::string& below : files_.subtypes(of))
+      for (const std::size_t id : initialising_[below]) reach(methods_[id]);
+  }
+
+  /// Some class is a subtype of both.
+  [[nodiscard]] bool meet(const std::string& a, const std::string& b) const {
+    const std::set<std::string>& below = files_.subtypes(b);
+    return a == b || below.contains(a) ||
+           std::ranges::any_of(files_.subtypes(a),
+                               [&](const std::string& c) { return c == b || below.contains(c); });
+  }
+
+  void add_callers(const MemberName& m) {
+    if (const auto calls = calls_.find({m.name, m.descriptor}); calls != calls_.end())
+      for (const Call& call : calls->second) {
+        if (m.name == "<init>" ? m.owner != call.owner : !meet(m.owner, std::string(call.owner)))
+          continue;
+        reach(methods_[call.caller]);
+        if (call.is_lambda) found_.with_lambdas.insert(methods_[call.caller].owner);
+      }
+    // The JDK may call it back from any method of a class that knows of such objects.
+    for (const Side side : {Side::before, Side::after})
+      if (std::ranges::any_of(overridden_in(files_[side], m), classfile::is_of_the_runtime) &&
+          called_back_.insert(m.owner).second)
+        for (const std::string& name : mentioning_[m.owner])
+          for (const std::size_t id : calling_jdk_[name]) reach(methods_[id]);
+  }
+
+  const ClassFiles& files_;
+  std::vector<MemberName> methods_{}, pending_{};
+  std::map<std::pair<std::string_view, std::string_view>, std::vector<Call>> calls_{};
+  std::map<std::string, std::vector<std::size_t>> initialising_{};  // methods, by the class
+  std::map<std::string, std::set<std::size_t>> calling_jdk_{};      // methods, by their class
+  std::map<std::string, std::vector<std::string>> mentioning_{};
+  std::set<std::string> called_back_{};
+  Affected found_{};
+};
+
+}  // namespace
+
+Affected affected_by(const Changes& changes, const ClassFiles& files) {
+  return changes.methods.empty() ? Affected{} : CallerIndex(files).from(changes);
+}
+
+std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method) {
+  std::set<std::string> all;
+  if (method.name.starts_with('<')) return all;
+  for (const classfile::Klass* above : version.hierarchy.above_of(method.owner)) {
+    const classfile::Method* m = version.declared({above->name, method.name, method.descriptor});
+    if (above->name != method.owner && m != nullptr && !m->flags.is_private() &&
+        !m->flags.is_static())
+      all.insert(above->name);
+  }
+  return all;
+}
+
+}  // namespace heapsum::equiv

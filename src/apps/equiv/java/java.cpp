@@ -1,0 +1,331 @@
+// SPDX-License-Identifier: Apache-2.0
+// Two versions of a Java program: what there is to compare in them, and what cannot be compared.
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/cage/scratch.hpp>
+
+#include "entries.hpp"
+#include "pairs.hpp"
+
+namespace heapsum::equiv {
+
+namespace {
+
+constexpr std::size_t kMostSequences = 500;
+
+Error usage_error(const std::string& message) {
+  return {fmt::format("heapsum: error: {}\n", message), true};
+}
+
+class JavaVersions : public Versions {
+ public:
+  JavaVersions(cage::Scratch scratch, ClassFiles files, Sources given)
+      : scratch_(std::move(scratch)), files_(std::move(files)), given_(std::move(given)) {
+    java_before = files_.before->place;
+    java_after = files_.after->place;
+  }
+
+  std::optional<Error> prepare(const std::vector<std::string>& ignored) {
+    merged_.ignored = ignored;
+    if (auto wrong = resolve_names()) return wrong;
+    merged_.scratch = scratch_.path();
+    const std::string folder = scratch_.path() + "/merged";
+    auto changes = merge_classes(files_, two_, folder);
+    if (!changes) return Error{changes.error()};
+    merged_.changes = std::move(changes).value();
+    merged_.place = {
+        fmt::format("{}:{}:{}", folder, java_before->class_path, java_after->class_path),
+        java_before->home};
+    merged_.names.assign(files_.names.begin(), files_.names.end());
+    merged_.subtypes = files_.below;
+    const Affected affected = affected_by(merged_.changes, files_);
+    merged_.with_changed_lambdas = affected.with_lambdas;
+    for (const std::string& name : files_.names)
+      if (files_.before->file(name) == nullptr || files_.after->file(name) == nullptr)
+        merged_.one_sided.insert(name);
+    add_notes();
+    for (const MemberName& entry : entries_) add_subject(entry);
+    if (entries_.empty()) {
+      add_uncomparable();
+      for (const MemberName& method : affected.methods) consider(method);
+    }
+    return {};
+  }
+
+  Subject call_sequences(const std::string& of, std::size_t calls) override {
+    Subject subject{classfile::java_name(of) + " (call sequences)", place_of({of, {}, {}})};
+    subject.bound = fmt::format(
+        "its fields differ, so only a constructor and up to {} calls were compared (--calls)",
+        calls);
+    std::vector<MemberName> methods;
+    std::vector<std::vector<MemberName>> sequences;
+    for (const MemberName& m : drivable(of, subject.reasons))
+      if (m.name == "<init>")
+        sequences.push_back({m});
+      else
+        methods.push_back(m);
+    if (sequences.empty())
+      subject.reasons.emplace_back(
+          "both versions have no constructor in common that can be called");
+    for (std::size_t i = 0; i < sequences.size() && i < kMostSequences; ++i) {
+      const std::vector<MemberName> sequence = sequences[i];
+      subject.cases.emplace_back([this, sequence](task::Deadline deadline) {
+        return java_pair(merged_, {{sequence[0].owner, {}, {}}, {}, sequence_driver(sequence)},
+                         deadline);
+      });
+      for (std::size_t m = 0; m < methods.size() && sequence.size() <= calls; ++m)
+        sequences.emplace_back(sequence).push_back(methods[m]);
+    }
+    if (sequences.size() > kMostSequences)
+      subject.reasons.push_back(
+          fmt::format("only the first {} call sequences were compared", kMostSequences));
+    return subject;
+  }
+
+  [[nodiscard]] bool has_field(const std::string& name) const override {
+    for (const std::string& of : files_.names)
+      for (const Side side : {Side::before, Side::after})
+        if (const classfile::ClassFile* file = files_[side].file(of))
+          for (const classfile::Field& f : file->fields)
+            if (names_field(name, {of, std::string(f.name)})) return true;
+    return false;
+  }
+
+ private:
+  /// Takes the names in --entry and --assume-method.
+  std::optional<Error> resolve_names() {
+    merged_.wanted = given_.before;
+    for (std::string& invariant : merged_.wanted.assumed) {
+      const std::vector<MemberName> found = methods_named(*files_.before, invariant);
+      if (found.size() != 1)
+        return usage_error(fmt::format("--assume-method: the old version has {} {}",
+                                       found.empty() ? "no method" : "several methods", invariant));
+      invariant = fmt::format("{}.{}", classfile::java_name(found[0].owner), found[0].name);
+    }
+    const std::string& entry = given_.before.entry;
+    if (entry.empty()) return {};
+    entries_ = methods_named(*files_.before, entry);
+    if (entries_.empty())
+      return usage_error(fmt::format("--entry: the old version has no method {}", entry));
+    if (!given_.other_entry.empty()) return resolve_other();
+    std::erase_if(entries_, [&](const MemberName& m) { return !has_body(*files_.after, m); });
+    if (entries_.empty())
+      return usage_error(
+          fmt::format("--entry: the new version has no method {} with the same types", entry));
+    return {};
+  }
+
+  std::optional<Error> resolve_other() {
+    std::string other = given_.other_entry;
+    const std::size_t dot = other.rfind('.', other.find('('));
+    for (const auto& [name, old_name] : files_.renamed)
+      if (dot != std::string::npos && names_class(given_.other_entry.substr(0, dot), name))
+        other = classfile::java_name(old_name) + given_.other_entry.substr(dot);
+    const auto is_static = [&](Side side, const MemberName& m) {
+      return files_[side].declared(files_[side].resolved(m))->flags.is_static();
+    };
+    std::vector<TwoEntries> fitting;
+    for (const MemberName& now : methods_named(*files_.after, other))
+      for (const MemberName& was : entries_)
+        if (was.descriptor == now.descriptor && !was.name.starts_with('<') &&
+            !now.name.starts_with('<') &&
+            files_.before->declared(files_.before->resolved(was))->code &&
+            is_static(Side::before, was) == is_static(Side::after, now) &&
+            (was.owner == now.owner || is_static(Side::before, was)))
+          fitting.push_back({was, now});
+    if (fitting.size() != 1)
+      return usage_error(
+          fmt::format("--entry: {} and {} name {} of methods\n  hint: both need the same parameter "
+                      "and result types, and are static or "
+                      "of one class; a descriptor chooses an overload",
+                      given_.before.entry, given_.other_entry,
+                      fitting.empty() ? "no fitting pair" : "several pairs"));
+    entries_ = {fitting[0].before};
+    if (fitting[0].before != fitting[0].after) two_ = fitting[0];
+    return {};
+  }
+
+  void add_notes() {
+    for (const auto& [name, old_name] : files_.renamed)
+      if (name.find('$') == std::string::npos)
+        notes.push_back(fmt::format("The class {} is compared as {}.", classfile::java_name(name),
+                                    classfile::java_name(old_name)));
+    std::map<std::string, std::set<std::string>> fields;
+    for (const auto& [of, name] : merged_.changes.one_sided)
+      if (!name.starts_with('$'))
+        fields[of].insert(name.ends_with("$new") ? name.substr(0, name.size() - 4) : name);
+    for (const auto& [of, names] : fields)
+      notes.push_back(fmt::format("The fields of {} differ between the versions: {}.",
+                                  classfile::java_name(of), fmt::join(names, ", ")));
+  }
+
+  void add_reason(const std::string& name, const std::string& of, std::string reason) {
+    subjects.push_back(
+        {.name = name, .where = place_of({of, {}, {}}), .reasons = {std::move(reason)}});
+  }
+
+  void add_uncomparable() {
+    const auto is_in_both = [&](const std::string& name) {
+      return files_.after->selected.contains(name);
+    };
+    if (std::ranges::none_of(files_.before->selected, is_in_both))
+      add_reason(given_.before.program, {}, "the versions have no class in common");
+    for (const Side side : {Side::before, Side::after})
+      for (const programs::LeftOut& file : files_[side].project->unreadable())
+        add_reason(file.entry, {}, file.why);
+    for (const auto& [of, why] : merged_.changes.obstacles)
+      add_reason(classfile::java_name(of), of, why);
+    for (const auto& [of, name] : merged_.changes.constants)
+      add_reason(fmt::format("{}.{}", classfile::java_name(of), name), of,
+                 "the constant changed, which affects code that is compiled against it");
+  }
+
+  void consider(const MemberName& method) {
+    const std::string& of = method.owner;
+    const bool is_selected =
+        files_.before->selected.contains(of) || files_.after->selected.contains(of);
+    if (!is_selected || merged_.changes.obstacles.contains(of)) return;
+    if (method.name == "<clinit>") {
+      if (!merged_.one_sided.contains(of) && !files_.after->file(of)->flags.is_synthetic())
+        add_subject(method);
+      return;
+    }
+    const bool was_callable = is_callable(*files_.before, method),
+               is_now = is_callable(*files_.after, method);
+    const bool had_body = has_body(*files_.before, method),
+               has_one = has_body(*files_.after, method);
+    if (!had_body && is_now && files_.before->declared(method) == nullptr)
+      added.push_back(shown_method(files_, method));
+    if (was_callable && !has_one && files_.after->declared(method) == nullptr) add_removed(method);
+    const bool is_inherited =
+        !files_.subtypes(of).empty() && files_.after->declared(method) != nullptr &&
+        !files_.after->declared(method)->flags.is_private() &&
+        !files_.after->declared(method)->flags.is_synthetic() && method.name != "<init>";
+    if ((was_callable || is_now || is_inherited) && (had_body || has_one)) add_subject(method);
+  }
+
+  /// The callers of a package-private method are part of the version, and are compared.
+  void add_removed(const MemberName& method) {
+    const std::string name = shown_method(files_, method);
+    removed.push_back(name);
+    const classfile::AccessFlags flags = files_.before->declared(method)->flags;
+    const classfile::ClassFile* now = files_.after->file(method.owner);
+    const bool is_retyped =
+        now != nullptr && std::ranges::any_of(now->methods, [&](const classfile::Method& m) {
+          return m.name == method.name && !m.flags.is_private() &&
+                 files_.before->declared({method.owner, method.name, std::string(m.descriptor)}) ==
+                     nullptr;
+        });
+    if (is_retyped)
+      add_reason(name, method.owner,
+                 "its parameter or result types changed, so it was not compared");
+    else if (flags.is_public() || flags.is_protected())
+      add_reason(name, method.owner, "it was removed, so its callers outside the version fail");
+  }
+
+  void add_subject(const MemberName& method) {
+    Subject subject{shown_method(files_, method), place_of(two_ ? two_->after : method)};
+    if (two_) subject.name += " = " + shown_method(files_, two_->after);
+    const auto add = [&](JavaEntry entry) {
+      subject.cases.emplace_back([this, one = std::move(entry)](task::Deadline deadline) {
+        return java_pair(merged_, one, deadline);
+      });
+    };
+    if (method.name == "<clinit>") {
+      add({method, {}, initialising_driver(method.owner)});
+      return subjects.push_back(std::move(subject));
+    }
+    const auto flags = [&](Side side) {
+      const classfile::Method* m = files_[side].declared(files_[side].resolved(method));
+      return m == nullptr ? std::nullopt : std::optional(m->flags);
+    };
+    const auto was = flags(Side::before), now = two_ ? was : flags(Side::after);
+    if (!was || !now) return;
+    const MemberName started = two_ ? two_->name() : method;
+    if (was->is_static() != now->is_static()) {
+      subject.reasons.emplace_back("it is static in one version only, so it was not compared");
+    } else if (was->is_static()) {
+      add({started, two_});
+    } else {
+      subject.receiver = method.owner;
+      for (const std::string& of : receivers(method))
+        add({{of, started.name, started.descriptor}, two_});
+      if (subject.cases.empty()) return;
+    }
+    subjects.push_back(std::move(subject));
+  }
+
+  /// An abstract class without subclasses gets a stub. Its constructors run as part of their subclasses'.
+  std::vector<std::string> receivers(const MemberName& method) {
+    const bool is_constructor = method.name == "<init>";
+    std::vector<std::string> all = receivers_of(files_, method);
+    if (all.empty() &&
+        (two_ || (has_body(*files_.before, method) && has_body(*files_.after, method))) &&
+        (!is_constructor || files_.subtypes(method.owner).empty()))
+      all.push_back(method.owner);
+    return all;
+  }
+
+  /// Returns the constructors and methods of both versions that a call sequence can call.
+  std::set<MemberName> drivable(const std::string& of, std::vector<std::string>& reasons) {
+    std::set<MemberName> all;
+    const auto fits = [&](const classfile::FieldType& p) {
+      return p.class_name != of && !merged_.changes.reshaped.contains(std::string(p.class_name));
+    };
+    for (const classfile::Klass* above : files_.before->hierarchy.above_of(of)) {
+      if (above->file == nullptr || classfile::is_of_the_runtime(above->name)) continue;
+      for (const classfile::Method& m : above->file->methods) {
+        const MemberName call{of, std::string(m.name), std::string(m.descriptor)};
+        if (m.flags.is_static() || m.flags.is_private() || m.flags.is_synthetic() ||
+            !has_body(*files_.before, call) || !has_body(*files_.after, call) ||
+            (m.name == "<init>" && above->is_abstract()))
+          continue;
+        if (std::ranges::all_of(m.type->parameters, fits))
+          all.insert(call);
+        else
+          reasons.push_back(shown_method(files_, call) +
+                            " takes an object whose fields differ, so it was not called");
+      }
+    }
+    return all;
+  }
+
+  report::PlaceInSource place_of(const MemberName& method) {
+    report::PlaceInSource where;
+    const programs::Project& project = *files_.after->project;
+    std::string of = method.owner;
+    for (const auto& [name, old_name] : files_.renamed)
+      if (old_name == method.owner) of = name;
+    if (const std::string source = project.source_of(of); !source.empty())
+      where.file = (std::filesystem::path(project.root()) / source).lexically_normal().string();
+    const classfile::Method* m = method.name.empty() ? nullptr : files_.after->declared(method);
+    if (m != nullptr && m->code) where.line = m->code->line_of(0).value_or(0);
+    return where;
+  }
+
+  cage::Scratch scratch_;
+  ClassFiles files_;
+  Sources given_;
+  MergedClasses merged_{};
+  std::vector<MemberName> entries_{};  // of --entry
+  std::optional<TwoEntries> two_{};
+};
+
+}  // namespace
+
+OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored) {
+  auto scratch = cage::Scratch::make();
+  if (!scratch) return Failure{Error{fmt::format("heapsum: error: {}\n", scratch.error())}};
+  auto files = class_files(sources, scratch.value().path());
+  if (!files) return Failure{Error{files.error()}};
+  auto versions =
+      std::make_shared<JavaVersions>(std::move(scratch).value(), std::move(files).value(), sources);
+  if (auto wrong = versions->prepare(ignored)) return Failure{*std::move(wrong)};
+  return std::shared_ptr<Versions>(std::move(versions));
+}
+
+}  // namespace heapsum::equiv

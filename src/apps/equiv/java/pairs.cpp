@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "pairs.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/assumptions/facts.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+
+#include "bytecode/writer.hpp"
+
+namespace heapsum::equiv {
+
+namespace {
+
+std::string entry_text(const MemberName& m) {
+  return fmt::format("{}.{}{}", classfile::java_name(m.owner), m.name, m.descriptor);
+}
+
+/// Makes a reason of an error that is ready to print.
+Error as_error(const std::string& message) {
+  constexpr std::string_view kMark = "error: ";
+  if (message.find("--assume-method") != std::string::npos ||
+      message.find("--implementation") != std::string::npos)
+    return {message, true};
+  const std::string line = message.substr(0, message.find('\n'));
+  const std::size_t mark = line.find(kMark);
+  return {mark == std::string::npos ? line : line.substr(mark + kMark.size())};
+}
+
+/// The class path and the facts of one lowering.
+struct Lowering {
+  classfile::ClassPath classes;
+  classfile::Hierarchy hierarchy{classes,
+                                 [](std::string_view) { return std::optional<std::string>(); }};
+  std::optional<assumptions::Facts> facts{};
+  std::optional<lower::Lowered> lowered{};
+
+  explicit Lowering(classfile::ClassPath path) : classes(std::move(path)) {}
+};
+
+class PairBuilder {
+ public:
+  PairBuilder(const MergedClasses& merged, const JavaEntry& entry, task::Deadline deadline)
+      : merged_(merged),
+        entry_(entry),
+        deadline_(deadline),
+        folder_(fmt::format("{}/pairs/{}", merged.scratch, merged.folders++)) {}
+
+  Result<Pair, Error> build() {
+    if (entry_.driver) {
+      add(*entry_.driver);
+      is_written_ &=
+          write_class(folder_ + "/jvm", entry_.driver->entry.owner, entry_.driver->for_jvm);
+    }
+    if (auto wrong = lower_with({})) return Failure{*std::move(wrong)};
+    if (const auto reading = unread_state()) {
+      add(*reading);
+      if (auto wrong = lower_with(reading)) return Failure{*std::move(wrong)};
+    }
+    for (const auto& [lowered, name] : names().classes)
+      if (const auto obstacle = merged_.changes.obstacles.find(name);
+          obstacle != merged_.changes.obstacles.end())
+        return Failure{
+            Error{fmt::format("it uses {}, which cannot be compared", short_name(name))}};
+    JavaPair java = described();
+    if (!find_unknown(java))
+      return Failure{Error{"the calls of an unknown method cannot be recorded"}};
+    return paired(std::move(java));
+  }
+
+ private:
+  [[nodiscard]] lower::JavaNames& names() const { return now_->lowered->names; }
+  [[nodiscard]] const syntax::Program& program() const { return now_->lowered->program; }
+
+  void add(const Driver& driver) {
+    is_written_ &= write_class(folder_ + "/lowered", driver.entry.owner, driver.lowered);
+    has_drivers_ = true;
+  }
+
+  /// The analysis follows references by itself. An input may also have a subclass that nothing refers to.
+  [[nodiscard]] std::vector<std::string> seeds(const MemberName& entry) const {
+    std::vector<std::string> all{entry.owner};
+    std::set<std::string> seen{entry.owner};
+    const auto reach = [&](const std::string& name) {
+      if (std::ranges::binary_search(merged_.names, name) && seen.insert(name).second)
+        all.push_back(name);
+    };
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const std::string name = all[i];
+      if (const classfile::ClassFile* file = now_->hierarchy.find(name).file)
+        for (const std::string& other : mentioned_classes(*file)) reach(other);
+      if (const auto below = merged_.subtypes.find(name); below != merged_.subtypes.end())
+        for (const std::string& other : below->second) reach(other);
+    }
+    return all;
+  }
+
+  std::optional<Error> lower_with(const std::optional<Driver>& reading) {
+    if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
+    const std::string drivers = has_drivers_ ? folder_ + "/lowered:" : "";
+    auto path = classfile::ClassPath::open(drivers + merged_.place.class_path, merged_.place.home);
+    if (!path) return as_error(render(path.error()));
+    now_ = std::make_shared<Lowering>(std::move(path).value());
+    const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
+    lower::Start start{};
+    start.entry = entry_text(entry);
+    start.beside = merged_.names;
+    start.assumed = merged_.wanted.assumed;
+    if (reading) start.assumed.push_back(entry_text(reading->entry));
+    start.unfit = syntax::Unfit::nothing;
+    start.is_main = entry_.method.name == "<clinit>";
+    start.makes_stubs = true;
+    start.unknown = merged_.wanted.unknown;
+    start.deadline = deadline_;
+    start.implementations = merged_.wanted.implementations;
+    start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name);
+    auto lowered = lower::lower(now_->classes, start);
+    if (!lowered) return as_error(lowered.error());
+    now_->lowered = std::move(lowered).value();
+    return {};
+  }
+
+  /// Returns the fields that the lowered methods, initializers aside, access with the instruction.
+  [[nodiscard]] std::set<assumptions::FieldName> accessed(classfile::Opcode op) const {
+    std::set<assumptions::FieldName> all;
+    for (const auto& [lowered, name] : names().classes) {
+      const classfile::ClassFile* file = now_->hierarchy.find(name).file;
+      if (file == nullptr) continue;
+      for (const classfile::Method& m : file->methods) {
+        if (!names().reached.contains(&m) || m.name == "<clinit>") continue;
+        for (const classfile::Instruction& i : m.code->instructions) {
+          if (i.opcode != op) continue;
+          const classfile::FieldRef& ref = field_of(*file, i);
+          if (const auto place =
+                  now_->hierarchy.field(std::string(ref.owner.name), ref.name, ref.descriptor))
+            all.insert({place->owner->name, place->field});
+        }
+      }
+    }
+    return all;
+  }
+
+  /// Lowering takes static state that nothing reads to be as its initializer left it. Then a version that resets it would
+  /// seem to be like one that does not.
+  [[nodiscard]] std::optional<Driver> unread_state() const {
+    using classfile::Opcode;
+    const auto name_of = [](const assumptions::FieldName& f) {
+      return MemberName{f.owner, std::string(f.field->name), std::string(f.field->descriptor)};
+    };
+    std::set<MemberName> statics, of_objects;
+    const auto roots = accessed(Opcode::getstatic), read = accessed(Opcode::getfield);
+    for (const assumptions::FieldName& f : accessed(Opcode::putstatic))
+      if (!roots.contains(f) && !now_->facts->state_of(f).cells.empty()) statics.insert(name_of(f));
+    for (const assumptions::FieldName& f : accessed(Opcode::putfield)) {
+      const auto changes_it = [&](const assumptions::FieldName& root) {
+        const assumptions::StaticState& state = now_->facts->state_of(root);
+        return state.doubts.contains(f.field) ||
+               std::ranges::any_of(state.cells,
+                                   [&](const auto& cell) { return cell.path.back() == f; });
+      };
+      if (!read.contains(f) && std::ranges::any_of(roots, changes_it))
+        of_objects.insert(name_of(f));
+    }
+    if (statics.empty() && of_objects.empty()) return {};
+    return reading_driver(statics, of_objects);
+  }
+
+  [[nodiscard]] bool is_compared_static(const FieldName& name) const {
+    const classfile::ClassFile* file = now_->hierarchy.find(name.first).file;
+    if (file == nullptr || classfile::is_of_the_runtime(name.first) ||
+        merged_.one_sided.contains(name.first))
+      return false;
+    return std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+      return f.name == name.second && f.flags.is_static() && !f.flags.is_synthetic();
+    });
+  }
+
+  /// The arguments can hold no object of the program.
+  [[nodiscard]] bool takes_only_values() const {
+    const auto type = classfile::parse_method_descriptor(names().entry_descriptor);
+    return !program().has_this() && names().entry_method != "<init>" &&
+           std::ranges::all_of(type->parameters, [](const classfile::FieldType& p) {
+             return p.class_name.empty() || p.class_name == classfile::kString;
+           });
+  }
+
+  [[nodiscard]] JavaPair described() const {
+    JavaPair java{.driver = entry_.driver ? folder_ + "/jvm" : "",
+                  .uncompared = merged_.changes.one_sided,
+                  .changed_lambdas = merged_.with_changed_lambdas,
+                  .owner = now_};
+    for (const auto& [lowered, field] : names().fields) {
+      const FieldName name{field.owner, field.name};
+      if (!java.uncompared.contains(name)) {
+        if (is_compared_static(name)) java.statics.insert(name);
+      } else if (!is_compared_static(name) && !is_among(merged_.ignored, name)) {
+        java.reshaped.insert(field.owner);
+        for (const auto& [above, below] : merged_.subtypes)
+          if (above == field.owner) java.reshaped.insert(below.begin(), below.end());
+      }
+    }
+    java.has_input_of_reshaped_class =
+        !java.reshaped.empty() && !entry_.driver && !takes_only_values();
+    return java;
+  }
+
+  /// A method's lowered name begins with its Java name. Recording a few more methods does no harm.
+  bool find_unknown(JavaPair& java) const {
+    std::set<syntax::MethodId> all;
+    for (const lower::JavaNames::Unknown& u : names().unknown) {
+      if (u.descriptor.starts_with("()") && classfile::is_of_the_runtime(u.owner)) continue;
+      bool is_found = false;
+      for (std::size_t i = 0; i < program().methods.size(); ++i) {
+        const syntax::Method& m = program().methods[i];
+        const auto owner = names().classes.find(program()[m.owner].name);
+        const std::string name = m.name.starts_with("j-") ? m.name.substr(2) : m.name;
+        if (owner == names().classes.end() || owner->second != u.owner ||
+            (name != u.method && !name.starts_with(u.method + "-")))
+          continue;
+        all.emplace(i);
+        is_found = true;
+      }
+      if (!is_found) return false;
+    }
+    java.unknown.assign(all.begin(), all.end());
+    return true;
+  }
+
+  /// Returns the reads of kSwitch, and takes its name away.
+  std::vector<syntax::ExprId> take_switches() {
+    std::vector<syntax::ExprId> all;
+    const auto named = std::ranges::find_if(
+        names().fields, [](const auto& f) { return f.second.owner == kSwitch.owner; });
+    if (named == names().fields.end()) return all;
+    const std::string lowered = named->first.first + "." + named->first.second;
+    for (std::size_t i = 0; i < program().exprs.size(); ++i)
+      if (const auto* read = std::get_if<syntax::ReadField>(&program().exprs[i].node);
+          read != nullptr && read->of_class &&
+          program()[*program().statics].fields[read->slot.index()].name == lowered)
+        all.emplace_back(i);
+    names().fields.erase(named);
+    const std::string shown = classfile::java_name(kSwitch.owner);
+    std::erase_if(names().grounds.proved, [&](const auto& fact) { return fact.of == shown; });
+    return all;
+  }
+
+  Pair paired(JavaPair java) {
+    const std::vector<syntax::ExprId> switches = take_switches();
+    java.reaches_change = !switches.empty() || !now_->lowered->unsupported.empty();
+    programs::Target both{.program = std::move(now_->lowered->program)};
+    both.java = std::move(names());
+    both.printing = now_->lowered->printing;
+    both.purpose = programs::Purpose::judge;
+    for (std::size_t i = 0; i < merged_.wanted.assumed.size(); ++i)
+      if (std::ranges::count(both.program.unfit, i) == 0)
+        both.assumed.push_back(merged_.wanted.assumed[i]);
+    if (entry_.method.name == "<init>")
+      both.program.entry_called =
+          entry_.method.owner.substr(entry_.method.owner.find_last_of("/$") + 1);
+    java.after = *both.java;
+    if (entry_.two) {
+      both.program.entry_called = both.java->entry_method = entry_.two->before.name;
+      java.after.entry_method = entry_.two->after.name;
+      if (java.after.entry_is_static) java.after.entry_owner = entry_.two->after.owner;
+    }
+    Pair pair = split(std::move(both), switches);
+    pair.java = std::move(java);
+    if (entry_.driver) pair.call = entry_.driver->call;
+    return pair;
+  }
+
+  const MergedClasses& merged_;
+  const JavaEntry& entry_;
+  task::Deadline deadline_;
+  std::string folder_;
+  std::shared_ptr<Lowering> now_{};
+  bool is_written_ = true, has_drivers_ = false;
+};
+
+}  // namespace
+
+Result<Pair, Error> java_pair(const MergedClasses& merged, const JavaEntry& entry,
+                              task::Deadline deadline) {
+  return PairBuilder(merged, entry, deadline).build();
+}
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Two versions of a program, and what there is to compare in them.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/task/task.hpp>
+
+namespace heapsum::equiv {
+
+enum class Side : std::uint8_t { before, after };
+
+/// The internal name of a class, and the name of a field that it declares.
+using FieldName = std::pair<std::string, std::string>;
+
+/// The facts about the Java code of a pair that its program does not show.
+struct JavaPair {
+  lower::JavaNames after{};                  // the names by which a JVM starts the new version
+  std::string driver{};                      // a folder with a generated entry; may be empty
+  std::set<FieldName> uncompared{};          // only one version has them, or javac generated them
+  std::set<FieldName> statics{};             // the other static fields of the program
+  std::set<std::string> reshaped{};          // classes whose instance fields differ
+  std::set<std::string> changed_lambdas{};   // classes with a lambda whose code changed
+  std::vector<syntax::MethodId> unknown{};   // the methods of --unknown
+  std::shared_ptr<const void> owner{};       // of the class files that the names point into
+  bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
+  bool reaches_change = true;                // false: both programs are the same
+};
+
+/// One entry in both versions. The two programs hold the code of both, and differ only in the literals that choose a
+/// version. So they have the same classes, slots and expressions, and a state of one is a state of the other.
+struct Pair {
+  programs::Target before;
+  syntax::Program after;
+  std::string call{};  // how a generated entry is shown: "new Stack(); push(x1)"
+  std::optional<JavaPair> java{};
+
+  [[nodiscard]] const syntax::Program& program(Side side) const {
+    return side == Side::before ? before.program : after;
+  }
+};
+
+/// Makes a pair. Unless it is one of usage, the error is a reason for the findings. Any thread may call it.
+using PairMaker = std::function<Result<Pair, Error>(task::Deadline)>;
+
+/// One row of the findings: a method, with a case for each class of receiver, or the call sequences of a class.
+struct Subject {
+  std::string name;
+  report::PlaceInSource where{};
+  std::vector<PairMaker> cases{};
+  std::vector<std::string> reasons{};  // for what the cases do not cover
+  std::string receiver{};              // the class whose call sequences can stand in for it
+  std::string bound{};                 // a reason that --accept calls accepts
+};
+
+class Versions {
+ public:
+  Versions() = default;
+  Versions(const Versions&) = delete;
+  Versions& operator=(const Versions&) = delete;
+  virtual ~Versions() = default;
+
+  /// Returns the sequences of a constructor and up to `calls` methods of a class.
+  virtual Subject call_sequences(const std::string& of_class, std::size_t calls) = 0;
+  /// Some class of either version has the field, "C.f" or "f".
+  [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
+
+  std::vector<Subject> subjects{};
+  std::vector<std::string> added{}, removed{}, notes{};
+  std::optional<programs::JavaPlace> java_before{}, java_after{};
+  std::shared_ptr<const void>
+      sources{};  // keeps the temporary files that the old version came from
+};
+
+using OpenedVersions = Result<std::shared_ptr<Versions>, Error>;
+/// An ignored field that only one version has does not keep the versions from sharing an input.
+OpenedVersions javalite_versions(const Sources& sources, const std::vector<std::string>& ignored);
+OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored);
+
+/// A Javalite or internal Java name of a class is the given one, or ends with it: "Node" names "p/List$Node".
+bool names_class(const std::string& given, std::string name);
+/// "C.f" or "f" names the field.
+bool names_field(const std::string& given, const FieldName& field);
+bool is_among(const std::vector<std::string>& given, const FieldName& field);
+
+/// Returns the pair of a program in which the expressions are true in the new version and false in the old one.
+Pair split(programs::Target both, const std::vector<syntax::ExprId>& switches);
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "equiv.hpp"
+
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/cage/scratch.hpp>
+#include <heapsum/classfile/descriptor.hpp>
+
+#include "../../colours.hpp"
+#include "../../exit_codes.hpp"
+#include "../../interrupt.hpp"
+#include "../../outputs.hpp"
+#include "../../progress.hpp"
+
+namespace heapsum::cli {
+
+namespace {
+
+using options::EquivFormat;
+
+/// The tests of the differences of one class, written for one version and run on it.
+Result<testgen::WrittenTests, std::string> tests_on(
+    const programs::JavaPlace& version, const std::vector<const equiv::Counterexample*>& all,
+    const testgen::Settings& settings) {
+  constexpr std::uint64_t kMostSteps = 10'000'000;
+  programs::Wanted wanted{};
+  wanted.program = classfile::java_name(all.front()->target->java->entry_owner);
+  wanted.class_path = version.class_path;
+  wanted.jdk = version.home;
+  auto subject = programs::JavaSubject::open(wanted);
+  if (!subject) return Failure{subject.error()};
+  programs::Targets targets{.java = std::move(subject).value()};
+  std::vector<testgen::MethodTests> methods;
+  for (const equiv::Counterexample* one : all) {
+    targets.methods.push_back(*one->target);
+    methods.push_back(testgen::tests_of_inputs(*one->target, {one->input}, kMostSteps));
+    for (testgen::Test& test : methods.back().tests) test.condition = one->condition;
+  }
+  return testgen::written(targets, methods, settings);
+}
+
+std::string remark_on(const testgen::WrittenTests& before, const testgen::WrittenTests& after) {
+  if (!before.trouble.empty() || !after.trouble.empty())
+    return "not run: " + (before.trouble.empty() ? after.trouble : before.trouble);
+  if (before.compiled == 0) return "not run";
+  if (after.passed == 0) return "passes on the old version and fails on the new";
+  return fmt::format(
+      "passes on the old version, but {} of the {} tests of its class pass on the new one too",
+      after.passed, before.passed);
+}
+
+/// Without --tests they are only for the page, and are not run. Returns what is wrong, or nothing.
+std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
+  const auto scratch = cage::Scratch::make();
+  if (!scratch) return fmt::format("heapsum: error: {}\n", scratch.error());
+  const bool are_kept = !options.tests.empty(),
+             are_run = are_kept && options.how.trust != jvm::Trust::off;
+  testgen::Settings settings{.junit = options.junit,
+                             .oracle = testgen::Oracle::state,
+                             .running = are_run ? testgen::Running::yes : testgen::Running::no,
+                             .trust = options.how.trust};
+  std::map<std::string, std::vector<const equiv::Counterexample*>> by_class;
+  for (const equiv::Counterexample& one : found.counterexamples)
+    by_class[one.target->java->entry_owner].push_back(&one);
+  for (const auto& [name, all] : by_class) {
+    settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
+    const auto before = tests_on(found.before, all, settings);
+    if (!before) return before.error();
+    settings.folder = scratch.value().path() + "/new";
+    const auto after = are_run ? tests_on(found.after, all, settings) : before;
+    if (!after) return after.error();
+    for (const auto& [file, count] : before.value().files)
+      if (const auto text = read_file(file))
+        found.findings.tests.push_back(
+            {are_kept ? file : file.substr(file.rfind('/') + 1), text.value(),
+             count == 0 ? "support code for the tests" : remark_on(before.value(), after.value())});
+    for (const std::string& why : before.value().left_out)
+      found.findings.notes.push_back("No test for " + why + ".");
+  }
+  return {};
+}
+
+void write_findings(const report::EquivFindings& f, const options::Equiv& options,
+                    const OpenReport<EquivFormat>& to) {
+  std::ostream& out = to.out->stream();
+  switch (to.kind) {
+    case EquivFormat::text:
+      if (options.quiet && to.is_printed_text()) return;
+      return write_text(f, {.color = in_color(options.color, to.file), .verbose = options.verbose},
+                        out);
+    case EquivFormat::json: return write_json(f, out);
+    case EquivFormat::sarif: return write_sarif(f, out);
+    case EquivFormat::junit_xml: return write_junit_xml(f, out);
+    case EquivFormat::dot: return write_dot(f, out);
+    case EquivFormat::html: return write_html(f, out);
+  }
+}
+
+int code_of(report::EquivVerdict verdict) {
+  if (interrupting_signal() != 0) return kSignal + interrupting_signal();
+  if (verdict == report::EquivVerdict::different) return kFound;
+  return verdict == report::EquivVerdict::inconclusive ? kInconclusive : kDone;
+}
+
+}  // namespace
+
+int run_equiv(const options::Equiv& options) {
+  catch_interrupts();
+  const auto reports = open_reports(options, {options.what.before.program, options.what.after});
+  if (!reports) return complain(reports.error(), kUsage);
+  if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
+      !why.empty())
+    return complain(why, kUsage);
+  equiv::Sources what = options.what;
+  equiv::Settings how = options.how;
+  const MemoryLimit memory(task::memory_of(how.how.budget));
+  what.before.cancel = how.how.budget.cancel = &interrupted();
+  how.how.budget.memory = &memory;
+  Progress progress(options.progress, task::Clock::now(), "");
+  if (progress.is_on())
+    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  auto compared = equiv::compared(what, how);
+  progress.erase();
+  if (!compared)
+    return complain(compared.error().message, compared.error().is_usage ? kUsage : kBadInput);
+  equiv::Comparison found = std::move(compared).value();
+  const bool has_page = std::ranges::any_of(
+      reports.value(), [](const auto& to) { return to.kind == EquivFormat::html; });
+  if ((has_page || !options.tests.empty()) && interrupting_signal() == 0)
+    if (const std::string why = add_tests(found, options); !why.empty()) complain(why, kUsage);
+  for (const auto& to : reports.value()) write_findings(found.findings, options, to);
+  const int code = code_of(found.findings.verdict);
+  return finish_all(reports.value()) || code == kFound ? code : kUsage;
+}
+
+}  // namespace heapsum::cli

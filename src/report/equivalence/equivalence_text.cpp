@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// The findings of equiv for people, and the same texts as JUnit XML.
+#include <heapsum/report/equivalence.hpp>
+
+#include <algorithm>
+#include <sstream>
+
+#include <fmt/format.h>
+#include <fmt/ostream.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/report/escape.hpp>
+
+#include "equivalence_words.hpp"
+#include "grounds/grounds.hpp"
+#include "text/text_layout.hpp"
+
+namespace heapsum::report {
+
+namespace {
+
+void write_labelled(std::string_view label, const std::string& text, std::ostream& out) {
+  constexpr std::size_t kLabelWidth = 8;
+  for (const std::string& line : wrapped(text, kLineWidth - kLabelWidth - 2)) {
+    fmt::print(out, "  {}{}\n", padded(label, kLabelWidth), line);
+    label = "";
+  }
+}
+
+void write_sentence(std::string_view first, const std::string& text, std::ostream& out) {
+  const std::string rest(first.size(), ' ');
+  for (const std::string& line : filled(text, kLineWidth - first.size())) {
+    out << first << line << '\n';
+    first = rest;
+  }
+}
+
+std::string in_ink(const Ink& ink, EquivVerdict verdict, const std::string& text) {
+  if (verdict == EquivVerdict::different) return ink.bad(text);
+  return verdict == EquivVerdict::inconclusive ? ink.warning(text) : ink.good(text);
+}
+
+void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
+  std::size_t names = 0, verdicts = 0;
+  for (const MethodEquivalence& m : f.methods) {
+    names = std::max(names, columns(m.entry));
+    verdicts = std::max(verdicts, columns(word(m.verdict)));
+  }
+  for (const MethodEquivalence& m : f.methods) {
+    fmt::print(out, "{}  {}  {}\n", padded(m.entry, names),
+               in_ink(ink, m.verdict, padded(word(m.verdict), verdicts)),
+               ink.faint(explored_text(m)));
+    for (const std::string& reason : m.reasons) write_sentence("  - ", reason, out);
+  }
+  if (f.methods.empty()) out << "No method that both versions have has changed.\n";
+}
+
+}  // namespace
+
+const char* word(EquivVerdict verdict) {
+  switch (verdict) {
+    case EquivVerdict::equivalent: return "equivalent";
+    case EquivVerdict::within_bounds: return "equivalent within bounds";
+    case EquivVerdict::inconclusive: return "inconclusive";
+    case EquivVerdict::different: return "different";
+  }
+  return "?";
+}
+
+std::string headline(const Difference& difference) {
+  return fmt::format("{}: {} → {}", difference.place, difference.before.value,
+                     difference.after.value);
+}
+
+std::string condition_text(const Difference& difference) {
+  return difference.condition.empty() ? "always"
+                                      : fmt::format("{}", fmt::join(difference.condition, " ∧ "));
+}
+
+std::string explored_text(const MethodEquivalence& method) {
+  const Options& o = method.options;
+  if (o.mode.empty()) return method.reasons.empty() ? "it reaches no changed code" : "not compared";
+  std::vector<std::string> bounds;
+  if (o.k) bounds.push_back(fmt::format("k {}", *o.k));
+  if (o.unwind) bounds.push_back(fmt::format("unwind {}", *o.unwind));
+  if (o.max_array_length) bounds.push_back(fmt::format("arrays to {}", *o.max_array_length));
+  if (o.max_string_length) bounds.push_back(fmt::format("strings to {}", *o.max_string_length));
+  for (const auto& [name, count] : o.scope)
+    bounds.push_back(fmt::format("at most {} {}", count, name));
+  std::ranges::copy(assumptions(o), std::back_inserter(bounds));
+  return fmt::format("{}; {} of paths", fmt::join(bounds, ", "), counted(method.pairs, "pair"));
+}
+
+std::vector<std::string> remarks_on(const EquivFindings& findings) {
+  std::vector<std::string> all = findings.notes;
+  if (!findings.added.empty())
+    all.push_back(fmt::format("Added: {}", fmt::join(findings.added, ", ")));
+  if (!findings.removed.empty())
+    all.push_back(fmt::format("Removed: {}", fmt::join(findings.removed, ", ")));
+  return all;
+}
+
+void write_text(const Difference& difference, const EquivStyle& style, std::ostream& out) {
+  constexpr std::size_t kLongestCondition = 270;
+  const std::string condition = condition_text(difference);
+  write_labelled("call", difference.call, out);
+  write_labelled("when",
+                 style.verbose || columns(condition) <= kLongestCondition
+                     ? condition
+                     : counted(difference.condition.size(), "condition") + " (-v shows them)",
+                 out);
+  write_labelled("old", difference.before.outcome, out);
+  write_labelled("new", difference.after.outcome, out);
+  write_labelled("replay", "on " + difference.replayed_on, out);
+}
+
+void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out) {
+  const Ink ink(style.color);
+  for (const MethodEquivalence& m : findings.methods)
+    for (const Difference& d : m.differences) {
+      fmt::print(out, "{}: {}: {}\n", ink.bold(m.where.file.empty() ? m.entry : shown(m.where)),
+                 d.is_likely_fix ? ink.warning("likely fix") : ink.bad("difference"), headline(d));
+      write_text(d, style, out);
+      out << '\n';
+    }
+  if (style.verbose) write_proved(findings.grounds, out);
+  write_methods(findings, ink, out);
+  std::vector<std::string> remarks = remarks_on(findings);
+  for (const DifferenceTests& test : findings.tests)
+    remarks.push_back(test.file + ": " + test.remark);
+  if (!remarks.empty()) out << '\n';
+  for (const std::string& remark : remarks) write_sentence("", remark, out);
+  const bool claims = std::ranges::any_of(findings.methods, [](const MethodEquivalence& m) {
+    return m.verdict <= EquivVerdict::within_bounds;
+  });
+  if (claims && !findings.grounds.trusted.empty()) {
+    out << "\nThe proofs trust these facts:\n";
+    for (const TrustedFact& fact : findings.grounds.trusted)
+      write_sentence("  ", fact.name + ": " + fact.sentence, out);
+  }
+  fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, findings.verdict, word(findings.verdict))));
+}
+
+void write_junit_xml(const EquivFindings& findings, std::ostream& out) {
+  const auto count = [&](EquivVerdict verdict) {
+    return std::ranges::count(findings.methods, verdict, &MethodEquivalence::verdict);
+  };
+  fmt::print(out,
+             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite "
+             "name=\"heapsum equiv {} {}\" "
+             "tests=\"{}\" failures=\"{}\" errors=\"{}\" time=\"{:.3f}\">\n",
+             xml_escaped(findings.before), xml_escaped(findings.after), findings.methods.size(),
+             count(EquivVerdict::different), count(EquivVerdict::inconclusive), findings.seconds);
+  for (const MethodEquivalence& m : findings.methods) {
+    fmt::print(out, R"(    <testcase classname="{}" name="{}">)", xml_escaped(findings.after),
+               xml_escaped(m.entry));
+    std::ostringstream text;
+    for (const Difference& d : m.differences)
+      write_text(d, {.verbose = true}, text << headline(d) << '\n');
+    for (const std::string& reason : m.reasons) text << reason << '\n';
+    if (m.verdict == EquivVerdict::different)
+      fmt::print(out, R"(<failure type="difference" message="{}">{}</failure>)",
+                 xml_escaped(headline(m.differences.back())), xml_escaped(text.str()));
+    else if (m.verdict == EquivVerdict::inconclusive)
+      fmt::print(out, R"(<error type="inconclusive" message="inconclusive">{}</error>)",
+                 xml_escaped(text.str()));
+    else if (!m.reasons.empty())
+      fmt::print(out, "<system-out>{}</system-out>", xml_escaped(text.str()));
+    out << "</testcase>\n";
+  }
+  out << "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace heapsum::report
