@@ -23,7 +23,7 @@ struct VersionEnd {
 };
 
 /// An input on which the versions differ. Both have been run on it.
-struct Difference {
+struct VersionDifference {
   std::string call{};                    // "Bank.move(from, to, n) with to = from, n = 1"
   std::vector<std::string> condition{};  // under which the versions differ on every input
   std::string place{};                   // "this.head.value", "result", "outcome"
@@ -41,7 +41,7 @@ struct MethodEquivalence {
   std::vector<std::string> reasons{};  // one sentence for each thing that was left out
   Options options{};                   // without a mode: nothing was explored
   std::uint64_t pairs = 0;             // of paths whose ends were compared
-  std::vector<Difference> differences{};
+  std::vector<VersionDifference> differences{};
 };
 
 /// A file with JUnit tests of differences.
@@ -64,13 +64,13 @@ struct EquivFindings {
 
 const char* word(EquivVerdict verdict);
 /// Returns "this.size: 3 → 4".
-std::string headline(const Difference& difference);
+std::string headline(const VersionDifference& difference);
 
 struct EquivStyle {
   bool color = false;
   bool verbose = false;  // long conditions in full
 };
-void write_text(const Difference& difference, const EquivStyle& style, std::ostream& out);
+void write_text(const VersionDifference& difference, const EquivStyle& style, std::ostream& out);
 void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out);
 /// Writes one object by docs/equiv.schema.json.
 void write_json(const EquivFindings& findings, std::ostream& out);

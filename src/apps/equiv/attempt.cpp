@@ -174,7 +174,8 @@ class Exploration {
 
   /// A likely fix does not end the search: the same change may break another input.
   [[nodiscard]] bool has_regression() const {
-    return !std::ranges::all_of(found_.method.differences, &report::Difference::is_likely_fix);
+    return !std::ranges::all_of(found_.method.differences,
+                                &report::VersionDifference::is_likely_fix);
   }
 
   void judge(LeftOut& left) {

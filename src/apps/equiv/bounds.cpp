@@ -16,7 +16,8 @@ constexpr std::uint32_t kMostK = 64, kMostUnwind = 4096, kMostLength = 64;
 
 bool is_decided(const Attempt& attempt) {
   return attempt.method.verdict == EquivVerdict::equivalent ||
-         !std::ranges::all_of(attempt.method.differences, &report::Difference::is_likely_fix);
+         !std::ranges::all_of(attempt.method.differences,
+                              &report::VersionDifference::is_likely_fix);
 }
 
 task::Limits small_limits(task::Limits limits, task::BoundKinds free) {

@@ -55,7 +55,7 @@ class Replay {
   Replay(const Workplace& at, const semantics::InputHeap& input)
       : at_(at), pair_(at.programs.pair()), input_(input), terms_(at.desk.terms()) {}
 
-  Result<report::Difference, std::string> run(std::uint64_t most_steps) {
+  Result<report::VersionDifference, std::string> run(std::uint64_t most_steps) {
     const auto machine = [&](Side side) {
       return semantics::Machine(at_.programs[side], semantics::PolicyName::concrete, {}, terms_,
                                 at_.desk.solver());
@@ -175,18 +175,18 @@ class Replay {
     return report::describe(at_.places, terms_, 0, ended).heap;
   }
 
-  report::Difference described(const Mismatch& first, std::string replayed_on) {
+  report::VersionDifference described(const Mismatch& first, std::string replayed_on) {
     const Config &before = ends_.at(Side::before), &after = ends_.at(Side::after);
     start_.ends({.kind = OutcomeKind::cut, .bound = semantics::Bound::inputs});
-    report::Difference d{.call = pair_.call,
-                         .place = first.place,
-                         .input = report::describe(at_.places, input_),
-                         .start = picture(start_),
-                         .before = {outcome(Side::before), first.before, picture(before)},
-                         .after = {outcome(Side::after), first.after, picture(after)},
-                         .is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
-                                          after.outcome().kind == OutcomeKind::returned,
-                         .replayed_on = std::move(replayed_on)};
+    report::VersionDifference d{.call = pair_.call,
+                                .place = first.place,
+                                .input = report::describe(at_.places, input_),
+                                .start = picture(start_),
+                                .before = {outcome(Side::before), first.before, picture(before)},
+                                .after = {outcome(Side::after), first.after, picture(after)},
+                                .is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
+                                                 after.outcome().kind == OutcomeKind::returned,
+                                .replayed_on = std::move(replayed_on)};
     if (d.call.empty()) {
       std::vector<std::string> parameters;
       for (std::size_t i = pair_.after.has_this() ? 1 : 0; i < d.start.roots.size(); ++i)
@@ -234,9 +234,9 @@ bool have_same_outcome(const Pair& pair, const semantics::Outcome& a, const sema
   return failure_of(pair, a) == failure_of(pair, b);
 }
 
-Result<report::Difference, std::string> confirmed(const Workplace& at,
-                                                  const semantics::InputHeap& input,
-                                                  std::uint64_t most_steps) {
+Result<report::VersionDifference, std::string> confirmed(const Workplace& at,
+                                                         const semantics::InputHeap& input,
+                                                         std::uint64_t most_steps) {
   return Replay(at, input).run(most_steps);
 }
 

@@ -49,8 +49,8 @@ std::vector<std::string> condition_of(const Workplace& at, semantics::Config end
                                       const guard::ModelPtr& model);
 
 /// Runs both versions on the input. Returns their difference without its condition, or why none shows.
-Result<report::Difference, std::string> confirmed(const Workplace& at,
-                                                  const semantics::InputHeap& input,
-                                                  std::uint64_t most_steps);
+Result<report::VersionDifference, std::string> confirmed(const Workplace& at,
+                                                         const semantics::InputHeap& input,
+                                                         std::uint64_t most_steps);
 
 }  // namespace heapsum::equiv

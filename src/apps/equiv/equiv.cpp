@@ -88,7 +88,7 @@ class Comparer {
         add_reason(row, pair.error().message);
       const auto& differences = row.method.differences;
       if (row.error || row.needs_calls) return row;
-      if (!std::ranges::all_of(differences, &report::Difference::is_likely_fix)) {
+      if (!std::ranges::all_of(differences, &report::VersionDifference::is_likely_fix)) {
         row.method.reasons.clear();
         return row;
       }
@@ -131,7 +131,7 @@ class Comparer {
     all.pairs += found.pairs;
     for (const std::string& reason : found.reasons) add_reason(row, reason, found.verdict);
     for (std::size_t n = 0; n < found.differences.size(); ++n) {
-      const report::Difference& d = found.differences[n];
+      const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
       all.differences.push_back(d);
       if (pair->java && pair->java->driver.empty())

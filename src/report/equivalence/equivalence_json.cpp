@@ -23,7 +23,7 @@ json json_of_end(const VersionEnd& end) {
 
 json json_of_method(const MethodEquivalence& m) {
   json differences = json::array();
-  for (const Difference& d : m.differences)
+  for (const VersionDifference& d : m.differences)
     differences.push_back({{"call", d.call},
                            {"condition", d.condition},
                            {"place", d.place},
@@ -63,7 +63,7 @@ json sarif_location(const PlaceInSource& where) {
             {"region", {{"startLine", std::max(where.line, 1U)}}}}}};
 }
 
-json sarif_result(const MethodEquivalence& m, const Difference& d) {
+json sarif_result(const MethodEquivalence& m, const VersionDifference& d) {
   const char* rule = d.is_likely_fix ? "likely-fix" : "difference";
   json result = {
       {"ruleId", rule},
@@ -100,7 +100,7 @@ void write_json(const EquivFindings& findings, std::ostream& out) {
 void write_sarif(const EquivFindings& findings, std::ostream& out) {
   json results = json::array(), notes = json::array();
   for (const MethodEquivalence& m : findings.methods) {
-    for (const Difference& d : m.differences) results.push_back(sarif_result(m, d));
+    for (const VersionDifference& d : m.differences) results.push_back(sarif_result(m, d));
     for (const std::string& reason : m.reasons)
       notes.push_back({{"level", m.verdict == EquivVerdict::inconclusive ? "warning" : "note"},
                        {"message", sarif_text(m.entry + ": " + reason)}});

@@ -79,7 +79,7 @@ void mark_changes(HeapPanel& panel, const HeapPanel& other) {
   }
 }
 
-std::array<HeapPanel, 3> panels_of(const Difference& d) {
+std::array<HeapPanel, 3> panels_of(const VersionDifference& d) {
   std::array panels{panel_of("input", d.start),
                     panel_of("old version " + d.before.outcome, d.before.heap),
                     panel_of("new version " + d.after.outcome, d.after.heap)};
@@ -197,7 +197,7 @@ text { font: 13px monospace } path { fill: none; stroke: #2456a6 }
 </style>
 )";
 
-void write_section(const MethodEquivalence& m, const Difference& d, std::ostream& out) {
+void write_section(const MethodEquivalence& m, const VersionDifference& d, std::ostream& out) {
   std::ostringstream text;
   write_text(d, {.verbose = true}, text);
   fmt::print(out, "<h2>{}{}: {}</h2>\n<pre>{}</pre>\n", xml_escaped(m.entry),
@@ -217,7 +217,7 @@ void write_dot(const EquivFindings& findings, std::ostream& out) {
          "fontname=\"monospace\"];\n";
   std::size_t number = 0;
   for (const MethodEquivalence& m : findings.methods)
-    for (const Difference& d : m.differences) {
+    for (const VersionDifference& d : m.differences) {
       fmt::print(out, "  subgraph cluster_{} {{\n    label=\"{}\";\n", ++number,
                  dot_escaped(m.entry + ": " + headline(d)));
       const auto panels = panels_of(d);
@@ -242,7 +242,7 @@ void write_html(const EquivFindings& findings, std::ostream& out) {
   for (const std::string& remark : remarks_on(findings))
     fmt::print(out, "<p>{}</p>\n", xml_escaped(remark));
   for (const MethodEquivalence& m : findings.methods)
-    for (const Difference& d : m.differences) write_section(m, d, out);
+    for (const VersionDifference& d : m.differences) write_section(m, d, out);
   for (const DifferenceTests& test : findings.tests)
     fmt::print(out, "<h2>{}</h2>\n<p>{}</p>\n<pre>{}</pre>\n", xml_escaped(test.file),
                xml_escaped(test.remark), xml_escaped(test.text));

@@ -67,12 +67,12 @@ const char* word(EquivVerdict verdict) {
   return "?";
 }
 
-std::string headline(const Difference& difference) {
+std::string headline(const VersionDifference& difference) {
   return fmt::format("{}: {} → {}", difference.place, difference.before.value,
                      difference.after.value);
 }
 
-std::string condition_text(const Difference& difference) {
+std::string condition_text(const VersionDifference& difference) {
   return difference.condition.empty() ? "always"
                                       : fmt::format("{}", fmt::join(difference.condition, " ∧ "));
 }
@@ -100,7 +100,7 @@ std::vector<std::string> remarks_on(const EquivFindings& findings) {
   return all;
 }
 
-void write_text(const Difference& difference, const EquivStyle& style, std::ostream& out) {
+void write_text(const VersionDifference& difference, const EquivStyle& style, std::ostream& out) {
   constexpr std::size_t kLongestCondition = 270;
   const std::string condition = condition_text(difference);
   write_labelled("call", difference.call, out);
@@ -117,7 +117,7 @@ void write_text(const Difference& difference, const EquivStyle& style, std::ostr
 void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out) {
   const Ink ink(style.color);
   for (const MethodEquivalence& m : findings.methods)
-    for (const Difference& d : m.differences) {
+    for (const VersionDifference& d : m.differences) {
       fmt::print(out, "{}: {}: {}\n", ink.bold(m.where.file.empty() ? m.entry : shown(m.where)),
                  d.is_likely_fix ? ink.warning("likely fix") : ink.bad("difference"), headline(d));
       write_text(d, style, out);
@@ -155,7 +155,7 @@ void write_junit_xml(const EquivFindings& findings, std::ostream& out) {
     fmt::print(out, R"(    <testcase classname="{}" name="{}">)", xml_escaped(findings.after),
                xml_escaped(m.entry));
     std::ostringstream text;
-    for (const Difference& d : m.differences)
+    for (const VersionDifference& d : m.differences)
       write_text(d, {.verbose = true}, text << headline(d) << '\n');
     for (const std::string& reason : m.reasons) text << reason << '\n';
     if (m.verdict == EquivVerdict::different)

@@ -9,7 +9,7 @@
 
 namespace heapsum::report {
 
-std::string condition_text(const Difference& difference);
+std::string condition_text(const VersionDifference& difference);
 /// Returns "k 3, unwind 4; 7 pairs of paths".
 std::string explored_text(const MethodEquivalence& method);
 /// Returns the notes, and the lists of added and removed methods.

@@ -7,6 +7,7 @@
 
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/lower/lower.hpp>
 
 #include "bytecode/writer.hpp"
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/equiv/equiv.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// `heapsum equiv` on Java: the pairs of this folder against their labels, the seeded faults, and each way to name versions.
+#include <map>
+#include <regex>
+
+#include <fmt/format.h>
+
+#include "java/java_tests.hpp"
+#include "json_schema.hpp"
+
+namespace heapsum::testing::equiv_test {
+namespace {
+
+using Json = nlohmann::json;
+using Verdicts = std::map<std::string, std::string>;
+
+const std::string kHere = "proofs-tests/java/equivalence/";
+const std::string kOld = "examples/versions/old", kNew = "examples/versions/new";
+
+Json compared(const std::string& before, const std::string& after,
+              std::vector<std::string> more = {}) {
+  more.insert(more.begin(), {"equiv", before, after, "--timeout", "0", "--format", "json"});
+  const ToolRun run = heapsum(more);
+  const Json found = Json::parse(run.out, nullptr, false);
+  if (!found.is_object()) {
+    ADD_FAILURE() << run.err;
+    return Json::object();
+  }
+  EXPECT_EQ(JsonSchema("equiv.schema.json").complaint(found), "");
+  const Json& verdict = found["verdict"];
+  EXPECT_EQ(run.exit_code, verdict == "different" ? 10 : verdict == "inconclusive" ? 5 : 0);
+  return found;
+}
+
+Json compared_case(const std::string& name, const std::vector<std::string>& more = {}) {
+  return compared(kHere + "cases/old/" + name + ".java", kHere + "cases/new/" + name + ".java",
+                  more);
+}
+
+/// By method, the first word of its verdict.
+Verdicts verdicts(const Json& found) {
+  Verdicts all;
+  for (const Json& m : found.at("methods")) {
+    const std::string verdict = m["verdict"];
+    all[m["entry"]] = verdict.substr(0, verdict.find(' '));
+  }
+  return all;
+}
+
+TEST(Equiv, ARefactoringThatIsWrongOnlyUnderAliasingIsDifferent) {
+  HS_NEEDS_JDK();
+  const Json difference = compared_case("Move").at("methods").at(0).at("differences").at(0);
+  EXPECT_TRUE(std::regex_search(difference["condition"].dump(), std::regex("to = from|from = to")))
+      << difference["condition"];
+  EXPECT_EQ(difference["likely_fix"], false);
+}
+
+TEST(Equiv, TheOrderOfAllocationMakesNoDifference) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(compared_case("Two")["verdict"], "equivalent");
+}
+
+TEST(Equiv, ALoopAndARecursionAreEquivalentOnlyWithinAcceptedBounds) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(compared_case("Turn", {"--accept", "k,unwind"})["verdict"], "equivalent within bounds");
+  EXPECT_EQ(compared_case("Turn", {"--k", "2"})["verdict"], "inconclusive");
+}
+
+TEST(Equiv, EachOfFortyPairsGetsTheVerdictOfItsLabel) {
+  HS_NEEDS_JDK();
+  const std::regex labelled(R"(// (equivalent|different).*\n[^(]* (\w+)\()");
+  Verdicts labels;
+  for (const std::string name : {"Bag", "Chain", "Table", "Tree"}) {
+    const std::string text = content(root() / kHere / "pairs/new" / (name + ".java"));
+    for (std::sregex_iterator m(text.begin(), text.end(), labelled), end; m != end; ++m)
+      labels[name + "." + m->str(2)] = m->str(1);
+  }
+  EXPECT_EQ(labels.size(), 40U);
+  EXPECT_EQ(verdicts(compared(kHere + "pairs/old", kHere + "pairs/new",
+                              {"--accept", "k,unwind,arrays", "--k", "2"})),
+            labels);
+}
+
+TEST(Equiv, EachSeededFaultDiffersFromItsOriginal) {
+  HS_NEEDS_JDK();
+  for (const auto& [original, fault, method] :
+       std::vector<std::array<std::string, 3>>{{"SearchTree", "Twice", "remove"},
+                                               {"AvlTree", "Leaning", "insert"},
+                                               {"RedBlackTree", "Orphan", "put"},
+                                               {"RedBlackTree", "Black", "put"},
+                                               {"SortedList", "Gap", "insert"},
+                                               {"LinkedStack", "Empty", "pop"},
+                                               {"BinaryHeap", "Up", "insert"},
+                                               {"BinaryHeap", "Down", "takesTheLeast"}})
+    EXPECT_EQ(compared("examples/java/" + original + ".java",
+                       "proofs-tests/java/faults/" + original + fault + ".java",
+                       {"--entry", method, "--assume-method", "repOK"})["verdict"],
+              "different")
+        << original << fault;
+}
+
+TEST(Equiv, ADifferenceHasATestThatPassesOnlyOnTheOldVersion) {
+  HS_NEEDS_JUNIT();
+  const ScratchFolder folder;
+  EXPECT_NE(compared(kOld, kNew, {"--tests", folder.path()})["tests"].dump().find(
+                "passes on the old version and fails on the new"),
+            std::string::npos);
+}
+
+TEST(Equiv, EachFormatShowsTheDifference) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::vector<std::string> formats{"text", "sarif", "junit-xml", "dot", "html"};
+  std::vector<std::string> words{"equiv", kOld, kNew, "-q"};
+  for (const std::string& format : formats)
+    words.insert(words.end(), {"--report", format + "=" + folder.path(format)});
+  const ToolRun run = heapsum(words);
+  EXPECT_EQ(run.exit_code, 10) << run.err;
+  for (const std::string& format : formats)
+    EXPECT_NE(content(folder.path(format)).find("this.balance"), std::string::npos) << format;
+}
+
+TEST(Equiv, TheOldVersionMayBeAGitRevision) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const ToolRun run = shell(fmt::format(
+      "tree=$PWD; cd {} && cp -r $tree/{} src && git init -q && git add src && "
+      "git -c user.name=n -c user.email=n@example.org commit -qm old && cp $tree/{}/* src && "
+      "heapsum equiv --git HEAD src",
+      folder.path(), kOld, kNew));
+  EXPECT_EQ(run.exit_code, 10) << run.err;
+  EXPECT_TRUE(says(run, "src/Account.java:")) << run.out;
+}
+
+TEST(Equiv, WhatIsIgnoredIsNotCompared) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(compared(kOld, kNew, {"--ignore-field", "Account.balance"})["verdict"], "equivalent");
+  EXPECT_EQ(compared(kOld, kNew, {"--compare", "result"})["verdict"], "equivalent");
+}
+
+TEST(Equiv, TwoMethodsOfOneProgramAreCompared) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("Half.java", R"(class Half {
+      static int divided(int x) { return x / 2; }
+      static int shifted(int x) { return x >> 1; }
+      static int rounded(int x) { return (x + (x >>> 31)) >> 1; } })");
+  EXPECT_EQ(heapsum({"equiv", file, "--entry", "divided=shifted"}).exit_code, 10);
+  EXPECT_EQ(heapsum({"equiv", file, "--entry", "divided=rounded"}).exit_code, 0);
+}
+
+TEST(Equiv, OfTwoJarsOnlyTheChangedMethodsAndTheirCallersAreExplored) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  for (const std::string side : {"old", "new"}) {
+    for (int i = 0; i < 50; ++i)
+      folder.write(fmt::format("{}/C{}.java", side, i),
+                   fmt::format("public class C{} {{ static int leaf(int x) {{ return {}; }}"
+                               " static int caller(int x) {{ return leaf(x) - 1; }}"
+                               " static int other(int x) {{ return x; }} }}",
+                               i, side == "new" && i < 3 ? "x + x" : "2 * x"));
+    ASSERT_EQ(shell(fmt::format("cd {} && {} *.java && {} cf ../{}.jar *.class", folder.path(side),
+                                jdk_tool("javac"), jdk_tool("jar"), side))
+                  .exit_code,
+              0);
+  }
+  Verdicts wanted;
+  for (const std::string name : {"C0", "C1", "C2"})
+    wanted[name + ".leaf"] = wanted[name + ".caller"] = "equivalent";
+  EXPECT_EQ(verdicts(compared(folder.path("old.jar"), folder.path("new.jar"))), wanted);
+}
+
+}  // namespace
+}  // namespace heapsum::testing::equiv_test
