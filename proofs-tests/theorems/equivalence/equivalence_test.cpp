@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// S19: `equiv` finds two versions different exactly if running both on some heap within the bounds shows a difference. The
+// `equiv` finds two versions different exactly if running both on some heap within the bounds shows a difference. The
 // oracle here tries every complete heap on the concrete machine, and compares canonical texts.
 #include <random>
 

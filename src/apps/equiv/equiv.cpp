@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <iterator>
 #include <map>
+#include <numeric>
 #include <set>
 
 #include <fmt/format.h>
@@ -25,6 +26,7 @@ struct Row {
   std::vector<Counterexample> counterexamples{};
   assumptions::Used grounds{};
   std::set<std::string> unknown{};
+  bool is_late = false;      // it ran out of its share of the time
   bool needs_calls = false;  // the call sequences of its class stand in for it
   std::optional<Error> error{};
 };
@@ -57,14 +59,28 @@ class Comparer {
   std::vector<Row> rows_of(const std::vector<Subject>& subjects) {
     std::vector<Row> rows(subjects.size());
     if (subjects.empty()) return rows;
-    task::Reporter reporter(settings_.on_progress, subjects.size());
     task::Settings how = settings_.how;
     how.budget.divide_work(subjects.size());
-    task::each_in_its_share(
-        subjects.size(), how.jobs, deadline_, [&](std::size_t n, task::Deadline deadline) {
-          rows[n] = row_of(subjects[n], how, deadline, {settings_, jvms_.get(), reporter});
-          reporter.ended();
-        });
+    std::vector<std::size_t> open(subjects.size());
+    std::iota(open.begin(), open.end(), 0);
+    // Those that ran out of time share what the others have left, if that is more than they had.
+    for (task::Clock::duration had{}; !open.empty();) {
+      if (deadline_) {
+        const auto share = (*deadline_ - task::Clock::now()) / static_cast<int>(open.size());
+        if (had > had.zero() && share < 2 * had) break;
+        had = std::max(share, task::Clock::duration(1));
+      }
+      task::Reporter reporter(settings_.on_progress, open.size());
+      task::each_in_its_share(
+          open.size(), how.jobs, deadline_, [&](std::size_t i, task::Deadline end) {
+            Row& row = rows[open[i]] =
+                row_of(subjects[open[i]], how, end, {settings_, jvms_.get(), reporter});
+            row.is_late = row.method.verdict == report::EquivVerdict::inconclusive && end &&
+                          task::Clock::now() >= *end;
+            reporter.ended();
+          });
+      std::erase_if(open, [&](std::size_t n) { return !rows[n].is_late; });
+    }
     return rows;
   }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -20,6 +21,9 @@ enum class Side : std::uint8_t { before, after };
 /// The internal name of a class, and the name of a field that it declares.
 using FieldName = std::pair<std::string, std::string>;
 
+/// In the name of a lambda's class, it follows the name of the class that has the lambda.
+inline constexpr std::string_view kLambdaMark = "$$Lambda$";
+
 /// The facts about the Java code of a pair that its program does not show.
 struct JavaPair {
   lower::JavaNames after{};                  // the names by which a JVM starts the new version
@@ -32,6 +36,12 @@ struct JavaPair {
   std::shared_ptr<const void> owner{};       // of the class files that the names point into
   bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
   bool reaches_change = true;                // false: both programs are the same
+
+  /// The class is that of a lambda whose code may have changed.
+  [[nodiscard]] bool has_changed_lambda(const std::string& name) const {
+    const std::size_t mark = name.find(kLambdaMark);
+    return mark != std::string::npos && changed_lambdas.contains(name.substr(0, mark));
+  }
 };
 
 /// One entry in both versions. The two programs hold the code of both, and differ only in the literals that choose a

@@ -37,6 +37,7 @@ final class Replay {
   private final List<String> arguments = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
   private Object result;
+  private Throwable exception;
 
   /** An object of the input, by what was said of it. */
   private static final class Made {
@@ -187,7 +188,7 @@ final class Replay {
     State state = has(lines, "observe") ? observing(lines) : null;
     String end = ended(call, method(named(call[1]), call[2], call[3]));
     if (keys.haveMoved) end = "moved " + end;
-    return state == null ? end : "state:" + state.after(result) + " " + end;
+    return state == null ? end : "state:" + state.after(result, exception) + " " + end;
   }
 
   /** An array or map in a field of the JDK is part of the object that holds it. */
@@ -351,6 +352,7 @@ final class Replay {
       result = Reflection.call(receiver, method.getDeclaringClass(), call[2], types, values);
       return "returned";
     } catch (Throwable thrown) {
+      exception = thrown;
       if (keys.failsAlike(thrown)) return "cannot add a key whose own code fails";
       StringBuilder said = new StringBuilder("threw " + thrown.getClass().getName());
       StackTraceElement[] frames = thrown.getStackTrace();

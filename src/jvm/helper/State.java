@@ -59,8 +59,9 @@ final class State {
   }
 
   /** Returns one word: paths and values in turn, each with a comma after it. */
-  String after(Object result) {
+  String after(Object result, Throwable thrown) throws ReflectiveOperationException {
     value("result", result);
+    if (thrown != null) ownFields("exception", thrown);
     if (!isResultOnly) {
       fact("System.out", out.toString(StandardCharsets.UTF_8));
       fact("System.err", err.toString(StandardCharsets.UTF_8));
@@ -135,13 +136,20 @@ final class State {
       return;
     }
     if (kind(of).equals("lambda")) return;
+    of = ownFields(path, o);
+    if (of != Object.class && (of == o.getClass() || !Modifier.isAbstract(of.getModifiers()))) content(path, o);
+  }
+
+  /** Describes the fields that the program declares. Returns the nearest superclass in the JDK. */
+  private Class<?> ownFields(String path, Object o) throws ReflectiveOperationException {
+    Class<?> of = o.getClass();
     for (; of.getClassLoader() != null; of = of.getSuperclass()) {
       Field[] fields = of.getDeclaredFields();
       Arrays.sort(fields, Comparator.comparing(Field::getName));
       for (Field field : fields)
         if (!Modifier.isStatic(field.getModifiers())) field(path + "." + field.getName(), field, o);
     }
-    if (of != Object.class && (of == o.getClass() || !Modifier.isAbstract(of.getModifiers()))) content(path, o);
+    return of;
   }
 
   private void content(String path, Object o) {

@@ -58,7 +58,9 @@ class Matching {
     if (ends_.before.outcome().kind == semantics::OutcomeKind::returned)
       compare({0, guard::yes(), "result"}, held_of(ends_.before.outcome().value),
               held_of(ends_.after.outcome().value));
-    if (schema_.compared() == Compared::all) add_inputs();
+    if (ends_.before.outcome().kind == semantics::OutcomeKind::exception)
+      add_exception(ends_.before.outcome().of);
+    schema_.compared() == Compared::all ? add_inputs() : add_hashes();
     for (std::size_t n = 1; n < nodes_.size(); ++n) expand(n);
     const std::vector<Formula> reach = reachable(terms_, nodes_.size(), edges_);
     std::vector<Mismatch> found;
@@ -90,6 +92,31 @@ class Matching {
   }
   void doubt(const At& at, Formula when, const std::string& why) {
     if (Mismatch* m = note(at, when)) *m = {m->when, Kind::doubt, why};
+  }
+
+  /// Compares the fields that the program declares in an exception. An outcome has its class, but not the object.
+  void add_exception(ClassId of) {
+    if (schema_.program()[of].built_in) return;
+    const Location a = before_.only_one(of), b = after_.only_one(of);
+    const At root{0, guard::yes()};
+    if (!schema_[of].doubt.empty()) return doubt(root, guard::yes(), schema_[of].doubt);
+    for (const ComparedField& f : schema_[of].fields) {
+      if (f.is_opaque) continue;
+      if (!a.is_object() || !b.is_object())
+        return doubt(root, guard::yes(), "an exception with fields is one of several of its class");
+      compare({0, guard::yes(), "exception" + f.step}, before_.at(a, f.slot), after_.at(b, f.slot));
+    }
+  }
+
+  /// A result may depend on the order in which arrays got their identity hashes.
+  void add_hashes() {
+    const syntax::Program& program = schema_.program();
+    if (!program.statics) return;
+    const Location statics = Location::input(program.has_this() ? 1 : 0);
+    for (const ComparedField& f : schema_[*program.statics].fields)
+      if (f.is_hash)
+        compare({0, guard::yes(), f.step, true}, before_.at(statics, f.slot),
+                after_.at(statics, f.slot));
   }
 
   /// A caller may hold any input object, also one that the call has unlinked. It cannot hold the parts of a collection.
@@ -142,6 +169,7 @@ class Matching {
     if (m == nullptr || !ends_.namer) return;
     m->before = text(Side::before, a);
     m->after = text(Side::after, b);
+    if (m->after == m->before) m->after += " (another object)";
     m->is_of_input_value = old_set != nullptr && (is_input_value(a) || is_input_value(b));
   }
 
@@ -182,7 +210,8 @@ class Matching {
         container({node, when}, of, a.is_input() ? of : after_.object(b).of);
       } else if (schema.shape != Shape::string) {
         for (const ComparedField& f : schema.fields)
-          if (is_written(a, f.slot))
+          // The hash of an input object is an input already.
+          if (is_written(a, f.slot) && (!f.is_hash || is_new(a) || of == schema_.program().statics))
             compare({node, when, f.step, f.is_opaque}, before_.at(a, f.slot), after_.at(b, f.slot));
       }
     }

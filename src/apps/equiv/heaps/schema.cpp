@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "schema.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include <fmt/format.h>
@@ -38,7 +39,10 @@ constexpr auto kShapes = std::to_array<std::pair<std::string_view, Shape>>({
     {"java/util/TreeMap", Shape::tree_map},
 });
 
-constexpr std::string_view kLambdaMark = "$$Lambda$";
+/// Ghost fields that no caller can observe. Any other ghost field is taken for the state of a model.
+constexpr auto kBookkeeping = std::to_array<std::string_view>(
+    {"bad-extent!", "counted!", "is-stale!", "keys!", "looked-at!", "made!", "made-by-program!",
+     "made-here!", "next-interned!", "number!", "owner!", "places!", "shared!", "without-null!"});
 
 }  // namespace
 
@@ -87,10 +91,9 @@ Shape Schema::shape_of(ClassId of) const {
 }
 
 std::string Schema::doubt_of(const std::string& name) const {
-  const std::size_t mark = name.find(kLambdaMark);
-  if (mark != std::string::npos && pair_.java->changed_lambdas.contains(name.substr(0, mark)))
+  if (pair_.java->has_changed_lambda(name))
     return fmt::format("a lambda of {} outlives the call, and its code may have changed",
-                       classfile::java_name(name.substr(0, mark)));
+                       classfile::java_name(name.substr(0, name.find(kLambdaMark))));
   if (pair_.java->reshaped.contains(name))
     return fmt::format("a new {} outlives the call, and the fields of that class differ",
                        classfile::java_name(name));
@@ -112,7 +115,6 @@ std::optional<ComparedField> Schema::of_javalite(ClassId of, FieldSlot slot) con
   return ComparedField{slot, "." + name};
 }
 
-/// Lowering adds fields. Ghost fields and those of the input's identity are bookkeeping; the others are a model's state.
 std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
   using Role = report::JavaField::Role;
   const syntax::Field& lowered = program()[of].fields[slot.index()];
@@ -122,13 +124,16 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
     if (lowered.name.ends_with(".oldest") && field.role == Role::internal)
       return ComparedField{slot, "the printed output", true};
     // Arrays get their identity hashes in the order of this list.
-    if (lowered.name.ends_with(".plain!")) return ComparedField{slot, "the identity hashes", true};
+    if (lowered.name.ends_with(".plain!"))
+      return ComparedField{slot, "the identity hashes", true, true};
     if (field.role != Role::declared || !pair_.java->statics.contains(name) || is_ignored(name))
       return {};
     return ComparedField{slot, field.text};
   }
-  if (lowered.is_ghost || lowered.name == "identity-hash") return {};
-  if (field.role == Role::internal) return ComparedField{slot, "." + lowered.name, true};
+  if (std::ranges::count(kBookkeeping, lowered.name) > 0) return {};
+  if (lowered.name == "identity-hash") return ComparedField{slot, ".hashCode()", true, true};
+  if (lowered.is_ghost || field.role == Role::internal)
+    return ComparedField{slot, "." + lowered.name, true};
   if (field.role != Role::declared || pair_.java->uncompared.contains(name) || is_ignored(name))
     return {};
   return ComparedField{slot, "." + field.text, classfile::is_of_the_runtime(field.owner)};

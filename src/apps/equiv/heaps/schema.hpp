@@ -39,6 +39,7 @@ struct ComparedField {
   syntax::FieldSlot slot;
   std::string step;        // ".next"; the whole name of a static field
   bool is_opaque = false;  // the JDK or a model of it declares the field
+  bool is_hash = false;    // it tells which new or plain objects got their identity hashes first
 };
 
 struct ClassSchema {

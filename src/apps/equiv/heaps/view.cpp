@@ -62,6 +62,16 @@ std::vector<guard::Cell<ClassId>> HeapView::classes(Location l) const {
   return all;
 }
 
+Location HeapView::only_one(ClassId of) const {
+  std::vector<Location> all;
+  for (std::size_t i = 0; i < heap_.input_count(); ++i) all.push_back(Location::input(i));
+  for (std::size_t i = 0; i < heap_.made_count(); ++i) all.push_back(Location::made(i));
+  std::erase_if(all, [&](Location l) {
+    return std::ranges::none_of(classes(l), [&](const auto& c) { return c.value == of; });
+  });
+  return all.size() == 1 ? all[0] : Location::null();
+}
+
 bool HeapView::is_unwritten(Location l, FieldSlot f) const {
   if (l.index() >= heap_.input_count()) return true;
   const semantics::Value& now = heap_[l].fields[f.index()];

@@ -57,6 +57,8 @@ class HeapView {
   [[nodiscard]] const semantics::Object& object(Location l) const;
   /// Returns the classes that an object may have.
   [[nodiscard]] std::vector<guard::Cell<ClassId>> classes(Location l) const;
+  /// Returns the only object that may have the class, or null.
+  [[nodiscard]] Location only_one(ClassId of) const;
   /// The field of an input object surely has its first value.
   [[nodiscard]] bool is_unwritten(Location l, FieldSlot f) const;
   [[nodiscard]] Held at(Location l, FieldSlot f) const;

@@ -249,7 +249,11 @@ class PairBuilder {
 
   Pair paired(JavaPair java) {
     const std::vector<syntax::ExprId> switches = take_switches();
-    java.reaches_change = !switches.empty() || !now_->lowered->unsupported.empty();
+    const auto is_changed_lambda = [&](const auto& named) {
+      return java.has_changed_lambda(named.second);
+    };
+    java.reaches_change = !switches.empty() || !now_->lowered->unsupported.empty() ||
+                          std::ranges::any_of(names().classes, is_changed_lambda);
     programs::Target both{.program = std::move(now_->lowered->program)};
     both.java = std::move(names());
     both.printing = now_->lowered->printing;

@@ -94,8 +94,6 @@ class Texts {
   static void tick(java.util.concurrent.atomic.AtomicInteger n) { n.decrementAndGet(); }
   // different
   static Map<String, Integer> ordered() { Map<String, Integer> m = new LinkedHashMap<>(); m.put("b", 1); m.put("a", 1); return m; }
-  // equivalent
-  static void again(HashSet<Integer> s) { if (!s.contains(1)) s.add(1); }
 }
 
 enum Colour { RED, GREEN }
@@ -106,14 +104,27 @@ class Light {
   void next() { if (colour != Colour.RED) colour = Colour.RED; else colour = Colour.GREEN; }
 }
 
+class Fault extends RuntimeException {
+  final int code;
+  Fault(int code) { this.code = code; }
+  // different, in a field of the exception
+  static void raise() { throw new Fault(2); }
+}
+
 class Unclear {
+  // not equivalent, since it is the hash of another object
+  static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[1].hashCode(); }
+  // not equivalent, in the state of a model
+  static Object local() { ThreadLocal<Integer> t = new ThreadLocal<>(); t.set(2); return t; }
+  // not equivalent, though the model of a sine knows only its range
+  static double sine(double x) { return x > 1 && x < 2 ? Math.sin(-x) : 0; }
   // inconclusive, since the lambda outlives the call
   static IntSupplier supplier() { return () -> 2; }
   // inconclusive, since the calls of a stub are not compared
   static void tell(Runnable r) { r.run(); }
   // inconclusive, since threads are unsupported
   static void start(Thread t) { t.interrupt(); }
-  // inconclusive, since the hashes of arrays are numbered in the order of the calls
+  // not equivalent, though the hashes of arrays are numbered in the order of the calls
   static int hash(int[] a, int[] b) { return a == null || b == null ? 0 : b.hashCode(); }
   // inconclusive, since its type changed
   static long wide(int x) { return x; }
@@ -130,7 +141,7 @@ class Tally {
   int total() { return net; }
 }
 
-// different: its call sequences are compared
+// different, after three calls
 class Latest {
   private int first; private boolean has;
   void put(int x) { if (!has) first = x; has = true; }

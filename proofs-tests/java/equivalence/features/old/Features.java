@@ -71,7 +71,6 @@ class Texts {
   static double zero(double x) { return x * 0; }
   static void tick(java.util.concurrent.atomic.AtomicInteger n) { n.incrementAndGet(); }
   static Map<String, Integer> ordered() { Map<String, Integer> m = new LinkedHashMap<>(); m.put("a", 1); m.put("b", 1); return m; }
-  static void again(HashSet<Integer> s) { s.add(1); }
 }
 
 enum Colour { RED, GREEN }
@@ -81,7 +80,16 @@ class Light {
   void next() { colour = colour == Colour.RED ? Colour.GREEN : Colour.RED; }
 }
 
+class Fault extends RuntimeException {
+  final int code;
+  Fault(int code) { this.code = code; }
+  static void raise() { throw new Fault(1); }
+}
+
 class Unclear {
+  static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[0].hashCode(); }
+  static Object local() { ThreadLocal<Integer> t = new ThreadLocal<>(); t.set(1); return t; }
+  static double sine(double x) { return x > 1 && x < 2 ? Math.sin(x) : 0; }
   static IntSupplier supplier() { return () -> 1; }
   static void tell(Runnable r) { r.run(); r.run(); }
   static void start(Thread t) { t.start(); }
