@@ -87,18 +87,20 @@ TEST(Equiv, ADifferenceIsFoundWhereverItHidesOrTheMethodIsInconclusive) {
   Verdicts found = verdicts(
       compared(kHere + "features/old", kHere + "features/new",
                {"--accept", "k,unwind,arrays,calls", "--calls", "3", "--max-array-length", "2"}));
-  for (const char* name :
-       {"Caller.fail", "Caller.outer", "Counter.reset", "Derived.rank", "Fault.raise",
-        "Holder.Holder", "Holder.has", "Lazy.lower", "Latest (call sequences)", "Seed.<clinit>",
-        "Shape.corners", "Shared.wipe", "Texts.greet", "Texts.mark", "Texts.ordered", "Texts.pick",
-        "Texts.tick", "Texts.zero"})
+  for (const char* name : {"Caller.fail",   "Caller.outer",     "Counter.reset",
+                           "Derived.rank",  "Fault.raise",      "Holder.Holder",
+                           "Holder.has",    "Lazy.lower",       "Latest (call sequences)",
+                           "Named.equals",  "Named$1.toString", "Seed.<clinit>",
+                           "Shape.corners", "Shared.wipe",      "Texts.greet",
+                           "Texts.mark",    "Texts.ordered",    "Texts.pick",
+                           "Texts.tick",    "Texts.zero"})
     EXPECT_EQ(found[name], "different") << name;
   for (const char* name : {"Caller.choose", "Caller.deref", "Caller.guarded", "Copy.rank",
                            "Lazy.twice", "Light.next", "Tally (call sequences)", "Texts.boxed"})
     EXPECT_EQ(found[name], "equivalent") << name;
   for (const char* name :
-       {"Marked", "Unclear.hash", "Unclear.local", "Unclear.newHash", "Unclear.sine",
-        "Unclear.start", "Unclear.supplier", "Unclear.tell", "Unclear.wide(int)"})
+       {"Marked", "Unclear.hash", "Unclear.hidden", "Unclear.local", "Unclear.newHash",
+        "Unclear.sine", "Unclear.start", "Unclear.supplier", "Unclear.tell", "Unclear.wide(int)"})
     EXPECT_TRUE(found[name] == "inconclusive" || found[name] == "different") << name;
 }
 
@@ -168,6 +170,12 @@ TEST(Equiv, TwoMethodsOfOneProgramAreCompared) {
       static int rounded(int x) { return (x + (x >>> 31)) >> 1; } })");
   EXPECT_EQ(heapsum({"equiv", file, "--entry", "divided=shifted"}).exit_code, 10);
   EXPECT_EQ(heapsum({"equiv", file, "--entry", "divided=rounded"}).exit_code, 0);
+}
+
+TEST(Equiv, JavaliteProgramsWithNothingInCommonAreNotEquivalent) {
+  const Json found =
+      compared("examples/aliasing/swap.javalite", "examples/contracts/stack.javalite");
+  EXPECT_EQ(found["verdict"], "inconclusive");
 }
 
 TEST(Equiv, OfTwoJarsOnlyTheChangedMethodsAndTheirCallersAreExplored) {

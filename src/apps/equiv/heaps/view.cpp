@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "view.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include <heapsum/semantics/numbers.hpp>

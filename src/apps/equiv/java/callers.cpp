@@ -132,6 +132,9 @@ Affected affected_by(const Changes& changes, const ClassFiles& files) {
 std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method) {
   std::set<std::string> all;
   if (method.name.starts_with('<')) return all;
+  // A hierarchy lists Object without its members.
+  const std::string object = "java/lang/Object";
+  if (version.hierarchy.method(object, method.name, method.descriptor)) all.insert(object);
   for (const classfile::Klass* above : version.hierarchy.above_of(method.owner)) {
     const classfile::Method* m = version.declared({above->name, method.name, method.descriptor});
     if (above->name != method.owner && m != nullptr && !m->flags.is_private() &&

@@ -179,6 +179,10 @@ class JavaVersions : public Versions {
         add_reason(file.entry, {}, file.why);
     for (const auto& [of, why] : merged_.changes.obstacles)
       add_reason(classfile::java_name(of), of, why);
+    for (const MemberName& m : merged_.changes.withdrawn)
+      add_reason(
+          shown_method(files_, m), m.owner,
+          "it became less accessible or abstract, so its callers outside the version may fail");
     for (const auto& [of, name] : merged_.changes.constants)
       add_reason(fmt::format("{}.{}", classfile::java_name(of), name), of,
                  "the constant changed, which affects code that is compiled against it");
@@ -240,8 +244,10 @@ class JavaVersions : public Versions {
       return subjects.push_back(std::move(subject));
     }
     const auto flags = [&](Side side) {
-      const classfile::Method* m = files_[side].declared(files_[side].resolved(method));
-      return m == nullptr ? std::nullopt : std::optional(m->flags);
+      const auto at = files_[side].hierarchy.method(method.owner, method.name, method.descriptor);
+      const bool has_it = at && files_[side].file(method.owner) != nullptr &&
+                          (method.name != "<init>" || at->owner->name == method.owner);
+      return has_it ? std::optional(at->method->flags) : std::nullopt;
     };
     const auto was = flags(Side::before), now = two_ ? was : flags(Side::after);
     if (!was || !now) return;

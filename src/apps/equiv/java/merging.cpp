@@ -198,6 +198,10 @@ class ClassMerger {
     if (was.flags.is_private() != now.flags.is_private() ||
         is_inherited_anywhere(was.flags) != is_inherited_anywhere(now.flags))
       if (!was.flags.is_static() && name.name != "<init>") refuse_if_redeclared(name);
+    if (is_inherited_anywhere(was.flags) && !was.flags.is_synthetic() &&
+        (!is_inherited_anywhere(now.flags) || (was.flags.is_public() && !now.flags.is_public()) ||
+         (was.code && now.flags.is_abstract())))
+      changes_.withdrawn.insert(name);
     if (was.flags.is_native() != now.flags.is_native())
       return refuse(fmt::format("{} is native in one version only", name.name));
     if (!now.code && !was.code) return;

@@ -133,6 +133,10 @@ class JavaliteVersions : public Versions {
              .reasons = {"its kind or its supertypes differ, so no input fits both versions"}});
     if (!subjects.empty()) return {};
     if (!given_.before.entry.empty()) return select_entry();
+    const JavaliteEntry own{before_.program.entry_class, before_.program.entry_method};
+    if (can_start(before_, own) && !can_start(after_, own))
+      subjects.push_back({.name = own.of + "." + own.method,
+                          .reasons = {"the new version does not have this entry"}});
     for (const syntax::Class& c : before_.program.classes) {
       Names seen;
       for (const syntax::Class* above : supertypes(before_.program, c.name))

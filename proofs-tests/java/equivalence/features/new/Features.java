@@ -111,7 +111,16 @@ class Fault extends RuntimeException {
   static void raise() { throw new Fault(2); }
 }
 
+class Named {
+  // different
+  /* equals(Object) is inherited */
+  // different, in the method of the anonymous class
+  static Object made() { return new Object() { public String toString() { return "b"; } }; }
+}
+
 class Unclear {
+  // inconclusive, since it was public
+  private static int hidden() { return 1; }
   // not equivalent, since it is the hash of another object
   static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[1].hashCode(); }
   // not equivalent, in the state of a model

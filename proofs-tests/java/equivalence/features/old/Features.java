@@ -86,7 +86,13 @@ class Fault extends RuntimeException {
   static void raise() { throw new Fault(1); }
 }
 
+class Named {
+  public boolean equals(Object other) { return other instanceof Named; }
+  static Object made() { return new Object() { public String toString() { return "a"; } }; }
+}
+
 class Unclear {
+  public static int hidden() { return 1; }
   static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[0].hashCode(); }
   static Object local() { ThreadLocal<Integer> t = new ThreadLocal<>(); t.set(1); return t; }
   static double sine(double x) { return x > 1 && x < 2 ? Math.sin(x) : 0; }
