@@ -77,9 +77,9 @@ TEST(Equiv, OfFortyPairsAllButOneGetTheVerdictOfTheirLabel) {
   }
   EXPECT_EQ(labels.size(), 40U);
   labels["Bag.two"] = "inconclusive";  // a TreeMap can call a stub of Comparator
-  EXPECT_EQ(verdicts(compared(kHere + "pairs/old", kHere + "pairs/new",
-                              {"--accept", "k,unwind,arrays", "--max-array-length", "2"})),
-            labels);
+  EXPECT_EQ(
+      verdicts(compared(kHere + "pairs/old", kHere + "pairs/new", {"--accept", "k,unwind,arrays"})),
+      labels);
 }
 
 TEST(Equiv, ADifferenceIsFoundWhereverItHidesOrTheMethodIsInconclusive) {
