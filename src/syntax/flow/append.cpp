@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/syntax/append.hpp>
 
-#include "each_child.hpp"
+#include <heapsum/syntax/each_child.hpp>
 
 namespace heapsum::syntax {
 
