@@ -13,6 +13,7 @@
 #include "commands/check.hpp"
 #include "commands/compare.hpp"
 #include "commands/diff.hpp"
+#include "commands/equiv/equiv.hpp"
 #include "commands/inputs/enumerate.hpp"
 #include "commands/inputs/prob.hpp"
 #include "commands/inputs/sample.hpp"
@@ -40,6 +41,7 @@ int main(int argc, char** argv) {
                        [](const options::Contract& o) { return run_contract(o); },
                        [](const options::View& o) { return run_view(o); },
                        [](const options::Diff& o) { return run_diff(o); },
+                       [](const options::Equiv& o) { return run_equiv(o); },
                        [](const options::Compare& o) { return run_compare(o); },
                        [](const options::Check& o) { return run_check(o); },
                        [](const options::Scan& o) { return run_scan(o); },

@@ -35,6 +35,9 @@ constexpr std::string_view kStubs =
 constexpr std::string_view kKeys =
 #include <embedded/jvm/helper/Keys.java.inc>
     ;
+constexpr std::string_view kState =
+#include <embedded/jvm/helper/State.java.inc>
+    ;
 constexpr std::string_view kUnknown =
 #include <embedded/jvm/helper/Unknown.java.inc>
     ;
@@ -56,6 +59,7 @@ struct Variant {
     sources.emplace("Lines.java", kLines);
     sources.emplace("Stubs.java", kStubs);
     sources.emplace("Keys.java", kKeys);
+    sources.emplace("State.java", kState);
     sources.emplace("Unknown.java", kUnknown);
     sources.emplace("Changes.java", changes);
   }

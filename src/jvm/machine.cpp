@@ -223,8 +223,13 @@ Ending Machine::run(const syntax::Program& program, const lower::JavaNames& name
                     const cage::Patience& patience) {
   const auto lines = call_lines(program, names, input);
   if (!lines) return {.kind = Ending::Kind::impossible, .why = lines.error()};
+  return run(lines.value(), at_most, patience);
+}
+
+Ending Machine::run(const std::string& call, std::chrono::milliseconds at_most,
+                    const cage::Patience& patience) {
   const std::lock_guard lock(one_at_a_time_);
-  return session_->run(lines.value(), at_most, patience);
+  return session_->run(call, at_most, patience);
 }
 
 }  // namespace heapsum::jvm

@@ -14,6 +14,7 @@
 #include "check.hpp"
 #include "compare.hpp"
 #include "diff.hpp"
+#include "equiv/equiv.hpp"
 #include "inputs/contracts.hpp"
 #include "inputs/enumerate.hpp"
 #include "inputs/prob.hpp"
@@ -49,6 +50,7 @@ struct All {
   Contract contract{};
   View view{};
   Diff diff{};
+  Equiv equiv{};
   Compare compare{};
   Enumerate enumerate{};
   Prob prob{};
@@ -82,9 +84,7 @@ class CommandList {
     CLI::App& command = *app_.add_subcommand(name, text);
     fill(command, options, flags...);
     finish(command, [&options, &all = all_] {
-      if constexpr (std::is_same_v<Options, Run> || std::is_same_v<Options, Scan> ||
-                    std::is_base_of_v<Check, Options>)
-        options.color = all.color;
+      if constexpr (requires { options.color; }) options.color = all.color;
       return Command(std::move(options));
     });
   }
@@ -128,6 +128,8 @@ Commands add_commands(CLI::App& app, All& all) {
            add_check, all.check, all.check_flags);
   list.add("scan", "Search a Java project for bugs, and show the calls that cause each", add_scan,
            all.scan);
+  list.add("equiv", "Check that two versions of a program behave alike on every heap", add_equiv,
+           all.equiv);
   list.section("Test and input commands");
   list.add("testgen", "Generate tests for the methods of a class, and run them", add_testgen,
            all.testgen);

@@ -20,6 +20,8 @@
 #include <heapsum/apps/prob/sample.hpp>
 #include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/apps/testgen/testgen.hpp>
+#include <heapsum/options/equiv.hpp>
+#include <heapsum/options/output.hpp>
 #include <heapsum/programs/wanted.hpp>
 #include <heapsum/task/exploration.hpp>
 #include <heapsum/task/settings.hpp>
@@ -27,14 +29,6 @@
 namespace heapsum::options {
 
 enum class Format : std::uint8_t { text, json, dot, html };
-enum class When : std::uint8_t { automatic, always, never };
-
-/// One copy of a command's result.
-template <typename Kind>
-struct Report {
-  Kind kind = Kind::text;
-  std::string file{};  // empty: standard output
-};
 
 struct Run {
   programs::Wanted what{};
@@ -226,7 +220,7 @@ struct Ended {
 
 using Command =
     std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Scan, Testgen, Show,
-                 JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Texts, Ended>;
+                 JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Equiv, Texts, Ended>;
 
 struct Invocation {
   Command command;

@@ -30,6 +30,9 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"scan",
      "--class-path --include --exclude --show --fail-on --baseline --write-baseline --timeout "
      "--report --output"},
+    {"equiv",
+     "--git --entry --class-path --assume-method --compare --ignore-field --accept --tests "
+     "--timeout --report"},
     {"testgen",
      "--entry --class --class-path --assume-method --k --cover --defects --junit --timeout "
      "--output"},

@@ -40,6 +40,19 @@ void JavaOutcome::write(const std::string& call, const FieldType* type) {
     say(fmt::format("{} result = {};", scene_.view.type(*type), call));
     expect("result", *type, *ran_.result);
   }
+  write_heap();
+}
+
+void JavaOutcome::expect_distinct(const std::string& variable, std::size_t object) {
+  const auto apart = [&](std::size_t other, const std::string& name) {
+    if (ran_.after.objects[other].of == ran_.after.objects[object].of)
+      say(fmt::format("assertNotSame({}, {});", name, variable));
+  };
+  for (const std::size_t i : input_.objects()) apart(i, input_.variable(i));
+  for (const auto& [i, name] : made_) apart(i, name);
+}
+
+void JavaOutcome::write_heap() {
   for (const std::size_t i : input_.objects())
     fields_of(i, input_.variable(i), &before_.objects[i]);
   if (scene_.program.statics) statics();
@@ -82,6 +95,7 @@ void JavaOutcome::expect_object(const std::string& expression, const FieldType& 
   if (!has_one) say(fmt::format("{} {} = {}{};", wanted, variable, cast, expression));
   if (!own.is_array() && !cast.empty())
     say(fmt::format("assertEquals({}.class, {}.getClass());", wanted, variable));
+  if (is_full_) expect_distinct(variable, object);
   made_[object] = variable;
   waiting_.push_back(object);
 }
@@ -136,7 +150,7 @@ void JavaOutcome::fields_of(std::size_t object, const std::string& variable, con
     const classfile::Field* field = m ? scene_.view.field(*m) : nullptr;
     const bool is_dull =
         is_default(after.fields[f]) && (before == nullptr || is_default(before->fields[f]));
-    if (field == nullptr || is_dull) continue;
+    if (field == nullptr || (is_dull && !is_full_)) continue;
     expect(read(variable, after, *m, field->type), field->type, after.fields[f]);
   }
 }
@@ -155,7 +169,8 @@ void JavaOutcome::elements_of(const Object& after, const std::string& variable,
   if (before == nullptr)
     say(fmt::format("assertEquals({}, {}.length);", after.fields.size() - 1, variable));
   for (std::size_t i = 1; i < after.fields.size(); ++i)
-    if (before == nullptr || !is_default(after.fields[i]) || !is_default(before->fields[i]))
+    if (is_full_ || before == nullptr || !is_default(after.fields[i]) ||
+        !is_default(before->fields[i]))
       expect(fmt::format("{}[{}]", variable, i - 1), element, after.fields[i]);
 }
 
@@ -167,7 +182,8 @@ void JavaOutcome::statics() {
       continue;  // it is what the field held at the start
     const auto m = scene_.member(after, f);
     const classfile::Field* field = m ? scene_.view.field(*m) : nullptr;
-    const bool is_dull = after.fields[f] == before.fields[f] && is_default(after.fields[f]);
+    const bool is_dull =
+        !is_full_ && after.fields[f] == before.fields[f] && is_default(after.fields[f]);
     if (field == nullptr || is_dull || field->flags.is_final() || field->flags.is_synthetic() ||
         !is_own(m->owner))
       continue;

@@ -37,10 +37,13 @@ class Written {
     const auto& returns = method_.method->type->returns;
     if (test_.is_defect()) {
       defect(all, call);
+      JavaOutcome outcome(scene_, input_, test_.input, test_.ran, settings_.oracle);
+      if (settings_.oracle == Oracle::state) outcome.write_heap();
+      all.insert(all.end(), outcome.lines().begin(), outcome.lines().end());
     } else if (settings_.oracle == Oracle::contract) {
       all.push_back(call + ";");
     } else {
-      JavaOutcome outcome(scene_, input_, test_.input, test_.ran);
+      JavaOutcome outcome(scene_, input_, test_.input, test_.ran, settings_.oracle);
       outcome.write(returns && !returns->is_reference() ? typed(call, *returns) : call,
                     returns ? &*returns : nullptr);
       all.insert(all.end(), outcome.lines().begin(), outcome.lines().end());
