@@ -77,7 +77,7 @@ class Search {
   /// With floats some model is most of the work, and the chain has ways to guess one.
   Found start() {
     if (!speaks_of_floats(question_)) return solve();
-    guard::Verdict some = model_along(*terms_, *question_.path, limits_.effort);
+    guard::Verdict some = model_along(*terms_, *question_.path, limits_);
     Found found{some.answer, {}, std::move(some.reason)};
     if (some.model)
       for (const Unknown u : question_.unknowns) found.values.push_back(value_of(*some.model, u));
@@ -168,12 +168,21 @@ class Search {
 
 guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path, unsigned effort,
                                std::span<const guard::ChoiceId> choices) {
-  return Search(terms, path, {.effort = effort, .cancel = nullptr, .deadline = {}}, choices).run();
+  return canonical_model(terms, path, Limits{effort, nullptr, {}}, choices);
+}
+
+guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path,
+                               const Limits& limits, std::span<const guard::ChoiceId> choices) {
+  return Search(terms, path, limits, choices).run();
 }
 
 guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path, unsigned effort) {
-  const auto chain =
-      make_chain(terms, {.limits = {.effort = effort, .cancel = nullptr, .deadline = {}}});
+  return model_along(terms, path, Limits{effort, nullptr, {}});
+}
+
+guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path,
+                           const Limits& limits) {
+  const auto chain = make_chain(terms, {.limits = limits});
   guard::Path walked;
   guard::Verdict last = sat_verdict(std::make_shared<const guard::Model>());
   for (const guard::Formula f : path.conjuncts()) {

@@ -121,8 +121,15 @@ std::optional<semantics::InputHeap> Desk::input_of(const Config& c) {
 
 std::optional<semantics::InputHeap> Desk::input_on(const Config& c) {
   const unsigned effort = c.is_unsure() ? kDoubtfulQuestionMs : kQuestionMs;
-  guard::ModelPtr model = solver::canonical_model(terms_, c.path, effort, choices(c)).model;
-  if (!model) model = solver::model_along(terms_, c.path, effort).model;
+  solver::Limits limits{effort, task_.settings.budget.cancel, task_.deadline};
+  // A path that was found in time gets its input: the simplest if that takes a moment, else the one at hand.
+  constexpr std::chrono::milliseconds kMoment{500};
+  if (limits.deadline) limits.deadline = std::max(*limits.deadline, Clock::now() + kMoment);
+  guard::ModelPtr model = solver::canonical_model(terms_, c.path, limits, choices(c)).model;
+  if (!model) model = solver::model_along(terms_, c.path, limits).model;
+  const bool is_over = (limits.deadline && Clock::now() >= *limits.deadline) ||
+                       (limits.cancel != nullptr && *limits.cancel);
+  if (!model && is_over) model = c.path.model();
   if (!model) return std::nullopt;
   return explore::witness(task_.program(), terms_, c, model);
 }

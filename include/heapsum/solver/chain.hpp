@@ -112,4 +112,10 @@ guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& pat
 /// It depends on the path alone.
 guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path, unsigned effort);
 
+/// Both with a deadline or a cancel flag. A model that these cut short is valid, but need not be the simplest.
+guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path,
+                               const Limits& limits, std::span<const guard::ChoiceId> choices);
+guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path,
+                           const Limits& limits);
+
 }  // namespace heapsum::solver
