@@ -65,10 +65,9 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
   std::vector<MethodPlace> found;
   for (const Klass* c = &k; c->file != nullptr && found.empty();
        c = &world.hierarchy.find(c->super))
-    for (const classfile::Method& m : c->file->methods)
-      if (m.name == name.method && (name.descriptor.empty() || m.descriptor == name.descriptor) &&
-          m.code)
-        found.push_back({c, &m});
+    for (const classfile::Method* m : world.hierarchy.path().methods_named(*c->file, name.method))
+      if ((name.descriptor.empty() || m->descriptor == name.descriptor) && m->code)
+        found.push_back({c, m});
   if (found.size() == 1) return found[0];
   const std::string problem = found.empty() ? "no method with a body" : "several methods";
   return Failure{fmt::format("heapsum: error: {} {} in class {}\n  hint: {}\n", problem,

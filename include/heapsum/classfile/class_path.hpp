@@ -9,8 +9,10 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/classfile/class_file.hpp>
@@ -22,7 +24,7 @@ namespace heapsum::classfile {
 /// The end of the name of a directory whose classes take the place of the runtime's: they have contracts in them.
 inline constexpr std::string_view kRuntimePatch = "/woven-java.base";
 
-/// Of use to one thread at a time.
+/// Several threads may use it at once.
 class ClassPath {
  public:
   /// `path`: directories, jars and jmods, separated by colons; an empty one is the working directory.
@@ -37,6 +39,13 @@ class ClassPath {
   Result<const ClassFile*, Complaint> find(std::string_view class_name);
   /// The same as bytes, which are not kept.
   Search bytes_of(std::string_view class_name);
+
+  // Each method of a class is lowered by itself, and must not cost a pass over the class. So these are remembered for the
+  // classes that find() has returned.
+  /// Returns the overloads, in the order of the file.
+  std::vector<const Method*> methods_named(const ClassFile& file, std::string_view name);
+  /// Returns the classes that the constants, fields and methods of the file name.
+  std::set<std::string> classes_named_in(const ClassFile& file);
 
  private:
   struct Content;

@@ -65,6 +65,7 @@ class Hierarchy {
  public:
   Hierarchy(classfile::ClassPath& path, BuiltIn built_in) : path_(path), built_in_(built_in) {}
 
+  [[nodiscard]] classfile::ClassPath& path() const { return path_; }
   /// Of a class, no array. Looks it up once.
   const Klass& find(const std::string& name);
   /// A class that is made up is found like others from now on.

@@ -235,8 +235,8 @@ std::optional<MethodPlace> Hierarchy::declared_method(const std::string& in, std
   if (is_array(in)) return {};
   const auto own = [&](const Klass& k) -> std::optional<MethodPlace> {
     if (k.file == nullptr) return {};
-    for (const classfile::Method& m : k.file->methods)
-      if (m.name == name && m.descriptor == descriptor) return MethodPlace{&k, &m};
+    for (const classfile::Method* m : path_.methods_named(*k.file, name))
+      if (m->descriptor == descriptor) return MethodPlace{&k, m};
     return {};
   };
   for (const Klass* k = &find(in);; k = &find(k->super)) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <unordered_map>
@@ -12,6 +13,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/match.hpp>
 #include <heapsum/classfile/archive.hpp>
 #include <heapsum/classfile/class_path_entries.hpp>
 #include <heapsum/classfile/read.hpp>
@@ -106,6 +108,32 @@ Result<ClassPtr, Complaint> read_found(const Search& search, std::string_view cl
   return std::make_unique<const ClassFile>(std::move(read).value());
 }
 
+void add_named_classes(const FieldType& type, std::set<std::string>& all) {
+  if (!type.class_name.empty()) all.emplace(type.class_name);
+}
+
+void add_named_classes(const MethodDescriptor& type, std::set<std::string>& all) {
+  for (const FieldType& parameter : type.parameters) add_named_classes(parameter, all);
+  if (type.returns) add_named_classes(*type.returns, all);
+}
+
+void add_named_classes(const Constant& constant, std::set<std::string>& all) {
+  std::visit(match{[&](const ClassConstant& c) { add_named_classes(c.type, all); },
+                   [&](const FieldRef& f) { add_named_classes(f.type, all); },
+                   [&](const MethodRef& m) { add_named_classes(*m.type, all); },
+                   [&](const MethodTypeConstant& m) { add_named_classes(*m.type, all); },
+                   [&](const InvokeDynamic& site) { add_named_classes(*site.type, all); },
+                   [](const auto&) {}},
+             constant);
+}
+
+void add_named_classes(const ClassFile& file, std::set<std::string>& all) {
+  for (std::size_t i = 1; i < file.pool.size(); ++i)
+    add_named_classes(file.pool[PoolIndex(i)], all);
+  for (const Field& f : file.fields) add_named_classes(f.type, all);
+  for (const Method& m : file.methods) add_named_classes(*m.type, all);
+}
+
 }  // namespace
 
 struct ClassPath::Content {
@@ -113,9 +141,15 @@ struct ClassPath::Content {
   std::string java_home;
   bool runtime_opened = false;
   std::unordered_map<std::string, Result<ClassPtr, Complaint>> known;
+  std::map<const ClassFile*, std::multimap<std::string_view, const Method*>> methods;
+  std::map<const ClassFile*, std::set<std::string>> named;
   std::recursive_mutex mutex;  // for all of the above: libzip is not thread-safe
 
   std::optional<Complaint> open_runtime_once();
+  [[nodiscard]] bool owns(const ClassFile& file) const {
+    const auto at = known.find(std::string(file.name));
+    return at != known.end() && at->second && at->second.value().get() == &file;
+  }
 };
 
 /// The runtime comes before the class path: only a patch replaces its classes.
@@ -168,6 +202,31 @@ Result<const ClassFile*, Complaint> ClassPath::find(std::string_view class_name)
         content_->known.emplace(std::move(key), read_found(bytes_of(class_name), class_name)).first;
   if (!at->second) return Failure{at->second.error()};
   return at->second.value().get();
+}
+
+std::vector<const Method*> ClassPath::methods_named(const ClassFile& file, std::string_view name) {
+  constexpr std::size_t kFewToScan = 200;
+  std::vector<const Method*> all;
+  std::unique_lock lock(content_->mutex, std::defer_lock);
+  if (file.methods.size() > kFewToScan) lock.lock();
+  if (!lock || !content_->owns(file)) {
+    for (const Method& m : file.methods)
+      if (m.name == name) all.push_back(&m);
+    return all;
+  }
+  auto& by_name = content_->methods[&file];
+  if (by_name.empty())
+    for (const Method& m : file.methods) by_name.emplace(m.name, &m);
+  for (auto [at, end] = by_name.equal_range(name); at != end; ++at) all.push_back(at->second);
+  return all;
+}
+
+std::set<std::string> ClassPath::classes_named_in(const ClassFile& file) {
+  const std::lock_guard lock(content_->mutex);
+  std::set<std::string> unkept;
+  std::set<std::string>& all = content_->owns(file) ? content_->named[&file] : unkept;
+  if (all.empty()) add_named_classes(file, all);
+  return all;
 }
 
 ClassPath::ClassPath(std::unique_ptr<Content> content) : content_(std::move(content)) {}
