@@ -140,8 +140,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
-  // A call that --unknown names is no longer refused.
-  if (start.makes_stubs && start.unknown.empty()) world.fields.pass_over();
+  if (start.makes_stubs) world.fields.pass_over();
   if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (bodies == Bodies::own) world.deadline = demand.deadline;
