@@ -70,6 +70,9 @@ void World::note(const MethodPlace& place) {
   const classfile::Method& m = *place.method;
   if (classfile::is_of_the_runtime(place.owner->name) && m.name != "<init>")
     remarks.trust(assumptions::Trust::jdk_models);
+  if (m.code &&
+      std::ranges::any_of(m.code->handlers, [](const auto& h) { return h.catch_type.has_value(); }))
+    object_methods.note_catch();
   if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
   reached_.insert(&m);
   const unsigned pending =

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/syntax/standard.hpp>
+
 namespace heapsum::lower {
 
 namespace {
@@ -97,6 +99,9 @@ void ObjectMethods::add_copies() {
 /// Each class with objects says which it is.
 bool ObjectMethods::settle_classes() {
   if (!methods_.is_requested(hierarchy_.object(), "getClass()Ljava/lang/Class;")) return false;
+  if (catches_)
+    for (const syntax::StandardClass& c : syntax::kStandardClasses)
+      classes_.reach(fmt::format("java/lang/{}", c.name));
   bool more = false;
   for (const std::string& name : std::vector<std::string>(classes_.order())) {
     const Klass& k = hierarchy_.find(name);

@@ -24,6 +24,8 @@ class ObjectMethods : Part {
   /// Makes an array of the class that another has, of some length.
   std::string array_like() { return has_array_like_ = true, std::string(kArrayLike); }
   [[nodiscard]] bool asks_class_of_arrays() const { return asks_class_of_arrays_; }
+  /// The program may hold an exception that the machine raises, and ask for its class.
+  void note_catch() { catches_ = true; }
 
   /// Each class with objects says which it is; true: more do than before.
   bool settle_classes();
@@ -39,7 +41,8 @@ class ObjectMethods : Part {
   Constants& constants_;
   std::set<std::string> on_anything_{};  // methods of Object, by name and descriptor
   std::set<std::string> named_classes_{};
-  bool has_array_like_ = false, has_copies_ = false, asks_class_of_arrays_ = false;
+  bool has_array_like_ = false, has_copies_ = false, asks_class_of_arrays_ = false,
+       catches_ = false;
 };
 
 }  // namespace heapsum::lower
