@@ -58,14 +58,14 @@ constexpr auto kTopics = std::to_array<OptionList>({
     {"Program and assumptions",
      "--entry --class --class-path --jdk --encoding --assume-method --invariant --find-invariants "
      "--region --no-symbolic-null --no-symbolic-alias --unknown --implementation --raw-library "
-     "--heap"},
+     "--heap --include --exclude --class-path-file"},
     {"Contracts", "--contracts --by-contract --modular --nullable-by-default --oracle"},
     {"Bounds and limits",
      "--k --unwind --scope --max-array-length --max-string-length --bounds --accept --timeout "
      "--max-work --max-memory --max-paths --max-steps --effort"},
     {"Limits on a path, as in Artemis",
      "--call-depth --branch-bound --branch-bound-mode --max-pc --profile"},
-    {"Exploration", "--mode --merge --induction --calls --jobs"},
+    {"Exploration", "--mode --merge --induction --property --calls --jobs"},
     {"Output",
      "--format --report --output --dot --paths --witness --cases --sort --digits --stats --trace "
      "--verbose --quiet --progress --color"},
