@@ -3,6 +3,7 @@
 """Who may include what: the table is docs/rooms.txt. Reports every look through a wall. A unity build compiles the
 files of a folder as one: reports names that two of them have for themselves."""
 import collections
+import graphlib
 import pathlib
 import re
 import sys
@@ -44,6 +45,17 @@ for room, places in folders.items():
 for room in sees:
     for unused in sorted(sees[room] - used[room]):
         complaints.append(f"docs/rooms.txt: error: {room} never looks at {unused}")
+for module in (root / "src/lower", root / "src/assumptions"):  # their folders include each other one way
+    order = graphlib.TopologicalSorter()
+    for file in sorted(module.rglob("*.?pp")):
+        for name in re.findall(r'#include "(.*\.hpp)"', file.read_text()):
+            target = (file.parent if (file.parent / name).exists() else module) / name
+            if target.parent != file.parent:
+                order.add(file.parent.name, target.parent.name)
+    try:
+        order.prepare()
+    except graphlib.CycleError as cycle:
+        complaints.append(f"{module.relative_to(root)}: error: folders include each other: {', '.join(cycle.args[1])}")
 
 
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.M | re.S)

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

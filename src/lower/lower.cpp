@@ -14,7 +14,7 @@
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
 #include "jobs.hpp"
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

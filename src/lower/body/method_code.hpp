@@ -2,7 +2,7 @@
 // The method whose body is made: what all parts of that look at, and none changes but the world as a whole.
 #pragma once
 
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

@@ -7,7 +7,7 @@
 
 #include <heapsum/lower/callee.hpp>
 
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

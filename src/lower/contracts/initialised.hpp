@@ -2,7 +2,7 @@
 // Frames and static fields that initialisers set: what an initialiser writes is no change.
 #pragma once
 
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

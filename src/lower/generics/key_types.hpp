@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "models/model_text.hpp"
+#include "made/model_text.hpp"
 #include "program/kept.hpp"
 
 namespace heapsum::lower {

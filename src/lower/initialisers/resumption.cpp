@@ -9,10 +9,10 @@
 #include <heapsum/syntax/each_child.hpp>
 
 #include "body/flow.hpp"
+#include "java/answer_list.hpp"
 #include "made/literals.hpp"
 #include "models/graft.hpp"
 #include "statements.hpp"
-#include "unknown/answer_list.hpp"
 
 namespace heapsum::lower {
 

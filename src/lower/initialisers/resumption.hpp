@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "world.hpp"
+#include "world/world.hpp"
 
 namespace heapsum::lower {
 

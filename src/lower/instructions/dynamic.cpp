@@ -6,10 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "java/lambdas.hpp"
-
-#include "java/lambda_types.hpp"
-
 namespace heapsum::lower {
 
 namespace {

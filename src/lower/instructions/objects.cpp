@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "contracts/by_contract.hpp"
-#include "java/assembler.hpp"
 #include "java/left_out.hpp"
 
 namespace heapsum::lower {

@@ -8,8 +8,8 @@
 
 #include <heapsum/syntax/standard.hpp>
 
+#include "java/answer_list.hpp"
 #include "java/left_out.hpp"
-#include "unknown/answer_list.hpp"
 
 namespace heapsum::lower {
 

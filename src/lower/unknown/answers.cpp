@@ -9,7 +9,7 @@
 
 #include <fnmatch.h>
 
-#include "answer_list.hpp"
+#include "java/answer_list.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
 

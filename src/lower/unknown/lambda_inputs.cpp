@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "java/lambda_types.hpp"
-
 namespace heapsum::lower {
 
 bool LambdaInputs::add() {

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "made/model_text.hpp"
 #include "made/object_methods.hpp"
-#include "models/model_text.hpp"
 #include "unknown/answers.hpp"
 
 namespace heapsum::lower {

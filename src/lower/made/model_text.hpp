@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "made/class_facts.hpp"
+#include "class_facts.hpp"
 
 namespace heapsum::lower {
 

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "braces.hpp"
-#include "models.hpp"
+#include "models/braces.hpp"
+#include "models/models.hpp"
 
 namespace heapsum::lower {
 

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "java/java.hpp"
-
 namespace heapsum::lower {
 
 std::unique_ptr<MadeClass> made_class(const classfile::ClassFile& like, const std::string& name,

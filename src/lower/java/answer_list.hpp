@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "java/assembler.hpp"
+#include "java.hpp"
 
 namespace heapsum::lower {
 
