@@ -15,14 +15,14 @@ namespace heapsum::report {
 
 namespace {
 
-using nlohmann::json;
+using Json = nlohmann::json;
 
-json json_of_end(const VersionEnd& end) {
+Json json_of_end(const VersionEnd& end) {
   return {{"outcome", end.outcome}, {"value", end.value}, {"heap", part(end.heap)}};
 }
 
-json json_of_method(const MethodEquivalence& m) {
-  json differences = json::array();
+Json json_of_method(const MethodEquivalence& m) {
+  Json differences = Json::array();
   for (const VersionDifference& d : m.differences)
     differences.push_back({{"call", d.call},
                            {"condition", d.condition},
@@ -33,7 +33,7 @@ json json_of_method(const MethodEquivalence& m) {
                            {"new", json_of_end(d.after)},
                            {"likely_fix", d.is_likely_fix},
                            {"replayed_on", d.replayed_on}});
-  json result = {{"entry", m.entry},
+  Json result = {{"entry", m.entry},
                  {"verdict", word(m.verdict)},
                  {"reasons", m.reasons},
                  {"pairs", m.pairs},
@@ -44,13 +44,13 @@ json json_of_method(const MethodEquivalence& m) {
 }
 
 /// Braces would be placeholders [SARIF 3.11.5].
-json sarif_text(const std::string& text) {
+Json sarif_text(const std::string& text) {
   std::string doubled;
   for (const char c : text) doubled.append(c == '{' || c == '}' ? 2 : 1, c);
   return {{"text", doubled}};
 }
 
-json sarif_location(const PlaceInSource& where) {
+Json sarif_location(const PlaceInSource& where) {
   std::string uri = where.file.starts_with('/') ? "file://" : "";
   for (const char c : where.file) {
     const auto byte = static_cast<unsigned char>(c);
@@ -63,33 +63,33 @@ json sarif_location(const PlaceInSource& where) {
             {"region", {{"startLine", std::max(where.line, 1U)}}}}}};
 }
 
-json sarif_result(const MethodEquivalence& m, const VersionDifference& d) {
+Json sarif_result(const MethodEquivalence& m, const VersionDifference& d) {
   const char* rule = d.is_likely_fix ? "likely-fix" : "difference";
-  json result = {
+  Json result = {
       {"ruleId", rule},
       {"level", d.is_likely_fix ? "warning" : "error"},
       {"message", sarif_text(fmt::format("{} behaves differently. {}. Call: {}. When: {}.", m.entry,
                                          headline(d), d.call, condition_text(d)))},
       {"partialFingerprints", {{"difference/v1", fmt::format("{} {}", rule, m.entry)}}}};
-  if (!m.where.file.empty()) result["locations"] = json::array({sarif_location(m.where)});
+  if (!m.where.file.empty()) result["locations"] = Json::array({sarif_location(m.where)});
   return result;
 }
 
 }  // namespace
 
 void write_json(const EquivFindings& findings, std::ostream& out) {
-  json all = {{"schema_version", 1},
+  Json all = {{"schema_version", 1},
               {"tool", {{"name", "heapsum"}, {"version", findings.tool_version}}},
               {"solver", findings.solver_version},
               {"old", findings.before},
               {"new", findings.after},
               {"verdict", word(findings.verdict)},
-              {"methods", json::array()},
+              {"methods", Json::array()},
               {"added", findings.added},
               {"removed", findings.removed},
               {"notes", findings.notes},
               {"assumptions", to_json(findings.grounds)},
-              {"tests", json::array()},
+              {"tests", Json::array()},
               {"seconds", findings.seconds}};
   for (const MethodEquivalence& m : findings.methods) all["methods"].push_back(json_of_method(m));
   for (const DifferenceTests& test : findings.tests)
@@ -98,29 +98,29 @@ void write_json(const EquivFindings& findings, std::ostream& out) {
 }
 
 void write_sarif(const EquivFindings& findings, std::ostream& out) {
-  json results = json::array(), notes = json::array();
+  Json results = Json::array(), notes = Json::array();
   for (const MethodEquivalence& m : findings.methods) {
     for (const VersionDifference& d : m.differences) results.push_back(sarif_result(m, d));
     for (const std::string& reason : m.reasons)
       notes.push_back({{"level", m.verdict == EquivVerdict::inconclusive ? "warning" : "note"},
                        {"message", sarif_text(m.entry + ": " + reason)}});
   }
-  const json rules = json::array(
+  const Json rules = Json::array(
       {{{"id", "difference"}, {"shortDescription", sarif_text("The versions behave differently")}},
        {{"id", "likely-fix"}, {"shortDescription", sarif_text("Only the old version fails")}}});
-  const json invocation = {{"executionSuccessful", true},
+  const Json invocation = {{"executionSuccessful", true},
                            {"toolExecutionNotifications", std::move(notes)}};
-  const json run = {
+  const Json run = {
       {"tool",
        {{"driver", {{"name", "heapsum"}, {"version", findings.tool_version}, {"rules", rules}}}}},
       {"results", std::move(results)},
       {"properties", {{"assumptions", to_json(findings.grounds)}}},
-      {"invocations", json::array({invocation})}};
-  const json log = {{"$schema",
+      {"invocations", Json::array({invocation})}};
+  const Json log = {{"$schema",
                      "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/"
                      "sarif-schema-2.1.0.json"},
                     {"version", "2.1.0"},
-                    {"runs", json::array({run})}};
+                    {"runs", Json::array({run})}};
   out << text_of(log, 2) << '\n';
 }
 
