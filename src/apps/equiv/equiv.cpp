@@ -67,7 +67,7 @@ class Comparer {
     for (task::Clock::duration had{}; !open.empty();) {
       if (deadline_) {
         const auto share = (*deadline_ - task::Clock::now()) / static_cast<int>(open.size());
-        if (had > had.zero() && share < 2 * had) break;
+        if (had > task::Clock::duration::zero() && share < 2 * had) break;
         had = std::max(share, task::Clock::duration(1));
       }
       task::Reporter reporter(settings_.on_progress, open.size());

@@ -204,7 +204,8 @@ class Labeller::Rules {
   [[nodiscard]] std::string_view bad_type() const {
     if (entry_name() == "equals") return {};
     const ClassFile* c = code_.find(own_.back()->owner);
-    const bool is_generic = (entry_ && entry_->signature) || (c && c->signature);
+    const bool is_generic =
+        (entry_ != nullptr && entry_->signature) || (c != nullptr && c->signature);
     return is_generic || !has_source_ ? "an object of the wrong class" : "";
   }
 

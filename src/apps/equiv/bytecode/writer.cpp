@@ -49,6 +49,7 @@ class Assembler {
   /// Returns the instructions and the handlers.
   std::string executable() {
     std::vector<std::string> handlers;
+    handlers.reserve(code_.handlers.size());
     for (const classfile::ExceptionHandler& h : code_.handlers)
       handlers.push_back(u2(address(h.start_pc)) + u2(address(h.end_pc)) +
                          u2(address(h.handler_pc)) +

@@ -157,7 +157,7 @@ class ClassMerger {
       const auto meant =
           files_[other_than(side)].hierarchy.field(heir, field.name, field.descriptor);
       if (meant && meant->owner->name != name_ &&
-          files_.subtypes(name_).count(meant->owner->name) == 0 && !field.value)
+          !files_.subtypes(name_).contains(meant->owner->name) && !field.value)
         refuse(fmt::format("its field {} hides another in one version only", field.name));
     }
     class_.fields.push_back(std::move(field));
@@ -248,7 +248,7 @@ class ClassMerger {
     for (const std::string& below : files_.subtypes(name_))
       if (const auto selected = without.method(below, method.name, method.descriptor);
           selected && selected->owner->is_interface() && selected->method->code &&
-          !(inherited && inherited->method == selected->method))
+          (!inherited || inherited->method != selected->method))
         refuse(fmt::format("{} hides a default method in one version only", method.name));
     if (!inherited || inherited->method->flags.is_abstract()) return;
     const classfile::AccessFlags flags = inherited->method->flags;

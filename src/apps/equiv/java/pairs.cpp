@@ -88,6 +88,7 @@ class PairBuilder {
       if (std::ranges::binary_search(merged_.names, name) && seen.insert(name).second)
         all.push_back(name);
     };
+    // NOLINTNEXTLINE(modernize-loop-convert): the loop adds to `all`
     for (std::size_t i = 0; i < all.size(); ++i) {
       const std::string name = all[i];
       if (const classfile::ClassFile* file = now_->hierarchy.find(name).file)

@@ -85,9 +85,9 @@ std::set<FieldName> differing(const Declarations& a, const Declarations& b) {
 
 class JavaliteVersions : public Versions {
  public:
-  JavaliteVersions(syntax::Program before, syntax::Program after, const Sources& given,
+  JavaliteVersions(syntax::Program before, syntax::Program after, Sources given,
                    const std::vector<std::string>& ignored)
-      : before_(std::move(before)), after_(std::move(after)), given_(given) {
+      : before_(std::move(before)), after_(std::move(after)), given_(std::move(given)) {
     for (const FieldName& m : differing(before_.methods, after_.methods)) {
       affected_.insert(m.second);
       if (!before_.methods.contains(m)) added.push_back(m.first + "." + m.second);

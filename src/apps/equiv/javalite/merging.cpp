@@ -117,6 +117,7 @@ class JavaliteMerger {
     const Span where = all_[entry.body].where;
     const auto call = [&](const std::string& of, const std::string& method) {
       std::vector<ExprId> arguments;
+      arguments.reserve(entry.parameters.size());
       for (const syntax::Parameter& p : entry.parameters)
         arguments.push_back(add(syntax::Variable{p.name}, where));
       const ExprId on =
@@ -170,6 +171,7 @@ std::vector<const Class*> supertypes(const Program& program, const std::string& 
   };
   for (bool is_added = add(name); is_added && all.back()->extends;)
     is_added = add(all.back()->extends->name);
+  // NOLINTNEXTLINE(modernize-loop-convert): the loop adds to `all`
   for (std::size_t i = 0; i < all.size(); ++i)
     for (const syntax::Super& above : all[i]->interfaces) add(above.name);
   return all;
