@@ -19,6 +19,10 @@ QUICK_TABLES = ["aliasing", "policies", "merging"]
 REPEATED_BELOW = 2.0  # seconds; a longer run evens out the noise of the machine by itself
 
 
+def fastest(runs: list[Measurement]) -> Measurement:
+    return min(runs, key=lambda m: m.seconds)
+
+
 def run(*command: str, folder: Path = ROOT) -> str:
     done = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     if done.returncode != 0:
@@ -59,7 +63,7 @@ class Comparison(Bench):
         made: list[list[Measurement]] = []
         while len(made) < self.runs and (not made or min(m.seconds for m in made[0]) < REPEATED_BELOW):
             made.append([Bench.heapsum(side, *words, cache=cache) for side in sides])
-        before, now = (min(side, key=lambda m: m.seconds) for side in zip(*made))
+        before, now = (fastest([pair[side] for pair in made]) for side in (0, 1))
         self.pairs.append((before, now))
         return now
 
@@ -92,7 +96,7 @@ def main() -> None:
     parser.add_argument("commit")
     parser.add_argument("tables", nargs="*", metavar="TABLE", help=f"{', '.join(TABLES)} (default: {', '.join(QUICK_TABLES)})")
     parser.add_argument("--only", default="", metavar="REGEX", help="run the matching rows")
-    parser.add_argument("--runs", type=int, default=3, metavar="N", help="of a short row, of which the fastest counts (default 3)")
+    parser.add_argument("--runs", type=int, default=3, metavar="N", help="of a short row; the fastest counts (default 3)")
     parser.add_argument("--timeout", type=int, default=600, metavar="SECONDS", help="the limit of a run (default 600)")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)), metavar="N", help="of the build")
     options = parser.parse_args()

@@ -21,7 +21,7 @@ Json compared(const std::string& before, const std::string& after,
               std::vector<std::string> more = {}) {
   more.insert(more.begin(), {"equiv", before, after, "--timeout", "0", "--format", "json"});
   const ToolRun run = heapsum(more);
-  const Json found = Json::parse(run.out, nullptr, false);
+  Json found = Json::parse(run.out, nullptr, false);
   if (!found.is_object()) {
     ADD_FAILURE() << run.err;
     return Json::object();
@@ -116,7 +116,7 @@ TEST(Equiv, EachSeededFaultDiffersFromItsOriginal) {
                                                {"BinaryHeap", "Up", "insert"},
                                                {"BinaryHeap", "Down", "takeLeast"}})
     EXPECT_EQ(compared("examples/java/" + original + ".java",
-                       "proofs-tests/java/faults/" + original + fault + ".java",
+                       fmt::format("proofs-tests/java/faults/{}{}.java", original, fault),
                        {"--entry", method, "--assume-method", "repOK"})["verdict"],
               "different")
         << original << fault;

@@ -78,7 +78,8 @@ class Heaps {
 struct NoSolver : guard::Oracle {
   guard::Verdict ask(const guard::Path&, guard::Formula) override { return {}; }
   std::vector<bool> refutes(const guard::Path&, std::span<const guard::Formula> goals) override {
-    return std::vector<bool>(goals.size(), false);
+    std::vector<bool> none(goals.size(), false);
+    return none;
   }
 };
 

@@ -214,7 +214,8 @@ void Planner::change(const Object& object, Effort effort) {
   if (effort.calls == 0 || (wish_.is_repeated && has_steps_)) return;
   std::vector<Member> steps = steps_of(object.type);
   if (object.text.empty())
-    std::erase_if(steps, [](const Member& s) { return !s.method || !s.method->flags.is_static(); });
+    std::erase_if(
+        steps, [](const Member& s) { return s.method == nullptr || !s.method->flags.is_static(); });
   if (steps.empty()) return;
   const bool is_first = !std::exchange(has_steps_, true);
   const std::size_t calls = is_first ? effort.calls : std::min<std::size_t>(effort.calls, 2);
