@@ -116,8 +116,8 @@ std::string cells(const Config& c, Location l, std::size_t field,
 }
 
 // One call, k = 2: the heap (L R) of the summary as its fields are read. Before the first read
-// every field is {un}. this.head keeps its cell for null when the path has excluded it
-// (docs/differs.md, D9).
+// every field is {un}. this.head keeps its cell for null when the path has excluded it, until it is
+// dereferenced (docs/differs.md, D9).
 //
 //   this.head   ↦ {null | n1}
 //   this.data0  ↦ {null | d0}
@@ -143,8 +143,8 @@ TEST(EhsLinkedList, TheSummaryGrowsByOneReferenceAField) {
   EXPECT_EQ(seen, (std::vector<std::string>{
                       "head null | n1; data0 un; elem un; next un",
                       "head null | n1; data0 null | d0; elem un; next un",
-                      "head null | n1; data0 null | d0; elem null | d0 | e1; next un",
-                      "head null | n1; data0 null | d0; elem null | d0 | e1; next null | n1 | n2",
+                      "head n1; data0 null | d0; elem null | d0 | e1; next un",
+                      "head n1; data0 null | d0; elem null | d0 | e1; next null | n1 | n2",
                   }));
 }
 

@@ -160,7 +160,7 @@ TEST(Segments, RefuseNoPathThatHasAValidInput) {
 TEST(Segments, OfFieldsRefuseNoPathThatHasAValidInput) {
   std::mt19937 random(22);
   std::uint64_t refused = 0;
-  for (std::size_t i = 0; i < 450; ++i) {
+  for (std::size_t i = 0; i < 750; ++i) {
     const std::string text = with_fields(random_table(random));
     const Searched s = searched(text, kLazyOnes[i % 3], i % 2 == 0 ? 2 : semantics::kUnbounded, 1);
     ASSERT_EQ(s.wrongly, 0U) << i << text;

@@ -82,6 +82,11 @@ void lower_left_out(World& world, const Job& job) {
   end_at(world, job, fmt::format("{}, for which --timeout left no time", java_name(job.place)));
 }
 
+void lower_deferred(World& world, const Job& job, Resumption& resumption) {
+  end_at(world, job, fmt::format("{}, which was not lowered in time", java_name(job.place)));
+  resumption.never_skip(job.id);
+}
+
 }  // namespace
 
 std::optional<std::string> lower_all(World& world, const Wish& wish) {
@@ -105,7 +110,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     else if (!m.code)
       lower_nothing(world, *job);
     else if (wish.is_deferred && wish.is_deferred(*job))
-      end_at(world, *job, fmt::format("{}, which was not lowered in time", java_name(job->place)));
+      lower_deferred(world, *job, resumption);
     else if (const auto wrong = ill_typed(world, job->place))
       return render(*wrong);
     else

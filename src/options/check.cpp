@@ -177,7 +177,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   into.what.all_classes = true;
   into.what.jml = jml::Null::by_annotation;
   add_program(check, into.what);
-  if (!is_view) add_project(check, into.what);
+  add_project(check, into.what);
   add_regions(check, into.what);
   add_methods(check, into.how.how, into.of_class, "Check",
               is_view ? "the entry alone; for Java, every class of the file"

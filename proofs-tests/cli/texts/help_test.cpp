@@ -35,9 +35,10 @@ TEST(Help, NamesEveryCommandAndItsOptions) {
 }
 
 TEST(Help, GroupsTheCommandsWithTheMainOnesFirst) {
-  EXPECT_EQ(rows_below("Main commands:", help_of("")), (Words{"run", "diff", "compare", "check"}));
+  EXPECT_EQ(rows_below("Main commands:", help_of("")),
+            (Words{"run", "diff", "compare", "check", "scan", "equiv"}));
   EXPECT_EQ(commands().front(), "run");
-  EXPECT_EQ(commands().size(), 18U);
+  EXPECT_EQ(commands().size(), 20U);
 }
 
 TEST(Help, BeginsWithTenUsualOptionsWhereACommandHasMany) {

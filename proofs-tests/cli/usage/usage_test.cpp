@@ -104,8 +104,10 @@ TEST(Names, OfClassesThatThereAreNot) {
 
 TEST(Programs, ThatAreArchives) {
   const ScratchFile jar("PK", ".jar");
-  for (const char* command : {"run", "check", "testgen"})
-    expect_refused({command, jar.name()}, "hint: name a class in it: heapsum run p.Main -cp ", 2);
+  expect_refused({"run", jar.name()}, "hint: name a class in it: heapsum run p.Main -cp ", 2);
+  for (const char* command : {"check", "testgen", "scan"})
+    expect_refused({command, jar.name()}, ".jar: error: expected an archive", 2);
+  expect_refused({"view", jar.name()}, "view shows the paths of one file or class", 2);
 }
 
 TEST(Options, ThatContradictEachOther) {

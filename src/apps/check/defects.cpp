@@ -242,9 +242,9 @@ class Confirmer {
 
   /// The concrete machine sees the state repeat, and a JVM does not get to the end either.
   bool loops_forever(const Config& path, std::size_t variants) {
-    for (const semantics::InputHeap& one : variants_of(path, variants)) {
+    for (const semantics::InputHeap& variant : variants_of(path, variants)) {
       if (task::Clock::now() >= java_.patience.latest) return false;
-      const auto stack = endless_loop(program_, one, std::min(path.steps, kSuspectSteps));
+      const auto [one, stack] = endless_run(program_, variant, std::min(path.steps, kSuspectSteps));
       if (stack.empty()) continue;
       const Site site{OutcomeKind::cut, stack.front().at};
       report::Defect d = without_end(site, path, one, stack);

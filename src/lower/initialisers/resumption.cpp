@@ -94,7 +94,8 @@ void Resumption::finish() {
   for (const Initialiser* initialiser : resumed) prepare(*initialiser);
   for (std::size_t id = 0; !guards_.empty() && id < program.methods.size(); ++id)
     wrap(syntax::MethodId(id), [&](ExprId e) { return guard_of(program[e].node); });
-  for (const syntax::MethodId id : reached) let_skip(id);
+  for (const syntax::MethodId id : reached)
+    if (!deferred_.contains(id)) let_skip(id);
 }
 
 /// Returns the methods that `start` may call, if one of them can end a path as unsupported.

@@ -9,6 +9,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,8 @@ class Resumption {
 
   /// Returns the job to lower instead. For an initializer of the program, its code has a handler around each statement.
   Job with_handlers(const Job& job);
+  /// The method's body is left for later. A path that gets there must end, so that the caller lowers it.
+  void never_skip(syntax::MethodId id) { deferred_.insert(id); }
   /// Connects the handlers to what is unsupported. All bodies must have been lowered.
   void finish();
 
@@ -48,7 +51,8 @@ class Resumption {
   void wrap(syntax::MethodId id, const Wrapping& text_for);
 
   World& world_;
-  std::deque<Initialiser> initialisers_{};            // jobs point into them
+  std::deque<Initialiser> initialisers_{};  // jobs point into them
+  std::set<syntax::MethodId> deferred_{};
   std::map<syntax::MethodId, std::string> of_jdk_{};  // the JDK's initializers, with their classes
   std::map<std::string, std::vector<syntax::MethodId>> named_{};         // all methods
   std::map<std::pair<std::string, std::string>, std::string> guards_{};  // by class and field

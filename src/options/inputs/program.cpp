@@ -114,8 +114,9 @@ void add_project(CLI::App& command, programs::Wanted& into) {
   command
       .add_option_function<std::vector<std::string>>(
           "MORE",
-          [&into](const std::vector<std::string>& all) {
-            if (!programs::may_be_java(into.program))
+          [&into, &command](const std::vector<std::string>& all) {
+            // These may be the values of an unknown option, which is reported later.
+            if (!programs::may_be_java(into.program) && command.remaining().empty())
               throw CLI::ValidationError(fmt::format("{} is one argument too many", all.front()));
             into.more = all;
           },

@@ -158,8 +158,6 @@ class LoopWatch {
   bool is_over_ = false;
 };
 
-}  // namespace
-
 std::vector<explore::Active> endless_loop(const syntax::Program& program,
                                           const semantics::InputHeap& input, std::uint64_t after) {
   const std::uint64_t most = after + 4 * kStepsOfPhase;
@@ -171,6 +169,25 @@ std::vector<explore::Active> endless_loop(const syntax::Program& program,
       program, input, most, [&](const guard::Terms&, const Config& c) { watch.see(c); },
       [](const guard::Terms&, const Config&) {});
   return watch.take();
+}
+
+}  // namespace
+
+EndlessRun endless_run(const syntax::Program& program, const semantics::InputHeap& input,
+                       std::uint64_t after) {
+  EndlessRun run{input, endless_loop(program, input, after)};
+  const auto& parameters = program[program.entry].parameters;
+  for (std::size_t i = 0; !run.stack.empty() && i < input.arguments.size(); ++i) {
+    const auto* number = std::get_if<std::int64_t>(&input.arguments[i]);
+    const bool is_int = parameters[i].type.resolved.kind == syntax::Type::Kind::integer;
+    if (!is_int || number == nullptr || (*number >= -1 && *number <= 1)) continue;
+    semantics::InputHeap simpler = run.input;
+    simpler.arguments[i] = std::int64_t{*number < 0 ? -1 : 1};
+    auto stack = endless_loop(program, simpler, after);
+    if (!stack.empty() && stack.front().at == run.stack.front().at)
+      run = {std::move(simpler), std::move(stack)};
+  }
+  return run;
 }
 
 }  // namespace heapsum::check

@@ -10,9 +10,14 @@
 
 namespace heapsum::check {
 
-/// Returns the active methods at the head of the loop, the innermost first, or nothing. The run is watched from about
-/// `after` steps on.
-std::vector<explore::Active> endless_loop(const syntax::Program& program,
-                                          const semantics::InputHeap& input, std::uint64_t after);
+struct EndlessRun {
+  semantics::InputHeap input;
+  std::vector<explore::Active>
+      stack;  // at the head of the loop, the innermost first; empty if no loop is endless
+};
+
+/// Watches the run from about `after` steps on. In the result an int argument is 1 or -1 if that keeps the loop endless.
+EndlessRun endless_run(const syntax::Program& program, const semantics::InputHeap& input,
+                       std::uint64_t after);
 
 }  // namespace heapsum::check

@@ -12,6 +12,7 @@
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/programs/project.hpp>
 #include <heapsum/report/page.hpp>
 
 #include "../../exit_codes.hpp"
@@ -28,6 +29,11 @@ namespace {
 /// The methods of a class that is named, or of a Java class; else the entry.
 Result<programs::Targets, std::string> targets_of(const options::View& options) {
   const double seconds = options.how.how.budget.timeout_seconds;
+  if (programs::is_project(options.what))
+    return Failure{fmt::format(
+        "{}: error: view shows the paths of one file or class\n"
+        "  hint: heapsum check --report html=FILE writes a page of a project's verdicts\n",
+        options.what.program)};
   const bool is_one = !programs::is_java(options.what.program) && options.of_class.empty();
   if (!is_one) return programs::targets_of(options.what, options.of_class, seconds);
   auto target = programs::read(options.what, seconds);
