@@ -108,7 +108,7 @@ TEST(JavaFrames, DoNotTakeInitialisersForChangesAndSayWhereTheyCannotTell) {
   EXPECT_TRUE(found["defects"].empty()) << found["defects"].dump(1);
   EXPECT_TRUE(found["unconfirmed"].empty()) << found["unconfirmed"].dump(1);
   const Json& methods = found["methods"];
-  ASSERT_EQ(methods.size(), 4u);
+  ASSERT_EQ(methods.size(), 5u);  // with the constructor of Other, which may run its initializer
   for (const std::size_t i : {0u, 1u})
     EXPECT_EQ(methods[i]["reasons"].dump().find("unsupported construct"), std::string::npos)
         << methods[i].dump(1);
