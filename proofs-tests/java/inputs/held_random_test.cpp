@@ -199,8 +199,9 @@ TEST(Held, FactsAreTrueWheneverOtherCodeRuns) {
   for (int i = 0; i < kClasses; ++i) bodies.push_back(derived("#C", random));
   const ScratchFolder folder;
   const std::string source = folder.write("All.java", program(bodies, nlohmann::json::object()));
-  const ToolRun checked =
-      heapsum({"check", source, "--entry", "read", "--timeout", "0", "--report", "json"});
+  // With --scope all code is lowered in advance, so the report has the facts of every class.
+  const ToolRun checked = heapsum(
+      {"check", source, "--entry", "read", "--scope", "*=1", "--timeout", "0", "--report", "json"});
   ASSERT_EQ(checked.exit_code, 10) << checked.err;
   const nlohmann::json kept = nlohmann::json::parse(checked.out).at("kept");
   EXPECT_GE(kept.flatten().size(), 8U * kClasses);
