@@ -3,16 +3,9 @@
 // expression over variables, and what has an effect stays there until the next effect, or a jump, needs it
 // in a variable. Blocks are executed until the types of all variables at their starts are known, and then once more:
 // what they gave last is the method's.
-#include <algorithm>
-
 #include <fmt/format.h>
 
-#include "body/flow.hpp"
-#include "instructions/arrays.hpp"
-#include "instructions/dynamic.hpp"
-#include "instructions/jumps.hpp"
-#include "instructions/numbers.hpp"
-#include "instructions/objects.hpp"
+#include "instructions/instructions.hpp"
 #include "jobs.hpp"
 
 namespace heapsum::lower {
@@ -32,157 +25,123 @@ syntax::Node first_value(Type::Kind kind) {
   return syntax::Integer{0, kind == Type::Kind::long_integer};
 }
 
-/// The parts of a body, each of which asks those above it.
-class Body {
- public:
-  Body(World& world, const Job& job) : method_{world, job} {}
-  ExprId run();
-
- private:
-  ExprId all_blocks();
-  ExprId begun(ExprId body);
-  ExprId initialiser(ExprId body);
-  ExprId in_variables(ExprId body);
-  ExprId block(std::size_t index);
-  void step(std::size_t& at);
-  bool variable_instruction(const classfile::Instruction& i, std::size_t next);
-
-  MethodCode method_;
-  Blocks blocks_ = blocks_of(method_.declared());
-  Variables variables_{method_.world.classes};
-  Expressions expr_{method_};
-  Operands stack_{expr_, variables_};
-  Locals locals_{method_, expr_, stack_, variables_};
-  Flow flow_{method_, blocks_, locals_, expr_, stack_, variables_};
-  References references_{method_, expr_, stack_};
-  ConstantInstructions constants_{method_, expr_, stack_};
-  NumberInstructions numbers_{expr_, stack_};
-  Conditions conditions_{expr_, stack_, references_};
-  Jumps jumps_{method_, blocks_, {expr_, stack_, flow_, conditions_}};
-  ObjectInstructions objects_{method_, {expr_, stack_, references_, constants_}};
-  ArrayLoops loops_{method_, expr_, stack_, references_};
-  ArrayInstructions arrays_{method_, {expr_, stack_, references_, loops_}};
-  CallInstructions calls_{method_, {expr_, stack_, locals_, references_, loops_}};
-  DynamicInstructions dynamic_{method_, {expr_, stack_, constants_, calls_}};
-};
-
-ExprId Body::run() {
-  syntax::Program& program = method_.world.program;
-  locals_.name_parameters();
-  const std::size_t mark = program.exprs.size();
-  flow_.enter();
-  while (const auto next = flow_.next()) {
-    if (method_.world.is_late()) return expr_.no_way("what there was no time for");
-    block(*next);
+/// Handlers see what is stored at once.
+bool variable_instruction(Body& b, const Instruction& i, std::size_t next) {
+  std::size_t index = 0;
+  if (const auto* local = std::get_if<classfile::Local>(&i.operand)) {
+    const Opcode op = family(i.opcode);
+    if (op >= Opcode::iload && op <= Opcode::aload) return b.locals.load(local->index), true;
+    if (op < Opcode::istore || op > Opcode::astore) return false;
+    index = local->index;
+  } else if (const auto* by = std::get_if<classfile::Increment>(&i.operand)) {
+    index = by->index;
+    b.locals.load(index);
+    b.stack.push(b.expr.literal(by->by));
+    number_instruction(b, Opcode::iadd);
+  } else {
+    return false;
   }
-  program.exprs.resize(mark, syntax::Expr{syntax::Null{}, {}});
-  variables_.begin_pass();
-  locals_.name_parameters();
-  expr_.begin_last_pass();
-  const ExprId body = begun(in_variables(all_blocks()));
-  return method_.job.is_initialiser ? initialiser(body) : body;
+  b.locals.store(index, b.method.code().instructions[next].pc);
+  b.flow.keep_for_handlers();
+  return true;
 }
 
-ExprId Body::begun(ExprId body) {
-  const std::string before =
-      method_.job.is_constructor ? method_.world.kept.begun(method_.owner()) : std::string{};
-  if (before.empty()) return body;
-  const ExprId first = expr_.grafted(before);
-  return expr_.add(syntax::Begin{{first, body}});
+void step(Body& b, std::size_t& at) {
+  const Instruction& i = b.method.code().instructions[at];
+  b.expr.go_to(i);
+  ++at;
+  const bool known =
+      constant_instruction(b, i) || b.stack.shuffle(i.opcode) || variable_instruction(b, i, at) ||
+      number_instruction(b, i.opcode) || object_instruction(b, i) || call_instruction(b, i) ||
+      dynamic_instruction(b, i) || array_instruction(b, i) || jump_instruction(b, i, at);
+  if (!known) b.stack.unsupported(fmt::format("the instruction {}", mnemonic(i.opcode)));
 }
 
-ExprId Body::initialiser(ExprId body) {
-  World& world = method_.world;
-  const Initialisers::Failing fails = world.initialisers.failing_initialiser(method_.owner());
-  const ExprId before = expr_.grafted(fails.before);
-  const ExprId above = expr_.grafted(world.initialisers.before_initialiser(method_.owner()));
-  syntax::Begin all{{above, body}};
-  if (const std::string off = world.first_values.mark_statics(method_.owner(), true); !off.empty())
-    all = {{expr_.grafted(off), above, body,
-            expr_.grafted(world.first_values.mark_statics(method_.owner(), false))}};
-  syntax::Try attempt{expr_.add(std::move(all)), {}, {}};
-  attempt.handlers.push_back({world.classes.type_name(object(std::string(kThrowable))), "thrown",
-                              expr_.grafted(fails.handler)});
-  const ExprId guarded = expr_.add(std::move(attempt));
-  return expr_.add(syntax::Begin{{before, guarded}});
+ExprId lowered_block(Body& b, std::size_t index) {
+  b.flow.begin(index);
+  b.refs.begin_block();
+  b.flow.keep_for_handlers();
+  const BasicBlock& block = b.blocks.all[index];
+  for (std::size_t at = block.first; at < block.end && !b.stack.is_finished();) step(b, at);
+  if (!b.stack.is_finished()) b.stack.finish(b.flow.go(block.end));
+  return b.flow.in_handlers(b.stack.block());
 }
 
-ExprId Body::all_blocks() {
+ExprId all_blocks(Body& b) {
   syntax::Blocks all;
-  for (std::size_t i = 0; i < blocks_.all.size(); ++i) {
-    if (!flow_.is_reached(i)) continue;
-    const ExprId body = block(i);
-    all.blocks.push_back({label(method_.code().instructions[blocks_.all[i].first].pc), body});
+  for (std::size_t i = 0; i < b.blocks.all.size(); ++i) {
+    if (!b.flow.is_reached(i)) continue;
+    const ExprId body = lowered_block(b, i);
+    all.blocks.push_back({label(b.method.code().instructions[b.blocks.all[i].first].pc), body});
   }
-  const bool is_straight = all.blocks.size() == 1 && blocks_.all[0].next.empty();
+  const bool is_straight = all.blocks.size() == 1 && b.blocks.all[0].next.empty();
   if (is_straight) return all.blocks[0].body;
   // Parameters go where the first block has them.
-  locals_.become(locals_.at_entry());
-  stack_.all().clear();
-  const ExprId enters = flow_.go(0);
-  if (!std::holds_alternative<syntax::Goto>(method_.world.program[enters].node))
+  b.locals.become(b.locals.at_entry());
+  b.stack.all().clear();
+  const ExprId enters = b.flow.go(0);
+  if (!std::holds_alternative<syntax::Goto>(b.world.program[enters].node))
     all.blocks.insert(all.blocks.begin(), {"start", enters});
-  return expr_.add(std::move(all));
+  return b.expr.add(std::move(all));
 }
 
-ExprId Body::in_variables(ExprId body) {
-  const auto& declared = variables_.declared();
+ExprId in_variables(Body& b, ExprId body) {
+  const auto& declared = b.variables.declared();
   if (declared.size() > kMostVariables)
-    return expr_.no_way(fmt::format("a method with {} variables", declared.size()));
+    return b.expr.no_way(fmt::format("a method with {} variables", declared.size()));
   for (auto v = declared.rbegin(); v != declared.rend(); ++v) {
-    const ExprId value = expr_.add(first_value(v->kind));
-    body = expr_.add(syntax::Let{{v->type, {}}, v->name, value, body});
+    const ExprId value = b.expr.add(first_value(v->kind));
+    body = b.expr.add(syntax::Let{{v->type, {}}, v->name, value, body});
   }
   return body;
 }
 
-ExprId Body::block(std::size_t index) {
-  flow_.begin(index);
-  references_.begin_block();
-  flow_.keep_for_handlers();
-  const BasicBlock& b = blocks_.all[index];
-  for (std::size_t at = b.first; at < b.end && !stack_.is_finished();) step(at);
-  if (!stack_.is_finished()) stack_.finish(flow_.go(b.end));
-  return flow_.in_handlers(stack_.block());
+ExprId begun(Body& b, ExprId body) {
+  const std::string before =
+      b.method.job.is_constructor ? b.world.kept.begun(b.method.owner()) : std::string{};
+  if (before.empty()) return body;
+  const ExprId first = b.expr.grafted(before);
+  return b.expr.add(syntax::Begin{{first, body}});
 }
 
-void Body::step(std::size_t& at) {
-  const classfile::Instruction& i = method_.code().instructions[at];
-  expr_.go_to(i);
-  ++at;
-  const bool known = constants_.instruction(i) || stack_.shuffle(i.opcode) ||
-                     variable_instruction(i, at) || numbers_.instruction(i) ||
-                     objects_.instruction(i) || calls_.instruction(i) || dynamic_.instruction(i) ||
-                     arrays_.instruction(i) || jumps_.instruction(i, at);
-  if (!known) stack_.unsupported(fmt::format("the instruction {}", mnemonic(i.opcode)));
+ExprId as_initialiser(Body& b, ExprId body) {
+  const Initialisers::Failing fails = b.world.initialisers.failing_initialiser(b.method.owner());
+  const ExprId before = b.expr.grafted(fails.before);
+  const ExprId above = b.expr.grafted(b.world.initialisers.before_initialiser(b.method.owner()));
+  syntax::Begin all{{above, body}};
+  if (const std::string off = b.world.first_values.mark_statics(b.method.owner(), true);
+      !off.empty())
+    all = {{b.expr.grafted(off), above, body,
+            b.expr.grafted(b.world.first_values.mark_statics(b.method.owner(), false))}};
+  syntax::Try attempt{b.expr.add(std::move(all)), {}, {}};
+  attempt.handlers.push_back({b.world.classes.type_name(object(std::string(kThrowable))), "thrown",
+                              b.expr.grafted(fails.handler)});
+  const ExprId guarded = b.expr.add(std::move(attempt));
+  return b.expr.add(syntax::Begin{{before, guarded}});
 }
 
-/// Handlers see what is stored at once.
-bool Body::variable_instruction(const classfile::Instruction& i, std::size_t next) {
-  std::size_t index = 0;
-  if (const auto* local = std::get_if<classfile::Local>(&i.operand)) {
-    const classfile::Opcode op = family(i.opcode);
-    if (op >= classfile::Opcode::iload && op <= classfile::Opcode::aload)
-      return locals_.load(local->index), true;
-    if (op < classfile::Opcode::istore || op > classfile::Opcode::astore) return false;
-    index = local->index;
-  } else if (const auto* by = std::get_if<classfile::Increment>(&i.operand)) {
-    index = by->index;
-    locals_.load(index);
-    stack_.push(expr_.literal(by->by));
-    numbers_.arithmetic(classfile::Opcode::iadd);
-  } else {
-    return false;
+ExprId lowered_body(Body& b) {
+  syntax::Program& program = b.world.program;
+  b.locals.name_parameters();
+  const std::size_t mark = program.exprs.size();
+  b.flow.enter();
+  while (const auto next = b.flow.next()) {
+    if (b.world.is_late()) return b.expr.no_way("what there was no time for");
+    lowered_block(b, *next);
   }
-  locals_.store(index, method_.code().instructions[next].pc);
-  flow_.keep_for_handlers();
-  return true;
+  program.exprs.resize(mark, syntax::Expr{syntax::Null{}, {}});
+  b.variables.begin_pass();
+  b.locals.name_parameters();
+  b.expr.begin_last_pass();
+  const ExprId body = begun(b, in_variables(b, all_blocks(b)));
+  return b.method.job.is_initialiser ? as_initialiser(b, body) : body;
 }
 
 }  // namespace
 
 void lower_body(World& world, const Job& job) {
-  const ExprId body = Body(world, job).run();
+  Body b(world, job);
+  const ExprId body = lowered_body(b);
   world.program.methods[job.id.index()].body = body;
 }
 

@@ -58,6 +58,17 @@ Value Expressions::made(Type type, Value::How how, syntax::Node node,
   return v;
 }
 
+Value Expressions::field(Type type, const Value& of, const std::string& name) {
+  return made(std::move(type), Value::How::effect, syntax::ReadField{use(of), name}, {&of});
+}
+
+Value Expressions::invoked(const Member& method, Type type, const std::vector<Value>& given) {
+  Value v{std::move(type), Value::How::effect, {}, called(holder(method), method.name, given)};
+  for (const Value& part : given) v.reads_what(part);
+  v.generic = given[0].generic;
+  return v;
+}
+
 Expressions::ExprId Expressions::use(const Value& v) {
   const bool is_simple = v.how == Value::How::constant || v.how == Value::How::variable;
   return is_simple ? add(v.node) : v.expr;
@@ -65,25 +76,21 @@ Expressions::ExprId Expressions::use(const Value& v) {
 
 Value Expressions::as_int(const Value& v) {
   if (v.type.kind != Type::Kind::boolean) return v;
-  const ExprId condition = use(v);
-  return made({Type::Kind::integer}, Value::How::pure, syntax::If{condition, number(1), number(0)},
-              {&v});
+  return made(kInt, Value::How::pure, syntax::If{use(v), number(1), number(0)}, {&v});
 }
 
 Value Expressions::coerced(const Value& v, const Type& to) {
   const Type::Kind from = v.type.kind;
   if (to.kind == Type::Kind::boolean && from != Type::Kind::boolean) {
     if (v.literal) return constant(to, syntax::Boolean{*v.literal != 0});
-    const ExprId left = use(v);
-    const ExprId equal = add(syntax::Equal{left, number(0)});
+    const ExprId equal = add(syntax::Equal{use(v), number(0)});
     return made(to, Value::How::pure, syntax::Not{equal}, {&v});
   }
   const bool is_short = to.kind == Type::Kind::byte || to.kind == Type::Kind::short_integer ||
                         to.kind == Type::Kind::character;
   if (is_short && from != to.kind) {
     const Value n = as_int(v);
-    const ExprId operand = use(n);
-    return made(to, Value::How::pure, syntax::Convert{conversion(to.kind), operand}, {&n});
+    return made(to, Value::How::pure, syntax::Convert{conversion(to.kind), use(n)}, {&n});
   }
   if (to.is_int() && to.kind != Type::Kind::boolean) return as_int(v);
   if (to.kind == Type::Kind::object && from == Type::Kind::object &&
@@ -93,8 +100,7 @@ Value Expressions::coerced(const Value& v, const Type& to) {
       return made(to, Value::How::effect, syntax::Begin{{first, ends}}, {&v});
     }
     const std::string name = method_.world.classes.type_name(to);
-    const ExprId operand = use(v);
-    return made(to, Value::How::effect, syntax::Cast{name, operand}, {&v});
+    return made(to, Value::How::effect, syntax::Cast{name, use(v)}, {&v});
   }
   return v;
 }

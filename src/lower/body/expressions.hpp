@@ -34,6 +34,11 @@ class Expressions {
   /// An expression that has these parts: it is as pure as they are, and `how` at most.
   Value made(Type type, Value::How how, syntax::Node node, const std::vector<const Value*>& of);
 
+  Value field(Type type, const Value& of, const std::string& name);
+  /// The class of a static member, as what is read or called.
+  Value holder(const Member& member) { return constant({}, syntax::Variable{member.owner}); }
+  /// A call of a static method. The result has the type in the source that the first argument has.
+  Value invoked(const Member& method, Type type, const std::vector<Value>& given);
   ExprId use(const Value& v);
   Value as_int(const Value& v);
   Value coerced(const Value& v, const Type& to);

@@ -10,13 +10,16 @@
 
 namespace heapsum::lower {
 
+bool References::is_missing(const std::string& name) {
+  const std::string wrong = method_.world.classes.wrong_class(name);
+  if (!wrong.empty()) stack_.unsupported(wrong);
+  return !wrong.empty();
+}
+
 Value References::constant_for(const Value& v) {
   if (v.type.kind != Type::Kind::object) return v;
   const auto method = method_.world.shared.constant_for(v.type.of);
-  if (!method) return v;
-  expr_.may_throw();
-  const syntax::ExprId owner = expr_.add(syntax::Variable{method->owner}), given = expr_.use(v);
-  return expr_.made(v.type, Value::How::effect, syntax::Invoke{owner, method->name, {given}}, {&v});
+  return method ? expr_.invoked(*method, v.type, {v}) : v;
 }
 
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
@@ -45,12 +48,7 @@ std::optional<Value> References::same_value(const Value& a, const Value& b, clas
       pooled += world.models.resolved(fmt::format(
           "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
           of));
-  const Member by = world.shared.same(classes, pooled);
-  expr_.may_throw();
-  const syntax::ExprId on = expr_.add(syntax::Variable{by.owner}), left = expr_.use(a),
-                       right = expr_.use(b);
-  return expr_.made({Type::Kind::boolean}, Value::How::effect,
-                    syntax::Invoke{on, by.name, {left, right}}, {&a, &b});
+  return expr_.invoked(world.shared.same(classes, pooled), kBoolean, {a, b});
 }
 
 void References::start(const std::string& owner) {
@@ -74,11 +72,10 @@ std::string References::base_below(std::size_t depth, const Type& type) {
   const std::size_t i = stack_.size() - 1 - depth;
   Value base = received(stack_[i], type);
   if (base.how != Value::How::variable) {
-    stack_[i] =
-        base.how == Value::How::constant
-            ? expr_.made(type, Value::How::pure,
-                         syntax::Cast{method_.world.classes.type_name(type), expr_.use(base)}, {})
-            : base;
+    if (base.how == Value::How::constant)
+      base = expr_.made(type, Value::How::pure,
+                        syntax::Cast{method_.world.classes.type_name(type), expr_.use(base)}, {});
+    stack_[i] = base;
     stack_.spill(i);
     base = stack_[i];
   }
@@ -95,42 +92,33 @@ Value References::with_keys_noted(const Value& v, bool of_lists) {
   }
   method_.world.stubs.may_be_given(keys);
   method_.world.mentioned.also(keys);
-  return passed_through(method_.world.keys.noting(v.type.of, keys), v);
+  return expr_.invoked(method_.world.keys.noting(v.type.of, keys), v.type, {v});
 }
 
 Value References::taken(const Value& v) {
   if (!says_arguments(v.generic) || !TypeArguments(method_).is_generic(v)) return v;
-  return passed_through(method_.world.instantiations.noting(v.type.of, v.generic), v);
+  return expr_.invoked(method_.world.instantiations.noting(v.type.of, v.generic), v.type, {v});
 }
 
 Value References::stored(const Value& v) {
   if (!TypeArguments(method_).is_generic(v)) return v;
-  return passed_through(method_.world.instantiations.sparing(v.type.of), v);
+  return expr_.invoked(method_.world.instantiations.sparing(v.type.of), v.type, {v});
 }
 
 Value References::receiver_for(const Value& v, const classfile::MethodRef& ref) {
   const auto by =
       v.type.kind == Type::Kind::object ? method_.world.shared.receiver_for(ref) : std::nullopt;
   if (!by) return v;
-  expr_.may_throw();
-  Value resolved = passed_through(*by, expr_.coerced(v, object(std::string(ref.owner.name))));
-  resolved.type = object(std::string(ref.owner.name));
+  const Type type = object(std::string(ref.owner.name));
+  Value resolved = expr_.invoked(*by, type, {expr_.coerced(v, type)});
   resolved.generic = v.generic;
   return resolved;
-}
-
-Value References::passed_through(const Member& by, const Value& v) {
-  const syntax::ExprId in = expr_.add(syntax::Variable{by.owner}), given = expr_.use(v);
-  Value noted = expr_.made(v.type, Value::How::effect, syntax::Invoke{in, by.name, {given}}, {&v});
-  noted.generic = v.generic;
-  return noted;
 }
 
 Value References::received(const Value& v, const Type& type) {
   if (v.type.kind != Type::Kind::null) return expr_.coerced(v, type);
   const std::string name = method_.world.classes.type_name(type);
-  const syntax::ExprId operand = expr_.use(v);
-  return expr_.made(type, Value::How::pure, syntax::Cast{name, operand}, {&v});
+  return expr_.made(type, Value::How::pure, syntax::Cast{name, expr_.use(v)}, {&v});
 }
 
 Value References::no_array(const Value& of, const std::string& type) {

@@ -22,6 +22,8 @@ class References {
   /// The class that has the static method.
   void start(const classfile::MethodRef& ref);
 
+  /// Ends the block and returns true if the class is not on the class path.
+  bool is_missing(const std::string& name);
   /// The value, or the constant of an enum in its place.
   Value constant_for(const Value& v);
   /// The receiver of a virtual call, or the shared object that it stands for.
@@ -42,8 +44,6 @@ class References {
   Value stored(const Value& v);
 
  private:
-  Value passed_through(const Member& by, const Value& v);
-
   const MethodCode& method_;
   Expressions& expr_;
   Operands& stack_;

@@ -42,6 +42,9 @@ struct Type {
   }
 };
 
+inline const Type kBoolean{Type::Kind::boolean}, kInt{Type::Kind::integer},
+    kLong{Type::Kind::long_integer}, kFloat{Type::Kind::float_number},
+    kDouble{Type::Kind::double_number};
 inline Type object(std::string name) { return {Type::Kind::object, std::move(name)}; }
 
 /// Returns the type of an array by its descriptor, or of a class by its name. The result points into `name`.

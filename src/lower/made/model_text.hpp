@@ -11,21 +11,15 @@
 
 namespace heapsum::lower {
 
-class ModelText {
+class ModelText : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    Methods& methods;
-    Constants& constants;
-    Initialisers& initialisers;
-    ObjectMethods& object_methods;
-    ClassFacts& facts;
-    bool has_input;
-  };
-
-  explicit ModelText(const Below& parts) : parts_(parts) {}
+  ModelText(const Part& part, Constants& constants, Initialisers& initialisers,
+            ObjectMethods& object_methods, ClassFacts& facts)
+      : Part(part),
+        constants_(constants),
+        initialisers_(initialisers),
+        object_methods_(object_methods),
+        class_facts_(facts) {}
 
   /// A model's text, with what it calls things of Java (models.hpp).
   std::string resolved(std::string_view model_text);
@@ -35,8 +29,10 @@ class ModelText {
  private:
   std::string named(const std::vector<std::string>& words);
 
-  Below parts_;
-  std::set<std::string> added_{};  // methods that only models have
+  Constants& constants_;
+  Initialisers& initialisers_;
+  ObjectMethods& object_methods_;
+  ClassFacts& class_facts_;
 };
 
 }  // namespace heapsum::lower

@@ -22,8 +22,6 @@ class Stubs : Part {
   std::string with_objects(const std::string& name);
   /// An unknown may be of this type, a class or an array.
   void may_be_given(const std::string& type);
-  /// The program is about the runtime's own class, whose types have no stubs then.
-  void is_about_runtime() { is_about_runtime_ = true; }
   /// Objects of this type are stubs; what the runtime has below it does not count.
   [[nodiscard]] bool is_stubbed(const Klass& k) { return is_on_ && is_answering(k); }
   /// What may_be_given was told.
@@ -45,7 +43,7 @@ class Stubs : Part {
   bool can_have_stub(const Klass& k);
 
   SharedObjects& shared_;
-  bool is_on_, is_about_runtime_ = false;
+  bool is_on_;
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names
   std::vector<JavaNames::Stub> stubs_{};
 };

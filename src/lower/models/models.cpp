@@ -13,47 +13,7 @@ namespace heapsum::lower {
 namespace {
 
 constexpr std::string_view kFiles[] = {
-#include "texts/arrays.txt"
-    ,
-#include "texts/atomic.txt"
-    ,
-#include "texts/classes.txt"
-    ,
-#include "texts/concurrent.txt"
-    ,
-#include "texts/contracts.txt"
-    ,
-#include "texts/digits.txt"
-    ,
-#include "texts/exceptions.txt"
-    ,
-#include "texts/formats.txt"
-    ,
-#include "texts/identity.txt"
-    ,
-#include "texts/kept.txt"
-    ,
-#include "texts/whole.txt"
-    ,
-#include "texts/locales.txt"
-    ,
-#include "texts/logging.txt"
-    ,
-#include "texts/math.txt"
-    ,
-#include "texts/numbers.txt"
-    ,
-#include "texts/printing.txt"
-    ,
-#include "texts/streams.txt"
-    ,
-#include "texts/strings.txt"
-    ,
-#include "texts/system.txt"
-    ,
-#include "texts/unknown.txt"
-    ,
-#include "texts/util.txt"
+#include <embedded/lower/models.inc>
 };
 
 using ModelTexts = std::map<std::string, std::string, std::less<>>;

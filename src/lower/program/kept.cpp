@@ -156,7 +156,10 @@ std::string Kept::resolved(std::string_view text) {
       late_.emplace(words[1], words[2]);
       return methods_.name("late " + words[1], {words[1]});
     }
-    return words[0] == "call" ? shared_method(words[1], words[2], words[3]) : fields_.named(words);
+    if (words[0] != "call") return fields_.named(words);
+    return methods_.of_model(fmt::format("kept {}.{}{}", words[1], words[2], words[3]),
+                             {words[1], words[2], words[3]},
+                             [&](std::string_view body) { return resolved(body); });
   });
 }
 
@@ -181,20 +184,6 @@ std::string Kept::are_rows(const std::string& descriptor) {
           "(if (p2 < 0) true else (and ((p0 at p1) != (p0 at p2)) ({} @ {} p0 p1 (p2 - 1))))", in,
           differs));
   return call;
-}
-
-/// A static method that such texts share.
-std::string Kept::shared_method(const std::string& of, const std::string& name,
-                                const std::string& descriptor) {
-  const std::string key = fmt::format("kept {}.{}{}", of, name, descriptor);
-  const std::string written = methods_.name(key, {name});
-  if (!asked_.insert(key).second) return written;
-  const auto type = classfile::parse_method_descriptor(descriptor);
-  const auto body = model(of, name, descriptor);
-  HS_CHECK(type.has_value() && body.has_value());
-  methods_.add_function(of, written, type->parameters, classes_.type_name(*type->returns),
-                        resolved(*body));
-  return written;
 }
 
 std::string Kept::library_condition(const FieldPlace& field) {

@@ -56,8 +56,6 @@ class Kept : Part {
   void note_part(const std::optional<FieldPlace>& field);
   std::string resolved(std::string_view text);
   std::string are_rows(const std::string& descriptor);
-  std::string shared_method(const std::string& of, const std::string& name,
-                            const std::string& descriptor);
 
   ArrayClasses& arrays_;
   FirstValues& first_;

@@ -9,6 +9,7 @@
 
 #include "java/left_out.hpp"
 #include "models/graft.hpp"
+#include "models/models.hpp"
 
 namespace heapsum::lower {
 
@@ -112,6 +113,17 @@ void Methods::add_function(std::string_view in, const std::string& written,
   syntax::Method& m = add_method(in, written, result, body);
   m.kind = syntax::Method::Kind::of_class;
   m.parameters = std::move(all);
+}
+
+std::string Methods::of_model(const std::string& key, const ModelName& m,
+                              const std::function<std::string(std::string_view)>& resolved) {
+  std::string written = name(key, {m.name});
+  if (!models_.insert(key).second) return written;
+  const auto type = classfile::parse_method_descriptor(m.descriptor).value();
+  const std::string body = resolved(model(m.owner, m.name, m.descriptor).value());
+  add_function(m.owner, written, type.parameters,
+               type.returns ? classes_.type_name(*type.returns) : "bool", body);
+  return written;
 }
 
 syntax::Method& Methods::add_method(std::string_view in, const std::string& written,

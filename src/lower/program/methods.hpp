@@ -4,6 +4,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -33,6 +34,11 @@ struct Job {
 inline std::vector<classfile::FieldType> parameters_of(std::string_view descriptor) {
   return classfile::parse_method_descriptor(descriptor).value().parameters;
 }
+
+/// A static method that only models have.
+struct ModelName {
+  std::string owner, name, descriptor;
+};
 
 class Methods {
  public:
@@ -75,10 +81,9 @@ class Methods {
   void add_function(std::string_view in, const std::string& name,
                     const std::vector<classfile::FieldType>& parameters, const std::string& result,
                     const std::string& body);
-  void add_static(const std::string& in, const std::string& name, const classfile::MethodType& type,
-                  const std::string& result, const std::string& body) {
-    add_function(in, name, type->parameters, result, body);
-  }
+  /// Returns the name of a static method that only models have, and adds it at the first call with this key.
+  std::string of_model(const std::string& key, const ModelName& m,
+                       const std::function<std::string(std::string_view)>& resolved);
   /// Bodies that are texts wait until no method is being lowered: that may be done twice.
   void add_texts();
 
@@ -96,6 +101,7 @@ class Methods {
   Places& places_;
   syntax::Program& program_;
   Names names_{};
+  std::set<std::string> models_{};  // by key
   std::set<std::pair<const Klass*, std::string>> requested_{};
   // By class, name and descriptor: for how many of the classes, in their order, it is settled.
   std::map<std::tuple<std::string, std::string, std::string>, std::size_t> calls_{};

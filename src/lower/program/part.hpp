@@ -17,6 +17,8 @@ struct Part {
   Methods& methods_;
   bool has_input_;
   bool is_first_;  // no call came before the entry's
+  bool&
+      is_about_runtime_;  // the entry is the JDK's: its types have no stubs, and an input may be of any class that is reached
 
   /// Returns a static method of the class of constants, by its name.
   [[nodiscard]] Member helper(std::string name) const {

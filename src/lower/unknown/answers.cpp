@@ -86,12 +86,12 @@ const std::string& Answers::list_of(const MethodPlace& place) {
   if (!is_new) return at->second;
   const std::string wish = fmt::format("{}-{}", owner, m.name);
   at->second = wish + "?";
-  for (int n = 2; !parts_.hierarchy.find(at->second).missing; ++n)
+  for (int n = 2; !hierarchy_.find(at->second).missing; ++n)
     at->second = fmt::format("{}-{}?", wish, n);
-  parts_.hierarchy.add(answer_list(*place.owner->file, at->second, *m.type->returns));
-  parts_.classes.reach(at->second);
+  hierarchy_.add(answer_list(*place.owner->file, at->second, *m.type->returns));
+  classes_.reach(at->second);
   if (m.type->returns->is_reference())
-    parts_.stubs.may_be_given(std::string(m.type->returns->class_name));
+    stubs_.may_be_given(std::string(m.type->returns->class_name));
   asked_.push_back({owner, std::string(m.name), std::string(m.descriptor), at->second});
   return at->second;
 }
@@ -101,9 +101,8 @@ std::string Answers::next(const MethodPlace& place) {
   const FieldType& type = *place.method->type->returns;
   const std::string& list = list_of(place);
   const std::string& owner = place.owner->name;
-  const auto constant = type.is_reference() && !type.is_array()
-                            ? parts_.shared.constant_for(name_of(type))
-                            : std::nullopt;
+  const auto constant =
+      type.is_reference() && !type.is_array() ? shared_.constant_for(name_of(type)) : std::nullopt;
   const std::string name =
       member_name(list.substr(owner.size() + 1, list.size() - owner.size() - 2));
   const std::string first =
@@ -116,8 +115,8 @@ std::string Answers::next(const MethodPlace& place) {
       "answer := {5} in (begin (if (call = null) null else (begin (answer := (call $ {{field {0} "
       "{6} "
       "{7}}})) ({2} := call) null)) {8})))",
-      list, first, last, kAnswerNext, parts_.classes.type_name(type), empty_value(type),
-      kAnswerValue, descriptor_of(type),
+      list, first, last, kAnswerNext, classes_.type_name(type), empty_value(type), kAnswerValue,
+      descriptor_of(type),
       constant ? fmt::format("({} @ {} answer)", constant->owner, constant->name) : "answer");
 }
 

@@ -13,17 +13,10 @@
 
 namespace heapsum::lower {
 
-class Answers {
+class Answers : Part {
  public:
-  struct Below {
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    SharedObjects& shared;
-    Stubs& stubs;
-  };
-
-  explicit Answers(const Below& parts) : parts_(parts) {}
+  Answers(const Part& part, SharedObjects& shared, Stubs& stubs)
+      : Part(part), shared_(shared), stubs_(stubs) {}
 
   /// Methods that a pattern names answer anything too.
   void also(std::vector<std::string> patterns) { patterns_ = std::move(patterns); }
@@ -37,7 +30,8 @@ class Answers {
   std::string next(const MethodPlace& place);
   const std::string& list_of(const MethodPlace& place);
 
-  Below parts_;
+  SharedObjects& shared_;
+  Stubs& stubs_;
   std::vector<std::string> patterns_{};
   std::map<std::string, std::string> lists_{};  // classes, by method
   std::vector<JavaNames::Unknown> asked_{};

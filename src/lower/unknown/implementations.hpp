@@ -13,13 +13,10 @@
 
 namespace heapsum::lower {
 
-class Implementations {
+class Implementations : Part {
  public:
-  Implementations(Hierarchy& hierarchy, Classes& classes, Fields& fields, Stubs& stubs)
-      : hierarchy_(hierarchy), classes_(classes), fields_(fields), stubs_(stubs) {}
+  Implementations(const Part& part, Stubs& stubs) : Part(part), stubs_(stubs) {}
 
-  /// The program is about the runtime's own class: an unknown may be all that is reached.
-  void is_about_runtime() { is_about_runtime_ = true; }
   /// Instead of the usual ones, as people write them. What is wrong with them, for people; empty: nothing.
   std::string instead(const std::map<std::string, std::vector<std::string>>& chosen);
   /// A public abstract type of the runtime: nobody knows all that is below it.
@@ -38,13 +35,9 @@ class Implementations {
   [[nodiscard]] bool compares_elements() const;
   std::string internal_name(const std::string& written);
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
-  Fields& fields_;
   Stubs& stubs_;
   std::map<std::string, std::vector<std::string>> chosen_{}, used_{};
   std::set<std::string> usual_{};
-  bool is_about_runtime_ = false;
 };
 
 }  // namespace heapsum::lower

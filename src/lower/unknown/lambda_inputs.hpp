@@ -8,29 +8,22 @@
 
 namespace heapsum::lower {
 
-class LambdaInputs {
+class LambdaInputs : Part {
  public:
-  struct Below {
-    assumptions::Facts& facts;
-    Hierarchy& hierarchy;
-    Classes& classes;
-    Fields& fields;
-    Kept& kept;
-    Stubs& stubs;
-  };
-
-  explicit LambdaInputs(const Below& parts) : parts_(parts) {}
+  LambdaInputs(const Part& part, Kept& kept, Stubs& stubs)
+      : Part(part), kept_(kept), stubs_(stubs) {}
 
   /// Reaches the classes of such lambdas. Returns whether there are new ones.
   bool add();
   /// Returns what a replay needs to create their objects.
   [[nodiscard]] const std::map<std::string, JavaNames::LambdaClass>& classes() const {
-    return classes_;
+    return lambdas_;
   }
 
  private:
-  Below parts_;
-  std::map<std::string, JavaNames::LambdaClass> classes_{};
+  Kept& kept_;
+  Stubs& stubs_;
+  std::map<std::string, JavaNames::LambdaClass> lambdas_{};
 };
 
 }  // namespace heapsum::lower

@@ -12,13 +12,11 @@
 
 namespace heapsum::lower {
 
-class Mentioned {
+class Mentioned : Part {
  public:
-  Mentioned(Hierarchy& hierarchy, Classes& classes, const Implementations& implementations)
-      : hierarchy_(hierarchy), classes_(classes), implementations_(implementations) {}
+  Mentioned(const Part& part, const Implementations& implementations)
+      : Part(part), implementations_(implementations) {}
 
-  /// The program is about the runtime's own class: an unknown may be all that is reached.
-  void is_about_runtime() { is_about_runtime_ = true; }
   /// The code of this class counts as the program's own.
   void by(const Klass& k) { more_.push_back(&k); }
   /// The program names the class as a type argument.
@@ -30,12 +28,9 @@ class Mentioned {
   std::set<std::string> names();
   std::vector<std::string> never_as(const Klass& k, const std::set<std::string>& named);
 
-  Hierarchy& hierarchy_;
-  Classes& classes_;
   const Implementations& implementations_;
   std::vector<const Klass*> more_{};
   std::set<std::string> type_arguments_{};
-  bool is_about_runtime_ = false;
 };
 
 }  // namespace heapsum::lower

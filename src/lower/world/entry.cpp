@@ -61,12 +61,8 @@ void become_entry(syntax::Program& program, syntax::Method made, const std::stri
 }  // namespace
 
 void Entry::enter(syntax::Program& program, const MethodPlace& place, const std::string& of) {
-  if (classfile::is_of_the_runtime(of)) {
-    parts_.stubs.is_about_runtime();
-    parts_.kept.leave_library_raw();
-    parts_.implementations.is_about_runtime();
-    parts_.mentioned.is_about_runtime();
-  }
+  is_about_runtime_ = classfile::is_of_the_runtime(of);
+  if (is_about_runtime_) parts_.kept.leave_library_raw();
   is_main_ = place.method->flags.is_static() && place.method->name == "main" &&
              place.method->descriptor == "([Ljava/lang/String;)V";
   asks_for_words_ = !is_main_ || uses_first_local(*place.method->code);

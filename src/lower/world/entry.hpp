@@ -21,7 +21,6 @@ class Entry : Part {
     SharedObjects& shared;
     Stubs& stubs;
     Kept& kept;
-    Implementations& implementations;
     Mentioned& mentioned;
     Generics& generics;
     Instantiations& instantiations;

@@ -26,7 +26,8 @@ World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool
     : hierarchy(path, language_super),
       assumed(facts_of_code),
       fields(hierarchy, assumed, classes, is_first),
-      part{hierarchy, assumed, remarks, classes, fields, methods, has_input, is_first},
+      part{hierarchy, assumed,   remarks,  classes,         fields,
+           methods,   has_input, is_first, is_about_runtime},
       stubs(part, shared, makes_stubs),
       makes_stubs_(makes_stubs) {}
 

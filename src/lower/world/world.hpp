@@ -48,6 +48,7 @@ struct World {
   Classes classes{hierarchy};
   Fields fields;
   Methods methods{hierarchy, classes, places, program};
+  bool is_about_runtime = false;
   const Part part;
   ArrayClasses arrays{part};
   FirstValues first_values{part};
@@ -59,19 +60,16 @@ struct World {
   SharedObjects shared{part, constants, initialisers};
   ObjectMethods object_methods{part, constants};
   ClassFacts facts{part, constants, initialisers, object_methods};
-  ModelText models{{hierarchy, classes, fields, methods, constants, initialisers, object_methods,
-                    facts, part.has_input_}};
+  ModelText models{part, constants, initialisers, object_methods, facts};
   KeyTypes keys{part, kept, models};
   Instantiations instantiations{part, generics, fitting};
   Stubs stubs;
-  Answers answers{{hierarchy, classes, fields, shared, stubs}};
-  Implementations implementations{hierarchy, classes, fields, stubs};
-  LambdaInputs lambda_inputs{{assumed, hierarchy, classes, fields, kept, stubs}};
-  Mentioned mentioned{hierarchy, classes, implementations};
+  Answers answers{part, shared, stubs};
+  Implementations implementations{part, stubs};
+  LambdaInputs lambda_inputs{part, kept, stubs};
+  Mentioned mentioned{part, implementations};
   Calls calls{part, object_methods, models, answers};
-  Entry entry{
-      part,
-      {initialisers, shared, stubs, kept, implementations, mentioned, generics, instantiations}};
+  Entry entry{part, {initialisers, shared, stubs, kept, mentioned, generics, instantiations}};
   std::optional<std::chrono::steady_clock::time_point> deadline{};
   std::vector<CalleeContract> by_contract{};
 

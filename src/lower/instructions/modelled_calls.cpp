@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// Calls that run a model in the place of the method that they name.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "instructions.hpp"
+#include "models/models.hpp"
+
+namespace heapsum::lower {
+
+namespace {
+
+/// T, where the instruction is `new T[n]` or `T[]::new`; else empty.
+std::string new_elements(const MethodCode& method, const Instruction& i) {
+  if (i.opcode == Opcode::anewarray)
+    return std::string(method.named<classfile::ClassConstant>(i).name);
+  if (i.opcode != Opcode::invokedynamic) return {};
+  const auto& site = method.named<classfile::InvokeDynamic>(i);
+  const auto& given = method.file().bootstrap_methods[site.bootstrap_method].arguments;
+  const auto* m =
+      given.empty() ? nullptr
+                    : std::get_if<classfile::MethodTypeConstant>(&method.file().pool[given.back()]);
+  if (m == nullptr || !m->type->returns || !m->type->returns->is_array()) return {};
+  const std::string array = name_of(*m->type->returns);
+  const classfile::FieldType element = element_of(array);
+  return element.is_reference() ? name_of(element) : std::string{};
+}
+
+/// Takes the arguments from the stack.
+bool call_instead(Body& b, const MethodRef& ref, const ModelName& m) {
+  call_model(b, ref, m, pop_arguments(b, parameters_of(m.descriptor)));
+  return true;
+}
+
+/// Methods of the language's classes.
+bool of_language_class(Body& b, const MethodRef& ref) {
+  if (copy_array(b, ref)) return true;
+  const bool is_language = b.world.hierarchy.find(std::string(kString)).file == nullptr;
+  if (!is_language && ref.owner.type.is_array() && ref.name == "clone" &&
+      ref.descriptor == "()Ljava/lang/Object;")
+    return call_instead(b, ref,
+                        {"java/util/Arrays", "cloned", "([Ljava/lang/Object;)Ljava/lang/Object;"});
+  if (!is_language || ref.owner.name != kString || ref.name != "length") return false;
+  b.stack.push(
+      b.expr.field(kInt, b.refs.received(b.stack.pop(), object(std::string(kString))), "length"));
+  return true;
+}
+
+/// The static method by which a hash table spreads hashes is told which table asks (hash-in, models/texts/util.txt).
+bool hashed_in_table(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
+  const std::string table(ref.owner.name), in = b.method.owner().name;
+  const bool is_table = table == "java/util/HashMap" || table == "java/util/IdentityHashMap";
+  if (ref.name != "hash" || !is_table || b.method.declared().flags.is_static()) return false;
+  Value asks = b.expr.variable(object(in), "this");
+  if (!b.world.hierarchy.is_below(in, table)) {
+    if (!b.world.hierarchy.field(in, "this$0", fmt::format("L{};", table))) return false;
+    const std::string outer =
+        b.world.models.resolved(fmt::format("{{field {} this$0 L{};}}", in, table));
+    asks = b.expr.field(object(table), asks, outer);
+  }
+  std::vector<Value> all{asks};
+  all.insert(all.end(), values.begin(), values.end());
+  call_model(b, ref, {table, "hash-in", fmt::format("(L{};{}", table, ref.descriptor.substr(1))},
+             all);
+  return true;
+}
+
+/// The class of this code has a model for such calls (models/models.hpp).
+bool called_instead(Body& b, const MethodRef& ref, bool of_class) {
+  const std::string& in = b.method.owner().name;
+  const std::string receiver = of_class ? "" : descriptor_of(ref.owner.type);
+  const ModelName instead{in.substr(0, in.find('$')), fmt::format("instead-of-{}", ref.name),
+                          fmt::format("({}{}", receiver, ref.descriptor.substr(1))};
+  return model(instead.owner, instead.name, instead.descriptor) && call_instead(b, ref, instead);
+}
+
+/// System.arraycopy of what is known to be an array: the program needs no other classes of arrays for it.
+bool copied_by_type(Body& b, const MethodRef& ref) {
+  if (ref.owner.name != "java/lang/System" || ref.name != "arraycopy" ||
+      ref.descriptor != "(Ljava/lang/Object;ILjava/lang/Object;II)V")
+    return false;
+  const Type from = b.stack.below_top(ref.type->parameters.size() - 1).type;
+  if (from.kind != Type::Kind::object || !from.of.starts_with('[')) return false;
+  const ModelName copy{std::string(ref.owner.name), "arraycopy",
+                       fmt::format("({}ILjava/lang/Object;II)V",
+                                   from.of.size() == 2 ? from.of : "[Ljava/lang/Object;")};
+  return b.world.hierarchy.find(copy.owner).file != nullptr && call_instead(b, ref, copy);
+}
+
+/// list.toArray(new T[0]), where the types of the source promise that the elements fit (docs/differs.md, D28).
+bool made_an_array(Body& b, const Instruction& i, const MethodRef& ref) {
+  const bool is_virtual = i.opcode == Opcode::invokevirtual || i.opcode == Opcode::invokeinterface;
+  if (!is_virtual || i.pc == 0 || ref.name != "toArray" ||
+      !classfile::is_of_the_runtime(ref.owner.name))
+    return false;
+  const std::string owner(ref.owner.name), collection = "java/util/Collection";
+  const std::string of = b.world.hierarchy.is_below(owner, collection) ? collection : owner;
+  const ModelName fitting{"java/util/Arrays", "toArray",
+                          fmt::format("(L{};{}", of, ref.descriptor.substr(1))};
+  if (!model(fitting.owner, fitting.name, fitting.descriptor)) return false;
+  const std::string elements =
+      new_elements(b.method, b.method.code().instructions[b.method.code().index_of(i.pc) - 1]);
+  const auto leads_here = [&](const auto& other) {
+    return std::ranges::count(targets(other), i.pc) > 0;
+  };
+  if (std::ranges::any_of(b.method.code().instructions, leads_here))
+    return false;  // with another array
+  return !elements.empty() && b.types.promises_elements(b.stack.below_top(1), of, elements) &&
+         call_instead(b, ref, fitting);
+}
+
+}  // namespace
+
+Member member_of(Body& b, const ModelName& model) {
+  std::string name = b.world.models.called(model.owner, model.name, model.descriptor);
+  return {b.world.classes.home(model.owner).name, std::move(name), {}};
+}
+
+void call_model(Body& b, const MethodRef& ref, const ModelName& m,
+                const std::vector<Value>& values) {
+  const Member called = member_of(b, m);
+  call_member(b, ref, b.expr.holder(called), called, values);
+}
+
+bool replace_call(Body& b, const Instruction& i, const MethodRef& ref) {
+  return called_instead(b, ref, i.opcode == Opcode::invokestatic) || copied_by_type(b, ref) ||
+         made_an_array(b, i, ref);
+}
+
+bool replace_call(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
+  return of_language_class(b, ref) || hashed_in_table(b, ref, values);
+}
+
+}  // namespace heapsum::lower
