@@ -116,11 +116,10 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
     return a.of == b.of && a.conditions == b.conditions;
   };
   if (std::ranges::equal(with.invariants, invariants, is_same)) return;
-  const programs::TargetList list = programs::list_of(with.targets);
-  Supply supply(list, settings.how.budget.cancel);
+  Supply supply(with.targets, settings.how.budget.cancel);
   std::vector<CheckedMethod> more = check_all(supply, settings, java);
   for (std::size_t i = 0; i < more.size(); ++i) {
-    if (more[i].is_stopped) continue;
+    if (more[i].is_stopped || supply.has_failed()) continue;
     rest_on(with.invariants, more[i].method);
     checked[with.instead_of[i]] = std::move(more[i]);
   }
@@ -140,6 +139,17 @@ Settings for_one_round(Settings settings) {
   settings.how.budget.timeout_seconds /= kShares;
   settings.how.budget.divide_work(kShares);
   return settings;
+}
+
+/// Checks all methods, and those that are not safe again under each kind of invariants.
+std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, jvm::Machine* java,
+                                     const std::vector<Again>& assuming,
+                                     std::vector<report::FoundInvariants>& invariants) {
+  const Settings how = assuming.empty() ? settings : for_one_round(settings);
+  std::vector<CheckedMethod> checked = check_all(supply, how, java);
+  for (const Again& next : assuming)
+    if (!are_safe(checked) && !supply.has_failed()) again(next, how, java, checked, invariants);
+  return checked;
 }
 
 void finish(CheckFindings& f, const programs::TargetList& targets, const Settings& settings,
@@ -179,6 +189,11 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
 
 }  // namespace
 
+bool has_options_about_targets(const programs::Wanted& wanted, const Settings& settings) {
+  return !wanted.assumed.empty() || !wanted.unknown.empty() || !wanted.regions.empty() ||
+         !settings.how.limits.scope.empty();
+}
+
 std::string complaint(const programs::Targets& targets, const Settings& settings) {
   if (settings.calls && !targets.java)
     return "heapsum: error: --calls: it is for Java, because Javalite has no constructors\n";
@@ -196,9 +211,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
   const std::unique_ptr<jvm::Machine> java = machine_for(list, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      check_all(supply, assuming.empty() ? settings : for_one_round(settings), java.get());
-  for (const Again& next : assuming)
-    if (!are_safe(checked)) again(next, for_one_round(settings), java.get(), checked, invariants);
+      in_rounds(supply, settings, java.get(), assuming, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
   include_subclasses(targets, f.methods);
@@ -210,18 +223,22 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
 }
 
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
-                                                  const Settings& settings) {
+                                                  const Settings& settings,
+                                                  const std::vector<Again>& assuming) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
   Supply supply(targets, settings.how.budget.cancel);
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
-  std::vector<CheckedMethod> checked = check_all(supply, settings, java.get());
+  std::vector<report::FoundInvariants> invariants;
+  std::vector<CheckedMethod> checked =
+      in_rounds(supply, settings, java.get(), assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
   if (targets.is_project()) finish_classes(supply, settings, start, java.get(), checked);
   std::vector<std::size_t> failing;
   for (std::size_t at = 0; targets.java && at < checked.size(); ++at)
     if (!checked[at].defects.empty()) failing.push_back(at);
   CheckFindings f = together(std::move(checked), targets.left_out);
+  f.invariants = std::move(invariants);
   include_subclasses(supply.outlines(), f.methods);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
   if (targets.is_project()) {

@@ -115,15 +115,19 @@ class CheckProgress {
   std::mutex mutex_;
 };
 
+std::vector<check::Again> assumptions_for(const programs::TargetList& list,
+                                          const options::Check& options,
+                                          const check::Settings& how) {
+  if (!options.find_invariants) return {};
+  return check::with_found_invariants(options.what, options.of_class, list, how);
+}
+
 }  // namespace
 
 CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
                           check::Settings how, const std::string& progress_label) {
   CheckProgress progress(options, progress_label, how);
-  std::vector<check::Again> assuming;
-  if (options.find_invariants)
-    assuming = check::with_found_invariants(options.what, options.of_class, targets, how);
-  return check::judged(targets, how, assuming);
+  return check::judged(targets, how, assumptions_for(programs::list_of(targets), options, how));
 }
 
 namespace {
@@ -148,10 +152,8 @@ int exit_code(Verdict verdict) {
 /// Some options are checked against all targets, and a page shows their tests. A project is too large for both.
 bool needs_all_targets(const programs::TargetList& list, const options::Check& options) {
   if (list.is_project()) return false;
-  const programs::Wanted& what = options.what;
-  return (!list.java && list.methods.size() <= programs::kFewMethods) || !what.assumed.empty() ||
-         !what.unknown.empty() || !what.regions.empty() || options.find_invariants ||
-         options.how.calls || !options.how.how.limits.scope.empty() ||
+  return (!list.java && list.methods.size() <= programs::kFewMethods) ||
+         check::has_options_about_targets(options.what, options.how) || options.how.calls ||
          std::ranges::count(options.reports, options::ReportKind::html,
                             &options::ReportWish::kind) > 0;
 }
@@ -160,7 +162,7 @@ Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& 
                                                     const options::Check& options,
                                                     check::Settings how) {
   CheckProgress progress(options, "", how);
-  return check::judged(list, how);
+  return check::judged(list, how, assumptions_for(list, options, how));
 }
 
 /// An interrupt that ends javac is no fault of the program.

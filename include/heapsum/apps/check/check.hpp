@@ -49,9 +49,12 @@ struct Settings {
 /// What is wrong with the settings for one of the targets, ready to print; empty: nothing.
 std::string complaint(const programs::Targets& targets, const Settings& settings);
 
+/// Some options name classes or methods, and are wrong if no target has them. Only all targets together tell.
+bool has_options_about_targets(const programs::Wanted& wanted, const Settings& settings);
+
 /// Targets that assume invariants of their input.
 struct Second {
-  programs::Targets targets;
+  programs::TargetList targets;
   std::vector<std::size_t> instead_of;  // by target: the method that it is
   std::vector<report::FoundInvariants> invariants;
 };
@@ -65,6 +68,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
 /// The same for targets that are made when their turn comes, and dropped afterwards. Fails, ready to print, if one cannot be made,
 /// except in a project. A --scope of a class that a target lacks is ignored.
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
-                                                  const Settings& settings);
+                                                  const Settings& settings,
+                                                  const std::vector<Again>& assuming = {});
 
 }  // namespace heapsum::check

@@ -25,7 +25,7 @@ Result<report::FoundInvariants, std::string> invariants_of(programs::Wanted want
 /// one class: first with those of private fields and lengths alone, which may be proved, then with all.
 std::vector<Again> with_found_invariants(const programs::Wanted& wanted,
                                          const std::string& of_class,
-                                         const programs::Targets& targets,
+                                         const programs::TargetList& targets,
                                          const Settings& settings);
 
 /// As clauses of JML.

@@ -30,28 +30,41 @@ programs::Wanted with_invariants(programs::Wanted wanted,
   return wanted;
 }
 
-bool has_contract(const programs::Target& target) {
-  return target.java->entry_method.ends_with(jml::kContract);
-}
+struct Named {
+  std::string
+      method{};  // "p/C.m(I)V", also if it runs with its contract; empty if it cannot be lowered
+  bool has_contract = false;
+};
 
-/// "p/C.m(I)V", also of a method that runs with its contract.
-std::string named(const programs::Target& target) {
-  const lower::JavaNames& names = *target.java;
+/// Only lowering resolves the name. It skips all bodies if its deadline has passed.
+Named named(const programs::TargetList& list, std::size_t at) {
+  const auto target = list.target(at, {.deadline = task::Clock::time_point{}});
+  if (!target) return {};
+  const lower::JavaNames& names = *target.value()->java;
   std::string_view method = names.entry_method;
-  if (has_contract(target)) method.remove_suffix(jml::kContract.size());
-  return fmt::format("{}.{}{}", names.entry_owner, method, names.entry_descriptor);
+  const bool has_contract = method.ends_with(jml::kContract);
+  if (has_contract) method.remove_suffix(jml::kContract.size());
+  return {fmt::format("{}.{}{}", names.entry_owner, method, names.entry_descriptor), has_contract};
 }
 
 /// Those of `assuming` that are methods which are not safe without.
-Second again(programs::Targets assuming, const std::vector<std::string>& unsafe,
+Second again(const programs::TargetList& assuming, const std::vector<std::string>& unsafe,
              std::vector<FoundInvariants> found) {
-  Second second{{.file = assuming.file, .java = std::move(assuming.java)}, {}, std::move(found)};
-  for (programs::Target& t : assuming.methods) {
-    const auto at = std::ranges::find(unsafe, named(t));
-    if (!has_contract(t) || at == unsafe.end()) continue;
-    second.targets.methods.push_back(std::move(t));
+  Second second{assuming, {}, std::move(found)};
+  second.targets.methods.clear();
+  std::vector<std::size_t> chosen;
+  for (std::size_t i = 0; i < assuming.methods.size(); ++i) {
+    const Named one = named(assuming, i);
+    const auto at = std::ranges::find(unsafe, one.method);
+    if (!one.has_contract || at == unsafe.end()) continue;
+    chosen.push_back(i);
+    second.targets.methods.push_back(assuming.methods[i]);
     second.instead_of.push_back(static_cast<std::size_t>(at - unsafe.begin()));
   }
+  second.targets.target = [chosen, make = assuming.target](std::size_t at,
+                                                           const lower::Demand& demand) {
+    return make(chosen[at], demand);
+  };
   return second;
 }
 
@@ -59,10 +72,11 @@ Second again(programs::Targets assuming, const std::vector<std::string>& unsafe,
 
 std::vector<Again> with_found_invariants(const programs::Wanted& wanted,
                                          const std::string& of_class,
-                                         const programs::Targets& targets,
+                                         const programs::TargetList& targets,
                                          const Settings& settings) {
   std::vector<std::string> names;
-  std::ranges::transform(targets.methods, std::back_inserter(names), named);
+  for (std::size_t at = 0; at < targets.methods.size(); ++at)
+    names.push_back(named(targets, at).method);
   Settings how = settings;
   how.trust = jvm::Trust::off;
   how.calls.reset();
@@ -78,10 +92,10 @@ std::vector<Again> with_found_invariants(const programs::Wanted& wanted,
     auto found = invariants_of_file(wanted, of_class, how, kinds);
     if (!found) return Failure{"no invariants: " + found.error()};
     if (found.value().empty()) return Second{};
-    auto assuming = programs::targets_of(with_invariants(wanted, found.value()), of_class,
-                                         how.how.budget.timeout_seconds);
+    const auto assuming = programs::list_targets(with_invariants(wanted, found.value()), of_class,
+                                                 how.how.budget.timeout_seconds);
     if (!assuming) return Failure{"no invariants: " + assuming.error()};
-    return again(std::move(assuming).value(), unsafe, std::move(found).value());
+    return again(assuming.value(), unsafe, std::move(found).value());
   };
   return {[=](const auto& known) { return with(Kinds::own, known); },
           [=](const auto& known) { return with(Kinds::all, known); }};

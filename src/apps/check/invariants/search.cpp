@@ -154,11 +154,11 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     }
     wanted.supposed.clear();
     for (const Candidate& c : kept) wanted.supposed.push_back({subject.type, c.text()});
-    auto targets = programs::targets_of(wanted, of_class, how->how.budget.timeout_seconds);
+    const auto targets = programs::list_targets(wanted, of_class, how->how.budget.timeout_seconds);
     if (!targets) return Failure{targets.error()};
-    if (std::string wrong = complaint(targets.value(), *how); !wrong.empty())
-      return Failure{std::move(wrong)};
-    const report::CheckFindings found = judged(targets.value(), *how);
+    const auto checked = judged(targets.value(), *how);
+    if (!checked) return Failure{checked.error()};
+    const report::CheckFindings& found = checked.value();
     used.work += found.work;
     rest_on(found, made);
     const std::set<std::string> wrong = refuted(found);
@@ -188,6 +188,12 @@ Result<FoundInvariants, std::string> invariants_of(programs::Wanted wanted,
   if (!java) return Failure{java.error()};
   auto subject = subject_of(wanted, *java.value());
   if (!subject) return Failure{subject.error()};
+  if (has_options_about_targets(wanted, settings)) {
+    const auto targets =
+        programs::targets_of(wanted, of_class, settings.how.budget.timeout_seconds);
+    std::string wrong = targets ? complaint(targets.value(), settings) : targets.error();
+    if (!wrong.empty()) return Failure{std::move(wrong)};
+  }
   return found_of(std::move(wanted), std::move(subject).value(), of_class, settings, used);
 }
 
