@@ -21,12 +21,12 @@ Escape::Escape(OwnCode& code)
         std::ranges::copy(code.callees(*lambda.target, lambda.call).own, std::back_inserter(roots));
   for (const OwnMethod* m : code.reached_from(roots)) runs_later_[m->id] = true;
 
-  for (const Constraints::Write& write : all_.writes)
-    for (const SiteId id : sites(write.base)) {
+  for (const Constraints::Write& write : all_.writes) {
+    for (const SiteId id : sites(write.base))
       is_touched_[id] = is_touched_[id] || write.field == nullptr;
-      if (!write.is_fresh) mark_written(id, write.field, initialiser_of(*write.at.in));
-    }
-  for (const SiteId id : sites(all_.escaped)) mark_written(id, nullptr, nullptr);
+    if (!write.is_fresh) mark_written(write.base, write.field, initialiser_of(*write.at.in));
+  }
+  mark_written(all_.escaped, nullptr, nullptr);
   find_inputs();
   for (const Constraints::Comparison& comparison : all_.comparisons) {
     compare(comparison, comparison.left, comparison.right);
@@ -39,11 +39,14 @@ const Klass* Escape::initialiser_of(const OwnMethod& m) const {
 }
 
 /// `by` is null for code that may run at any time.
-void Escape::mark_written(SiteId id, const classfile::Field* field, const Klass* by) {
-  if (site(id).is_frozen || site(id).length == 0 || !writers_[{id, field}].insert(by).second)
-    return;
-  if (site(id).kind == Site::Kind::view)
-    for (const SiteId source : sites(site(id).source)) mark_written(source, field, by);
+void Escape::mark_written(Node node, const classfile::Field* field, const Klass* by) {
+  std::vector<bool>& is_marked = marked_.try_emplace({field, by}, size()).first->second;
+  for (const SiteId id : sites(node)) {
+    if (is_marked[id] || site(id).is_frozen || site(id).length == 0) continue;
+    is_marked[id] = true;
+    writers_[{id, field}].insert(by);
+    if (site(id).kind == Site::Kind::view) mark_written(site(id).source, field, by);
+  }
 }
 
 bool Escape::is_changed(SiteId id, const classfile::Field* field, const Klass* initialised) const {

@@ -41,7 +41,7 @@ class Escape {
   [[nodiscard]] const std::set<SiteId>& compared_by_library() const { return by_library_; }
 
  private:
-  void mark_written(SiteId id, const classfile::Field* field, const Klass* by);
+  void mark_written(Node node, const classfile::Field* field, const Klass* by);
   void find_inputs();
   void compare(const Constraints::Comparison& comparison, Node one, Node other);
 
@@ -49,6 +49,8 @@ class Escape {
   Constraints all_;
   std::vector<bool> runs_later_{}, may_be_input_{}, is_compared_{}, is_touched_{};
   std::map<std::pair<SiteId, const classfile::Field*>, std::set<const Klass*>> writers_{};
+  std::map<std::pair<const classfile::Field*, const Klass*>, std::vector<bool>>
+      marked_{};  // the same, by site
   std::map<std::pair<const OwnMethod*, std::size_t>, std::set<SiteId>> compared_at_{};
   std::set<SiteId> by_library_{};
 };

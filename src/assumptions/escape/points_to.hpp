@@ -44,24 +44,33 @@ class PointsTo {
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
   [[nodiscard]] bool has(Node node, SiteId site) const;
-  bool admits(Node node, SiteId site) { return fits(sites_[site], nodes_[node].type); }
+  bool admits(Node node, SiteId site);
   [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
   [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }
 
  private:
+  using Bits = std::vector<std::uint64_t>;  // by site
+  /// What is known of the sites that a type admits.
+  struct Filter {
+    Bits admitted{}, refused{};
+  };
+  using Filters = std::map<std::string, Filter>;
   struct Set {
-    std::string type;
+    Filters::value_type* type;
     Sites sites{};
-    std::vector<bool> is_member{};
+    Bits members{};
+    std::size_t passed_on = 0;  // of `sites`
     std::vector<Node> next{};
     std::vector<std::function<void(SiteId)>> watchers{};
   };
   bool fits(const Site& site, const std::string& type);
+  void add_all(Node from, const Sites& added, Node to);
 
   Hierarchy& hierarchy_;
+  Filters filters_{};
   std::deque<Set> nodes_{};
   std::deque<Site> sites_{};
-  std::vector<std::pair<Node, SiteId>> waiting_{};
+  std::deque<Node> waiting_{};  // have sites that are not passed on
 };
 
 }  // namespace heapsum::assumptions
