@@ -78,10 +78,6 @@ bool compares_shared_objects(World& world, const MethodPlace& place) {
          !world.assumed.shared_at(place.owner->name, *place.method, 0).empty();
 }
 
-void lower_left_out(World& world, const Job& job) {
-  end_at(world, job, fmt::format("{}, for which --timeout left no time", java_name(job.place)));
-}
-
 void lower_deferred(World& world, const Job& job, Resumption& resumption) {
   end_at(world, job, fmt::format("{}, which was not lowered in time", java_name(job.place)));
   resumption.never_skip(job.id);
@@ -96,7 +92,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     if (world.is_late()) return {};
     const classfile::Method& m = *job->place.method;
     if (wish.bodies == Bodies::left_out)
-      lower_left_out(world, *job);
+      end_at(world, *job, java_name(job->place) + ", for which --timeout left no time");
     else if (const auto answer = world.answers.text(job->place))
       lower_model(world, *job, *answer);
     else if (const CalleeContract* contract = contract_of(world, job->place);

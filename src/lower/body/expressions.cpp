@@ -70,8 +70,7 @@ Value Expressions::invoked(const Member& method, Type type, const std::vector<Va
 }
 
 Expressions::ExprId Expressions::use(const Value& v) {
-  const bool is_simple = v.how == Value::How::constant || v.how == Value::How::variable;
-  return is_simple ? add(v.node) : v.expr;
+  return v.is_simple() ? add(v.node) : v.expr;
 }
 
 Value Expressions::as_int(const Value& v) {

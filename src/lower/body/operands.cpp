@@ -13,10 +13,6 @@ using classfile::Opcode;
 // Whoever reads the program goes into expressions by recursion.
 constexpr std::size_t kDeepest = 200;
 
-bool is_simple(const Value& v) {
-  return v.how == Value::How::constant || v.how == Value::How::variable;
-}
-
 }  // namespace
 
 void Operands::begin_block() {
@@ -56,7 +52,7 @@ Value Operands::copied(const Value& v) {
 }
 
 Value Operands::in_variable(const Value& v) {
-  if (is_simple(v)) return v;
+  if (v.is_simple()) return v;
   Value kept = copied(v);
   kept.is_assertion = v.is_assertion;
   return kept;

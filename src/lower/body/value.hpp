@@ -30,6 +30,7 @@ struct Value {
   std::size_t depth = 0;  // expressions inside each other, as far as they are counted
   Generic generic{};      // its type in the source, as far as that is followed
 
+  [[nodiscard]] bool is_simple() const { return how <= How::variable; }
   [[nodiscard]] bool has_effect() const { return how == How::effect; }
   void reads_what(const Value& part) {
     depth = std::max(depth, part.depth + 1);

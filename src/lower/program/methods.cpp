@@ -62,13 +62,6 @@ Methods::Request Methods::usual(const MethodPlace& place) {
   return {key, {simple}};
 }
 
-/// An object of the class has no such method: what gets there is an end.
-void Methods::miss(const MethodPlace& place, Request missing) {
-  if (place.owner->is_abstract()) return;
-  missing.is_missing = true;
-  request(place, missing);
-}
-
 void Methods::call_on_objects(const std::string& of, const MethodPlace& named) {
   const classfile::Method& m = *named.method;
   call_on_objects(of, m.name, m.descriptor);
@@ -94,14 +87,14 @@ void Methods::settle_calls() {
 
 /// A call that resolves to `resolved` runs `selected` on objects of the class.
 void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
-  const Request call = usual(resolved);
+  Request call = usual(resolved);
   // The interface's method has the name of a package-private one here, which `selected` must not override.
   const bool is_ambiguous =
       resolved.owner->is_interface() && introducing_class(hierarchy_, selected) != nullptr;
-  if (is_ambiguous || selected.method->flags.is_abstract())
-    miss({&k, selected.method}, call);
-  else if (has_body(selected))
-    request(selected, call);
+  call.is_missing =
+      is_ambiguous || selected.method->flags.is_abstract();  // a path ends at the call
+  if (call.is_missing && !k.is_abstract()) request({&k, selected.method}, call);
+  if (!call.is_missing && has_body(selected)) request(selected, call);
 }
 
 void Methods::add_function(std::string_view in, const std::string& written,

@@ -93,7 +93,6 @@ class Methods {
  private:
   Request usual(const MethodPlace& place);
   void declare(syntax::Method& m, const MethodPlace& place, bool is_constructor);
-  void miss(const MethodPlace& place, Request missing);
   void implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected);
 
   Hierarchy& hierarchy_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ranges.hpp"
 
+#include <array>
 #include <bit>
 #include <charconv>
 #include <optional>
@@ -19,19 +20,8 @@ constexpr std::string_view kInRange = "Lcom/pholser/junit/quickcheck/generator/I
 
 /// What follows "min" and "max" in the names of the elements for the type; empty: there are none.
 std::string_view suffix_of(const classfile::FieldType& type) {
-  if (type.is_array()) return {};
-  switch (type.kind) {
-    case TypeKind::byte: return "Byte";
-    case TypeKind::short_: return "Short";
-    case TypeKind::char_: return "Char";
-    case TypeKind::int_: return "Int";
-    case TypeKind::long_: return "Long";
-    case TypeKind::float_: return "Float";
-    case TypeKind::double_: return "Double";
-    case TypeKind::boolean:
-    case TypeKind::reference: break;
-  }
-  return {};
+  constexpr std::array kByKind{"", "Char", "Float", "Double", "Byte", "Short", "Int", "Long"};
+  return type.is_reference() ? "" : kByKind.at(static_cast<std::size_t>(type.kind));
 }
 
 std::string whole_limit(std::int64_t n) { return fmt::format("{}L", n); }
