@@ -23,6 +23,7 @@ using guard::Answer;
 
 // Ranks order the values of an unknown: 0, 1, …, greatest, -1, -2, …, least.
 constexpr std::uint64_t kFirstNegative = 0x8000000000000000U;
+constexpr std::uint64_t kTriedRanks = 16;
 std::uint64_t rank_of(std::int64_t value) {
   const auto bits = static_cast<std::uint64_t>(value);
   return value >= 0 ? bits : kFirstNegative + ~bits;
@@ -74,10 +75,11 @@ class Search {
     });
   }
 
-  /// With floats some model is most of the work, and the chain has ways to guess one.
+  /// With arithmetic some model is most of the work. The chain has ways to guess one, whose numbers are mostly small.
   Found start() {
-    if (!speaks_of_floats(question_)) return solve();
+    if (by_orders_) return solve();
     guard::Verdict some = model_along(*terms_, *question_.path, limits_);
+    if (some.answer == Answer::unknown && !speaks_of_floats(question_)) return solve();
     Found found{some.answer, {}, std::move(some.reason)};
     if (some.model)
       for (const Unknown u : question_.unknowns) found.values.push_back(value_of(*some.model, u));
@@ -132,17 +134,25 @@ class Search {
     return true;
   }
 
+  /// After a query that was too much work, further ones mostly are too. Small values are then only tried.
   void minimise() {
+    if (rank() == 0 || goes_with_the_rest(0)) return;
+    if (!is_open_) bisect();
+    for (std::uint64_t small = 1; is_open_ && small < std::min(rank(), kTriedRanks); ++small)
+      goes_with_the_rest(value_at(small));
+  }
+
+  void bisect() {
     if (rank_of(values_[at_]) >= kFirstNegative) fits(0, kFirstNegative - 1);
     const bool negative = rank_of(values_[at_]) >= kFirstNegative;
     std::uint64_t lo = negative ? kFirstNegative : 0;  // no value below it fits
-    for (std::uint64_t width = 1; lo < rank(); width *= 2) {
+    for (std::uint64_t width = 1; lo < rank() && !is_open_; width *= 2) {
       const std::uint64_t hi = std::min(lo + width - 1, rank() - 1);
       if (!fits(lo, hi)) {
         lo = hi + 1;
         continue;
       }
-      while (lo < rank()) {
+      while (lo < rank() && !is_open_) {
         const std::uint64_t middle = lo + (rank() - lo - 1) / 2;
         if (!fits(lo, middle)) lo = middle + 1;
       }
@@ -157,7 +167,7 @@ class Search {
   Z3Core z3_;
   guard::Evaluator evaluator_;
   Question question_;
-  bool is_open_ = false;    // a question was: those of floats are not asked further
+  bool is_open_ = false;    // a query was too much work
   bool by_orders_ = false;  // no arithmetic: the SAT core decides it
   std::vector<Bound> bounds_;
   std::vector<std::int64_t> values_;

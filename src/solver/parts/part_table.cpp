@@ -145,7 +145,8 @@ std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {
   return seen.size();
 }
 
-/// Leaves out what the others contradict without.
+/// Leaves out what the others contradict without. What is needed stays needed in a smaller core. A smaller core only saves
+/// later queries, so these get little effort.
 void PartTable::shrink(std::vector<Formula>& core) {
   if (core.size() > kLargestCore || nodes_of(core) > kLargestText) return;
   for (std::size_t i = 0; i < core.size() && core.size() > 1;) {
@@ -153,6 +154,7 @@ void PartTable::shrink(std::vector<Formula>& core) {
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(i));
     Question q;
     q.sent = rest;
+    q.in_doubt = true;
     q.unknowns = supports_.unknowns(rest, guard::yes());
     PartAnswer a;
     if (guess(q, nullptr, a)) {
@@ -162,8 +164,9 @@ void PartTable::shrink(std::vector<Formula>& core) {
     std::vector<Formula> smaller;
     const Found found = z3_.solve_apart(q, smaller);
     if (found.answer == Answer::unsat) {
+      const auto is_kept = [&](Formula f) { return std::ranges::count(smaller, f) > 0; };
+      i = static_cast<std::size_t>(std::ranges::count_if(std::span(core).first(i), is_kept));
       core = std::move(smaller);
-      i = 0;
     } else {
       ++i;
     }
