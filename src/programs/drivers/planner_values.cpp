@@ -103,11 +103,13 @@ Planner::Text Planner::value(const ValueType& type, Effort effort) {
   } else if (file != nullptr) {
     // Calls go on the method's own arguments, and on the further nodes of a linked structure.
     const bool is_linked = std::ranges::count(around_, type.name, &Object::type) > 0;
-    text = classfile::is_of_the_runtime(type.name)
-               ? library_value(type, effort)
-               : changed_object(type.name,
-                                {effort.depth, effort.depth == 0 || is_linked ? effort.calls : 0});
-    if (!text) text = lambda(*file);
+    // A lambda can return any value. A project's own implementations include those that return null, or throw.
+    text = lambda(*file);
+    if (!text)
+      text = classfile::is_of_the_runtime(type.name)
+                 ? library_value(type, effort)
+                 : changed_object(type.name, {effort.depth,
+                                              effort.depth == 0 || is_linked ? effort.calls : 0});
   }
   is_in_loop_ = was_in_loop;
   return text;
@@ -123,6 +125,12 @@ Planner::Text Planner::simple_value(const ValueType& type) {
   if (type.is_primitive && type.dimensions == 0) return parameter(type.name);
   const Recipe* recipe = recipe_for(kRecipes, type);
   if (recipe == nullptr) return {};
+  // The raw type would let Integer.class pass for a Class<? extends Enum>.
+  if (type.name == "java/lang/Class" &&
+      !api_.hierarchy().is_below("java/lang/Integer", type.argument(0).name))
+    return type.argument(0).name == classfile::kEnum
+               ? Text("(Class) java.util.concurrent.TimeUnit.class")
+               : std::nullopt;
   return fmt::format(fmt::runtime(recipe->java), parameter(std::string(recipe->parameter)));
 }
 

@@ -50,4 +50,18 @@ public class Labelled {
     }
     public int marks() { return 100 / step; } // bug
   }
+
+  public static class Bean {
+    private int[] cells;
+    public void setCells(int[] given) { cells = given; }
+    public int size() { return cells.length; } // bug, jar: null argument
+    @Override public int hashCode() { return cells.length; } // bug
+  }
+
+  public static Object firstOf(ArrayList<Object> all) { return all.get(0); } // bug, jar: rejected argument
+  public static <E extends Enum<E>> int constants(Class<E> of) { return of == null ? 0 : of.getEnumConstants().length; }
+
+  public interface Source { String text(); }
+  public static Source none() { return () -> null; }
+  public static int measured(Source source) { return source == null ? 0 : source.text().length(); } // unreached state
 }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/api.hpp>
 
 #include "java/origins.hpp"
@@ -51,6 +52,25 @@ bool is_lowered_as(const Method& m, std::string_view lowered) {
 
 bool has_line(const Method& m, std::uint32_t line) {
   return m.code && std::ranges::count(m.code->line_numbers, line, &classfile::LineNumber::line) > 0;
+}
+
+bool assigns(const ClassFile& c, const Method& m, std::string_view field) {
+  return m.code && std::ranges::any_of(m.code->instructions, [&](const auto& i) {
+           return i.opcode == classfile::Opcode::putfield && field_of(c, i).name == field;
+         });
+}
+
+/// The field has a setter, and a constructor leaves it to that.
+bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
+  const auto is_setter = [&](const Method& m) {
+    return m.flags.is_public() && m.name.starts_with("set") && m.type->parameters.size() == 1 &&
+           m.type->parameters[0] == field.type && assigns(c, m, field.name);
+  };
+  const auto omits_it = [&](const Method& m) {
+    return m.name == "<init>" && std::ranges::count(m.type->parameters, field.type) == 0;
+  };
+  return field.type.is_reference() && std::ranges::any_of(c.methods, is_setter) &&
+         std::ranges::any_of(c.methods, omits_it);
 }
 
 }  // namespace
@@ -144,7 +164,9 @@ class Labeller::Rules {
   }
 
   [[nodiscard]] bool needs_null() const {
-    if (cause_.is_plain && cause_.is_element && is("NullPointerException")) return true;
+    if (is("NullPointerException") &&
+        ((cause_.is_plain && cause_.is_element) || lacks_setter_call()))
+      return true;
     return std::ranges::any_of(cause_.null_arguments, [&](std::size_t parameter) {
       return entry_ == nullptr || !programs::is_nullable(*entry_, parameter);
     });
@@ -161,6 +183,24 @@ class Labeller::Rules {
   [[nodiscard]] std::string_view callee_name() const {
     const Method* m = callee_ ? code_.method(*callee_) : nullptr;
     return m ? m->name : "";
+  }
+
+  /// Such classes say in prose which setters must be called before their objects are used. Object's methods must work anyway.
+  [[nodiscard]] bool lacks_setter_call() const {
+    const Method* m = has_source_ || own_.empty() ? nullptr : code_.method(*own_.front());
+    if (m == nullptr || !m->code || m->name == "equals" || m->name == "hashCode" ||
+        m->name == "toString")
+      return false;
+    const ClassFile& c = *code_.find(own_.front()->owner);
+    return std::ranges::any_of(m->code->instructions, [&](const auto& i) {
+      return i.opcode == classfile::Opcode::getfield &&
+             m->code->line_of(i.pc) == own_.front()->line && is_left_to_setter(c, field_of(c, i));
+    });
+  }
+
+  [[nodiscard]] bool is_accessor() const {
+    return std::ranges::any_of(kAccessors,
+                               [&](std::string_view s) { return entry_name().starts_with(s); });
   }
 
   [[nodiscard]] bool is_by_helper() const {
@@ -197,6 +237,8 @@ class Labeller::Rules {
       return "an index or size that is passed on as it is";
     if (cause_.from_number != Cause::Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
+    if (cause_.is_by_throw && !has_source_ && is_accessor())
+      return "a refusal of the JDK that is passed on";
     return {};
   }
 
@@ -218,10 +260,7 @@ class Labeller::Rules {
                  : "";
     }
     if (std::ranges::none_of(kRefusals, [&](std::string_view name) { return is(name); })) return {};
-    const std::string_view name = entry_name();
-    const bool is_accessor =
-        std::ranges::any_of(kAccessors, [&](std::string_view s) { return name.starts_with(s); });
-    return !has_source_ || is_accessor || name == callee_name()
+    return !has_source_ || is_accessor() || entry_name() == callee_name()
                ? "a refusal of the JDK that is passed on"
                : "";
   }
