@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::diff_test {
@@ -15,7 +16,7 @@ const std::string kContains = "examples/lists/contains.javalite";
 
 TEST(Diff, NoExampleDisagreesAndTheExitCodeSaysWhetherAllWasCompared) {
   int decided = 0;
-  for (const std::string& example : example_programs())
+  for (const std::string& example : sample_of(example_programs()))
     for (std::uint32_t k = 0; k <= quick_k(example); ++k) {
       const ToolRun run = heapsum({"diff", example, "--k", std::to_string(k)});
       EXPECT_EQ(run.err, "");
@@ -23,7 +24,7 @@ TEST(Diff, NoExampleDisagreesAndTheExitCodeSaysWhetherAllWasCompared) {
       EXPECT_FALSE(says(run, "disagreement after")) << run.out;
       if (run.exit_code == 0) ++decided;
     }
-  EXPECT_GT(decided, 10);
+  EXPECT_GT(decided, sampled(10));
 }
 
 TEST(Diff, SaysHowManyPairsAndWhatWasLeftOut) {

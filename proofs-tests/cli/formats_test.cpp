@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "json_schema.hpp"
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::formats_test {
@@ -21,7 +22,7 @@ json without_timings(json found) {
 
 TEST(Json, OfEveryExampleInEveryModeIsValid) {
   JsonSchema schema("findings.schema.json");
-  for (const std::string& program : example_programs())
+  for (const std::string& program : sample_of(example_programs()))
     for (const char* mode : {"concrete", "lazy", "summary"}) {
       std::vector<std::string> how{"--mode", mode, "--max-paths", "50", "--witness"};
       if (how[1] != "concrete") how.insert(how.end(), {"--k", "2"});

@@ -3,6 +3,7 @@
 // are left out of the comparison, except that it must add up to the same states, steps and rules.
 #include <gtest/gtest.h>
 
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::jobs_test {
@@ -11,7 +12,7 @@ namespace {
 const char* const kContains = "examples/lists/contains.javalite";
 
 TEST(Jobs, TheTextIsTheSameForAnyNumber) {
-  for (const std::string& program : example_programs())
+  for (const std::string& program : sample_of(example_programs()))
     for (const char* mode : {"lazy", "lazier#", "summary"}) {
       const ToolRun one = heapsum({"run", program, "--k", "1", "--mode", mode});
       ASSERT_EQ(one.exit_code, 0) << program;

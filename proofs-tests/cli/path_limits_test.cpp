@@ -8,6 +8,7 @@
 #include "java/java_tools.hpp"
 #include "java/marked_defects.hpp"
 #include "json_schema.hpp"
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::path_limits_test {
@@ -181,7 +182,7 @@ TEST(PathLimits, DivFailsInItsCallerWhereCallsAreFollowed) {
 TEST(PathLimits, TheProfileFindsEachDefectOfItsExamplesAndOfStudents) {
   HS_NEEDS_JDK();
   for (const char* folder : {"examples/java/artemis", "proofs-tests/java/students"})
-    for (const std::string& file : java_sources(folder))
+    for (const std::string& file : sample_of(java_sources(folder)))
       expect_what_is_marked(file, {"--profile", "artemis"});
 }
 

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::witness_test {
@@ -47,7 +48,7 @@ void expect_all_replayed(const std::string& program, const std::string& entry,
 }
 
 TEST(Witness, OfEveryPathOfEveryExampleReplays) {
-  for (const std::string& program : example_programs()) {
+  for (const std::string& program : sample_of(example_programs())) {
     expect_all_replayed(program, "", "summary");
     expect_all_replayed(program, "", "lazy");
   }

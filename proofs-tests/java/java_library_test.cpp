@@ -17,11 +17,12 @@
 #include <heapsum/syntax/print.hpp>
 
 #include "java/java_tools.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::java_library_test {
 namespace {
 
-// Of 3 699 methods in JDK 17 every seventh: lowering them all takes a minute and a half.
+// Of 3 699 methods in JDK 17, the full run takes every seventh.
 constexpr std::size_t kEvery = 7, kLeastMethods = 500;
 
 /// Of classes in the package itself, nested ones too, sorted.
@@ -58,8 +59,8 @@ TEST(JavaLibrary, MethodsAreLoweredToProgramsThatReadBack) {
   auto opened = classfile::ClassPath::open("", jdk_home());
   ASSERT_TRUE(opened);
   classfile::ClassPath path = std::move(opened).value();
-  const std::vector<std::string> all = entries(path);
-  EXPECT_GT(all.size(), kLeastMethods);
+  const std::vector<std::string> all = sample_of(entries(path));
+  EXPECT_GT(all.size(), sampled(kLeastMethods));
   std::size_t whole = 0;
   for (const std::string& entry : all) {
     const auto lowered = lower::lower(path, {entry});

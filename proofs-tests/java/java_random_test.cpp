@@ -7,6 +7,7 @@
 
 #include "generate/java_maker.hpp"
 #include "java/java_programs.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::java_random_test {
 namespace {
@@ -17,7 +18,7 @@ TEST(JavaRandom, MethodsGiveWhatJavaGives) {
   HS_NEEDS_JDK();
   const ScratchFolder sources;
   std::string classes;
-  for (std::size_t i = 0; i < kClasses; ++i) {
+  for (std::size_t i = 0; i < sampled(kClasses); ++i) {
     // In a package of its own: of the classes in one folder each may be asked for.
     const std::string package = fmt::format("r{}", i);
     sources.write(package + "/Random.java",
@@ -26,7 +27,7 @@ TEST(JavaRandom, MethodsGiveWhatJavaGives) {
     classes += fmt::format(" {}.Random", package);
   }
   const Compiled compiled(sources.path("*/*.java") + " proofs-tests/java/RunAll.java");
-  EXPECT_EQ(expect_what_java_gives(compiled, classes), kClasses * kMethods * kInputs);
+  EXPECT_EQ(expect_what_java_gives(compiled, classes), sampled(kClasses) * kMethods * kInputs);
 }
 
 }  // namespace

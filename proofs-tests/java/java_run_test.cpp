@@ -10,6 +10,7 @@
 
 #include "java/java_programs.hpp"
 #include "modes.hpp"
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::java_run_test {
@@ -56,7 +57,7 @@ TEST(JavaRun, AClassOfJava25IsRunAndCheckedAndANewerOneWithAWarning) {
 TEST(JavaRun, PrintedJavaliteParsesBackAndDoesTheSame) {
   HS_NEEDS_JDK();
   const Compiled classes(kPrograms);
-  for (const JavaResult& r : run_by_java(classes, kClasses)) {
+  for (const JavaResult& r : sample_of(run_by_java(classes, kClasses))) {
     const std::string file = classes.path(r.of + ".class"), name = r.of + "." + r.method;
     const ToolRun lowered = heapsum({"lower", file, "--entry", r.method});
     ASSERT_EQ(lowered.exit_code, 0) << name << lowered.err;

@@ -13,6 +13,7 @@
 
 #include "exactness.hpp"
 #include "judge/represents.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 
 namespace heapsum::testing::join_test {
@@ -129,7 +130,7 @@ TEST(Places, ALoopIsThatOfOneRoundAndOneContinuation) {
 
 TEST(JoinLaws, NoHeapIsGainedOrLostWhicheverSideComesFirst) {
   const Tally tally = expect_of_random_programs(
-      {.count = 10000},
+      {.count = sampled(10000)},
       [](const auto& program, const auto& bounds, Tally& t) -> std::optional<std::string> {
         const auto heaps = enumerate_if_few(
             program, {.bounds = bounds, .integers = {0, 1}, .most = 60, .most_steps = 50'000});
@@ -140,8 +141,8 @@ TEST(JoinLaws, NoHeapIsGainedOrLostWhicheverSideComesFirst) {
         if (pairs.wrong.empty()) return std::nullopt;
         return pairs.wrong;
       });
-  EXPECT_GT(tally.at("joins"), 500U);
-  EXPECT_GT(tally.at("heaps"), 2000U);
+  EXPECT_GT(tally.at("joins"), sampled(500U));
+  EXPECT_GT(tally.at("heaps"), sampled(2000U));
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "bisimulation.hpp"
 #include "javalite_text.hpp"
 #include "programs.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
@@ -53,7 +54,7 @@ TEST(Bisimulation, HoldsOnTheProgramsOfTheOtherTheorems) {
 
 TEST(Bisimulation, HoldsOnTheExamples) {
   Tally tally;
-  for (const std::string& example : example_programs()) {
+  for (const std::string& example : sample_of(example_programs())) {
     SCOPED_TRACE(example);
     const syntax::Program program = loaded(text_of(example));
     for (std::uint32_t k = 0; k <= quick_k(example); ++k)
@@ -122,7 +123,7 @@ class Tired : public guard::Oracle {
 /// What the solver leaves open is open, and never a disagreement.
 TEST(Bisimulation, AnUnknownIsNoDisagreement) {
   std::uint64_t open = 0;
-  for (const std::string& example : example_programs()) {
+  for (const std::string& example : sample_of(example_programs())) {
     const syntax::Program program = loaded(text_of(example));
     for (const auto policy : {semantics::PolicyName::lazier, semantics::PolicyName::summary}) {
       const Bounds bounds{.k = quick_k(example), .unwind = 3, .scope = {}};
@@ -142,7 +143,7 @@ TEST(Bisimulation, AnUnknownIsNoDisagreement) {
       open += result.open;
     }
   }
-  EXPECT_GT(open, 10U);
+  EXPECT_GT(open, sampled(10U));
 }
 
 constexpr std::uint64_t kMostSteps = 20'000;  // of the left machine
@@ -172,9 +173,9 @@ std::optional<std::string> lazy_and_summary(const syntax::Program& program, cons
 TEST(RandomBisimulation, HoldsOnRandomProgramsOfReferencesAndBools) {
   Vocabulary vocabulary = heap_vocabulary();
   vocabulary.integers = false;
-  const Tally tally =
-      expect_of_random_programs({.count = 800, .vocabulary = vocabulary}, lazy_and_summary);
-  EXPECT_GT(tally.at("pairs of related states"), 10'000U);
+  const Tally tally = expect_of_random_programs({.count = sampled(800), .vocabulary = vocabulary},
+                                                lazy_and_summary);
+  EXPECT_GT(tally.at("pairs of related states"), sampled(10'000U));
 }
 
 TEST(RandomBisimulation, HoldsWithAttributes) {
@@ -256,7 +257,7 @@ TEST_P(RandomLazierBisimulation, HoldsWithAttributesWithoutBounds) {
   vocabulary.fields = 1;
   vocabulary.depth = 2;
   const Tally tally = expect_of_random_programs(
-      {.count = 100, .vocabulary = vocabulary},
+      {.count = sampled(100), .vocabulary = vocabulary},
       [](const syntax::Program& program, const Bounds&, Tally& sum) {
         return random_violation(program, {.unwind = 2, .scope = {}}, sum, GetParam(), kFewSteps);
       });

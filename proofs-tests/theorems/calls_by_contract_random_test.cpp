@@ -16,6 +16,7 @@
 #include "contracts/random_contracts.hpp"
 #include "exploring.hpp"
 #include "judge/judge.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 
 namespace heapsum::testing::calls_by_contract_random_test {
@@ -121,16 +122,17 @@ std::optional<std::string> violation(const syntax::Program& plain, const semanti
 }
 
 TEST(CallsByContract, CoverEveryRunOfCodeThatKeepsItsContract) {
-  const Tally tally =
-      expect_of_random_programs({.count = 20'000, .vocabulary = small_vocabulary()}, violation);
-  EXPECT_GT(tally.at("programs that call by contract"), 300U);
+  const Tally tally = expect_of_random_programs(
+      {.count = sampled(20'000), .vocabulary = small_vocabulary()}, violation);
+  EXPECT_GT(tally.at("programs that call by contract"), sampled(300U));
 }
 
 TEST(CallsByContract, CoverRunsWithSubclassesExceptionsAndArraysToo) {
   Vocabulary words = small_vocabulary();
   words.exceptions = words.arrays = words.hierarchy = true;
-  const Tally tally = expect_of_random_programs({.count = 10'000, .vocabulary = words}, violation);
-  EXPECT_GT(tally.at("programs that call by contract"), 50U);
+  const Tally tally =
+      expect_of_random_programs({.count = sampled(10'000), .vocabulary = words}, violation);
+  EXPECT_GT(tally.at("programs that call by contract"), sampled(50U));
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "exactness.hpp"
 #include "javalite_text.hpp"
 #include "judge/represents.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
@@ -245,17 +246,17 @@ Tally expect_completions(int count, std::initializer_list<PolicyName> policies,
 }
 
 TEST(RandomCompletions, EveryInputOfTheInvariantHasItsPathAndEveryPathHasOne) {
-  const Tally tally =
-      expect_completions(4000, {PolicyName::lazy, PolicyName::lazier_sharp, PolicyName::summary},
-                         explore::Completions::kFirstList);
-  EXPECT_GT(tally.at("refused"), 100U);
-  EXPECT_GT(tally.at("remembered"), 100U);
+  const Tally tally = expect_completions(
+      sampled(4000), {PolicyName::lazy, PolicyName::lazier_sharp, PolicyName::summary},
+      explore::Completions::kFirstList);
+  EXPECT_GT(tally.at("refused"), sampled(100U));
+  EXPECT_GT(tally.at("remembered"), sampled(100U));
 }
 
 TEST(RandomCompletions, SoItIsWhereTheShapesAreListed) {
-  const Tally tally =
-      expect_completions(1000, {PolicyName::lazy, PolicyName::lazier, PolicyName::lazier_sharp}, 1);
-  EXPECT_GT(tally.at("refused"), 100U);
+  const Tally tally = expect_completions(
+      sampled(1000), {PolicyName::lazy, PolicyName::lazier, PolicyName::lazier_sharp}, 1);
+  EXPECT_GT(tally.at("refused"), sampled(100U));
 }
 
 Program assuming(const std::string& classes, const std::string& invariant) {

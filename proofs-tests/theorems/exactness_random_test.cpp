@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "exactness.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 
 namespace heapsum::testing::exactness_random_test {
@@ -14,7 +15,7 @@ namespace {
 
 TEST(RandomExactness, EveryHeapSatisfiesExactlyOnePathAndEveryPathHasAHeap) {
   const Tally tally = expect_of_random_programs(
-      {.count = 8000}, [](const auto& program, const auto& bounds, Tally& t) {
+      {.count = sampled(8000)}, [](const auto& program, const auto& bounds, Tally& t) {
         return exactness_violation(program, bounds, t);
       });
   EXPECT_GT(tally.at("heaps"), 0U);
@@ -22,12 +23,12 @@ TEST(RandomExactness, EveryHeapSatisfiesExactlyOnePathAndEveryPathHasAHeap) {
 
 TEST(RandomExactness, HoldsWithAttributes) {
   const Tally tally =
-      expect_of_random_programs({.count = 1500, .vocabulary = attribute_vocabulary()},
+      expect_of_random_programs({.count = sampled(1500), .vocabulary = attribute_vocabulary()},
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return exactness_violation(program, bounds, t);
                                 });
   for (const char* kind : {"owned objects", "unshared objects", "objects of streams"})
-    EXPECT_GT(tally.at(kind), 100U) << kind;
+    EXPECT_GT(tally.at(kind), sampled(100U)) << kind;
 }
 
 TEST(RandomExactness, HoldsWithIndependentIterations) {
@@ -51,21 +52,21 @@ class RandomLazierExactness : public ::testing::TestWithParam<semantics::PolicyN
 
 // Where no bound binds, lazier and lazier# are as exact as lazy.
 TEST_P(RandomLazierExactness, EveryHeapSatisfiesExactlyOnePathWithoutBounds) {
-  const Tally tally =
-      expect_of_random_programs({.count = 1500}, [](const auto& program, const auto&, Tally& t) {
+  const Tally tally = expect_of_random_programs(
+      {.count = sampled(1500)}, [](const auto& program, const auto&, Tally& t) {
         return exactness_violation(program, GetParam(), {.unwind = 2, .scope = {}}, t);
       });
-  EXPECT_GT(tally.at("heaps"), 10'000U);
+  EXPECT_GT(tally.at("heaps"), sampled(10'000U));
   EXPECT_FALSE(tally.contains(kEdge));
 }
 
 // Where one binds, the path of a heap is still the only one, and its own witnesses take every path.
 TEST_P(RandomLazierExactness, NoHeapSatisfiesTwoPathsAtTheBounds) {
   const Tally tally = expect_of_random_programs(
-      {.count = 1500}, [](const auto& program, const auto& bounds, Tally& t) {
+      {.count = sampled(1500)}, [](const auto& program, const auto& bounds, Tally& t) {
         return exactness_violation(program, GetParam(), bounds, t);
       });
-  EXPECT_GT(tally.at("heaps"), 10'000U);
+  EXPECT_GT(tally.at("heaps"), sampled(10'000U));
 }
 
 TEST_P(RandomLazierExactness, NoHeapSatisfiesTwoPathsWithAttributes) {

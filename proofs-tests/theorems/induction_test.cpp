@@ -13,6 +13,7 @@
 
 #include "exactness.hpp"
 #include "javalite_text.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::induction_test {
 namespace {
@@ -46,10 +47,10 @@ std::optional<std::string> violation(const syntax::Program& program,
 }
 
 TEST(RandomInduction, WhatIsShownNotToFailDoesNot) {
-  const Tally tally = expect_of_random_programs({.count = 3000, .most_k = 3}, violation);
+  const Tally tally = expect_of_random_programs({.count = sampled(3000), .most_k = 3}, violation);
   for (const char* kind : {"failing", "beyond bounds", "shown whole"})
-    EXPECT_GT(tally.at(kind), 20U) << kind;
-  EXPECT_LT(tally.at("given up"), 1500U);
+    EXPECT_GT(tally.at(kind), sampled(20U)) << kind;
+  EXPECT_LT(tally.at("given up"), sampled(1500U));
 }
 
 TEST(RandomInduction, IsSoundWithAttributes) {

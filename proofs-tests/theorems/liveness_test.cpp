@@ -12,6 +12,7 @@
 #include <heapsum/semantics/live_slots.hpp>
 
 #include "judge/judge.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 
 namespace heapsum::testing::liveness_test {
@@ -114,7 +115,7 @@ std::optional<std::string> violation(const syntax::Program& program,
 }
 
 TEST(RandomLiveness, WhatIsNotLiveMayHaveAnyValue) {
-  const Tally tally = expect_of_random_programs({.count = 3000}, violation);
+  const Tally tally = expect_of_random_programs({.count = sampled(3000)}, violation);
   EXPECT_GT(tally.at("overwritten variables"), tally.at("runs"));
 }
 

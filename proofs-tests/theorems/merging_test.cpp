@@ -11,6 +11,7 @@
 #include "exactness.hpp"
 #include "javalite_text.hpp"
 #include "programs.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 #include "tool_run.hpp"
 
@@ -35,12 +36,12 @@ INSTANTIATE_TEST_SUITE_P(Programs, Merging, ::testing::ValuesIn(program_cases())
 
 TEST(RandomMerging, EveryHeapSatisfiesExactlyOneMergedPath) {
   const Tally tally =
-      expect_of_random_programs({.count = 6000, .vocabulary = heap_vocabulary()},
+      expect_of_random_programs({.count = sampled(6000), .vocabulary = heap_vocabulary()},
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return merging_violation(program, bounds, Merge::all, t);
                                 });
-  EXPECT_GT(tally.at("joined states"), 500U);
-  EXPECT_GT(tally.at("told flows"), 200U);
+  EXPECT_GT(tally.at("joined states"), sampled(500U));
+  EXPECT_GT(tally.at("told flows"), sampled(200U));
   EXPECT_LT(tally.at("merged paths"), tally.at("flows"));
 }
 
@@ -55,7 +56,7 @@ TEST(RandomMerging, HoldsWithAttributes) {
 
 TEST(RandomMerging, InWhatIsAssumedOnly) {
   const Tally tally =
-      expect_of_random_programs({.count = 4000, .vocabulary = heap_vocabulary()},
+      expect_of_random_programs({.count = sampled(4000), .vocabulary = heap_vocabulary()},
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return merging_violation(program, bounds, Merge::calls, t);
                                 });

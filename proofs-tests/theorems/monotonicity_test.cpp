@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "exactness.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::monotonicity_test {
 namespace {
@@ -69,7 +70,7 @@ std::optional<std::string> violation(const syntax::Program& program,
 
 TEST(RandomMonotonicity, ACompletePathKeepsItsHeapsAtLargerBounds) {
   const Tally tally = expect_of_random_programs(
-      {.count = 2000}, [](const auto& program, const auto& bounds, Tally& t) {
+      {.count = sampled(2000)}, [](const auto& program, const auto& bounds, Tally& t) {
         return violation(program, bounds, t);
       });
   EXPECT_GT(tally.at("pairs of paths"), tally.at("programs"));

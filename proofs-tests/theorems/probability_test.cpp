@@ -16,6 +16,7 @@
 
 #include "javalite_text.hpp"
 #include "probability/all_inputs.hpp"
+#include "samples.hpp"
 #include "theorem.hpp"
 
 namespace heapsum::testing::probability_test {
@@ -256,20 +257,21 @@ std::optional<std::string> weighted_violation(const syntax::Program& made, const
 }
 
 TEST(RandomProbabilities, UnderAProfileAreTheSharesOfWhatInputsWeighOneByOne) {
-  const Tally tally = expect_of_random_programs({.count = 300}, weighted_violation);
+  const Tally tally = expect_of_random_programs({.count = sampled(300)}, weighted_violation);
   EXPECT_GT(tally.at("programs that may fail"), 0U);
-  EXPECT_LT(tally.contains(kNoProfile) ? tally.at(kNoProfile) : 0U, 30U);
+  EXPECT_LT(tally.contains(kNoProfile) ? tally.at(kNoProfile) : 0U, sampled(30U));
 }
 
 TEST(RandomProbabilities, AreTheSharesOfInputsOneByOne) {
-  const Tally tally = expect_of_random_programs({.count = 1000}, violation);
+  const Tally tally = expect_of_random_programs({.count = sampled(1000)}, violation);
   EXPECT_GT(tally.at("programs that may fail"), 0U);
 }
 
 TEST(RandomProbabilities, OfProgramsWithNumbersAndClassesAreTheSharesOfInputsOneByOne) {
   Vocabulary grown;
   grown.strings = false;
-  const Tally tally = expect_of_random_programs({.count = 700, .vocabulary = grown}, violation);
+  const Tally tally =
+      expect_of_random_programs({.count = sampled(700), .vocabulary = grown}, violation);
   EXPECT_GT(tally.at("programs that may fail"), 0U);
 }
 

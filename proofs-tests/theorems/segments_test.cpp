@@ -16,6 +16,8 @@
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/parse.hpp>
 
+#include "samples.hpp"
+
 namespace heapsum::testing::segments_test {
 namespace {
 
@@ -148,13 +150,13 @@ constexpr PolicyName kLazyOnes[] = {PolicyName::lazy, PolicyName::lazier, Policy
 TEST(Segments, RefuseNoPathThatHasAValidInput) {
   std::mt19937 random(21);
   std::uint64_t refused = 0;
-  for (std::size_t i = 0; i < 4500; ++i) {
+  for (std::size_t i = 0; i < sampled(4500U); ++i) {
     const std::string text = random_table(random);
     const Searched s = searched(text, kLazyOnes[i % 3], i % 2 == 0 ? 2 : semantics::kUnbounded);
     ASSERT_EQ(s.wrongly, 0U) << i << text;
     refused += s.refused;
   }
-  EXPECT_GT(refused, 15'000U);
+  EXPECT_GT(refused, sampled(15'000U));
 }
 
 TEST(Segments, OfFieldsRefuseNoPathThatHasAValidInput) {

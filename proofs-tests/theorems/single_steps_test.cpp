@@ -11,6 +11,7 @@
 #include "javalite_text.hpp"
 #include "judge/single_steps.hpp"
 #include "programs.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::single_steps_test {
 namespace {
@@ -56,7 +57,7 @@ bool multiplies(const syntax::Program& program) {
 
 TEST(RandomSingleSteps, KeepStatesRelated) {
   const Tally tally = expect_of_random_programs(
-      {.count = 3500},
+      {.count = sampled(3500)},
       [](const auto& program, const auto& bounds, Tally& t) -> std::optional<std::string> {
         if (multiplies(program)) {
           ++t["programs left out: they multiply"];

@@ -13,6 +13,7 @@
 #include "exactness.hpp"
 #include "javalite_text.hpp"
 #include "laws/state_text.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::stretch_test {
 namespace {
@@ -122,7 +123,8 @@ TEST(RandomStretches, OfNumbersAndJumpsEndInTheStateOfAsManySingleSteps) {
   Vocabulary numbers;
   numbers.fields = 1;
   numbers.hierarchy = false;
-  const Tally tally = expect_of_random_programs({.count = 300, .vocabulary = numbers}, violation);
+  const Tally tally =
+      expect_of_random_programs({.count = sampled(300), .vocabulary = numbers}, violation);
   EXPECT_GT(tally.at("steps in stretches"), 10 * tally.at("programs"));
 }
 

@@ -4,8 +4,10 @@
 
 A file that git recognises as a moved file of that release is not new. clang-tidy spends most of its time in library
 headers, so the new files that the build compiles as one unit are linted as one unit, and so are all new tests.
+A unit that has passed is linted again when it, a file that it includes, the checks or clang-tidy change.
 """
 import argparse
+import hashlib
 import json
 import os
 import re
@@ -16,6 +18,8 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
+
+from list_cases import CACHE
 
 FIRST_RELEASE = "d20668d8"
 ROOT = Path(__file__).resolve().parents[2]
@@ -99,10 +103,32 @@ def script_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     return [[*words, *map(str, chosen)] for words, chosen in linters if chosen]
 
 
+def record_of(command: list[str]) -> Path | None:
+    """Returns the file that exists once clang-tidy has accepted this very input, in any checkout."""
+    if "--" not in command:
+        return None
+    source, _, *flags = command[command.index("--") - 1:]
+    listed = subprocess.run(["g++", "-M", *flags, source], capture_output=True, text=True)
+    if listed.returncode != 0:
+        return None
+    read = [name for name in shlex.split(listed.stdout.replace("\\\n", " "))[1:] if name != source]
+    version = subprocess.run([command[0], "--version"], capture_output=True, check=True).stdout
+    digest = hashlib.sha256(version + " ".join(word for word in command if word != source).encode().replace(bytes(ROOT), b""))
+    for name in [ROOT / ".clang-tidy", *read]:
+        digest.update(hashlib.sha256(Path(name).read_bytes()).digest())
+    return CACHE / "linted" / digest.hexdigest()
+
+
 def passes(command: list[str]) -> bool:
+    record = record_of(command)
+    if record and record.exists():
+        return True
     done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
     if done.returncode != 0:
         print(done.stdout, end="", flush=True)
+    elif record:
+        record.parent.mkdir(parents=True, exist_ok=True)
+        record.touch()
     return done.returncode == 0
 
 

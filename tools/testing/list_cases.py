@@ -7,6 +7,7 @@ proofs-tests/costs.txt, so that CTest starts the long cases first.
 """
 import argparse
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -16,6 +17,8 @@ from pathlib import Path
 COSTS = Path(__file__).resolve().parents[2] / "proofs-tests/costs.txt"
 SEED = "RC_PARAMS=seed=20160117"
 TIMEOUT_SECONDS = 3600
+# Like the compiler's cache it serves every checkout. It is the user's cache of the heapsum under test.
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "heapsum-tests"
 
 
 def read_costs() -> dict[str, float]:
@@ -53,12 +56,12 @@ def main() -> None:
     parser.add_argument("executable", type=Path)
     parser.add_argument("--label", required=True)
     parser.add_argument("--binary", required=True, help="the heapsum that the cases start")
-    parser.add_argument("--build", required=True, help="has the extracted Coq model, and a stand-in for the user's cache")
+    parser.add_argument("--build", required=True, help="has the extracted Coq model")
     parser.add_argument("--join-quick", action="store_true", help="one test, FILE:quick, for a file's cases without a cost")
     options = parser.parse_args()
     costs = read_costs()
     environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
-                            f"XDG_CACHE_HOME={options.build}/user-cache"])
+                            f"XDG_CACHE_HOME={CACHE}"])
     lines = []
     for file, name, cases in ctest_tests(options.executable, costs if options.join_quick else None):
         labels = ";".join([*file.parent.parts, options.label, *(["quick"] if name.endswith(":quick") else [])])

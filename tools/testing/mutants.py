@@ -34,13 +34,13 @@ class Case:
     cost: float
 
     def fails(self) -> bool:
-        """Runs the case. Reaching the time limit is not a failure, and a failure that comes first ends the case."""
+        """Runs the case with its full sample. Reaching the time limit is not a failure, and a failure that comes first ends the case."""
         with tempfile.TemporaryDirectory() as scratch:
             run = subprocess.Popen([*self.command, "--gtest_break_on_failure"], cwd=scratch, start_new_session=True,
-                                   env={**os.environ, **self.environment}, stdin=subprocess.DEVNULL,
+                                   env={**os.environ, **self.environment, "HEAPSUM_FULL": "1"}, stdin=subprocess.DEVNULL,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             try:
-                return run.wait(timeout=30 + 5 * self.cost) != 0
+                return run.wait(timeout=60 + 25 * self.cost) != 0
             except subprocess.TimeoutExpired:
                 return False
             finally:

@@ -13,6 +13,7 @@
 #include <gtest/gtest.h>
 
 #include "java/java_tools.hpp"
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::check_examples_test {
@@ -97,7 +98,7 @@ INSTANTIATE_TEST_SUITE_P(Table, CheckExample, ::testing::ValuesIn(documented()),
 
 /// But for calls by contract, which do not go with it.
 TEST(CheckExamples, GiveTheSameWhereStatesAreJoined) {
-  for (const Row& row : documented())
+  for (const Row& row : sample_of(documented()))
     if (row.file.ends_with(".javalite") && row.flags.find("--by-contract") == std::string::npos)
       for (const char* merge : {"calls", "all"}) expect(row, merge);
 }

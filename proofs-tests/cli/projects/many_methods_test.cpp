@@ -81,6 +81,23 @@ TEST(ManyMethods, CodeBeyondTheFirstLoweringIsLoweredWhenAPathGetsThere) {
   EXPECT_EQ(found["methods"][2]["verdict"], "safe");
 }
 
+TEST(ManyMethods, AQueryAboutFloatsEndsWithTheTimeout) {
+  HS_NEEDS_JDK();
+  const InputFolder folder;
+  folder.write("Drain.java", R"(class Drain {
+  static void run(float rate, int tank, int level, int cup, int rounds) {
+    if (!(rate >= 0) || tank < 0 || level < 0 || cup <= 0) return;
+    int before = level;
+    for (int i = 0; i < rounds && level >= tank * rate; i++) level -= cup;
+    assert level <= before;
+  }
+}
+)");
+  const ToolRun run =
+      folder.run("timeout -s KILL 60 heapsum check Drain.java --bounds auto --timeout 2");
+  EXPECT_TRUE(run.exit_code == 5 || run.exit_code == 10) << run.exit_code << run.out << run.err;
+}
+
 TEST(Properties, RaisedBoundsGoOnAfterADefectAndKindsCanBeChosen) {
   HS_NEEDS_JDK();
   const InputFolder folder;

@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "java/java_tests.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::found_contracts_test {
 namespace {
@@ -130,10 +131,10 @@ TEST(FoundContracts, AreAcceptedAndTrueOfMethodsOfAllKinds) {
 TEST(FoundContracts, AreAcceptedAndTrueOfTheExamples) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;
-  for (const std::string name :
-       {"java/LinkedStack", "java/Pitfalls", "java/ElementTree", "java/artemis/ZeroDivisor",
-        "java/artemis/ExtraMath", "contracts/NumberStack", "contracts/NumberList",
-        "contracts/Purse", "contracts/Overflow", "contracts/Counted"}) {
+  for (const std::string& name : sample_of<std::string>(
+           {"java/LinkedStack", "java/Pitfalls", "java/ElementTree", "java/artemis/ZeroDivisor",
+            "java/artemis/ExtraMath", "contracts/NumberStack", "contracts/NumberList",
+            "contracts/Purse", "contracts/Overflow", "contracts/Counted"})) {
     SCOPED_TRACE(name);
     const std::string text = bare("examples/" + name + ".java");
     const std::string file = folder.path(name.substr(name.rfind('/') + 1) + ".java");

@@ -10,6 +10,7 @@
 
 #include "java/java_programs.hpp"
 #include "java/marked_defects.hpp"
+#include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::java_terms_test {
@@ -197,7 +198,7 @@ INSTANTIATE_TEST_SUITE_P(Folders, ExampleOutputs,
 
 TEST_P(ExampleOutputs, HaveNoInternalName) {
   HS_NEEDS_JDK();
-  const std::vector<std::string> sources = java_sources(GetParam());
+  const std::vector<std::string> sources = sample_of(java_sources(GetParam()));
   ASSERT_FALSE(sources.empty());
   const ToolRun run = shell(fmt::format("python3 proofs-tests/java/output/internal_names.py {}",
                                         fmt::join(sources, " ")));

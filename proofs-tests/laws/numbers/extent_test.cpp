@@ -14,6 +14,7 @@
 
 #include "generate/formula_gen.hpp"
 #include "laws/plain_numbers.hpp"
+#include "samples.hpp"
 
 namespace heapsum::extent_test {
 namespace {
@@ -73,6 +74,7 @@ struct Extents : ::testing::Test {
 };
 
 TEST_F(Extents, OfEachOperationAreWideEnough) {
+  testing::Sampler sampler;
   for (const NumberType width : {NumberType::int32, NumberType::int64})
     for (const NumberKind kind : kOperations)
       for (const NumberTerm a : operands(width))
@@ -80,7 +82,7 @@ TEST_F(Extents, OfEachOperationAreWideEnough) {
           const bool divides = kind == NumberKind::divide || kind == NumberKind::remainder;
           if (divides && !b.is_literal()) continue;  // Z3 finds them hard; see below
           if (kind == NumberKind::multiply && !a.is_literal() && !b.is_literal()) continue;
-          holds_of(terms.apply(kind, a, b));
+          if (sampler.takes()) holds_of(terms.apply(kind, a, b));
         }
 }
 

@@ -18,6 +18,7 @@
 
 #include "generate/formula_gen.hpp"
 #include "laws/plain_numbers.hpp"
+#include "samples.hpp"
 
 namespace heapsum::integer_terms_test {
 namespace {
@@ -64,6 +65,7 @@ struct IntegerTerms : ::testing::Test {
 
 TEST_F(IntegerTerms, WhatAnOperationMakesIsTheOperation) {
   int simpler = 0;
+  testing::Sampler sampler;
   for (const bool wide : {false, true})
     for (const NumberKind kind : kOperations)
       for (const NumberTerm a : operands(wide))
@@ -72,6 +74,7 @@ TEST_F(IntegerTerms, WhatAnOperationMakesIsTheOperation) {
           ASSERT_EQ(made.is_wide(), wide);
           const bool plain = !made.is_literal() && terms.node(made).kind == kind;
           simpler += plain ? 0 : 1;
+          if (!sampler.takes()) continue;
           EXPECT_TRUE(
               z3.valid(PlainNumbers::operation(kind, z3.said(a), z3.said(b)) == z3.said(made)))
               << static_cast<int>(kind) << ": " << z3.said(a) << " " << z3.said(b);

@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "laws/plain_numbers.hpp"
+#include "samples.hpp"
 
 namespace heapsum::number_rules_test {
 namespace {
@@ -189,6 +190,7 @@ TEST_F(NumberRules, OnComparisonsAreValid) {
         SCOPED_TRACE(std::string(rule.name) + " of " + std::to_string(static_cast<int>(kind)) +
                      " at " + std::string(word_of(width)));
         Seen seen;
+        testing::Sampler sampler;
         std::vector<NumberTerm> all = operands(width);
         if (rule.rewrite == guard::sign_of_quotient)  // Z3 finds quotients hard
           all.push_back(terms.divide(literal_of(width, bits(width, 1.0)), symbol(0, width)));
@@ -197,7 +199,8 @@ TEST_F(NumberRules, OnComparisonsAreValid) {
             if (kind != FormulaKind::less && b.is_literal() && !a.is_literal()) continue;
             const auto made = rule.rewrite(terms, kind, a, b);
             ++(made ? seen.fired : seen.quiet);
-            EXPECT_TRUE(!made || z3.valid(z3.said(kind, a, b) == z3.said(*made)))
+            if (!made || !sampler.takes()) continue;
+            EXPECT_TRUE(z3.valid(z3.said(kind, a, b) == z3.said(*made)))
                 << z3.said(a) << " " << z3.said(b);
           }
         if (is_about(rule.rewrite, width)) seen.in_both();

@@ -16,6 +16,7 @@
 
 #include "generate/random_clauses.hpp"
 #include "laws/counted_circuit.hpp"
+#include "laws/sampled_check.hpp"
 
 namespace heapsum::cdcl_test {
 namespace {
@@ -287,7 +288,7 @@ class Z3Twin {
 TEST(Cdcl, AnswersHardInstancesLikeZ3) {
   constexpr int kVariables = 130;
   std::uint64_t sat = 0, unsat = 0;
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing::sampled_check([&] {
     Cdcl solver;
     Literals inputs;
     for (int v = 0; v < kVariables; ++v) inputs.push_back(solver.fresh());
@@ -309,8 +310,8 @@ TEST(Cdcl, AnswersHardInstancesLikeZ3) {
         assumed.push_back(*rc::gen::elementOf(*rc::gen::elementOf(clauses)));
     }
   }));
-  EXPECT_GT(sat, 20U);
-  EXPECT_GT(unsat, 20U);
+  EXPECT_GT(sat, testing::sampled(20U));
+  EXPECT_GT(unsat, testing::sampled(20U));
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "generate/formula_gen.hpp"
+#include "laws/sampled_check.hpp"
 
 namespace heapsum::choice_atoms_test {
 namespace {
@@ -139,7 +140,7 @@ std::vector<std::uint32_t> some_references() {
 }
 
 TEST(ChoiceAtoms, ThePapersTargetsExcludeEachOther) {
-  EXPECT_TRUE(rc::check([] {
+  EXPECT_TRUE(testing::sampled_check([] {
     Inputs inputs(some_references(), Initialised::under_conditions);
     for (const Reference& r : inputs.references()) {
       for (std::size_t i = 0; i < r.targets.size(); ++i) {

@@ -12,6 +12,7 @@
 
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
+#include "laws/sampled_check.hpp"
 
 namespace heapsum::orders_test {
 namespace {
@@ -67,15 +68,15 @@ TEST(Orders, TheSatCoreAnswersThemAllLikeBareZ3) {
   Tally tally;
   ChainOptions options;
   options.reuse_models = options.cache = false;
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing::sampled_check([&] {
     for (int round = 0; round < kRounds; ++round) answers_like_bare_z3(options, tally);
   }));
-  EXPECT_GT(std::min(tally.sat, tally.unsat), 250U);
+  EXPECT_GT(std::min(tally.sat, tally.unsat), testing::sampled(250U));
 }
 
 TEST(Orders, AnyChainAnswersLikeBareZ3) {
   Tally tally;
-  EXPECT_TRUE(rc::check([&] { answers_like_bare_z3(testing::any_options(), tally); }));
+  EXPECT_TRUE(testing::sampled_check([&] { answers_like_bare_z3(testing::any_options(), tally); }));
 }
 
 TEST(Orders, TheCanonicalModelHasTheLeastNumbers) {

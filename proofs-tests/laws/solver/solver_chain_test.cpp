@@ -12,6 +12,7 @@
 
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
+#include "laws/sampled_check.hpp"
 
 namespace heapsum::solver_chain_test {
 namespace {
@@ -51,20 +52,22 @@ TEST(SolverChain, TheWholeChainAnswersPropositionsLikeBareZ3) {
 }
 
 TEST(SolverChain, TheWholeChainAnswersIntegersLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_integers, {}); }));
+  EXPECT_TRUE(
+      testing::sampled_check([] { answers_like_bare_z3(FormulaVocabulary::with_integers, {}); }));
 }
 
 TEST(SolverChain, TheWholeChainAnswersEveryOperationAndTypeLikeBareZ3) {
-  EXPECT_TRUE(rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_all_integers, {}); }));
+  EXPECT_TRUE(testing::sampled_check(
+      [] { answers_like_bare_z3(FormulaVocabulary::with_all_integers, {}); }));
 }
 
 TEST(SolverChain, AnyChainAnswersLikeBareZ3) {
-  EXPECT_TRUE(
-      rc::check([] { answers_like_bare_z3(FormulaVocabulary::with_integers, any_options()); }));
+  EXPECT_TRUE(testing::sampled_check(
+      [] { answers_like_bare_z3(FormulaVocabulary::with_integers, any_options()); }));
 }
 
 TEST(SolverChain, TheCrossCheckAgrees) {
-  EXPECT_TRUE(rc::check([] {
+  EXPECT_TRUE(testing::sampled_check([] {
     FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     ChainOptions o;
@@ -86,7 +89,7 @@ TEST(SolverChain, TheCrossCheckAgrees) {
 
 TEST(Refutes, OnlyWhatBareZ3RefutesTooAndItChangesNoAnswer) {
   std::size_t refuted = 0;
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing::sampled_check([&] {
     FormulaGarden garden(FormulaVocabulary::with_integers);
     const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
     const ChainOptions options = any_options();
@@ -104,7 +107,7 @@ TEST(Refutes, OnlyWhatBareZ3RefutesTooAndItChangesNoAnswer) {
            RC_ASSERT(chain->ask(path, goal).answer == verdict.answer);
          });
   }));
-  EXPECT_GT(refuted, 300U);
+  EXPECT_GT(refuted, testing::sampled(300U));
 }
 
 TEST(Refutes, WhatAConjunctOfThePathContradicts) {

@@ -12,6 +12,7 @@
 
 #include "generate/formula_gen.hpp"
 #include "laws/path_game.hpp"
+#include "laws/sampled_check.hpp"
 
 namespace heapsum::solver_questions_test {
 namespace {
@@ -26,7 +27,7 @@ const char* word(Answer a) {
 TEST(SolverQuestions, AreAnsweredLikeBareZ3AtEveryLimit) {
   constexpr unsigned kEnough = 2000;
   std::map<std::string, std::uint64_t> tally;
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing::sampled_check([&] {
     testing::FormulaGarden garden(
         *rc::gen::element(FormulaVocabulary::propositional, FormulaVocabulary::with_orders,
                           FormulaVocabulary::with_integers, FormulaVocabulary::with_all_integers,
@@ -50,8 +51,8 @@ TEST(SolverQuestions, AreAnsweredLikeBareZ3AtEveryLimit) {
   }));
   for (const auto& [what, count] : tally)
     std::cout << "questions: " << what << ": " << count << "\n";
-  EXPECT_GT(tally["Z3 sat, chain sat"], 100U);
-  EXPECT_GT(tally["Z3 unsat, chain unsat"], 100U);
+  EXPECT_GT(tally["Z3 sat, chain sat"], testing::sampled(100U));
+  EXPECT_GT(tally["Z3 unsat, chain unsat"], testing::sampled(100U));
 }
 
 }  // namespace
