@@ -56,7 +56,7 @@ TEST(RandomMerging, HoldsWithAttributes) {
 
 TEST(RandomMerging, InWhatIsAssumedOnly) {
   const Tally tally =
-      expect_of_random_programs({.count = sampled(4000), .vocabulary = heap_vocabulary()},
+      expect_of_random_programs({.count = 4000, .vocabulary = heap_vocabulary()},
                                 [](const auto& program, const auto& bounds, Tally& t) {
                                   return merging_violation(program, bounds, Merge::calls, t);
                                 });

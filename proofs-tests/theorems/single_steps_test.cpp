@@ -65,7 +65,7 @@ TEST(RandomSingleSteps, KeepStatesRelated) {
         }
         return single_step_violation(program, bounds, t);
       });
-  expect_instances(tally, 1500);
+  expect_instances(tally, sampled(1500U));
 }
 
 /// The first thing found wrong is this lemma, if the fault is in the summary machine.

@@ -145,8 +145,7 @@ std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {
   return seen.size();
 }
 
-/// Leaves out what the others contradict without. What is needed stays needed in a smaller core. A smaller core only saves
-/// later queries, so these get little effort.
+/// Leaves out what the others contradict without. What is needed stays needed in a smaller core.
 void PartTable::shrink(std::vector<Formula>& core) {
   if (core.size() > kLargestCore || nodes_of(core) > kLargestText) return;
   for (std::size_t i = 0; i < core.size() && core.size() > 1;) {
@@ -154,7 +153,6 @@ void PartTable::shrink(std::vector<Formula>& core) {
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(i));
     Question q;
     q.sent = rest;
-    q.in_doubt = true;
     q.unknowns = supports_.unknowns(rest, guard::yes());
     PartAnswer a;
     if (guess(q, nullptr, a)) {

@@ -61,7 +61,8 @@ Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
                 end_ ? std::clamp((*end_ - Clock::now()) / kPartOfTime, kShortestCall, kLongestCall)
                      : kLongestCall)} {
   const programs::TargetList& list = targets.list();
-  if (java_.machine != nullptr && !list.project) java_.machine->use(list.java->place().class_path);
+  if (java_.machine != nullptr)
+    java_.machine->use((list.project ? list.project->place() : list.java->place()).class_path);
 }
 
 bool Attempts::is_over(Deadline deadline) const {
