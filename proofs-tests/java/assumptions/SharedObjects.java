@@ -1,4 +1,4 @@
-// boxed violation 16; anything violation 17; perGram safe; some violation 24; distinct safe; marked violation 28; secret safe; type violation 33; zero violation 34; empty violation 35; pooled violation 36
+// boxed violation 16; anything violation 17; perGram safe; some violation 24; distinct safe; marked violation 28; secret safe; type violation 33; zero violation 34; empty violation 35; pooled violation 36; weighs safe
 import java.math.BigInteger;
 import java.util.*;
 
@@ -34,4 +34,5 @@ class SharedObjects {
   static void zero(BigInteger n) { assert n != BigInteger.ZERO; }
   static void empty(Optional<String> o) { assert o != Optional.<String>empty(); }
   static void pooled(Box<String> b) { assert b == null || !isSame(b.value, "a"); }
+  static void weighs(Weighed w) { assert w == null || w.weight() == 1 || w.weight() == 5; }
 }

@@ -1,4 +1,4 @@
-// low safe; either violation 41; weakened violation 59; moved violation 75; counted violation 90; sorted violation 103; registered violation 116; above safe; belowToo safe; asked safe; narrow safe; letter safe; wide safe; flag safe; shut safe; cut safe; grown violation 215; shared violation 233; rowsKept inconclusive; rowsReplaced violation 272; rowsGiven violation 277; rowsOfOthers violation 282; asserted safe; looped violation 306; caught violation 322; known safe; texts safe; remainder safe; chosen violation 363; remembered violation 383; leaked violation 405; part violation 430; hiding safe; widened safe; halved violation 490
+// low safe; either violation 41; weakened violation 59; moved violation 75; counted violation 90; sorted violation 103; registered violation 116; above safe; belowToo safe; asked safe; narrow safe; letter safe; wide safe; flag safe; shut safe; cut safe; grown violation 215; shared violation 233; rowsKept inconclusive; rowsReplaced violation 272; rowsGiven violation 277; rowsOfOthers violation 282; asserted safe; looped violation 306; caught violation 322; known safe; texts safe; remainder safe; chosen violation 363; remembered violation 383; leaked violation 405; part violation 430; hiding safe; widened safe; halved violation 490; idle violation 503
 import java.util.Objects;
 
 /** What a constructor refuses no object has; what only looks so, some have. */
@@ -489,4 +489,16 @@ class Accepted {
     if (h == null) return 0;
     return 1 / (int) (h.number >> 32);
   }
+
+  /** The test refuses nothing: its jump goes to the next instruction. */
+  static final class Idle {
+    private final int divisor;
+
+    Idle(int divisor) {
+      if (divisor == 0) { }
+      this.divisor = divisor;
+    }
+  }
+
+  static int idle(Idle i) { return i == null ? 0 : 1 / i.divisor; }
 }

@@ -110,6 +110,17 @@ TEST(Attributes, AStreamGoesOnBeyondEveryBoundAndItsNameDoesNotMatter) {
   EXPECT_EQ(outcomes(program(""), {"--k", "0"}), (Outcomes{{"null dereference", 1}}));
 }
 
+TEST(Attributes, NoOtherReferenceIsTheObjectOfAStream) {
+  const auto program = [](const char* attribute) {
+    return fmt::format(
+        "(((class S {} ([S next]) ()) (class C ([S s] [Object any]) ((bool m (var Object first := "
+        "(this $ s) in (assert ((first = null) or (first != (this $ any))))))))) (C m))",
+        attribute);
+  };
+  EXPECT_FALSE(outcomes(program(":stream")).contains("assertion failure"));
+  EXPECT_TRUE(outcomes(program("")).contains("assertion failure"));
+}
+
 TEST(Attributes, NeverAsKeepsAClassOutOfAnInputOfTheSupertype) {
   const auto program = [](const char* attribute) {
     return fmt::format(
