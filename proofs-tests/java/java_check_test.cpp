@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "java/java_programs.hpp"
+#include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::java_check_test {
@@ -161,6 +162,22 @@ TEST(JavaCheck, EnumsHaveNoObjectsButTheirConstants) {
 }
 
 /// Of an unknown number bits, hash and root are one step each, and a root against what is known is no hard question.
+TEST(JavaCheck, AFailureBeyondTheBoundsThatIsThrownAgainDoesNotPass) {
+  HS_NEEDS_JDK();
+  for (const char* guarded :
+       {"synchronized (T.class) { x = 1 / a; }", "try { x = 1 / a; } finally { x = 2; }"}) {
+    const nlohmann::json found =
+        checked_java(std::string("class T { static int x; static void m(int a, int n) { for (int i "
+                                 "= 0; i < n; i++) if (i == 50) ") +
+                         guarded + " } }",
+                     {"--bounds", "fixed", "--timeout", "0"});
+    std::string standings;
+    for (const nlohmann::json& p : found["properties"])
+      if (p["kind"] == "division by zero") standings += p["standing"].get<std::string>();
+    EXPECT_EQ(standings, "open") << guarded;
+  }
+}
+
 TEST(JavaCheck, BitsAndRootsOfUnknownsAreDecided) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(

@@ -114,7 +114,7 @@ def record_of(command: list[str]) -> Path | None:
     read = [name for name in shlex.split(listed.stdout.replace("\\\n", " "))[1:] if name != source]
     version = subprocess.run([command[0], "--version"], capture_output=True, check=True).stdout
     digest = hashlib.sha256(version + " ".join(word for word in command if word != source).encode().replace(bytes(ROOT), b""))
-    for name in [ROOT / ".clang-tidy", *read]:
+    for name in [f"{ROOT}/.clang-tidy", *read]:
         digest.update(hashlib.sha256(Path(name).read_bytes()).digest())
     return CACHE / "linted" / digest.hexdigest()
 

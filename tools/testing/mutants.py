@@ -37,8 +37,8 @@ class Case:
         """Runs the case with its full sample. Reaching the time limit is not a failure, and a failure that comes first ends the case."""
         with tempfile.TemporaryDirectory() as scratch:
             run = subprocess.Popen([*self.command, "--gtest_break_on_failure"], cwd=scratch, start_new_session=True,
-                                   env={**os.environ, **self.environment, "HEAPSUM_FULL": "1"}, stdin=subprocess.DEVNULL,
-                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+                                   env={**os.environ, **self.environment, "HEAPSUM_FULL": "1"},
+                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             try:
                 return run.wait(timeout=60 + 25 * self.cost) != 0
             except subprocess.TimeoutExpired:

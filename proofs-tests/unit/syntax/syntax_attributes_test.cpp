@@ -107,6 +107,7 @@ TEST(Attributes, AStreamGoesOnBeyondEveryBoundAndItsNameDoesNotMatter) {
         attribute);
   };
   EXPECT_EQ(outcomes(program(":stream"), {"--k", "0"}), (Outcomes{{"returned", 1}}));
+  EXPECT_EQ(outcomes(program(":stream"), {"--scope", "S?=1"}), (Outcomes{{"returned", 1}}));
   EXPECT_EQ(outcomes(program(""), {"--k", "0"}), (Outcomes{{"null dereference", 1}}));
 }
 

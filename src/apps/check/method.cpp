@@ -167,7 +167,7 @@ class MethodRun {
     const bool accepted = is_accepted_ && all_shown;
     for (const auto& [site, where] : confirmed_)
       checked_.properties.push_back({site.kind, where, Standing::fail});
-    const bool is_hidden = hides_origin();
+    const bool is_hidden = hides_origin(whole || accepted);
     for (const Site& site : sites(program_))
       if (!confirmed_.contains(site) && is_listed(site))
         checked_.properties.push_back(
@@ -182,15 +182,22 @@ class MethodRun {
                                           : Verdict::inconclusive;
   }
 
-  /// A `finally` or `synchronized` of Java fails by throwing again what some other site threw.
-  bool hides_origin() const {
-    return program_.is_from_class_files() &&
-           std::ranges::any_of(ledger_.failures(), [&](const auto& failure) {
-             const auto* thrown =
-                 std::get_if<syntax::Throw>(&program_[failure.first.first.where].node);
-             return thrown != nullptr &&
-                    std::holds_alternative<syntax::Variable>(program_[thrown->value].node);
-           });
+  /// A `finally` or `synchronized` of Java fails by throwing again what some other site threw. A proof takes that for caught,
+  /// so it says nothing of the other sites while such a throw is open.
+  bool hides_origin(bool is_settled) const {
+    if (!program_.is_from_class_files()) return false;
+    const auto throws_again = [&](const Site& site) {
+      const auto* thrown = std::get_if<syntax::Throw>(&program_[site.where].node);
+      return thrown != nullptr &&
+             std::holds_alternative<syntax::Variable>(program_[thrown->value].node);
+    };
+    const auto is_open = [&](const Site& site) {
+      return site.kind == OutcomeKind::exception && throws_again(site) && !shown_.shows(site);
+    };
+    return std::ranges::any_of(
+               ledger_.failures(),
+               [&](const auto& failure) { return throws_again(failure.first.first); }) ||
+           (!is_settled && std::ranges::any_of(sites(program_), is_open));
   }
 
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
