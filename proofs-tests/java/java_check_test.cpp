@@ -178,6 +178,28 @@ TEST(JavaCheck, AFailureBeyondTheBoundsThatIsThrownAgainDoesNotPass) {
   }
 }
 
+TEST(JavaCheck, ALineOfALambdaThatIsNotCheckedDoesNotPass) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T {
+    static java.util.function.IntSupplier share(int n) { return () -> 12 / n; }
+    static int third() { return share(3).getAsInt(); }
+  })",
+                                            {"--timeout", "0"});
+  std::string standings;
+  for (const nlohmann::json& p : found["properties"])
+    if (p["kind"] == "division by zero") standings += p["standing"].get<std::string>();
+  EXPECT_EQ(standings, "open") << found.dump(1);
+}
+
+TEST(JavaCheck, AnObjectMayBeAStringWhereOnlyALiteralNamesThatClass) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T {
+    static int m(Object o, int zero) { return java.util.Collections.singletonList(o).contains("a") ? 1 / zero : 0; }
+  })",
+                                            {"--timeout", "0"});
+  EXPECT_EQ(found["verdict"], "violation") << found["methods"].dump(1);
+}
+
 TEST(JavaCheck, BitsAndRootsOfUnknownsAreDecided) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(

@@ -3,6 +3,8 @@
 // expression over variables, and what has an effect stays there until the next effect, or a jump, needs it
 // in a variable. Blocks are executed until the types of all variables at their starts are known, and then once more:
 // what they gave last is the method's.
+#include <ranges>
+
 #include <fmt/format.h>
 
 #include "instructions/instructions.hpp"
@@ -89,9 +91,9 @@ ExprId in_variables(Body& b, ExprId body) {
   const auto& declared = b.variables.declared();
   if (declared.size() > kMostVariables)
     return b.expr.no_way(fmt::format("a method with {} variables", declared.size()));
-  for (auto v = declared.rbegin(); v != declared.rend(); ++v) {
-    const ExprId value = b.expr.add(first_value(v->kind));
-    body = b.expr.add(syntax::Let{{v->type, {}}, v->name, value, body});
+  for (const Variables::Declared& v : std::views::reverse(declared)) {
+    const ExprId value = b.expr.add(first_value(v.kind));
+    body = b.expr.add(syntax::Let{{v.type, {}}, v.name, value, body});
   }
   return body;
 }

@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/programs/java_subject.hpp>
+
 #include "grounds/grounds.hpp"
 #include "java/origins.hpp"
 #include "made.hpp"
@@ -152,8 +154,26 @@ std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, j
   return checked;
 }
 
+/// Callers can run a method that is not checked, so what other methods show of its lines covers only some of its inputs.
+void reopen_lines_of(const programs::LeftOut& method, classfile::ClassPath& classes,
+                     std::vector<report::Property>& properties) {
+  const std::size_t dot = method.entry.rfind('.');
+  std::string owner = method.entry.substr(0, dot);
+  std::ranges::replace(owner, '.', '/');
+  const auto file = classes.find(owner);
+  if (dot == std::string::npos || !file || file.value() == nullptr) return;
+  for (const classfile::Method* m :
+       classes.methods_named(*file.value(), method.entry.substr(dot + 1)))
+    for (report::Property& p : properties)
+      if (m->code && p.where.file.ends_with(file.value()->source_file.value_or("")) &&
+          std::ranges::count(m->code->line_numbers, p.where.line, &classfile::LineNumber::line) > 0)
+        p.standing = worse(p.standing, report::Standing::open);
+}
+
 void finish(CheckFindings& f, const programs::TargetList& targets, const Settings& settings,
             Clock::time_point begin) {
+  for (const programs::LeftOut& method : targets.left_out)
+    if (targets.java) reopen_lines_of(method, targets.java->classes(), f.properties);
   for (report::MethodCheck& m : f.methods)
     if (!settings.ignored.empty() && m.verdict <= Verdict::within_bounds)
       m.reasons.emplace_back("not checked: the kinds of defect that --property leaves out");

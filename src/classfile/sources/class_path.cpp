@@ -119,6 +119,7 @@ void add_named_classes(const MethodDescriptor& type, std::set<std::string>& all)
 
 void add_named_classes(const Constant& constant, std::set<std::string>& all) {
   std::visit(match{[&](const ClassConstant& c) { add_named_classes(c.type, all); },
+                   [&](const StringConstant&) { all.emplace("java/lang/String"); },
                    [&](const FieldRef& f) { add_named_classes(f.type, all); },
                    [&](const MethodRef& m) { add_named_classes(*m.type, all); },
                    [&](const MethodTypeConstant& m) { add_named_classes(*m.type, all); },
