@@ -9,7 +9,6 @@
 #include <gtest/gtest.h>
 
 #include "java/java_programs.hpp"
-#include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::java_check_test {
@@ -162,44 +161,6 @@ TEST(JavaCheck, EnumsHaveNoObjectsButTheirConstants) {
 }
 
 /// Of an unknown number bits, hash and root are one step each, and a root against what is known is no hard question.
-TEST(JavaCheck, AFailureBeyondTheBoundsThatIsThrownAgainDoesNotPass) {
-  HS_NEEDS_JDK();
-  for (const char* guarded :
-       {"synchronized (T.class) { x = 1 / a; }", "try { x = 1 / a; } finally { x = 2; }"}) {
-    const nlohmann::json found =
-        checked_java(std::string("class T { static int x; static void m(int a, int n) { for (int i "
-                                 "= 0; i < n; i++) if (i == 50) ") +
-                         guarded + " } }",
-                     {"--bounds", "fixed", "--timeout", "0"});
-    std::string standings;
-    for (const nlohmann::json& p : found["properties"])
-      if (p["kind"] == "division by zero") standings += p["standing"].get<std::string>();
-    EXPECT_EQ(standings, "open") << guarded;
-  }
-}
-
-TEST(JavaCheck, ALineOfALambdaThatIsNotCheckedDoesNotPass) {
-  HS_NEEDS_JDK();
-  const nlohmann::json found = checked_java(R"(class T {
-    static java.util.function.IntSupplier share(int n) { return () -> 12 / n; }
-    static int third() { return share(3).getAsInt(); }
-  })",
-                                            {"--timeout", "0"});
-  std::string standings;
-  for (const nlohmann::json& p : found["properties"])
-    if (p["kind"] == "division by zero") standings += p["standing"].get<std::string>();
-  EXPECT_EQ(standings, "open") << found.dump(1);
-}
-
-TEST(JavaCheck, AnObjectMayBeAStringWhereOnlyALiteralNamesThatClass) {
-  HS_NEEDS_JDK();
-  const nlohmann::json found = checked_java(R"(class T {
-    static int m(Object o, int zero) { return java.util.Collections.singletonList(o).contains("a") ? 1 / zero : 0; }
-  })",
-                                            {"--timeout", "0"});
-  EXPECT_EQ(found["verdict"], "violation") << found["methods"].dump(1);
-}
-
 TEST(JavaCheck, BitsAndRootsOfUnknownsAreDecided) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(

@@ -246,9 +246,8 @@ Tally expect_completions(int count, std::initializer_list<PolicyName> policies,
 }
 
 TEST(RandomCompletions, EveryInputOfTheInvariantHasItsPathAndEveryPathHasOne) {
-  const Tally tally = expect_completions(
-      sampled(4000), {PolicyName::lazy, PolicyName::lazier_sharp, PolicyName::summary},
-      explore::Completions::kFirstList);
+  const auto policies = {PolicyName::lazy, PolicyName::lazier_sharp, PolicyName::summary};
+  const Tally tally = expect_completions(sampled(4000), policies, explore::Completions::kFirstList);
   EXPECT_GT(tally.at("refused"), sampled(100U));
   EXPECT_GT(tally.at("remembered"), sampled(100U));
 }
