@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "javalite_text.hpp"
-#include "judge/single_steps.hpp"
+#include "laws/single_steps.hpp"
 #include "programs.hpp"
 #include "samples.hpp"
 

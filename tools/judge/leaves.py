@@ -101,7 +101,8 @@ def identity_leaf(b: Builder) -> Shape:
              f"!Collections.<Object>singletonList(#e).contains({bad})"]
     uses = []
     if "Color" in of:
-        uses = ["switch (#e) { case GREEN: break; default: throw new IllegalStateException(); }", "int #n = 1 / #e.ordinal();"]
+        uses = [f"switch (({of}) #e) {{ case GREEN: break; default: throw new IllegalStateException(); }}",
+                f"int #n = 1 / (({of}) #e).ordinal();"]
     return Shape(of, [f"(({of}) {good})"], [f"(({of}) {bad})"], tests, uses)
 
 

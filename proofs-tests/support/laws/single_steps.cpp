@@ -13,8 +13,8 @@
 #include <heapsum/semantics/well_formed.hpp>
 #include <heapsum/solver/chain.hpp>
 
-#include "judge.hpp"
-#include "represents.hpp"
+#include "judge/judge.hpp"
+#include "judge/represents.hpp"
 
 namespace heapsum::testing {
 
