@@ -34,7 +34,7 @@ class Case:
     cost: float
 
     def fails(self) -> bool:
-        """Runs the case with its full sample. Reaching the time limit is not a failure, and a failure that comes first ends the case."""
+        """Runs the case with its full sample, up to its first failure. Reaching the time limit is not a failure."""
         with tempfile.TemporaryDirectory() as scratch:
             run = subprocess.Popen([*self.command, "--gtest_break_on_failure"], cwd=scratch, start_new_session=True,
                                    env={**os.environ, **self.environment, "HEAPSUM_FULL": "1"},
