@@ -48,5 +48,33 @@ TEST(JudgeFindings, AnObjectMayBeAStringWhereOnlyALiteralNamesThatClass) {
   EXPECT_EQ(found["verdict"], "violation") << found["methods"].dump(1);
 }
 
+TEST(JudgeFindings, AnInterfaceOfTheJdkStandsForAllImplementationsOfTheProgramIfForOne) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(import java.util.function.IntSupplier;
+  class T {
+    static class One implements IntSupplier { public int getAsInt() { return 1; } }
+    static class Zero implements IntSupplier { public int getAsInt() { return 0; } }
+    static int m(IntSupplier s) { return s == null ? new One().getAsInt() : 1 / s.getAsInt(); }
+  })",
+                                            {"--timeout", "0", "--entry", "m"});
+  EXPECT_EQ(standing_of_divisions(found), "fail") << found.dump(1);
+}
+
+TEST(JudgeFindings, AClassOfTheProgramImplementsATypeThroughAClassOfTheJdkThatNoCodeNames) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T {
+    static class Odd extends java.util.AbstractQueue<Object> {
+      public int size() { return -1; }
+      public java.util.Iterator<Object> iterator() { return null; }
+      public boolean offer(Object o) { return false; }
+      public Object poll() { return null; }
+      public Object peek() { return null; }
+    }
+    static int m(java.util.Queue<Object> q, int zero) { return q != null && q.size() < 0 ? 1 / zero : 0; }
+  })",
+                                            {"--timeout", "0", "--entry", "m"});
+  EXPECT_EQ(standing_of_divisions(found), "fail") << found.dump(1);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::judge_findings_test

@@ -136,7 +136,15 @@ void Stubs::may_be_given(const std::string& type) {
   if (!type.starts_with('[')) asked_types_.insert(type);
 }
 
-/// There are more classes than before.
+std::set<std::string> Stubs::types_without_stub() {
+  std::set<std::string> all = asked_types_;
+  for (const std::string& type : fields_.types())
+    if (fields_.own_types().contains(type) || is_stubbed(hierarchy_.find(type))) all.insert(type);
+  for (const JavaNames::Stub& stub : stubs_) all.erase(stub.of);
+  std::erase_if(all, [&](const auto& t) { return t == kObject || wants_stub(hierarchy_.find(t)); });
+  return all;
+}
+
 bool Stubs::add() {
   if (!is_on_) return false;
   bool more = false;

@@ -26,6 +26,8 @@ class Stubs : Part {
   [[nodiscard]] bool is_stubbed(const Klass& k) { return is_on_ && is_answering(k); }
   /// What may_be_given was told.
   [[nodiscard]] const std::set<std::string>& asked_types() const { return asked_types_; }
+  /// The types of unknowns that have and get no stub, so that they stand for the program's classes.
+  std::set<std::string> types_without_stub();
   /// Stubs of all types that want one; true: there are more classes than before.
   bool add();
   /// What the method does where it is one of a stub, in Javalite with things of Java in braces.

@@ -33,6 +33,7 @@ World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool
 
 /// Classes that may be below what is reached.
 void World::reach_candidates() {
+  const std::set<std::string> of_unknowns = stubs.types_without_stub();
   for (const std::string& name : std::set<std::string>(classes.candidates())) {
     if (classes.has(name)) continue;
     const Klass& k = hierarchy.find(name);
@@ -42,7 +43,9 @@ void World::reach_candidates() {
       const Klass& type = hierarchy.find(above);
       return !stubs.is_stubbed(type) && !(is_of_runtime && implementations.is_open(type));
     };
-    if (k.file != nullptr && (is_known(k.super) || std::ranges::any_of(k.interfaces, is_known)))
+    const auto is_super = [&](const std::string& type) { return hierarchy.is_below(name, type); };
+    if (k.file != nullptr && (is_known(k.super) || std::ranges::any_of(k.interfaces, is_known) ||
+                              (!is_of_runtime && std::ranges::any_of(of_unknowns, is_super))))
       classes.reach(name);
   }
 }
