@@ -76,5 +76,18 @@ TEST(JudgeFindings, AClassOfTheProgramImplementsATypeThroughAClassOfTheJdkThatNo
   EXPECT_EQ(standing_of_divisions(found), "fail") << found.dump(1);
 }
 
+TEST(JudgeFindings, ClassIsInstanceKnowsTheSupertypesOfPlainObjectsAndArrays) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T {
+    static void object() { assert Object.class.isInstance(new Object()); }
+    static void string() { assert java.io.Serializable.class.isInstance("a"); }
+    static void array() { assert !Cloneable.class.isInstance(new int[0]); }
+  })",
+                                            {"--timeout", "0"});
+  EXPECT_EQ(found["methods"][0]["verdict"], "safe");
+  EXPECT_EQ(found["methods"][1]["verdict"], "safe");
+  EXPECT_EQ(found["methods"][2]["verdict"], "inconclusive");
+}
+
 }  // namespace
 }  // namespace heapsum::testing::judge_findings_test

@@ -83,10 +83,15 @@ std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) 
   if (fact == "simple-name" || fact == "canonical-name")
     return constants_.text(
         source_name(*classfile::parse_class_constant(of), fact == "canonical-name"));
-  if (fact == "is-instance")
-    return classes_.wrong_class(of).empty()
-               ? fields_.resolved(fmt::format("(p1 instanceof {{{}}})", of))
-               : "false";
+  if (fact == "is-instance") {
+    if (of == kObject) return "(p1 != null)";
+    if (!classes_.wrong_class(of).empty()) return "false";
+    std::string test = fields_.resolved(fmt::format("(p1 instanceof {{{}}})", of));
+    if (is_array || !hierarchy_.is_below("[I", of)) return test;
+    return fmt::format(
+        "(if ((p1 = null) or (p1 instanceof {})) {} else (unsupported \"an array as a {}\"))",
+        classes_.class_of_objects(), test, classfile::java_name(of));
+  }
   if (fact == "component") return is_array ? constants_.class_object(component_name(of)) : "null";
   if (is_array)
     return fact == "superclass"  ? constants_.class_object(std::string(kObject))
