@@ -26,4 +26,13 @@ set(CPACK_COMPONENT_DEVELOPMENT_DESCRIPTION "symbolic execution of heap programs
  The header heapsum/api.hpp, the library, and what CMake and pkg-config need.")
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libfmt-dev, libz3-dev, libzip-dev, zlib1g-dev, libseccomp-dev, libssl-dev")
+
+if(HEAPSUM_MPI)
+  list(APPEND CPACK_COMPONENTS_ALL mpi)
+  set(CPACK_DEBIAN_MPI_PACKAGE_NAME heapsum-mpi)
+  set(CPACK_COMPONENT_MPI_DESCRIPTION "symbolic execution of heap programs, on an MPI cluster
+ The commands of heapsum, with their work divided among the ranks of a job.")
+  set(CPACK_DEBIAN_MPI_PACKAGE_SHLIBDEPS ${CPACK_DEBIAN_TOOL_PACKAGE_SHLIBDEPS})
+  set(CPACK_DEBIAN_MPI_PACKAGE_DEPENDS "heapsum, openmpi-bin")
+endif()
 include(CPack)

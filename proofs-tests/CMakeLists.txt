@@ -121,4 +121,16 @@ function(add_tests target variant binary)
 endfunction()
 
 add_tests(tests checked heapsum)
+if(HEAPSUM_MPI)
+  add_dependencies(cli_checked_cases heapsum-mpi)
+endif()
+
+# ./dev simulate
+add_executable(cluster_simulation EXCLUDE_FROM_ALL
+  bench/cluster/main.cpp bench/cluster/recording.cpp bench/cluster/simulation.cpp)
+target_link_libraries(cluster_simulation PRIVATE heapsum_cli)
+target_compile_options(cluster_simulation PRIVATE -O1)
+set_target_properties(cluster_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+add_dependencies(cli_checked_cases cluster_simulation)
+
 add_tests(sanitized_tests sanitized heapsum_sanitized_binary)

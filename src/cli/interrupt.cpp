@@ -39,6 +39,11 @@ void catch_interrupts() {
   std::signal(SIGPIPE, SIG_DFL);  // a reader that went away ends us quietly
 }
 
+void note_interrupt(int signal) {
+  received = signal;
+  stop = true;
+}
+
 const std::atomic<bool>& interrupted() { return stop; }
 int interrupting_signal() { return received; }
 

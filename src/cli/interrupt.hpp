@@ -7,6 +7,8 @@
 namespace heapsum::cli {
 
 void catch_interrupts();
+/// Acts as the first signal does, for one that another rank has got.
+void note_interrupt(int signal);
 /// Set by the first signal.
 const std::atomic<bool>& interrupted();
 /// Which it was; 0: none.

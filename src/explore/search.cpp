@@ -34,8 +34,10 @@ Waiting on_way(const std::vector<Waiting>& states, const Way& way) {
 }  // namespace
 
 bool Search::run() {
-  while (frontier_.size() > 0 && hooks_.go_on(*this))
+  while (frontier_.size() > 0 && hooks_.go_on(*this)) {
     if (!follow_next(Until::end)) return false;
+    if (hooks_.between_paths && !episode_) hooks_.between_paths(*this);
+  }
   return frontier_.size() == 0;
 }
 

@@ -24,6 +24,8 @@ struct SearchHooks {
   std::function<bool(Search&)> go_on;  // asked now and then; the search stops where it says no
   Keep keep;                           // unset: all
   std::optional<std::uint64_t> most_steps{};  // go_on is asked then, if not before
+  /// Called when each state that is left waits, and has not been stepped since the fork at which it turned.
+  std::function<void(Search&)> between_paths{};
 };
 
 class Search {
@@ -51,6 +53,11 @@ class Search {
   std::optional<Waiting> replay(const std::vector<Waiting>& from, const Way& way);
 
   [[nodiscard]] const Result& result() const { return result_; }
+  /// Counting begins again.
+  Result take_result() {
+    next_look_ = 0;
+    return std::exchange(result_, {});
+  }
   [[nodiscard]] std::size_t waiting() const { return frontier_.size(); }
 
  private:

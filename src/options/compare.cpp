@@ -72,6 +72,9 @@ void add_compare(CLI::App& compare, Compare& into) {
           "Run with each of these bounds on the number of fields that lead to an input object: 3, "
           "1..6 or 1,2,4 (default 1..3)")
       ->type_name("N|N..N|N,...");
+  add_whole(compare, "-j,--jobs", into.how.how.jobs,
+            "Measure N rows at a time. The counts are the same, but rows may slow each other down",
+            kJobs);
   add_reports(compare, into, kCompareFormats);
   add_text(compare, "--plot", into.plot, "Plot time and path counts against k; this needs gnuplot",
            "FILE.svg");

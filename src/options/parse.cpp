@@ -23,6 +23,7 @@
 #include "pages/contract.hpp"
 #include "pages/effects.hpp"
 #include "pages/view.hpp"
+#include "results/job.hpp"
 #include "results/scan.hpp"
 #include "run.hpp"
 #include "show.hpp"
@@ -67,6 +68,7 @@ struct All {
   ManFlags man{};
   HelpFlags help{};
   When color = When::automatic;
+  Job job{};
 };
 
 using Commands = std::vector<std::pair<const CLI::App*, std::function<Command()>>>;
@@ -130,6 +132,8 @@ Commands add_commands(CLI::App& app, All& all) {
            all.scan);
   list.add("equiv", "Check that two versions of a program behave alike on every heap", add_equiv,
            all.equiv);
+  for (const char* name : {"run", "compare", "check", "scan", "equiv"})
+    add_job(*app.get_subcommand(name), all.job);
   list.section("Test and input commands");
   list.add("testgen", "Generate tests for the methods of a class, and run them", add_testgen,
            all.testgen);
@@ -173,7 +177,10 @@ Invocation read(int argc, char** argv) {
   try {
     app.parse(arguments_of(argc, argv));
     for (const auto& [command, options] : commands)
-      if (command->parsed()) return {options(), all.color};
+      if (command->parsed()) {
+        settle_job(*command, all.job);
+        return {options(), all.color, all.job};
+      }
     return {Ended{true}};  // require_subcommand: there is one
   } catch (const CLI::Success& shown) {
     app.exit(shown);

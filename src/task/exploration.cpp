@@ -2,17 +2,22 @@
 #include <heapsum/task/exploration.hpp>
 
 #include <algorithm>
+#include <deque>
 #include <iterator>
 #include <memory>
 #include <utility>
 
 #include <sys/resource.h>
 
+#include <heapsum/cluster/job.hpp>
 #include <heapsum/explore/workers.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/path_spool.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
+
+#include "costs.hpp"
+#include "gathering.hpp"
 
 namespace heapsum::task {
 
@@ -40,7 +45,13 @@ class Exploration {
     const bool in_order = task.input || task.searched_for ||
                           task.settings.merge == explore::Merge::all ||
                           task.settings.budget.max_paths || task.settings.budget.max_work ||
-                          wish.only_path || wish.first || hooks.on_rule || hooks.on_path;
+                          wish.only_path || wish.first > 0U || hooks.on_rule || hooks.on_path;
+    if (in_order && hooks.job != nullptr)
+      hooks.job->decline(
+          "this run needs its paths in order\n  hint: heapsum help run lists the options that do, "
+          "at "
+          "--jobs");
+    is_shared_ = !in_order && (task.settings.jobs > 1 || hooks.job != nullptr);
     const std::uint32_t desks = in_order ? 1 : task.settings.jobs;
     for (std::uint32_t i = 0; i < desks; ++i) desks_.push_back(std::make_unique<Desk>(task));
     if (hooks.on_rule) desks_[0]->machine().on_rule(hooks.on_rule);
@@ -50,7 +61,7 @@ class Exploration {
   }
 
   report::Tail tail() {
-    conclude(desks_.size() == 1 ? one_by_one() : together());
+    conclude(is_shared_ ? together() : one_by_one());
     return std::move(tail_);
   }
 
@@ -84,24 +95,45 @@ class Exploration {
     hooks.on_progress = hooks_.on_progress;
     hooks.keep = desk.keep();
     const std::unique_ptr<explore::Frontier> frontier = desk.frontier({}, cases());
-    return explore::explore(desk.machine(), *frontier, desk.start(), desk.budget(), hooks);
+    explore::Result result =
+        explore::explore(desk.machine(), *frontier, desk.start(), desk.budget(), hooks);
+    tail_.stats = costs_of(task_.program(), desk.asked(), desk.fired());
+    count_searches(desk.searches());
+    return result;
+  }
+
+  explore::Worker worker_at(Desk& desk, Gathering& gathering) const {
+    return {&desk.machine(),
+            [&, this](const explore::Way& way, const Config& c) {
+              if (writer_ != nullptr) gathering.add(way, writer_->rendered(described(desk, c)));
+            },
+            [&] { desk.before_replay(); },
+            [&] { desk.after_replay(); },
+            desk.keep(),
+            [&, this] { return desk.frontier({}, cases()); },
+            [&] { return gathering.take(); },
+            [&] { return gathering.is_much(); }};
   }
 
   explore::Result together() {
-    report::PathSpool spool(desks_.size());
+    constexpr std::size_t kMostFiles = 64;
+    const std::size_t ranks = hooks_.job != nullptr ? hooks_.job->ranks() : 1;
+    const std::size_t files = writer_ == nullptr ? 0 : std::min(ranks * desks_.size(), kMostFiles);
+    report::PathSpool spool(files);
+    std::deque<Gathering> gatherings;
     std::vector<explore::Worker> workers;
-    for (std::size_t i = 0; i < desks_.size(); ++i) {
-      Desk& desk = *desks_[i];
-      workers.push_back({&desk.machine(),
-                         [&, i](const explore::Way& way, const Config& c) {
-                           if (writer_ != nullptr)
-                             spool.add(i, way, writer_->rendered(described(desk, c)));
-                         },
-                         [&] { desk.before_replay(); }, [&] { desk.after_replay(); }, desk.keep(),
-                         [&] { return desk.frontier({}, cases()); }});
-    }
+    for (const auto& desk : desks_)
+      workers.push_back(worker_at(*desk, gatherings.emplace_back(task_.program(), *desk)));
+    tail_.stats = costs_of(task_.program(), {}, {});
+    const auto on_gathered = [&](std::size_t worker, const std::string& bytes) {
+      const Gathered gathered = gathered_in(bytes);
+      for (const auto& [way, path] : gathered.paths) spool.add(worker % files, way, path);
+      add_costs(tail_.stats, gathered.costs);
+    };
+    explore::Budget budget = task_.budget();
+    if (budget.deadline && hooks_.job != nullptr) *budget.deadline -= hooks_.job->head_start();
     explore::Result result =
-        explore::explore(std::move(workers), task_.budget(), hooks_.on_progress);
+        explore::explore(std::move(workers), budget, hooks_.on_progress, {hooks_.job, on_gathered});
     if (writer_ != nullptr && !spool.write_to(*writer_))
       tail_.reasons.emplace_back("a temporary file could not be written: paths are missing here");
     return result;
@@ -131,38 +163,11 @@ class Exploration {
 
   void count_work(const explore::Result& result) {
     report::Stats& stats = tail_.stats;
-    solver::Stats asked;
-    semantics::RuleCounts fired{};
-    for (const auto& desk : desks_) {
-      count_searches(desk->searches());
-      asked = asked + desk->asked();
-      for (std::size_t rule = 0; rule < fired.size(); ++rule) fired[rule] += desk->fired()[rule];
-    }
     stats.states = result.states;
     stats.steps = result.steps;
     if (result.meetings.joined > 0) stats.joins["joined"] = result.meetings.joined;
     for (const auto& [why, times] : result.meetings.refused)
       stats.joins[std::string(word(why))] = times;
-    stats.queries = {{"total", asked.queries},  {"syntactic", asked.syntactic},
-                     {"model", asked.model},    {"cache", asked.cache},
-                     {"sat", asked.sat},        {"orders", asked.orders},
-                     {"parts", asked.parts},    {"z3", asked.z3},
-                     {"unknown", asked.unknown}};
-    for (std::size_t rule = 0; rule < semantics::kRules.size(); ++rule)
-      if (fired[rule] > 0) stats.rules[std::string(semantics::kRules[rule].id)] = fired[rule];
-    stats.solver_seconds = asked.sat_seconds + asked.of_parts.seconds + asked.z3_seconds;
-    stats.seconds_by = {{"sat and orders", asked.sat_seconds},
-                        {"parts of numbers", asked.of_parts.seconds},
-                        {"z3, whole queries", asked.z3_seconds}};
-    stats.parts = {{"guessed", asked.of_parts.guessed},
-                   {"enumerated", asked.of_parts.enumerated},
-                   {"congruence", asked.of_parts.congruence},
-                   {"z3", asked.of_parts.z3},
-                   {"unknown", asked.of_parts.unknown}};
-    for (const solver::SlowQuestion& slow : asked.slowest)
-      stats.slowest.push_back(
-          {slow.seconds, slow.answerer, slow.conjuncts,
-           shown(report::describe(task_.program(), syntax::ExprId(std::size_t{slow.place})))});
     stats.seconds = seconds_since(begin_);
     stats.peak_memory_bytes = peak_memory();
   }
@@ -183,6 +188,7 @@ class Exploration {
   report::Writer* writer_;  // null: no path is wished for
   Clock::time_point begin_ = Clock::now();
   std::vector<std::unique_ptr<Desk>> desks_{};  // one a thread
+  bool is_shared_ = false;
   report::Tail tail_{};
 };
 

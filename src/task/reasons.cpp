@@ -36,7 +36,7 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
                          budget.max_work.value_or(0), left);
     case explore::Stop::memory:
       return fmt::format("--max-memory {}{} stopped the exploration with {}",
-                         memory_text(budget.memory->bytes()),
+                         memory_text(budget.max_memory_bytes.value_or(budget.memory->bytes())),
                          budget.max_memory_bytes ? "" : " (the default)", left);
     case explore::Stop::out_of_memory:
       return fmt::format("memory ran out, which stopped the exploration with {}", left);

@@ -222,9 +222,18 @@ using Command =
     std::variant<Run, Effects, Contract, View, Diff, Compare, Check, Scan, Testgen, Show,
                  JavaLibrary, Weave, Lower, Enumerate, Prob, Sample, Equiv, Texts, Ended>;
 
+/// The options of the commands whose work is divided into units.
+struct Job {
+  std::string checkpoint{};  // a file; empty: none
+  bool resumes = false;
+  bool stats = false;
+  std::string identity{};  // the options on which the results of units depend
+};
+
 struct Invocation {
   Command command;
   When color = When::automatic;  // of diagnostics
+  Job job{};
 };
 
 /// Prints help, the version or the mistake itself.

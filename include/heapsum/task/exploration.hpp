@@ -11,6 +11,10 @@
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/task/task.hpp>
 
+namespace heapsum::cluster {
+class Job;
+}
+
 namespace heapsum::task {
 
 class Desk;
@@ -32,6 +36,7 @@ struct Hooks {
       on_described{};  // before it is written; with `on_path` only
   std::function<void(const explore::Result&)> on_progress{};
   std::function<void(semantics::RuleId, const semantics::Config&)> on_rule{};
+  cluster::Job* job = nullptr;  // other ranks, or a checkpoint
 };
 
 /// What a document about the task begins with.

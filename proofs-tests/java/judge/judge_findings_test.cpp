@@ -89,5 +89,16 @@ TEST(JudgeFindings, ClassIsInstanceKnowsTheSupertypesOfPlainObjectsAndArrays) {
   EXPECT_EQ(found["methods"][2]["verdict"], "inconclusive");
 }
 
+TEST(JudgeFindings, TheElementsOfAnArrayThatOnlyACastNamesHaveClasses) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T {
+    interface Source { int get(); }
+    static Source zero() { return () -> 0; }
+    static int m(Object o) { return o instanceof Source[] all && all.length > 0 && all[0] != null ? 1 / all[0].get() : 0; }
+  })",
+                                            {"--timeout", "0", "--entry", "m"});
+  EXPECT_EQ(standing_of_divisions(found), "fail") << found.dump(1);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::judge_findings_test

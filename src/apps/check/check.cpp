@@ -119,7 +119,7 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
   };
   if (std::ranges::equal(with.invariants, invariants, is_same)) return;
   Supply supply(with.targets, settings.how.budget.cancel);
-  std::vector<CheckedMethod> more = check_all(supply, settings, java);
+  std::vector<CheckedMethod> more = check_all(supply, settings, {java});
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped || supply.has_failed()) continue;
     rest_on(with.invariants, more[i].method);
@@ -144,13 +144,14 @@ Settings for_one_round(Settings settings) {
 }
 
 /// Checks all methods, and those that are not safe again under each kind of invariants.
-std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, jvm::Machine* java,
+std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, Means means,
                                      const std::vector<Again>& assuming,
                                      std::vector<report::FoundInvariants>& invariants) {
   const Settings how = assuming.empty() ? settings : for_one_round(settings);
-  std::vector<CheckedMethod> checked = check_all(supply, how, java);
+  std::vector<CheckedMethod> checked = check_all(supply, how, means);
   for (const Again& next : assuming)
-    if (!are_safe(checked) && !supply.has_failed()) again(next, how, java, checked, invariants);
+    if (!are_safe(checked) && !supply.has_failed())
+      again(next, how, means.java, checked, invariants);
   return checked;
 }
 
@@ -224,14 +225,14 @@ std::string complaint(const programs::Targets& targets, const Settings& settings
 }
 
 report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
-                             const std::vector<Again>& assuming) {
+                             const std::vector<Again>& assuming, cluster::Job* job) {
   const Clock::time_point begin = Clock::now();
   const programs::TargetList list = programs::list_of(targets);
   Supply supply(list, settings.how.budget.cancel);
   const std::unique_ptr<jvm::Machine> java = machine_for(list, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      in_rounds(supply, settings, java.get(), assuming, invariants);
+      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
   include_subclasses(targets, f.methods);
@@ -244,14 +245,15 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
 
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
                                                   const Settings& settings,
-                                                  const std::vector<Again>& assuming) {
+                                                  const std::vector<Again>& assuming,
+                                                  cluster::Job* job) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
   Supply supply(targets, settings.how.budget.cancel);
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      in_rounds(supply, settings, java.get(), assuming, invariants);
+      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
   if (targets.is_project()) finish_classes(supply, settings, start, java.get(), checked);
   std::vector<std::size_t> failing;

@@ -9,7 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "bounds/raising.hpp"
-#include "targets/attempts.hpp"
+#include "targets/shared_attempts.hpp"
 
 namespace heapsum::check {
 
@@ -31,13 +31,16 @@ constexpr int kPartForLowBounds = 10;  // of the time and the work of a method
 
 class Checker {
  public:
-  Checker(Supply& targets, const Settings& settings, jvm::Machine* java)
+  Checker(Supply& targets, const Settings& settings, Means means)
       : targets_(targets),
         settings_(settings),
-        end_(task::deadline_of(settings.how.budget.timeout_seconds,
-                               Clock::now() - targets.list().took)),
+        end_(task::deadline_of(
+            settings.how.budget.timeout_seconds,
+            Clock::now() - targets.list().took -
+                (means.job != nullptr ? means.job->head_start() : Clock::duration()))),
         reporter_(settings.on_progress, targets.size()),
-        attempts_(targets, settings, {java, end_}, reporter_) {}
+        attempts_(targets, settings, {means.java, end_}, reporter_),
+        shared_(attempts_, targets, settings, means.job) {}
 
   std::vector<CheckedMethod> all() {
     std::vector<CheckedMethod> checked(targets_.size());
@@ -61,7 +64,7 @@ class Checker {
   /// Works on the methods, each in its share of the time, and keeps only the targets that may be needed again.
   void in_shares(const std::vector<std::size_t>& methods, const std::vector<CheckedMethod>& checked,
                  const std::function<void(std::size_t, Deadline)>& work) {
-    task::each_in_its_share(methods.size(), settings_.how.jobs, end_,
+    task::each_in_its_share(methods.size(), shared_.workers(), end_,
                             [&](std::size_t i, Deadline share) {
                               if (share)
                                 share = std::min(std::max(*share, Clock::now() + kLeast), *end_);
@@ -80,10 +83,11 @@ class Checker {
     std::iota(waiting.begin(), waiting.end(), 0);
     if (waiting.empty() || settings_.how.budget.work()) return waiting;
     const auto share = [&] {
-      return (*end_ - Clock::now()) * settings_.how.jobs / static_cast<Clock::rep>(waiting.size());
+      return (*end_ - Clock::now()) * static_cast<Clock::rep>(shared_.workers()) /
+             static_cast<Clock::rep>(waiting.size());
     };
     Clock::duration slice = end_ ? std::clamp(share() / kGrowth, kLeast, kFirstTry) : kFirstTry;
-    while (waiting.size() > settings_.how.jobs && !is_over(end_)) {
+    while (waiting.size() > shared_.workers() && !is_over(end_)) {
       in_shares(waiting, checked, [&](std::size_t at, Deadline) {
         const auto deadline =
             std::min(Clock::now() + slice, end_.value_or(Clock::time_point::max()));
@@ -263,7 +267,7 @@ class Checker {
 
   CheckedMethod within(std::size_t at, const task::Settings& how, Deadline deadline,
                        const Beyond& beyond) {
-    return attempts_.attempt(at, how, deadline, beyond);
+    return shared_.attempt(at, how, deadline, beyond);
   }
 
   Supply& targets_;
@@ -271,13 +275,13 @@ class Checker {
   const Deadline end_;
   task::Reporter reporter_;
   Attempts attempts_;
+  SharedAttempts shared_;
 };
 
 }  // namespace
 
-std::vector<CheckedMethod> check_all(Supply& targets, const Settings& settings,
-                                     jvm::Machine* java) {
-  return Checker(targets, settings, java).all();
+std::vector<CheckedMethod> check_all(Supply& targets, const Settings& settings, Means means) {
+  return Checker(targets, settings, means).all();
 }
 
 }  // namespace heapsum::check

@@ -11,7 +11,12 @@
 
 namespace heapsum::check {
 
-/// By target. Defects are replayed on `java`, unless it is null.
-std::vector<CheckedMethod> check_all(Supply& targets, const Settings& settings, jvm::Machine* java);
+struct Means {
+  jvm::Machine* java = nullptr;  // for replays; null: there are none on a JVM
+  cluster::Job* job = nullptr;
+};
+
+/// By target.
+std::vector<CheckedMethod> check_all(Supply& targets, const Settings& settings, Means means);
 
 }  // namespace heapsum::check

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstring>
 #include <exception>
+#include <mutex>
 #include <new>
 #include <string_view>
 
@@ -113,6 +114,9 @@ class Parent {
 
 ProcessEnd in_own_process(const std::function<std::string()>& work, const std::atomic<bool>* cancel,
                           std::optional<std::chrono::steady_clock::time_point> latest) {
+  // A child that inherited the writing end of another pipe would keep that one open.
+  static std::mutex forking;
+  std::unique_lock lock(forking);
   std::array<int, 2> ends{};
   if (pipe(ends.data()) != 0) return {.result = {}, .trouble = std::strerror(errno)};
   const pid_t child = fork();
@@ -122,6 +126,7 @@ ProcessEnd in_own_process(const std::function<std::string()>& work, const std::a
   }
   const int error = errno;
   close(ends[1]);
+  lock.unlock();
   if (child > 0) return Parent(child, ends[0], cancel, latest).wait();
   close(ends[0]);
   return {.result = {}, .trouble = std::strerror(error)};

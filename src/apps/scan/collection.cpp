@@ -62,9 +62,11 @@ std::optional<Location> Collection::suspect(Defect defect) const {
   return at;
 }
 
-bool Collection::is_wanted(Defect defect) const {
-  const auto at = suspect(std::move(defect));
-  return at && !has_bug(*at);
+std::set<Location> Collection::bugs() const {
+  std::set<Location> all;
+  for (const auto& [at, one] : findings_)
+    if (one.defect.label == Label::bug) all.insert(at);
+  return all;
 }
 
 const Defect* Collection::add(Defect defect, const programs::Entry& entry, Input input) {

@@ -23,8 +23,7 @@ class Collection {
  public:
   explicit Collection(const programs::Project& project);
 
-  /// A driver's defect would be a new bug, if a replay confirms it.
-  [[nodiscard]] bool is_wanted(report::Defect defect) const;
+  [[nodiscard]] std::set<Location> bugs() const;
   [[nodiscard]] bool has_bug(const Location& at) const;
 
   /// Returns the finding as it is kept; null if the defect is not the project's, or its location has a better one.

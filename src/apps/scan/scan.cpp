@@ -4,18 +4,17 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <bitset>
-#include <map>
 #include <span>
 #include <thread>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/cluster/calls.hpp>
 
-#include "collection.hpp"
-#include "methods.hpp"
+#include "hunter.hpp"
 
 namespace heapsum::scan {
 
@@ -63,8 +62,8 @@ constexpr std::chrono::seconds kForReplays{3};  // the end of the timeout is kep
 struct Method {
   programs::Entry entry;
   report::ScannedMethod shown;
-  lower::Demand for_driver{.instructions = lower::kFirstInstructions};
-  lower::Demand for_itself{.instructions = lower::kFirstInstructions};
+  std::size_t number = 0;  // in its group
+  Extent for_driver{}, for_itself{};
   std::vector<Location> suspects{};  // of the exploration on symbolic inputs
   std::bitset<kRounds.size()> stopped{};
   bool is_finished = false;   // that exploration came to its end
@@ -76,38 +75,47 @@ struct Method {
 /// The methods of a group, and their latest drivers.
 struct Lot {
   std::vector<Method> methods{};
-  std::unique_ptr<programs::Drivers> drivers{};
-  std::map<std::tuple<const Method*, std::size_t, bool>, std::size_t>
-      wishes{};  // by method, calls and repetition
+  std::vector<Driver> drivers{};
 };
+
+std::size_t threads_for(const Settings& settings, const cluster::Job* job) {
+  if (settings.jobs > 0) return settings.jobs;
+  return job != nullptr && job->ranks() > 1 ? 1 : std::max(std::thread::hardware_concurrency(), 1U);
+}
+
+Hunter::Ends ends_of(const task::Budget& budget, Clock::time_point begin) {
+  task::Deadline end = task::deadline_of(budget.timeout_seconds, begin);
+  const cage::Patience patience{end.value_or(Clock::time_point::max()), budget.cancel};
+  if (end) *end -= std::min<Clock::duration>(kForReplays, (*end - begin) / 10);
+  return {end, patience};
+}
 
 class Scan {
  public:
-  Scan(const programs::Project& project, const Settings& settings, Clock::time_point begin)
-      : project_(project),
-        settings_(settings),
+  Scan(const programs::Project& project, const Settings& settings, const Hunter::Ends& ends,
+       cluster::Job* job)
+      : settings_(settings),
         collection_(project),
         groups_(groups_of(project)),
-        jobs_(settings.jobs > 0 ? settings.jobs
-                                : std::max(std::thread::hardware_concurrency(), 1U)),
-        end_(task::deadline_of(settings.budget.timeout_seconds, begin)),
-        patience_{end_.value_or(Clock::time_point::max()), settings.budget.cancel} {
-    if (end_) *end_ -= std::min<Clock::duration>(kForReplays, (*end_ - begin) / 10);
+        end_(ends.of_search),
+        hunter_(project, settings, groups_, collection_, ends),
+        search_(job, threads_for(settings, job),
+                [this](const Search& search, task::Deadline deadline) {
+                  return hunter_.search(search, deadline);
+                }) {
     for (const Group& group : groups_) {
       std::vector<Method>& all = lots_.emplace_back().methods;
       for (const auto& [entry, is_public] : group.methods)
-        all.push_back(
-            {entry, {entry.shown(), entry.method.substr(entry.method.find('(')), is_public}});
+        all.push_back({entry,
+                       {entry.shown(), entry.method.substr(entry.method.find('(')), is_public},
+                       all.size()});
     }
-    if (settings.trust == jvm::Trust::off) return;
-    java_.emplace(project.place().home, project.place().class_path, settings.trust);
-    java_->warm_up();
   }
 
   report::ScanFindings run() && {
     for (const Work factor : {Work{1}, kSecondPass})
       for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
-        for (std::size_t g = 0; g < groups_.size(); ++g) run_round(groups_[g], lots_[g]);
+        for (std::size_t g = 0; g < groups_.size(); ++g) run_round(g);
     std::move(collection_).move_into(found_, settings_.baseline);
     for (Lot& lot : lots_)
       for (Method& m : lot.methods) found_.methods.push_back(std::move(m.shown));
@@ -140,7 +148,8 @@ class Scan {
     return true;
   }
 
-  void run_round(Group& group, Lot& lot) {
+  void run_round(std::size_t group) {
+    Lot& lot = lots_[group];
     std::vector<Method*> taken;
     for (Method& m : lot.methods)
       if (is_taken(m) && !postponed(m)) taken.push_back(&m);
@@ -149,58 +158,63 @@ class Scan {
     patience_of_method_ =
         std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work * factor_);
     if (end_ && round_ == 0 && factor_ == 1)
-      patience_of_method_ =
-          std::clamp<Clock::duration>((*end_ - Clock::now()) * static_cast<Clock::rep>(3 * jobs_) /
-                                          static_cast<Clock::rep>(taken.size()),
-                                      std::chrono::milliseconds(400), patience_of_method_);
+      patience_of_method_ = std::clamp<Clock::duration>(
+          (*end_ - Clock::now()) * static_cast<Clock::rep>(3 * search_.workers()) /
+              static_cast<Clock::rep>(taken.size()),
+          std::chrono::milliseconds(400), patience_of_method_);
     task::Reporter reporter(settings_.on_progress, taken.size());
     for (std::size_t first = 0; first < taken.size() && !is_over(); first += kBatch) {
       const auto batch = std::span(taken).subspan(first, std::min(kBatch, taken.size() - first));
-      if (round().input == Input::symbolic) {
-        run_batch(batch, nullptr, reporter);
-        continue;
+      Search search{.group = group, .length = round().length, .work = work_for_each(batch.size())};
+      if (round().input == Input::built) {
+        reporter.doing("javac");
+        if (lot.methods.size() > kFewMethods || lot.drivers.empty()) plan_drivers(batch, lot);
+        search.batch = lot.drivers;
+        search.bugs = collection_.bugs();
       }
-      reporter.doing("javac");
-      if (lot.methods.size() > kFewMethods || lot.wishes.empty()) compile(group, batch, lot);
-      if (!lot.drivers) continue;
-      if (java_) java_->use(lot.drivers->place().class_path);
-      run_batch(batch, &lot, reporter);
+      run_batch(batch, search, reporter);
     }
   }
 
   /// Starting javac costs more than compiling the drivers of a few methods for all rounds.
-  void compile(Group& group, std::span<Method*> batch, Lot& lot) {
-    std::vector<programs::DriverWish> wishes;
-    lot.wishes.clear();
+  void plan_drivers(std::span<Method*> batch, Lot& lot) const {
+    std::set<Driver> seen;
+    lot.drivers.clear();
     const auto add = [&](const Method& m, const Round& r) {
-      if (lot.wishes.try_emplace({&m, r.calls, r.is_repeated}, wishes.size()).second)
-        wishes.push_back({m.entry.owner, m.entry.method, r.calls, r.is_repeated});
+      const Driver driver{m.number, r.calls, r.is_repeated};
+      if (seen.insert(driver).second) lot.drivers.push_back(driver);
     };
     for (const Method* m : batch) add(*m, round());
     if (lot.methods.size() <= kFewMethods)
       for (const Method& m : lot.methods)
         for (const Round& r : kRounds) add(m, r);
-    lot.drivers.reset();
-    auto made = programs::Drivers::make(*group.api, group.place, wishes, patience_);
-    if (!made && !is_over()) found_.trouble = made.error();
-    if (!made) return;
-    lot.drivers = std::move(made).value();
-    lot.drivers->use_clauses(group.clauses);
   }
 
-  /// `lot` has the drivers; without it, the methods are explored on symbolic inputs.
-  void run_batch(std::span<Method*> batch, const Lot* lot, task::Reporter& reporter) {
-    std::vector<std::optional<check::Attempted>> results(batch.size());
-    const Work work = work_for_each(batch.size());
-    task::each_in_its_share(batch.size(), jobs_, {}, [&](std::size_t i, task::Deadline) {
-      if (limit().empty()) {
-        reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[i]->shown.entry));
-        results[i] = attempted(*batch[i], lot, work);
-      }
-      reporter.ended();
-    });
-    for (std::size_t i = 0; i < batch.size(); ++i)
-      if (results[i]) take(*batch[i], *std::move(results[i]));
+  [[nodiscard]] Extent& extent_of(Method& m) const {
+    return round().input == Input::built ? m.for_driver : m.for_itself;
+  }
+
+  void run_batch(std::span<Method*> batch, const Search& common, task::Reporter& reporter) {
+    std::vector<Found> results(batch.size());
+    task::each_in_its_share(
+        batch.size(), search_.workers(), {}, [&](std::size_t i, task::Deadline) {
+          if (limit().empty()) {
+            reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[i]->shown.entry));
+            Search search = common;
+            search.driver = {batch[i]->number, round().calls, round().is_repeated};
+            search.extent = extent_of(*batch[i]);
+            results[i] =
+                search_(search, end_ ? task::Deadline(Clock::now() + patience_of_method_) : end_);
+            if (results[i].is_over_memory) is_over_memory_ = true;
+          }
+          reporter.ended();
+        });
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+      if (!results[i].trouble.empty()) found_.trouble = results[i].trouble;
+      if (!results[i].attempted) continue;
+      extent_of(*batch[i]) = std::move(results[i].extent);
+      take(*batch[i], *std::move(results[i].attempted));
+    }
     is_over();
   }
 
@@ -209,30 +223,6 @@ class Scan {
     const Work usual = round().work * factor_;
     const auto most = settings_.budget.max_work;
     return most ? std::min(usual, (*most - std::min(*most, work_)) / methods + 1) : usual;
-  }
-
-  /// Runs beside other calls of itself.
-  check::Attempted attempted(Method& m, const Lot* lot, Work work) {
-    check::Attempt attempt{.deadline = end_, .patience = patience_};
-    attempt.how.budget = settings_.budget;
-    attempt.how.budget.max_work = work;
-    attempt.how.limits.k = 2;
-    attempt.how.limits.max_array_length = round().length;
-    attempt.how.limits.unwind = round().length + 1;
-    attempt.is_library = [this](const std::string& name) { return !project_.has(name); };
-    if (end_) attempt.deadline = std::min(*end_, Clock::now() + patience_of_method_);
-    if (lot == nullptr) {
-      attempt.is_wanted = [](const report::Defect&) { return false; };
-      return check::attempt_method(
-          [&](const lower::Demand& d) { return project_.target(m.entry, d); }, m.for_itself,
-          attempt);
-    }
-    const programs::Drivers& drivers = *lot->drivers;
-    const std::size_t wish = lot->wishes.at({&m, round().calls, round().is_repeated});
-    if (!drivers.obstacle(wish).empty()) return {.obstacle = drivers.obstacle(wish)};
-    attempt.java = java_ ? &*java_ : nullptr;
-    attempt.is_wanted = [this](const report::Defect& d) { return collection_.is_wanted(d); };
-    return check::attempt_driver(drivers, wish, m.for_driver, attempt);
   }
 
   void take(Method& m, check::Attempted result) {
@@ -265,7 +255,7 @@ class Scan {
     const task::Budget& budget = settings_.budget;
     if (budget.cancel != nullptr && *budget.cancel) return "an interrupt";
     if (end_ && Clock::now() >= *end_) return "--timeout";
-    if (budget.memory != nullptr && budget.memory->is_passed()) return "--max-memory";
+    if (is_over_memory_) return "--max-memory";
     return budget.max_work && work_ >= *budget.max_work ? "--max-work" : "";
   }
 
@@ -274,15 +264,14 @@ class Scan {
     return !found_.stop.empty();
   }
 
-  const programs::Project& project_;
   const Settings& settings_;
   Collection collection_;
   std::deque<Group> groups_;
-  std::size_t jobs_;
   task::Deadline end_;  // of the search
-  cage::Patience patience_;
-  std::deque<Lot> lots_{};  // by group
-  std::optional<jvm::Machine> java_{};
+  Hunter hunter_;
+  cluster::Calls<Search, Found> search_;
+  std::deque<Lot> lots_{};                    // by group
+  std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   Clock::duration
       patience_of_method_{};  // some queries take far longer than the work that they count
@@ -293,8 +282,9 @@ class Scan {
 }  // namespace
 
 report::ScanFindings scanned(const programs::Project& project, const Settings& settings,
-                             Clock::time_point begin) {
-  report::ScanFindings found = Scan(project, settings, begin).run();
+                             Clock::time_point begin, cluster::Job* job) {
+  if (job != nullptr) begin -= job->head_start();
+  report::ScanFindings found = Scan(project, settings, ends_of(settings.budget, begin), job).run();
   std::set<std::string> files;
   for (const report::ScanFinding& one : found.findings) files.insert(one.defect.where.file);
   found.sources = check::sources_in(project, files);

@@ -19,6 +19,7 @@
 #include "../colours.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
+#include "../job/job.hpp"
 #include "../outputs.hpp"
 #include "../page.hpp"
 #include "../progress.hpp"
@@ -125,9 +126,11 @@ std::vector<check::Again> assumptions_for(const programs::TargetList& list,
 }  // namespace
 
 CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
-                          check::Settings how, const std::string& progress_label) {
+                          check::Settings how, const std::string& progress_label,
+                          cluster::Job* job) {
   CheckProgress progress(options, progress_label, how);
-  return check::judged(targets, how, assumptions_for(programs::list_of(targets), options, how));
+  return check::judged(targets, how, assumptions_for(programs::list_of(targets), options, how),
+                       job);
 }
 
 namespace {
@@ -160,9 +163,9 @@ bool needs_all_targets(const programs::TargetList& list, const options::Check& o
 
 Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& list,
                                                     const options::Check& options,
-                                                    check::Settings how) {
+                                                    check::Settings how, cluster::Job* job) {
   CheckProgress progress(options, "", how);
-  return check::judged(list, how, assumptions_for(list, options, how));
+  return check::judged(list, how, assumptions_for(list, options, how), job);
 }
 
 /// An interrupt that ends javac is no fault of the program.
@@ -171,7 +174,7 @@ int unreadable(const std::string& why) {
 }
 
 /// Once.
-int checked(const options::Check& options) {
+int checked(const options::Check& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   programs::Wanted what = options.what;
   what.cancel = &interrupted();
@@ -187,11 +190,11 @@ int checked(const options::Check& options) {
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
   check::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
+  const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
-  const auto found = is_at_once ? findings_of(targets.value(), options, how)
-                                : findings_in_turn(list.value(), options, how);
+  const auto found = is_at_once ? findings_of(targets.value(), options, how, "", job)
+                                : findings_in_turn(list.value(), options, how, job);
   if (!found) return unreadable(found.error());
   const CheckFindings& findings = found.value();
   const bool are_written = write_reports(findings, targets.value(), options, outputs.value());
@@ -216,8 +219,8 @@ int repeated(const options::Check& options, const std::function<int()>& once) {
   return kSignal + interrupting_signal();
 }
 
-int run_check(const options::Check& options) {
-  return repeated(options, [&] { return checked(options); });
+int run_check(const options::Check& options, cluster::Job* job) {
+  return repeated(options, [&] { return checked(options, job); });
 }
 
 }  // namespace heapsum::cli

@@ -15,7 +15,7 @@
 
 namespace heapsum::cli {
 
-int run_check(const options::Check& options);
+int run_check(const options::Check& options, cluster::Job* job);
 
 /// Returns a diagnostic if the options do not fit the kind of program, and otherwise an empty string.
 std::string unfit_program(const options::Check& options);
@@ -23,7 +23,8 @@ std::string unfit_program(const options::Check& options);
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options);
 /// `how` is `options.how` with its memory limit and its flag for interrupts.
 report::CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
-                                  check::Settings how, const std::string& progress_label = {});
+                                  check::Settings how, const std::string& progress_label = {},
+                                  cluster::Job* job = nullptr);
 void write_report(const report::CheckFindings& f, const programs::Targets& targets,
                   const options::Check& options, const options::ReportWish& wish,
                   std::ostream& out);

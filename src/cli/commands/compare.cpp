@@ -14,6 +14,7 @@
 
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
+#include "../job/job.hpp"
 #include "../outputs.hpp"
 #include "../progress.hpp"
 
@@ -77,7 +78,7 @@ int exit_code(const Comparison& c) {
 
 }  // namespace
 
-int run_compare(const options::Compare& options) {
+int run_compare(const options::Compare& options, cluster::Job* job) {
   catch_interrupts();
   const auto target = programs::read(options.what, options.how.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
@@ -88,11 +89,11 @@ int run_compare(const options::Compare& options) {
   if (const std::string why = obstacle(options); !why.empty()) return complain(why, kUsage);
 
   compare::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
+  const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
-  const Comparison comparison = compare::measured(target.value(), how);
+  const Comparison comparison = compare::measured(target.value(), how, job);
   for (const auto& to : opened.value())
     if (!options.quiet || !to.is_printed_text())
       write(comparison, target.value(), to.kind, to.out->stream());

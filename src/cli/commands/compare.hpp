@@ -7,6 +7,6 @@
 namespace heapsum::cli {
 
 /// The exit code.
-int run_compare(const options::Compare& options);
+int run_compare(const options::Compare& options, cluster::Job* job);
 
 }  // namespace heapsum::cli

@@ -23,6 +23,7 @@
 #include "../exit_codes.hpp"
 #include "../input.hpp"
 #include "../interrupt.hpp"
+#include "../job/job.hpp"
 #include "../outputs.hpp"
 #include "../progress.hpp"
 
@@ -151,9 +152,9 @@ options::When progress_of(const options::Run& options) {
 }
 
 int explore(const task::Task& task, const options::Run& options,
-            const OpenReports<options::Format>& reports) {
+            const OpenReports<options::Format>& reports, cluster::Job* job) {
   Progress progress(progress_of(options), task::Clock::now(), "");
-  task::Hooks hooks;
+  task::Hooks hooks{.job = job};
   if (progress.is_on())
     hooks.on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
   if (options.trace) hooks.on_rule = trace;
@@ -185,13 +186,13 @@ bool is_main(const programs::Wanted& what) {
 
 }  // namespace
 
-int run(const options::Run& options) {
+int run(const options::Run& options, cluster::Job* job) {
   catch_interrupts();
   if (options.list_unsupported) return run_lower({options.what, options.output, true});
   const auto target = programs::read(options.what, options.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
   task::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.budget));
+  const MemoryLimit memory(memory_of(how.budget, job));
   how.budget.cancel = &interrupted();
   how.budget.memory = &memory;
   if (is_main(options.what)) how.mode = {semantics::PolicyName::concrete, "concrete"};
@@ -205,7 +206,7 @@ int run(const options::Run& options) {
   }
   const auto reports = open_reports(options, {options.what.program, options.heap});
   if (!reports) return complain(reports.error(), kUsage);
-  return explore(whole, options, reports.value());
+  return explore(whole, options, reports.value(), job);
 }
 
 }  // namespace heapsum::cli

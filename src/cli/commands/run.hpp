@@ -7,6 +7,6 @@
 namespace heapsum::cli {
 
 /// The exit code.
-int run(const options::Run& options);
+int run(const options::Run& options, cluster::Job* job);
 
 }  // namespace heapsum::cli

@@ -87,7 +87,7 @@ std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) 
     if (of == kObject) return "(p1 != null)";
     if (!classes_.wrong_class(of).empty()) return "false";
     std::string test = fields_.resolved(fmt::format("(p1 instanceof {{{}}})", of));
-    if (is_array || !hierarchy_.is_below("[I", of)) return test;
+    if (!is_above_arrays(of)) return test;
     return fmt::format(
         "(if ((p1 = null) or (p1 instanceof {})) {} else (unsupported \"an array as a {}\"))",
         classes_.class_of_objects(), test, classfile::java_name(of));

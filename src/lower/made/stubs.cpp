@@ -133,7 +133,8 @@ bool Stubs::wants_stub(const Klass& k) {
 }
 
 void Stubs::may_be_given(const std::string& type) {
-  if (!type.starts_with('[')) asked_types_.insert(type);
+  if (const FieldType t = type_named(type); !t.class_name.empty())
+    asked_types_.emplace(t.class_name);
 }
 
 std::set<std::string> Stubs::types_without_stub() {
@@ -166,7 +167,6 @@ void Stubs::stand_for_lambdas() {
         classes_.home(name).never_as.push_back(classes_.home(stub.of).name);
 }
 
-/// What nobody calls answers nothing.
 std::vector<JavaNames::Stub> Stubs::asked() const {
   std::vector<JavaNames::Stub> all = stubs_;
   for (JavaNames::Stub& stub : all)

@@ -106,12 +106,11 @@ std::string add_build(const std::string& root, Layout& into) {
   const BuildTool& tool = tool_of(root);
   into.hint = tool.dependencies;
   const std::size_t before = into.class_roots.size();
-  std::string warnings;
   for (const fs::path& module : modules_of(fs::path(root).lexically_normal(), tool)) {
     const fs::path classes = (module / tool.classes).lexically_normal();
     const fs::path sources = (module / kMainSources).lexically_normal();
     if (const auto changed = changed_source(sources, classes))
-      warnings += fmt::format(
+      into.warnings += fmt::format(
           "{}: warning: it has changed since the last build, and only the built classes are "
           "read\n  hint: {}\n",
           *changed, tool.compile);
@@ -125,7 +124,6 @@ std::string add_build(const std::string& root, Layout& into) {
   if (into.class_roots.size() == before)
     return fmt::format("{}: error: the project is not built: it has no {}\n  hint: {}\n", root,
                        tool.classes, tool.compile);
-  fmt::print(stderr, "{}", warnings);
   return {};
 }
 

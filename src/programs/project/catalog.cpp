@@ -173,6 +173,7 @@ Result<Catalog, std::string> catalog_of(const Wanted& wanted) {
   auto found = layout_of(wanted);
   if (!found) return Failure{found.error()};
   Layout layout = std::move(found).value();
+  fmt::print(stderr, "{}", layout.warnings);
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{fmt::format("heapsum: error: {}\n", scratch.error())};
   const std::string compiled = scratch.value().path();

@@ -20,6 +20,7 @@ struct Layout {
   std::vector<std::string> class_roots{};   // the folders and archives that have these
   std::vector<std::string> source_roots{};  // folders of packages with sources
   std::vector<std::string> dependencies{};  // beside those that the user names
+  std::string warnings{};                   // ready to print
   std::string hint = "-cp or --class-path-file names them";  // for missing dependencies
 };
 

@@ -24,6 +24,10 @@
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 
+namespace heapsum::cluster {
+class Job;
+}
+
 namespace heapsum::check {
 
 struct Settings {
@@ -61,14 +65,15 @@ struct Second {
 /// From what was found of each target, those to look at instead, which were not safe. Or why there are none, for people.
 using Again = std::function<Result<Second, std::string>(const std::vector<report::MethodCheck>&)>;
 
-/// One verdict on all targets. `complaint` is empty.
+/// One verdict on all targets. `complaint` is empty. The ranks of `job` share the first round, in which nothing is assumed.
 report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
-                             const std::vector<Again>& assuming = {});
+                             const std::vector<Again>& assuming = {}, cluster::Job* job = nullptr);
 
 /// The same for targets that are made when their turn comes, and dropped afterwards. Fails, ready to print, if one cannot be made,
 /// except in a project. A --scope of a class that a target lacks is ignored.
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
                                                   const Settings& settings,
-                                                  const std::vector<Again>& assuming = {});
+                                                  const std::vector<Again>& assuming = {},
+                                                  cluster::Job* job = nullptr);
 
 }  // namespace heapsum::check

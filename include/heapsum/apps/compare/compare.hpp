@@ -16,12 +16,16 @@
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/task/settings.hpp>
 
+namespace heapsum::cluster {
+class Job;
+}
+
 namespace heapsum::compare {
 
 using OnProgress = std::function<void(const explore::Result&)>;
 
 struct Settings {
-  task::Settings how{};  // of each row, but for mode and k
+  task::Settings how{};  // of each row, but for mode and k; so many rows at a time as it has jobs
   std::vector<task::Mode> modes{};
   std::vector<std::uint32_t> ks{};  // the least first
   /// What a row tells of its progress, by the row's name: "lazy, k 3". Empty: nobody asks.
@@ -29,7 +33,8 @@ struct Settings {
 };
 
 /// Its bounds fit the target (task::bounds_of).
-report::Comparison measured(const programs::Target& target, const Settings& settings);
+report::Comparison measured(const programs::Target& target, const Settings& settings,
+                            cluster::Job* job = nullptr);
 
 /// Pictures are drawn by gnuplot, where it is installed.
 bool has_gnuplot();

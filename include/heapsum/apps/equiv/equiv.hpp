@@ -21,6 +21,10 @@
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 
+namespace heapsum::cluster {
+class Job;
+}
+
 namespace heapsum::equiv {
 
 struct Sources {
@@ -71,6 +75,7 @@ struct Error {
   bool is_usage = false;
 };
 
-Result<Comparison, Error> compared(const Sources& sources, const Settings& settings);
+Result<Comparison, Error> compared(const Sources& sources, const Settings& settings,
+                                   cluster::Job* job = nullptr);
 
 }  // namespace heapsum::equiv

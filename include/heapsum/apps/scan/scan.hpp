@@ -19,11 +19,15 @@
 #include <heapsum/report/scan.hpp>
 #include <heapsum/task/methods.hpp>
 
+namespace heapsum::cluster {
+class Job;
+}
+
 namespace heapsum::scan {
 
 struct Settings {
   task::Budget budget{};
-  std::uint32_t jobs = 0;  // 0: one for each core
+  std::uint32_t jobs = 0;  // 0: one for each core, or one if there are several ranks
   jvm::Trust trust = jvm::Trust::caged;
   std::set<std::string> baseline{};  // fingerprints
   // One call at a time each.
@@ -33,7 +37,7 @@ struct Settings {
 
 /// The timeout counts from `begin`.
 report::ScanFindings scanned(const programs::Project& project, const Settings& settings,
-                             task::Clock::time_point begin);
+                             task::Clock::time_point begin, cluster::Job* job = nullptr);
 
 enum class JUnit : std::uint8_t { four, five };
 

@@ -34,13 +34,14 @@ class Attempts {
   CheckedMethod attempt(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
   /// The deadline has passed, or the check was interrupted or has failed.
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
+  /// Passes the new defects to Settings::on_defect.
+  void announce(const programs::Target& target, const CheckedMethod& found);
 
  private:
   CheckedMethod once(const programs::Target& target, task::Settings how, task::Deadline deadline,
                      const Beyond& beyond);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
   std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
-  void announce(const programs::Target& target, const CheckedMethod& found);
 
   Supply& targets_;
   const Settings& settings_;

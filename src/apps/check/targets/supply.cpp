@@ -92,4 +92,61 @@ std::string Supply::error() const {
   return {};
 }
 
+Supply::Extent Supply::extent(std::size_t at) const {
+  return {slots_[at].demand.instructions, slots_[at].demand.needed};
+}
+
+void Supply::set_extent(std::size_t at, const Extent& extent) {
+  lower::Demand& demand = slots_[at].demand;
+  if (demand.instructions == extent.instructions && demand.needed == extent.needed) return;
+  demand.instructions = extent.instructions;
+  demand.needed = extent.needed;
+  drop(at);
+}
+
+Supply::Note Supply::note(std::size_t at) const {
+  Note note{extent(at), {}, slots_[at].error};
+  if (!list_.project || !outlines_.methods[at].java) return note;
+  const lower::JavaNames& java = *outlines_.methods[at].java;
+  note.outline = {java.entry_owner,
+                  java.entry_declared_in,
+                  java.entry_method,
+                  java.entry_descriptor,
+                  java.grounds,
+                  java.classes,
+                  {},
+                  outlines_.methods[at].contracts};
+  const auto subject = list_.project->subject(list_.methods[at].owner);
+  for (const auto& [lowered, name] : java.classes) {
+    const auto file = subject->classes().find(name);
+    if (!file || file.value() == nullptr || note.outline->reached.contains(name)) continue;
+    const std::vector<classfile::Method>& methods = file.value()->methods;
+    for (auto m = java.reached.lower_bound(methods.data());
+         m != java.reached.lower_bound(methods.data() + methods.size()); ++m)
+      note.outline->reached[name].push_back(static_cast<std::size_t>(*m - methods.data()));
+  }
+  return note;
+}
+
+void Supply::adopt(std::size_t at, Note note) {
+  set_extent(at, note.extent);
+  if (!note.error.empty()) has_failed_ = true;
+  slots_[at].error = std::move(note.error);
+  if (!note.outline) return;
+  Outline& outline = *note.outline;
+  lower::JavaNames java;
+  java.entry_owner = std::move(outline.owner);
+  java.entry_declared_in = std::move(outline.declared_in);
+  java.entry_method = std::move(outline.method);
+  java.entry_descriptor = std::move(outline.descriptor);
+  java.grounds = std::move(outline.grounds);
+  java.classes = std::move(outline.classes);
+  const auto subject = list_.project->subject(list_.methods[at].owner);
+  for (const auto& [name, numbers] : outline.reached)
+    if (const auto file = subject->classes().find(name); file && file.value() != nullptr)
+      for (const std::size_t n : numbers) java.reached.insert(&file.value()->methods.at(n));
+  outlines_.methods[at] = {
+      .program = {}, .java = std::move(java), .contracts = std::move(outline.contracts)};
+}
+
 }  // namespace heapsum::check

@@ -5,7 +5,9 @@
 
 #include <atomic>
 #include <cstddef>
+#include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -38,6 +40,30 @@ class Supply {
   [[nodiscard]] bool has_failed() const { return has_failed_; }
   /// Returns the first such error, or an empty string.
   [[nodiscard]] std::string error() const;
+
+  /// How much of a method's code is lowered, as in lower::Demand.
+  struct Extent {
+    std::optional<std::size_t> instructions{};
+    std::set<std::string> needed{};
+  };
+  struct Outline {
+    std::string owner{}, declared_in{}, method{}, descriptor{};
+    assumptions::Used grounds{};
+    std::map<std::string, std::string> classes{};
+    std::map<std::string, std::vector<std::size_t>> reached{};  // by class, numbers of methods
+    programs::ContractFacts contracts{};
+  };
+  /// All that attempts at a method leave in a supply, in a form that the supply of another rank can adopt.
+  struct Note {
+    Extent extent{};
+    std::optional<Outline> outline{};
+    std::string error{};
+  };
+
+  [[nodiscard]] Extent extent(std::size_t at) const;
+  void set_extent(std::size_t at, const Extent& extent);
+  [[nodiscard]] Note note(std::size_t at) const;
+  void adopt(std::size_t at, Note note);
 
  private:
   struct Slot {

@@ -13,6 +13,7 @@
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
+#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
 
@@ -108,7 +109,7 @@ int code_of(report::EquivVerdict verdict) {
 
 }  // namespace
 
-int run_equiv(const options::Equiv& options) {
+int run_equiv(const options::Equiv& options, cluster::Job* job) {
   catch_interrupts();
   const auto reports = open_reports(options, {options.what.before.program, options.what.after});
   if (!reports) return complain(reports.error(), kUsage);
@@ -117,13 +118,13 @@ int run_equiv(const options::Equiv& options) {
     return complain(why, kUsage);
   equiv::Sources what = options.what;
   equiv::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
+  const MemoryLimit memory(memory_of(how.how.budget, job));
   what.before.cancel = how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
   Progress progress(options.progress, task::Clock::now(), "");
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-  auto compared = equiv::compared(what, how);
+  auto compared = equiv::compared(what, how, job);
   progress.erase();
   if (!compared)
     return complain(compared.error().message, compared.error().is_usage ? kUsage : kBadInput);

@@ -7,6 +7,6 @@
 namespace heapsum::cli {
 
 /// Returns the exit code.
-int run_equiv(const options::Equiv& options);
+int run_equiv(const options::Equiv& options, cluster::Job* job);
 
 }  // namespace heapsum::cli

@@ -11,6 +11,7 @@
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
+#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
 
@@ -21,8 +22,9 @@ namespace {
 using options::ScanFormat;
 
 report::ScanFindings scan_with_progress(const programs::Project& project, scan::Settings how,
-                                        options::When when, task::Clock::time_point begin) {
-  const MemoryLimit memory(task::memory_of(how.budget));
+                                        options::When when, task::Clock::time_point begin,
+                                        cluster::Job* job) {
+  const MemoryLimit memory(memory_of(how.budget, job));
   how.budget.cancel = &interrupted();
   how.budget.memory = &memory;
   Progress progress(when, begin, "");
@@ -32,7 +34,7 @@ report::ScanFindings scan_with_progress(const programs::Project& project, scan::
       progress.note(fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry));
     };
   }
-  return scan::scanned(project, how, begin);
+  return scan::scanned(project, how, begin, job);
 }
 
 void write_scan_report(const report::ScanFindings& found, const options::Scan& options,
@@ -71,7 +73,7 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
 
 }  // namespace
 
-int run_scan(const options::Scan& options) {
+int run_scan(const options::Scan& options, cluster::Job* job) {
   const task::Clock::time_point begin = task::Clock::now();
   catch_interrupts();
   if (!programs::is_java(options.what.program) && !programs::is_project(options.what))
@@ -101,7 +103,7 @@ int run_scan(const options::Scan& options) {
   for (const programs::LeftOut& c : project.value()->unreadable())
     fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
   const report::ScanFindings found =
-      scan_with_progress(*project.value(), how, options.progress, begin);
+      scan_with_progress(*project.value(), how, options.progress, begin, job);
   for (const OpenReport<ScanFormat>& to : reports.value()) write_scan_report(found, options, to);
   const bool are_files_written = write_scan_files(*project.value(), found, options);
   const int code = scan_exit_code(found, options);

@@ -6,6 +6,6 @@
 
 namespace heapsum::cli {
 
-int run_scan(const options::Scan& options);
+int run_scan(const options::Scan& options, cluster::Job* job);
 
 }  // namespace heapsum::cli

@@ -1,0 +1,11 @@
+# Writes OUT, a C++ file with a digest of the sources below ROOT. Ranks and checkpoints tell builds apart by it.
+file(GLOB_RECURSE sources ${ROOT}/src/* ${ROOT}/semantics/* ${ROOT}/include/*)
+list(FILTER sources EXCLUDE REGEX "\\.md$")
+set(all "")
+foreach(source IN LISTS sources)
+  file(SHA256 ${source} one)
+  string(APPEND all ${one})
+endforeach()
+string(SHA256 all "${all}")
+string(SUBSTRING ${all} 0 12 digest)
+file(WRITE ${OUT} "namespace heapsum::cli {\nextern const char* const kSourceDigest;\nconst char* const kSourceDigest = \"${digest}\";\n}\n")

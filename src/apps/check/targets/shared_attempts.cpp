@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "shared_attempts.hpp"
+
+#include <utility>
+
+namespace heapsum::check {
+
+SharedAttempts::SharedAttempts(Attempts& here, Supply& targets, const Settings& settings,
+                               cluster::Job* job)
+    : here_(here),
+      targets_(targets),
+      settings_(settings),
+      job_(job),
+      calls_(job, settings.how.jobs, [this](const Request& request, task::Deadline deadline) {
+        return answer(request, deadline);
+      }) {}
+
+SharedAttempts::Reply SharedAttempts::answer(const Request& request, task::Deadline deadline) {
+  task::Settings how = settings_.how;
+  how.limits = request.limits;
+  how.budget.work_share = request.work_share;
+  targets_.set_extent(request.at, request.extent);
+  Reply reply{here_.attempt(request.at, how, deadline, request.beyond)};
+  if (job_ == nullptr) return reply;
+  const CheckedMethod& m = reply.checked;
+  reply.note = targets_.note(request.at);
+  reply.is_final = !m.is_late && !here_.is_over(deadline) &&
+                   (!m.is_stopped || m.is_out_of_work || request.beyond.most);
+  if (job_->is_helper()) targets_.make_room(request.at);
+  return reply;
+}
+
+CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
+                                      task::Deadline deadline, const Beyond& beyond) {
+  Reply reply =
+      calls_({at, how.limits, how.budget.work_share, beyond, targets_.extent(at)}, deadline);
+  if (job_ == nullptr) return std::move(reply.checked);
+  targets_.adopt(at, std::move(reply.note));
+  // A checkpoint may come from a run with other limits.
+  if (report::Options& shown = reply.checked.method.options; !shown.mode.empty()) {
+    const double seconds = how.budget.timeout_seconds;
+    shown.timeout_seconds = seconds > 0 && deadline ? std::optional(seconds) : std::nullopt;
+    shown.max_memory_bytes = how.budget.max_memory_bytes;
+  }
+  const std::vector<programs::Target>& outlines = targets_.outlines().methods;
+  here_.announce(at < outlines.size() ? outlines[at] : programs::Target{}, reply.checked);
+  return std::move(reply.checked);
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Attempts as units of a job: each runs on a free worker of any rank, or comes from the checkpoint.
+#pragma once
+
+#include <optional>
+
+#include <heapsum/cluster/calls.hpp>
+
+#include "attempts.hpp"
+
+namespace heapsum::check {
+
+class SharedAttempts {
+ public:
+  /// It does not return on a helper.
+  SharedAttempts(Attempts& here, Supply& targets, const Settings& settings, cluster::Job* job);
+
+  [[nodiscard]] std::size_t workers() const { return calls_.workers(); }
+  /// `how` differs from the settings only in its limits and its share of the work.
+  CheckedMethod attempt(std::size_t at, const task::Settings& how, task::Deadline deadline,
+                        const Beyond& beyond);
+
+ private:
+  struct Request {
+    std::size_t at = 0;
+    task::Limits limits{};
+    std::optional<Work> work_share{};
+    Beyond beyond{};
+    Supply::Extent extent{};
+  };
+  struct Reply {
+    CheckedMethod checked{};
+    Supply::Note note{};
+    bool is_final = false;
+  };
+
+  Reply answer(const Request& request, task::Deadline deadline);
+
+  Attempts& here_;
+  Supply& targets_;
+  const Settings& settings_;
+  cluster::Job* job_;
+  cluster::Calls<Request, Reply> calls_;
+};
+
+}  // namespace heapsum::check

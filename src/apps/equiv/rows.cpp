@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "rows.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <mutex>
+#include <numeric>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/cluster/calls.hpp>
+
+#include "attempt.hpp"
+
+namespace heapsum::equiv {
+
+namespace {
+
+class Comparer {
+ public:
+  Comparer(Versions& versions, const Settings& settings, cluster::Job* job)
+      : versions_(versions),
+        settings_(settings),
+        deadline_(task::deadline_of(settings.how.budget.timeout_seconds, task::Clock::now())),
+        jvms_(versions.java_before && settings.trust != jvm::Trust::off
+                  ? std::make_unique<Jvms>(*versions.java_before, *versions.java_after, settings)
+                  : nullptr),
+        compare_(job, settings.how.jobs, [this](const Request& request, task::Deadline end) {
+          return answer(request, end);
+        }) {}
+
+  Rows all() {
+    Rows all{rows_for({})};
+    std::set<std::string> classes;
+    for (std::size_t n = 0; n < all.rows.size(); ++n)
+      if (all.rows[n].needs_calls)
+        classes.insert(versions_.subjects[n].receiver);
+      else
+        add_counterexamples(versions_.subjects[n], all.rows[n], all.counterexamples);
+    std::erase_if(all.rows, [](const Row& row) { return row.needs_calls; });
+    if (!classes.empty()) std::ranges::move(rows_for(classes), std::back_inserter(all.rows));
+    return all;
+  }
+
+ private:
+  struct Request {
+    std::set<std::string> classes{};  // as for subjects_for
+    std::size_t at = 0;
+  };
+
+  /// Returns the call sequences of the classes, which are the same in each call, or the methods if there are none.
+  const std::vector<Subject>& subjects_for(const std::set<std::string>& classes) {
+    if (classes.empty()) return versions_.subjects;
+    const std::lock_guard lock(mutex_);
+    if (sequences_.empty())
+      for (const std::string& of : classes)
+        sequences_.push_back(versions_.call_sequences(of, settings_.calls));
+    return sequences_;
+  }
+
+  Row answer(const Request& request, task::Deadline end) {
+    const std::vector<Subject>& subjects = subjects_for(request.classes);
+    task::Settings how = settings_.how;
+    how.budget.divide_work(subjects.size());
+    Row row = row_of(subjects.at(request.at), how, end, {settings_, jvms_.get(), *reporter_});
+    row.is_late = row.method.verdict == report::EquivVerdict::inconclusive && end &&
+                  task::Clock::now() >= *end;
+    row.is_final = !has_to_stop(how.budget, end);
+    return row;
+  }
+
+  /// A pair that another rank has compared is made again.
+  void add_counterexamples(const Subject& subject, const Row& row,
+                           std::vector<Counterexample>& into) {
+    for (const Row::Witness& witness : row.witnesses) {
+      const PairMaker& make = subject.cases.at(witness.of_case);
+      std::shared_ptr<const Pair>& pair = differing_[&make];
+      if (!pair)
+        if (auto made = make({})) pair = std::make_shared<const Pair>(std::move(made).value());
+      if (pair) into.push_back({{pair, &pair->before}, witness.input, witness.condition});
+    }
+  }
+
+  std::vector<Row> rows_for(const std::set<std::string>& classes) {
+    const std::vector<Subject>& subjects = subjects_for(classes);
+    std::vector<Row> rows(subjects.size());
+    std::vector<std::size_t> open(subjects.size());
+    std::iota(open.begin(), open.end(), 0);
+    // Those that ran out of time share what the others have left, if that is more than they had.
+    for (task::Clock::duration had{}; !open.empty();) {
+      if (deadline_) {
+        const auto share = (*deadline_ - task::Clock::now()) / static_cast<int>(open.size());
+        if (had > task::Clock::duration::zero() && share < 2 * had) break;
+        had = std::max(share, task::Clock::duration(1));
+      }
+      reporter_.emplace(settings_.on_progress, open.size());
+      task::each_in_its_share(open.size(), compare_.workers(), deadline_,
+                              [&](std::size_t i, task::Deadline end) {
+                                rows[open[i]] = compare_({classes, open[i]}, end);
+                                show_limits(rows[open[i]].method.options);
+                                reporter_->ended();
+                              });
+      std::erase_if(open, [&](std::size_t n) { return !rows[n].is_late; });
+    }
+    return rows;
+  }
+
+  /// A checkpoint may come from a run with other limits.
+  void show_limits(report::Options& shown) const {
+    if (shown.mode.empty()) return;
+    const task::Budget& budget = settings_.how.budget;
+    shown.timeout_seconds = deadline_ ? std::optional(budget.timeout_seconds) : std::nullopt;
+    shown.max_memory_bytes = budget.max_memory_bytes;
+  }
+
+  Row row_of(const Subject& subject, task::Settings how, task::Deadline deadline,
+             const Context& context) {
+    using report::EquivVerdict;
+    Row row{{.entry = subject.name, .where = subject.where}};
+    how.budget.divide_work(subject.cases.size());
+    for (const PairMaker& make : subject.cases) {
+      if (has_to_stop(how.budget, &make == subject.cases.data() ? std::nullopt : deadline)) {
+        add_reason(row, "--timeout or an interrupt came before all cases were compared");
+        break;
+      }
+      auto pair = make(deadline);
+      if (pair)
+        add_case(row, subject, make, std::make_shared<const Pair>(std::move(pair).value()),
+                 [&](const Pair& one) { return with_best_bounds(one, how, deadline, context); });
+      else if (pair.error().is_usage)
+        row.error = pair.error();
+      else
+        add_reason(row, pair.error().message);
+      const auto& differences = row.method.differences;
+      if (row.error || row.needs_calls) return row;
+      if (!std::ranges::all_of(differences, &report::VersionDifference::is_likely_fix)) {
+        row.method.reasons.clear();
+        return row;
+      }
+    }
+    for (const std::string& reason : subject.reasons) add_reason(row, reason);
+    if (!subject.bound.empty())
+      add_reason(row, subject.bound,
+                 context.settings.are_calls_accepted ? EquivVerdict::within_bounds
+                                                     : EquivVerdict::inconclusive);
+    return row;
+  }
+
+  static bool has_to_stop(const task::Budget& budget, task::Deadline deadline) {
+    return (budget.cancel != nullptr && *budget.cancel) ||
+           (deadline && task::Clock::now() >= *deadline);
+  }
+
+  static void add_reason(Row& row, const std::string& reason,
+                         report::EquivVerdict verdict = report::EquivVerdict::inconclusive) {
+    row.method.verdict = std::max(row.method.verdict, verdict);
+    if (std::ranges::count(row.method.reasons, reason) == 0) row.method.reasons.push_back(reason);
+  }
+
+  void add_case(Row& row, const Subject& subject, const PairMaker& make,
+                const std::shared_ptr<const Pair>& pair,
+                const std::function<Result<Attempt, std::string>(const Pair&)>& compare) {
+    if (pair->java && !pair->java->reaches_change) return;
+    if (pair->java && pair->java->has_input_of_reshaped_class) {
+      row.needs_calls = !subject.receiver.empty();
+      return add_reason(row, "it uses fields that only one version has, so no input fits both");
+    }
+    const auto attempt = compare(*pair);
+    if (!attempt) {
+      row.error = Error{attempt.error(), true};
+      return;
+    }
+    const report::MethodEquivalence& found = attempt.value().method;
+    report::MethodEquivalence& all = row.method;
+    if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
+    all.verdict = std::max(all.verdict, found.verdict);
+    all.pairs += found.pairs;
+    for (const std::string& reason : found.reasons) add_reason(row, reason, found.verdict);
+    for (std::size_t n = 0; n < found.differences.size(); ++n) {
+      const report::VersionDifference& d = found.differences[n];
+      if (d.is_likely_fix && !all.differences.empty()) continue;
+      all.differences.push_back(d);
+      if (!pair->java || !pair->java->driver.empty()) continue;
+      row.witnesses.push_back({static_cast<std::size_t>(&make - subject.cases.data()),
+                               attempt.value().inputs[n], d.condition});
+      const std::lock_guard lock(mutex_);
+      differing_[&make] = pair;
+    }
+    if (pair->java) add_grounds(row, *pair->before.java);
+  }
+
+  static void add_grounds(Row& row, const lower::JavaNames& java) {
+    for (const auto& [what, subjects] : java.grounds.trusted)
+      row.grounds.trusted[what].insert(subjects.begin(), subjects.end());
+    row.grounds.proved.insert(java.grounds.proved.begin(), java.grounds.proved.end());
+    for (const lower::JavaNames::Unknown& u : java.unknown)
+      row.unknown.insert(fmt::format("{}.{}", classfile::java_name(u.owner), u.method));
+  }
+
+  Versions& versions_;
+  const Settings& settings_;
+  task::Deadline deadline_;
+  std::unique_ptr<Jvms> jvms_;
+  std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
+  std::mutex mutex_{};  // for the next two
+  std::vector<Subject> sequences_{};
+  std::map<const PairMaker*, std::shared_ptr<const Pair>> differing_{};
+  cluster::Calls<Request, Row> compare_;
+};
+
+}  // namespace
+
+Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
+  return Comparer(versions, settings, job).all();
+}
+
+}  // namespace heapsum::equiv

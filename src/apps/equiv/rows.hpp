@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// The comparison of all subjects, each in its share of the time and on any worker of the job.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/assumptions/ground.hpp>
+
+#include "versions.hpp"
+
+namespace heapsum::equiv {
+
+/// The findings on one subject.
+struct Row {
+  struct Witness {
+    std::size_t of_case = 0;
+    semantics::InputHeap input{};
+    std::vector<std::string> condition{};
+  };
+
+  report::MethodEquivalence method{};
+  std::vector<Witness> witnesses{};
+  assumptions::Used grounds{};
+  std::set<std::string> unknown{};
+  bool is_late = false;      // it ran out of its share of the time
+  bool needs_calls = false;  // the call sequences of its class stand in for it
+  std::optional<Error> error{};
+  bool is_final = false;  // as cluster::Calls means it
+};
+
+struct Rows {
+  std::vector<Row> rows{};
+  std::vector<Counterexample> counterexamples{};
+};
+
+Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job);
+
+}  // namespace heapsum::equiv

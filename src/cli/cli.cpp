@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the options, runs the command, and says how it ended.
+#include <heapsum/cli/cli.hpp>
+
+#include <exception>
+#include <new>
+#include <variant>
+
+#include <fmt/format.h>
+
+#include <heapsum/base/match.hpp>
+
+#include <heapsum/options/options.hpp>
+#include "commands/check.hpp"
+#include "commands/compare.hpp"
+#include "commands/diff.hpp"
+#include "commands/equiv/equiv.hpp"
+#include "commands/inputs/enumerate.hpp"
+#include "commands/inputs/prob.hpp"
+#include "commands/inputs/sample.hpp"
+#include "commands/java_library.hpp"
+#include "commands/lower.hpp"
+#include "commands/pages/contract.hpp"
+#include "commands/pages/effects.hpp"
+#include "commands/pages/view.hpp"
+#include "commands/projects/scan.hpp"
+#include "commands/run.hpp"
+#include "commands/show.hpp"
+#include "commands/testgen.hpp"
+#include "exit_codes.hpp"
+#include "job/job.hpp"
+#include "texts.hpp"
+
+namespace heapsum::cli {
+
+namespace {
+
+int run_command(const options::Command& command, cluster::Job* job) {
+  return std::visit(
+      match{[&](const options::Run& o) { return run(o, job); },
+            [](const options::Effects& o) { return run_effects(o); },
+            [](const options::Contract& o) { return run_contract(o); },
+            [](const options::View& o) { return run_view(o); },
+            [](const options::Diff& o) { return run_diff(o); },
+            [&](const options::Equiv& o) { return run_equiv(o, job); },
+            [&](const options::Compare& o) { return run_compare(o, job); },
+            [&](const options::Check& o) { return run_check(o, job); },
+            [&](const options::Scan& o) { return run_scan(o, job); },
+            [](const options::Testgen& o) { return run_testgen(o); },
+            [](const options::Show& o) { return run_show(o); },
+            [](const options::Weave& o) { return run_weave(o); },
+            [](const options::JavaLibrary& o) { return run_java_library(o); },
+            [](const options::Lower& o) { return run_lower(o); },
+            [](const options::Enumerate& o) { return run_enumerate(o); },
+            [](const options::Prob& o) { return run_prob(o); },
+            [](const options::Sample& o) { return run_sample(o); },
+            [](const options::Texts& o) { return run_texts(o); },
+            [](const options::Ended& end) { return end.is_mistake ? kUsage : kDone; }},
+      command);
+}
+
+}  // namespace
+
+int run_command_line(int argc, char** argv, cluster::Link* link) {
+  try {
+    if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
+    options::Invocation invocation = options::read(argc, argv);
+    return run_job(std::move(invocation), link, run_command);
+  } catch (const cluster::Refusal& refusal) {
+    return complain(refusal.what(), kBadInput);
+  } catch (const std::bad_alloc&) {
+    fmt::print(stderr,
+               "heapsum: error: memory ran out, and there is no result\n"
+               "  hint: use smaller bounds or a smaller program\n");
+    return kInconclusive;
+  } catch (const std::exception& e) {
+    fmt::print(stderr,
+               "heapsum: internal error: {}\n  this is a bug in heapsum; please report it\n",
+               e.what());
+  }
+  return kOurBug;
+}
+
+}  // namespace heapsum::cli

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checksums against damage, and digests that identify content.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace heapsum::cluster {
+
+std::uint32_t checksum_of(std::string_view bytes);
+/// Returns the SHA-256 as 32 bytes.
+std::string digest_of(std::string_view bytes);
+
+/// Returns four bytes, the lowest first.
+std::string word_bytes(std::uint32_t word);
+/// Requires four bytes.
+std::uint32_t word_in(std::string_view bytes);
+
+}  // namespace heapsum::cluster
