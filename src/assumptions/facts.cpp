@@ -26,8 +26,10 @@ bool is_implied(const Invariant& fact, const std::vector<Fact>& known) {
 }  // namespace
 
 Facts::Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds,
-             const std::string& entry)
-    : parts_(std::make_unique<Parts>(path, seeds, entry)) {}
+             const std::string& entry, const IsOver& is_over)
+    : parts_(std::make_unique<Parts>(path, seeds, entry, is_over)) {
+  if (is_over()) parts_ = std::make_unique<Parts>(path, std::vector<std::string>(), entry, is_over);
+}
 
 Facts::~Facts() = default;
 

@@ -156,7 +156,7 @@ void Checkpoint::cut_damaged_tail() {
   has_failed_ = ftruncate(file_, static_cast<off_t>(stored_)) != 0;
 }
 
-bool Checkpoint::append(const std::string& bytes) {
+bool Checkpoint::append(const std::string& bytes) const {
   for (std::size_t done = 0; done < bytes.size();) {
     const ssize_t put = write(file_, &bytes[done], bytes.size() - done);
     if (put < 0 && errno == EINTR) continue;

@@ -36,7 +36,7 @@ std::string digest_of_files(const std::vector<std::string>& files) {
   for (const std::string& file : files) {
     std::string& digest =
         digests.emplace_back(digest_of(std::filesystem::path(file).filename().string()));
-    each_part(file, [&](const std::string& part) { digest = digest_of(digest + part); });
+    each_part(file, [&](const std::string& part) { digest = digest_of(digest.append(part)); });
   }
   std::ranges::sort(digests);
   return digest_of(fmt::format("{}", fmt::join(digests, "")));

@@ -69,8 +69,9 @@ std::optional<Waiting> Walker::again(const Way* way) {
 bool Walker::start(Search& search, const Way& way) {
   if (!way.turns.empty()) {
     std::optional<Waiting> state = again(&way);
-    if (state) search.add({*std::move(state)});
-    return state.has_value();
+    if (!state) return false;
+    search.add({*std::move(state)});
+    return true;
   }
   search.begin(worker_.machine->start());
   if (!search.run_to_fork()) return false;

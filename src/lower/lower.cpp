@@ -200,21 +200,19 @@ bool has_objects(classfile::ClassPath& classes, const std::string& internal_name
   return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
 }
 
-std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start) {
+std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,
+                                              const assumptions::IsOver& is_over) {
   std::vector<std::string> seeds{parts(start.entry).of};
   for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
   seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
-  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method);
+  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method, is_over);
 }
 
-Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, const Start& start,
+Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Start start,
                                               const Demand& demand) {
-  if (start.facts == nullptr) {
-    const auto facts = facts_for(classes, start);
-    Start with_facts = start;
-    with_facts.facts = facts.get();
-    return lower_on_demand(classes, with_facts, demand);
-  }
+  const auto facts =
+      start.facts == nullptr ? facts_for(classes, start, [] { return false; }) : nullptr;
+  if (facts) start.facts = facts.get();
   auto whole = lowered(classes, start, demand, Bodies::own);
   return whole ? *std::move(whole) : *lowered(classes, start, demand, Bodies::left_out);
 }

@@ -216,11 +216,13 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
     start.by_contract = std::move(contracts).value();
   }
   if (start.facts == nullptr) {
-    if (entry_of_facts_ != start.entry) entry_facts_ = lower::facts_for(classes_, start);
+    if (entry_of_facts_ != start.entry)
+      entry_facts_ = lower::facts_for(classes_, start, [this] { return gives_up(); });
     entry_of_facts_ = start.entry;
     start.facts = entry_facts_.get();
   }
-  auto lowered = lower::lower_on_demand(classes_, start, demand);
+  const lower::Demand late{.deadline = Deadline::value_type{}};
+  auto lowered = lower::lower_on_demand(classes_, std::move(start), has_given_up_ ? late : demand);
   if (!lowered) return lowered;
   lower::OnDemand made = std::move(lowered).value();
   const lower::JavaNames& names = made.lowered.names;

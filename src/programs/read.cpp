@@ -165,8 +165,9 @@ Result<Targets, std::string> read_with_classes(const Wanted& wanted, double time
   auto opened = JavaSubject::open(wanted);
   if (!opened) return Failure{opened.error()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
-  auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong,
-                                         deadline_after(timeout_seconds, begin));
+  const Deadline end = deadline_after(timeout_seconds, begin);
+  opened.value()->end_at(end);
+  auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong, end);
   if (!lowered) return Failure{lowered.error()};
   Target target = java_target(wanted, std::move(lowered).value());
   if (std::string wrong = set_regions(target, opened.value()->regions()); !wrong.empty())

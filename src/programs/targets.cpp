@@ -79,7 +79,7 @@ TargetList list_of_entries(const std::shared_ptr<Project>& project, const std::s
 Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::string& of_class,
                                              double timeout_seconds) {
   const Clock::time_point asked = Clock::now();
-  const auto opened = Project::open(wanted, of_class);
+  const auto opened = Project::open(wanted, of_class, timeout_seconds);
   if (!opened) return Failure{opened.error()};
   const Project& project = *opened.value();
   const Clock::time_point begin = counted_from(timeout_seconds, asked);

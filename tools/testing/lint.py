@@ -57,11 +57,12 @@ def build_units(build: Path) -> list[Unit]:
     units = []
     for entry in json.loads((build / "compile_commands.json").read_text()):
         source = Path(entry["file"])
-        words = shlex.split(entry["command"])
+        words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
         if "cmake_pch" in source.name or not source.exists():
             continue
         included = re.findall(r'^#include "(.+)"$', source.read_text(), re.M) if "Unity" in source.parts else [source]
-        units.append(Unit([word for word in words if word.startswith(("-I", "-D", "-std"))], list(map(Path, included))))
+        flags = [word for word in words if word.startswith(("-I", "-isystem", "-D", "-std"))]
+        units.append(Unit(flags, list(map(Path, included))))
     return units
 
 

@@ -5,6 +5,7 @@
 // and keep all that it can reach, which drops the facts about it. Results are computed on demand and remembered.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <variant>
@@ -124,11 +125,15 @@ struct HiddenEntry {
   bool has_captures;  // it uses local variables of the method that made the object
 };
 
+using IsOver = std::function<bool()>;
+
 class Facts {
  public:
   /// Analyses `seeds` and the classes that they refer to, the JDK aside. Callers may call private methods named `entry`.
-  Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds,
-        const std::string& entry);
+  /// Once `is_over` holds the analysis gives up and covers no class, so that no method may be lowered with its results.
+  Facts(
+      classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
+      const IsOver& is_over = [] { return false; });
   Facts(const Facts&) = delete;
   Facts& operator=(const Facts&) = delete;
   ~Facts();

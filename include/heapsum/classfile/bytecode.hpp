@@ -63,6 +63,8 @@ std::string descriptor_of(const FieldType& type);
 std::string name_of(const FieldType& type);
 /// Returns the element type of an array type. The result points into `array`.
 FieldType element_of(const std::string& array);
+/// Returns "Inner" for "p/Outer$Inner".
+std::string simple_name(const std::string& name);
 /// Returns "p/Outer" for "p/Outer$Inner".
 std::string top_level(const std::string& name);
 

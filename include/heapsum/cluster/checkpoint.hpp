@@ -59,7 +59,7 @@ class Checkpoint {
   void each_report(const std::function<void(std::uint64_t, Report&)>& visit) const;
   [[nodiscard]] std::string read_head(std::optional<Identity>& found);
   void cut_damaged_tail();
-  bool append(const std::string& bytes);
+  [[nodiscard]] bool append(const std::string& bytes) const;
 
   std::string name_;
   int file_;

@@ -12,6 +12,7 @@
 #include <atomic>
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -45,10 +46,11 @@ struct OnDemand {
 };
 
 /// Uses the deadline of `demand`, and not that of `start`.
-Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, const Start& start,
+Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Start start,
                                               const Demand& demand);
 
 /// Returns the facts that lowering derives if `start` has none.
-std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start);
+std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,
+                                              const std::function<bool()>& is_over);
 
 }  // namespace heapsum::lower

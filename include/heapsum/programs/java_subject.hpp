@@ -85,6 +85,8 @@ class JavaSubject {
   std::vector<std::string> methods_beyond(const std::set<const classfile::Method*>& reached);
   /// Returns the facts about its classes, which are derived once.
   assumptions::Facts& facts();
+  /// An analysis that runs past `end`, or is cancelled, gives up. From then on all methods get unsupported bodies.
+  void end_at(Deadline end) { end_ = end; }
   /// It has a main and asks for unknown values.
   bool is_symbolic_main();
   /// What of the contract of the method that was lowered is not checked.
@@ -118,6 +120,7 @@ class JavaSubject {
   /// Null: the class has none.
   [[nodiscard]] const Contracted* contracts_of(const std::string& internal_name) const;
   bool asks_unknowns();
+  bool gives_up();
   bool is_of_file(const std::string& name);
 
   Wanted wanted_;
@@ -133,6 +136,8 @@ class JavaSubject {
   // The facts for one entry, which may be private or have assumptions, and that entry.
   std::shared_ptr<assumptions::Facts> entry_facts_{};
   std::string entry_of_facts_{};
+  Deadline end_{};
+  bool has_given_up_ = false;
 };
 
 /// A quick test of a method with code. False means that it surely cannot fail.

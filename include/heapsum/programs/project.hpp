@@ -41,9 +41,10 @@ bool is_project(const Wanted& wanted);
 class Project {
  public:
   /// Also opens what is not a project: a single .java file, .class file or class name. With `of_class` or an entry, files()
-  /// has just that class.
+  /// has just that class. Analyses of the classes give up after `timeout_seconds`, unless that is 0.
   static Result<std::shared_ptr<Project>, std::string> open(const Wanted& wanted,
-                                                            const std::string& of_class = {});
+                                                            const std::string& of_class = {},
+                                                            double timeout_seconds = 0);
   Project(const Project&) = delete;
   Project& operator=(const Project&) = delete;
   ~Project();

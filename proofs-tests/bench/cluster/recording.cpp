@@ -16,7 +16,7 @@ class Recorder : public explore::Frontier {
 
   void fork(explore::Waiting& here, std::vector<explore::Waiting>& others,
             std::size_t depth) override {
-    if (open_.empty()) begin(0);
+    if (open_.empty()) begin(0, now());
     const Open& at = open_.back();
     const double replay = nodes_[at.node].replay + now() - at.since;
     const auto bytes = static_cast<std::uint32_t>(nodes_[at.node].way_bytes + turn_bytes());
@@ -35,10 +35,11 @@ class Recorder : public explore::Frontier {
   }
   explore::Waiting pop() override {
     if (!std::exchange(is_root_next_, false)) {
-      end_path();
+      const double time = now();
+      end_path(time);
       const std::size_t next = waiting_.back();
       waiting_.pop_back();
-      begin(next);
+      begin(next, time);
     }
     return inner_->pop();
   }
@@ -46,7 +47,7 @@ class Recorder : public explore::Frontier {
   std::optional<explore::Waiting> give_away() override { return {}; }
 
   std::vector<Node> finish() {
-    end_path();
+    end_path(now());
     return std::move(nodes_);
   }
 
@@ -71,14 +72,13 @@ class Recorder : public explore::Frontier {
     return turn_bytes_[passed_];
   }
 
-  void begin(std::size_t node) {
+  void begin(std::size_t node, double time) {
     nodes_[node].first_child = static_cast<std::uint32_t>(nodes_.size());
     passed_ = nodes_[node].depth + 1;
-    open_.push_back({node, waiting_.size(), now()});
+    open_.push_back({node, waiting_.size(), time});
   }
 
-  void end_path() {
-    const double end = now();
+  void end_path(double end) {
     nodes_[open_.back().node].own = end - open_.back().since;
     for (; !open_.empty() && open_.back().below == waiting_.size(); open_.pop_back()) {
       Node& node = nodes_[open_.back().node];

@@ -22,6 +22,7 @@ namespace heapsum::scan {
 struct Driver {
   std::size_t method = 0, calls = 0;
   bool is_repeated = false;
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the comparison that the compiler writes
   auto operator<=>(const Driver&) const = default;
 };
 

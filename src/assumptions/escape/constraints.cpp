@@ -39,7 +39,8 @@ bool allocates(const At& at) {
 
 }  // namespace
 
-Constraints::Constraints(OwnCode& code) : graph(code.hierarchy()), code_(code) {
+Constraints::Constraints(OwnCode& code, const IsOver& is_over)
+    : graph(code.hierarchy()), code_(code) {
   connect_outside();
   for (const Klass* k : code.classes())
     for (const classfile::Field& f : k->file->fields) {
@@ -50,7 +51,7 @@ Constraints::Constraints(OwnCode& code) : graph(code.hierarchy()), code_(code) {
     }
   for (const OwnLambda& one : code.lambdas()) lambda(one);
   for (const OwnMethod& m : code.methods()) enter(m);
-  graph.solve();
+  graph.solve(is_over);
 }
 
 bool Constraints::is_own(const Site& site) const {

@@ -22,7 +22,7 @@ class Constraints {
     bool is_by_equals;  // only classes without their own `equals` compare identities
   };
 
-  explicit Constraints(OwnCode& code);
+  Constraints(OwnCode& code, const IsOver& is_over);
 
   Node node_of(const At& at, std::size_t word);
   Node node_of(const classfile::Field* field);

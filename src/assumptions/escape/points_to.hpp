@@ -3,7 +3,8 @@
 #pragma once
 
 #include <deque>
-#include <functional>
+
+#include <heapsum/assumptions/facts.hpp>
 
 #include "code/own_code.hpp"
 
@@ -40,7 +41,7 @@ class PointsTo {
   void flow(Node from, Node to);
   /// solve() calls `watcher` with each site of the node.
   void watch(Node node, std::function<void(SiteId)> watcher);
-  void solve();
+  void solve(const IsOver& is_over);
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
   [[nodiscard]] bool has(Node node, SiteId site) const;

@@ -2,7 +2,6 @@
 #include "state.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 namespace heapsum::assumptions::held {

@@ -124,6 +124,10 @@ FieldType element_of(const std::string& array) {
   return *element;
 }
 
+std::string simple_name(const std::string& name) {
+  return name.substr(name.find_last_of("/$") + 1);
+}
+
 std::string top_level(const std::string& name) {
   return name.substr(0, name.find('$', name.rfind('/') + 1));
 }

@@ -85,7 +85,8 @@ options::Testgen share_of(options::Testgen options, task::Deadline end, std::siz
 int tests_of_project(const programs::Wanted& what, const options::Testgen& options) {
   const task::Deadline end =
       task::deadline_of(options.how.how.budget.timeout_seconds, task::Clock::now());
-  const auto project = programs::Project::open(what, options.of_class);
+  const auto project =
+      programs::Project::open(what, options.of_class, options.how.how.budget.timeout_seconds);
   if (!project) return without_targets(project.error());
   std::vector<programs::TargetList> classes;
   for (const std::string& file : project.value()->files()) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "references.hpp"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"

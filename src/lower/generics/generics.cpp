@@ -2,7 +2,6 @@
 #include "generics.hpp"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>

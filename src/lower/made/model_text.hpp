@@ -2,7 +2,6 @@
 // What models call things of Java, and the methods that only models have. Whoever lowers a model asks.
 #pragma once
 
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -20,10 +20,6 @@ using classfile::Method;
 
 constexpr std::string_view kIterator = "java/util/Iterator";
 
-std::string simple_name(const std::string& name) {
-  return name.substr(name.find_last_of("/$") + 1);
-}
-
 /// Where a class of a program may be: not beside those of the runtime.
 std::string package_for(const std::string& name) {
   return classfile::is_of_the_runtime(name) ? "" : name.substr(0, name.rfind('/') + 1);
@@ -79,8 +75,8 @@ std::string Stubs::free_class(std::string wish) {
 
 const std::string& Stubs::make_stub(const Klass& k) {
   const std::vector<const Method*> methods = without_body(hierarchy_, k);
-  JavaNames::Stub stub{
-      free_class(package_for(k.name) + simple_name(k.name) + "Stub"), k.name, k.is_interface(), {}};
+  const std::string wished = package_for(k.name) + classfile::simple_name(k.name) + "Stub";
+  JavaNames::Stub stub{free_class(wished), k.name, k.is_interface(), {}};
   for (const Method* m : methods) {
     stub.answers.push_back({std::string(m->name), std::string(m->descriptor)});
     JavaNames::Answer& a = stub.answers.back();

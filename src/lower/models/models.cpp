@@ -2,7 +2,6 @@
 #include "models.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <string>
 

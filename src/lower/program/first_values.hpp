@@ -3,7 +3,6 @@
 // nothing is made part of the input for it, and only until the program assigns them: within a method it may be false for moments.
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
 #include <vector>

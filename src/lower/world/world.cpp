@@ -124,13 +124,10 @@ JavaNames World::java_names() {
   names.lambda_classes = lambda_inputs.classes();
   names.reached = reached_;
   remarks.trust(assumptions::Trust::jvm);
-  const auto simple = [](const std::string& name) {
-    return name.substr(name.find_last_of("/$") + 1);
-  };
   for (auto [type, all] : names.implementations) {
-    std::ranges::transform(all, all.begin(), simple);
+    std::ranges::transform(all, all.begin(), classfile::simple_name);
     remarks.trust(assumptions::Trust::jdk_classes,
-                  fmt::format("{} is {}", simple(type), fmt::join(all, " or ")));
+                  fmt::format("{} is {}", classfile::simple_name(type), fmt::join(all, " or ")));
   }
   names.grounds = remarks.used;
   names.stands_for = shared.hidden();

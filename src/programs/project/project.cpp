@@ -11,6 +11,7 @@
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/jml/weave.hpp>
+#include <heapsum/programs/deadline.hpp>
 
 #include "catalog.hpp"
 #include "contracts/contracts.hpp"
@@ -85,7 +86,7 @@ struct Project::Content {
   std::multimap<std::string, const Home*> homes_by_file_name;
   std::vector<std::string> classes, files;
   std::vector<LeftOut> unreadable;
-  std::shared_ptr<SubjectPool> pool = std::make_shared<SubjectPool>();
+  std::shared_ptr<SubjectPool> pool;
 };
 
 std::string Project::Content::open_single(const std::string& of_class) {
@@ -181,7 +182,9 @@ std::string Project::Content::choose(const std::string& of_class) {
 }
 
 Result<std::shared_ptr<Project>, std::string> Project::open(const Wanted& wanted,
-                                                            const std::string& of_class) {
+                                                            const std::string& of_class,
+                                                            double timeout_seconds) {
+  const auto asked = std::chrono::steady_clock::now();
   auto whole = with_class_path_file(wanted);
   if (!whole) return Failure{whole.error()};
   auto content = std::make_unique<Content>(std::move(whole).value());
@@ -191,6 +194,8 @@ Result<std::shared_ptr<Project>, std::string> Project::open(const Wanted& wanted
   if (content->classes.empty() && !content->selection.is_all())
     return Failure{fmt::format("heapsum: error: --include and --exclude leave no method of {}\n",
                                wanted.program)};
+  content->pool = std::make_shared<SubjectPool>(
+      deadline_after(timeout_seconds, counted_from(timeout_seconds, asked)));
   return std::shared_ptr<Project>(new Project(std::move(content)));
 }
 

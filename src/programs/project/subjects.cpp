@@ -7,6 +7,7 @@ namespace heapsum::programs {
 
 std::shared_ptr<JavaSubject> SubjectPool::lend(const Unit& unit, const std::string& internal_name) {
   std::unique_ptr<JavaSubject> subject = take(unit);
+  subject->end_at(end_);
   // Facts depend on the class at which they begin, which must not depend on the order of the threads.
   subject->turn_to_class(unit.first);
   if (internal_name != unit.first) subject->facts();

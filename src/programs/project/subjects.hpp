@@ -22,6 +22,8 @@ struct Unit {
 
 class SubjectPool : public std::enable_shared_from_this<SubjectPool> {
  public:
+  explicit SubjectPool(Deadline end) : end_(end) {}
+
   /// The subject comes back to the pool when the last pointer to it is dropped.
   std::shared_ptr<JavaSubject> lend(const Unit& unit, const std::string& internal_name);
 
@@ -29,6 +31,7 @@ class SubjectPool : public std::enable_shared_from_this<SubjectPool> {
   std::unique_ptr<JavaSubject> take(const Unit& unit);
   void give_back(const Unit* unit, std::unique_ptr<JavaSubject> subject);
 
+  Deadline end_;
   std::mutex mutex_;
   std::list<std::pair<const Unit*, std::unique_ptr<JavaSubject>>> idle_;  // the most recent first
 };

@@ -133,7 +133,7 @@ void Supply::adopt(std::size_t at, Note note) {
   if (!note.error.empty()) has_failed_ = true;
   slots_[at].error = std::move(note.error);
   if (!note.outline) return;
-  Outline& outline = *note.outline;
+  TargetOutline& outline = *note.outline;
   lower::JavaNames java;
   java.entry_owner = std::move(outline.owner);
   java.entry_declared_in = std::move(outline.declared_in);

@@ -17,6 +17,15 @@
 
 namespace heapsum::check {
 
+/// The names and grounds of a target, without pointers into its class files.
+struct TargetOutline {
+  std::string owner{}, declared_in{}, method{}, descriptor{};
+  assumptions::Used grounds{};
+  std::map<std::string, std::string> classes{};
+  std::map<std::string, std::vector<std::size_t>> reached{};  // by class, numbers of methods
+  programs::ContractFacts contracts{};
+};
+
 class Supply {
  public:
   Supply(const programs::TargetList& list, const std::atomic<bool>* cancel);
@@ -46,17 +55,10 @@ class Supply {
     std::optional<std::size_t> instructions{};
     std::set<std::string> needed{};
   };
-  struct Outline {
-    std::string owner{}, declared_in{}, method{}, descriptor{};
-    assumptions::Used grounds{};
-    std::map<std::string, std::string> classes{};
-    std::map<std::string, std::vector<std::size_t>> reached{};  // by class, numbers of methods
-    programs::ContractFacts contracts{};
-  };
   /// All that attempts at a method leave in a supply, in a form that the supply of another rank can adopt.
   struct Note {
     Extent extent{};
-    std::optional<Outline> outline{};
+    std::optional<TargetOutline> outline{};
     std::string error{};
   };
 

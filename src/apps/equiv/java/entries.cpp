@@ -21,10 +21,6 @@ bool is_nameable(const classfile::ClassFile& file) {
   });
 }
 
-std::string simple_name(const std::string& name) {
-  return name.substr(name.find_last_of("/$") + 1);
-}
-
 }  // namespace
 
 bool is_callable(JavaVersion& version, const MemberName& method) {
@@ -76,7 +72,8 @@ std::vector<MemberName> methods_named(JavaVersion& version, const std::string& g
     for (const classfile::Klass* above : version.hierarchy.above_of(of)) {
       if (above->file == nullptr || (first == 0 && above->name != of)) continue;
       for (const classfile::Method& m : above->file->methods) {
-        const bool is_named = m.name == name || (m.name == "<init>" && name == simple_name(of));
+        const bool is_named =
+            m.name == name || (m.name == "<init>" && name == classfile::simple_name(of));
         const MemberName call{of, std::string(m.name), std::string(m.descriptor)};
         if (is_named && !m.flags.is_synthetic() &&
             (descriptor.empty() || m.descriptor == descriptor) && has_body(version, call))
@@ -89,8 +86,8 @@ std::vector<MemberName> methods_named(JavaVersion& version, const std::string& g
 
 std::string shown_method(const ClassFiles& files, const MemberName& method) {
   const std::string of = classfile::java_name(method.owner);
-  std::string shown =
-      fmt::format("{}.{}", of, method.name == "<init>" ? simple_name(method.owner) : method.name);
+  std::string shown = fmt::format(
+      "{}.{}", of, method.name == "<init>" ? classfile::simple_name(method.owner) : method.name);
   bool is_overloaded = false;
   for (const Side side : {Side::before, Side::after})
     if (const classfile::ClassFile* file = files[side].file(method.owner))

@@ -90,7 +90,7 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   }
   programs::Wanted what = options.what;
   what.cancel = &interrupted();
-  const auto project = programs::Project::open(what);
+  const auto project = programs::Project::open(what, "", how.budget.timeout_seconds);
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (!project) return complain(project.error(), kBadInput);
   std::vector<std::string> inputs = what.more;
