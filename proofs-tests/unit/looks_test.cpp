@@ -17,12 +17,12 @@ int most_in_vain(Looks looks) {
 
 TEST(Looks, EndAfterFourInVain) { EXPECT_EQ(most_in_vain({}), 4); }
 
-TEST(Looks, OneThatPaysIsWorthFourMore) {
+TEST(Looks, OneThatPaysIsWorthSixteenMore) {
   Looks looks;
   for (int i = 0; i < 3; ++i) looks.in_vain();
   EXPECT_EQ(most_in_vain(looks), 1);
   looks.rewarded();
-  EXPECT_EQ(most_in_vain(looks), 4);
+  EXPECT_EQ(most_in_vain(looks), 16);
 }
 
 TEST(Looks, ASignIsWorthOneAndNoMore) {

@@ -7,17 +7,17 @@
 
 namespace heapsum::semantics {
 
-/// A few looks may be in vain. One that finds something pays for as many more; a sign that there may be something, for one.
+/// A few looks may be in vain. One that finds something pays for many more; a sign that there may be something, for one.
 class Looks {
  public:
   [[nodiscard]] bool are_left() const { return left_ > 0; }
   void in_vain() { --left_; }
-  void rewarded() { left_ = kMost; }
+  void rewarded() { left_ = kAfterFind; }
   void encouraged() { left_ = std::max<std::uint8_t>(left_, 1); }
 
  private:
-  static constexpr std::uint8_t kMost = 4;
-  std::uint8_t left_ = kMost;
+  static constexpr std::uint8_t kAtFirst = 4, kAfterFind = 16;
+  std::uint8_t left_ = kAtFirst;
 };
 
 }  // namespace heapsum::semantics

@@ -35,7 +35,8 @@ Outcomes outcomes_of_all_methods(const std::string& classes, double timeout_seco
 TEST(LateFacts, LeaveOnlyPathsThatEndAsUnsupported) {
   HS_NEEDS_JDK();
   const Compiled classes("examples/java/SortedList.java");
-  EXPECT_TRUE(outcomes_of_all_methods(classes.path(), 0).contains(semantics::OutcomeKind::returned));
+  EXPECT_TRUE(
+      outcomes_of_all_methods(classes.path(), 0).contains(semantics::OutcomeKind::returned));
   EXPECT_EQ(outcomes_of_all_methods(classes.path(), 1e-9),
             Outcomes{semantics::OutcomeKind::unsupported});
 }

@@ -89,6 +89,25 @@ TEST(Differences, TheSatCoreAnswersThemLikeBareZ3) {
   EXPECT_GT(answers[1], 150);
 }
 
+// Three unknowns are beyond the theory of orders, for which x - y would be a fourth one.
+TEST(Differences, OneBesideAnUnknownIsAnsweredLikeBareZ3) {
+  guard::Terms terms;
+  const auto symbol = [&](std::size_t n) { return terms.symbol(guard::NumberSymbol(n)); };
+  const auto z3 = solver::make_bare_z3(terms);
+  const Formula goal = terms.less(terms.subtract(symbol(0), symbol(1)), symbol(2));
+  for (const std::int32_t third : {kLeast, 2, 3}) {
+    const auto chain = solver::make_chain(terms, {.limits = {}, .reuse_models = false});
+    const std::array values{5, 3, third};
+    guard::Path path;
+    for (std::size_t n = 0; n < values.size(); ++n) {
+      const Formula pin = terms.equal(symbol(n), NumberTerm::literal(values.at(n)));
+      path = path.with(pin, chain->ask(path, pin).model);
+    }
+    for (const Formula f : {goal, !goal})
+      EXPECT_EQ(chain->ask(path, f).answer, z3->ask(path, f).answer) << third;
+  }
+}
+
 TEST(Differences, AThousandStepsDownAreOneSum) {
   guard::Terms terms;
   const NumberTerm start = terms.symbol(guard::NumberSymbol(0)), one = NumberTerm::literal(1);
