@@ -20,14 +20,16 @@ std::uint64_t after(std::uint64_t steps) {
   return (steps / kStepsBetweenLooks + 1) * kStepsBetweenLooks;
 }
 
-/// The state from which the way goes on, or at which it ends.
+/// The deepest state from which the way goes on, or at which it ends.
 Waiting on_way(const std::vector<Waiting>& states, const Way& way) {
-  const auto found = std::ranges::find_if(states, [&](const Waiting& w) {
+  const Waiting* found = nullptr;
+  for (const Waiting& w : states) {
+    if (found != nullptr && found->at.passed >= w.at.passed) continue;
     const std::vector<Turn> turns = w.at.way().turns;
     const auto [mine, next] = std::ranges::mismatch(turns, way.turns);
-    return mine == turns.end() && (next == way.turns.end() || next->after >= w.at.passed);
-  });
-  HS_CHECK(found != states.end());
+    if (mine == turns.end() && (next == way.turns.end() || next->after >= w.at.passed)) found = &w;
+  }
+  HS_CHECK(found != nullptr);
   return *found;
 }
 
@@ -182,11 +184,11 @@ void Search::finish(Waiting& w) {
   if (w.state.is_unsure()) ++result_.unsure;
 }
 
-std::optional<Position> Search::give_away() {
+std::optional<Waiting> Search::give_away() {
   if (episode_ && episode_->below == 0) return std::nullopt;
   auto last = frontier_.give_away();
   if (episode_ && last) --episode_->below;
-  return last ? std::optional(std::move(last->at)) : std::nullopt;
+  return last;
 }
 
 std::optional<Waiting> Search::replay(const std::vector<Waiting>& from, const Way& way) {

@@ -41,15 +41,15 @@ class Search {
   void begin(std::vector<semantics::Config> start);
   /// True where nothing is left.
   bool run();
-  /// Where the state is that would be explored last, which is no longer explored here.
-  std::optional<Position> give_away();
+  /// Takes the state that would be explored last.
+  std::optional<Waiting> give_away();
   /// Explores until more than one state waits, or none. False where it was stopped. Requires: at most one waits, or `begin` came last.
   bool run_to_fork();
   /// Takes all waiting states, in their order. Requires: positions are kept, and no episode is under way.
   std::vector<Waiting> take_all();
   /// The states are next, in their order.
   void add(std::vector<Waiting> states);
-  /// Walks a way again from that of the states which is on it. Nothing where it was stopped. Requires: no state waits.
+  /// Walks a way again from the deepest of the states that is on it. Nothing where it was stopped. Requires: no state waits.
   std::optional<Waiting> replay(const std::vector<Waiting>& from, const Way& way);
 
   [[nodiscard]] const Result& result() const { return result_; }

@@ -59,10 +59,20 @@ std::optional<Waiting> Walker::again(const Way* way) {
     if (search.run_to_fork()) trunk_ = search.take_all();
   }
   std::optional<Waiting> found;
-  if (way != nullptr && is_within_budget()) found = search.replay(trunk_, *way);
+  std::vector<Waiting> known = trunk_;
+  known.insert(known.end(), recent_.begin(), recent_.end());
+  if (way != nullptr && is_within_budget()) found = search.replay(known, *way);
   worker_.after_replay();
   finish_.repeated += search.result().steps;
   return found;
+}
+
+/// Later units often lie below these states. Without them, workers that pass a deep chain back and forth would walk it again
+/// for each link.
+void Walker::remember(Waiting state) {
+  constexpr std::size_t kMostRecent = 16;
+  if (recent_.size() == kMostRecent) recent_.pop_front();
+  recent_.push_back(std::move(state));
 }
 
 /// Returns false if it was stopped.
@@ -70,6 +80,7 @@ bool Walker::start(Search& search, const Way& way) {
   if (!way.turns.empty()) {
     std::optional<Waiting> state = again(&way);
     if (!state) return false;
+    remember(*state);
     search.add({*std::move(state)});
     return true;
   }
@@ -127,9 +138,10 @@ bool Walker::may_go_on(Search& search) {
     preview_at_ = now;
     channel_.report({.data = cluster::encoded(Slice{search.result(), {}, true})});
   }
-  if (channel_.is_wanted())
-    if (const auto position = search.give_away())
-      channel_.give(*given_.insert(unit_of(position->way())).first);
+  if (auto state = channel_.is_wanted() ? search.give_away() : std::nullopt) {
+    channel_.give(*given_.insert(unit_of(state->at.way())).first);
+    remember(*std::move(state));
+  }
   return is_within_budget();
 }
 

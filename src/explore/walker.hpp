@@ -3,6 +3,7 @@
 // largest part, and reports from time to time what it has found and which ways it has left.
 #pragma once
 
+#include <deque>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,6 +37,7 @@ class Walker {
  private:
   void guarded(const std::function<void()>& action);
   std::optional<Waiting> again(const Way* way);
+  void remember(Waiting state);
   bool start(Search& search, const Way& way);
   bool is_within_budget();
   bool may_go_on(Search& search);
@@ -51,6 +53,7 @@ class Walker {
   bool is_report_due_ = false;
   Stop stop_ = Stop::finished;
   std::vector<Waiting> trunk_{};  // the successors of the first real fork; every way passes one
+  std::deque<Waiting> recent_{};  // that it began with or gave away
   // Of the unit at hand.
   std::set<cluster::Unit> left_{};   // at the last report
   std::set<cluster::Unit> given_{};  // since then
