@@ -67,10 +67,7 @@ std::optional<Waiting> Walker::again(const Way* way) {
   return found;
 }
 
-/// Later units often lie below these states. Without them, workers that pass a deep chain back and forth would walk it again
-/// for each link.
 void Walker::remember(Waiting state) {
-  constexpr std::size_t kMostRecent = 16;
   if (recent_.size() == kMostRecent) recent_.pop_front();
   recent_.push_back(std::move(state));
 }

@@ -8,6 +8,10 @@
 
 namespace heapsum::explore {
 
+/// A worker keeps so many of the states that it began with or gave away, since later units often lie below them. Without
+/// them, workers that pass a deep chain back and forth would walk it again for each link.
+inline constexpr std::size_t kMostRecent = 16;
+
 using Pause = std::chrono::steady_clock::duration;
 
 /// More ranks report less often, so that rank 0 gets a bounded number of reports a second.

@@ -2,6 +2,7 @@
 #include "recording.hpp"
 
 #include <ctime>
+#include <deque>
 
 #include <heapsum/cluster/codec.hpp>
 #include <heapsum/task/desk.hpp>
@@ -22,7 +23,10 @@ class Recorder : public explore::Frontier {
     const auto bytes = static_cast<std::uint32_t>(nodes_[at.node].way_bytes + turn_bytes());
     for (std::size_t i = 0; i < others.size(); ++i) {
       waiting_.push_back(nodes_.size());
-      nodes_.push_back({.replay = replay, .depth = passed_, .way_bytes = bytes});
+      nodes_.push_back({.replay = replay,
+                        .parent = static_cast<std::uint32_t>(at.node),
+                        .depth = passed_,
+                        .way_bytes = bytes});
       ++nodes_[at.node].children;
     }
     ++passed_;
@@ -48,7 +52,7 @@ class Recorder : public explore::Frontier {
 
   std::vector<Node> finish() {
     end_path(now());
-    return std::move(nodes_);
+    return {nodes_.begin(), nodes_.end()};
   }
 
  private:
@@ -92,7 +96,7 @@ class Recorder : public explore::Frontier {
 
   double grain_;
   std::unique_ptr<explore::Frontier> inner_ = explore::depth_first();
-  std::vector<Node> nodes_{Node{}};
+  std::deque<Node> nodes_{Node{}};  // the growth of a vector would count for some path
   std::vector<std::size_t> waiting_{}, turn_bytes_{};
   std::vector<Open> open_{};
   std::uint32_t passed_ = 0;

@@ -14,7 +14,7 @@ struct Node {
   double own = 0;     // until its path ends
   double total = 0;   // with all its descendants
   double replay = 0;  // to walk its way again
-  std::uint32_t depth = 0, way_bytes = 0;
+  std::uint32_t parent = 0, depth = 0, way_bytes = 0;
   std::uint32_t first_child = 0, children = 0;  // in the order in which they are pushed
 };
 

@@ -33,7 +33,7 @@ class Cluster {
 
  private:
   struct Worker {
-    std::deque<std::size_t> waiting{};
+    std::deque<std::size_t> waiting{}, recent{};
     double clock = 0;                  // when it takes the next of them
     double end = 0;                    // of its unit, unless it gives more away
     std::uint64_t unit = 0, plan = 0;  // count up, and so outdate events
@@ -65,12 +65,21 @@ class Cluster {
     }
   }
 
+  static void remember(Worker& worker, std::size_t node) {
+    if (worker.recent.size() == explore::kMostRecent) worker.recent.pop_front();
+    worker.recent.push_back(node);
+  }
+
   void take(std::size_t w, std::size_t node) {
     Worker& worker = workers_[w];
     ++outcome_.units;
-    outcome_.replaying += tree_[node].replay * stretch_;
+    std::size_t from = node;
+    while (from != 0 && std::ranges::count(worker.recent, from) == 0) from = tree_[from].parent;
+    const double replay = (tree_[node].replay - tree_[from].replay) * stretch_;
+    remember(worker, node);
+    outcome_.replaying += replay;
     worker.waiting = {node};
-    worker.clock = now_ + tree_[node].replay * stretch_;
+    worker.clock = now_ + replay;
     worker.end = worker.clock + tree_[node].total * stretch_;
     plan_end(w);
     plan_report(w);
@@ -91,6 +100,7 @@ class Cluster {
     if (worker.waiting.empty()) return;
     const std::size_t node = worker.waiting.front();
     worker.waiting.pop_front();
+    remember(worker, node);
     worker.end -= tree_[node].total * stretch_;
     send_to_rank_0(worker.clock, tree_[node].way_bytes,
                    [=, this] { scheduler_.gave(w, node, tree_[node].depth); });
