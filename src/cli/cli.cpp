@@ -40,7 +40,7 @@ int run_command(const options::Command& command, cluster::Job* job) {
       match{[&](const options::Run& o) { return run(o, job); },
             [](const options::Effects& o) { return run_effects(o); },
             [](const options::Contract& o) { return run_contract(o); },
-            [](const options::View& o) { return run_view(o); },
+            [&](const options::View& o) { return run_view(o, job); },
             [](const options::Diff& o) { return run_diff(o); },
             [&](const options::Equiv& o) { return run_equiv(o, job); },
             [&](const options::Compare& o) { return run_compare(o, job); },

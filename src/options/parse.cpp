@@ -132,8 +132,6 @@ Commands add_commands(CLI::App& app, All& all) {
            all.scan);
   list.add("equiv", "Check that two versions of a program behave alike on every heap", add_equiv,
            all.equiv);
-  for (const char* name : {"run", "compare", "check", "scan", "equiv"})
-    add_job(*app.get_subcommand(name), all.job);
   list.section("Test and input commands");
   list.add("testgen", "Generate tests for the methods of a class, and run them", add_testgen,
            all.testgen);
@@ -145,6 +143,8 @@ Commands add_commands(CLI::App& app, All& all) {
   list.section("Inspection commands");
   list.add("view", "Write an HTML page with source, paths, heaps and verdicts", add_view, all.view,
            all.view_flags);
+  for (const char* name : {"run", "compare", "check", "view", "scan", "equiv"})
+    add_job(*app.get_subcommand(name), all.job);
   list.add("effects", "Show what a method writes, allocates and unlinks on each path", add_effects,
            all.effects);
   list.add("contract", "Infer a JML contract for a Java method", add_contract, all.contract);

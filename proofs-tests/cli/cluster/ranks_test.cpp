@@ -53,6 +53,10 @@ TEST(Ranks, CheckPrintsTheSameReport) {
   expect_same_bytes("check examples/java/LinkedStack.java --timeout 0 -v", 10);
 }
 
+TEST(Ranks, ViewDividesItsVerdicts) {
+  expect_same_bytes("view examples/java/LinkedStack.java --timeout 0 --report json", 0, {2});
+}
+
 TEST(Ranks, ScanPrintsTheSameReport) {
   expect_same_bytes("scan proofs-tests/java/scan/cases/Account.java --timeout 0 --show all -v", 10);
 }

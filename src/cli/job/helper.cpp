@@ -66,6 +66,7 @@ void adapt_to_helper(options::Command& command, const cluster::Job& job) {
   std::visit(match{[&](options::Run& o) { mute(o), move(o.what); },
                    [&](options::Compare& o) { mute(o), move(o.what), o.plot.clear(); },
                    [&](options::Check& o) { mute(o), move(o.what), o.pictures.clear(); },
+                   [&](options::View& o) { mute(o), move(o.what), o.pictures.clear(); },
                    [&](options::Scan& o) { mute(o), move(o.what), o.baseline = o.tests = ""; },
                    [&](options::Equiv& o) {
                      mute(o), move(o.what.before), o.tests.clear();

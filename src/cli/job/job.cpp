@@ -21,7 +21,8 @@ std::string obstacle_to_job(const options::Command& command) {
   const std::vector<programs::Wanted> programs = programs_of(command);
   if (std::ranges::count(programs, "-", &programs::Wanted::program) > 0)
     return "a program from standard input";
-  const auto* check = std::get_if<options::Check>(&command);
+  const options::Check* check = std::get_if<options::Check>(&command);
+  if (check == nullptr) check = std::get_if<options::View>(&command);
   return check != nullptr && check->watch ? "--watch" : "";
 }
 
@@ -46,6 +47,7 @@ std::vector<programs::Wanted> programs_of(const options::Command& command) {
   return std::visit(match{[](const options::Run& o) { return All{o.what}; },
                           [](const options::Compare& o) { return All{o.what}; },
                           [](const options::Check& o) { return All{o.what}; },
+                          [](const options::View& o) { return All{o.what}; },
                           [](const options::Scan& o) { return All{o.what}; },
                           [](const options::Equiv& o) {
                             All both(o.what.after.empty() ? 1 : 2, o.what.before);
@@ -109,7 +111,7 @@ int run_job(options::Invocation invocation, cluster::Link* link, const RunComman
                     what),
         kUsage);
   if (wish.identity.empty() && !std::holds_alternative<options::Ended>(invocation.command))
-    job.decline("only run, compare, check, scan and equiv are divided");
+    job.decline("only run, compare, check, view, scan and equiv are divided");
   const int code = run(invocation.command, &job);
   if (wish.stats || (link != nullptr && exploration != nullptr && exploration->stats))
     print_ranks(job.stats());

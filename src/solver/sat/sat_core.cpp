@@ -17,7 +17,7 @@ using guard::Formula;
 using guard::ModelPtr;
 using Node = DifferenceGraph::Node;
 
-constexpr std::int64_t kRoomToGrow = 1'000;  // variables beyond those of the first question, and
+constexpr std::int64_t kRoomToGrow = 4'000;  // variables beyond those of the first question, and
 constexpr std::int64_t kGrowth = 2;          // one more for so many of those
 constexpr unsigned kEffortOfLook = 5;        // what is done between two looks
 constexpr unsigned kMostLooksWithObjections = 8;  // then it is time to ask somebody else

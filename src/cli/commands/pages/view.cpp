@@ -17,6 +17,7 @@
 
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
+#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../page.hpp"
 #include "../../progress.hpp"
@@ -61,10 +62,11 @@ void add_paths(const programs::Targets& targets, task::Settings how, options::Wh
 
 /// A page gets its paths before the verdicts are computed, so that an interrupted run has some.
 bool write_views(const programs::Targets& targets, const options::View& options,
-                 const check::Settings& how, const std::vector<OutputPtr>& outputs) {
+                 const check::Settings& how, const std::vector<OutputPtr>& outputs,
+                 cluster::Job* job) {
   std::optional<report::CheckFindings> found;
   const auto findings = [&]() -> const report::CheckFindings& {
-    if (!found) found = findings_of(targets, options, how, "verdicts: ");
+    if (!found) found = findings_of(targets, options, how, "verdicts: ", job);
     return *found;
   };
   for (std::size_t i = 0; i < outputs.size(); ++i) {
@@ -83,7 +85,7 @@ bool write_views(const programs::Targets& targets, const options::View& options,
   return draw(findings(), options.pictures);
 }
 
-int viewed(const options::View& options) {
+int viewed(const options::View& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   const auto targets = targets_of(options);
   if (!targets) return complain(targets.error(), kBadInput);
@@ -92,17 +94,19 @@ int viewed(const options::View& options) {
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
   check::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
+  const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
-  if (!write_views(targets.value(), options, how, outputs.value())) return kUsage;
+  // Rank 0 explores the paths of the page by itself.
+  if (job != nullptr && job->is_helper()) findings_of(targets.value(), options, how, "", job);
+  if (!write_views(targets.value(), options, how, outputs.value(), job)) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 
 }  // namespace
 
-int run_view(const options::View& options) {
-  return repeated(options, [&] { return viewed(options); });
+int run_view(const options::View& options, cluster::Job* job) {
+  return repeated(options, [&] { return viewed(options, job); });
 }
 
 }  // namespace heapsum::cli
