@@ -38,7 +38,7 @@ BENCHMARK(guarded_set)->Arg(4)->Arg(64);
 void question(benchmark::State& state) {
   Terms terms;
   solver::ChainOptions options;
-  options.reuse_models = options.cache = false;
+  options.reuse_models = false;
   const auto solver = solver::make_chain(terms, options);
   guard::Path path;
   const auto n = static_cast<std::uint32_t>(state.range(0));

@@ -19,7 +19,7 @@ namespace heapsum::semantics {
 /// The objects of L(r), of which null is refuted already. Where there is one its guard is `true`:
 /// by coverage (S8) the path implies it.
 LocationSet objects_of(const Step& s, const Reference& r);
-/// Those of them that the path does not refute at sight.
+/// Those of them that the path does not refute at sight. Here and below, the path then says that the others are dead.
 LocationSet live_objects(const Step& s, Config& c, const Reference& r);
 
 /// Those of them that the path admits, if they are one or two: models show them, and a question says that the rest is

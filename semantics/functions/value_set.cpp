@@ -67,6 +67,16 @@ std::optional<LocationSet> one_or_two(const Step& s, Config& c, const LocationSe
   return {};
 }
 
+/// The path implies that the objects which are not kept are dead. As a conjunct of it, that is propagated once for all paths that
+/// go on from here, and shows which cells of their fields are dead too.
+void note_dead(const Step& s, Config& c, const LocationSet& objects, const LocationSet& kept) {
+  if (kept.empty() || kept.size() == objects.size()) return;
+  Formula dead = guard::yes();
+  for (const auto& [guard, l] : objects)
+    if (kept.guard_of(l).is_false()) dead = s.terms.both(dead, !guard);
+  if (!dead.is_constant()) c.path = c.path.with_fact(dead, c.path.model());
+}
+
 }  // namespace
 
 LocationSet objects_of(const Step& s, const Reference& r) {
@@ -78,7 +88,11 @@ LocationSet objects_of(const Step& s, const Reference& r) {
 }
 
 LocationSet live_objects(const Step& s, Config& c, const Reference& r) {
-  return live(s, c, objects_of(s, r));
+  LocationSet objects = objects_of(s, r);
+  if (objects.size() < 2) return objects;
+  LocationSet kept = live(s, c, objects);
+  note_dead(s, c, objects, kept);
+  return kept;
 }
 
 LocationSet alive_objects(const Step& s, Config& c, const Reference& r) {
@@ -87,6 +101,7 @@ LocationSet alive_objects(const Step& s, Config& c, const Reference& r) {
   std::optional<LocationSet> alive = one_or_two(s, c, objects);
   if (!alive) return c.for_dead_aliases.in_vain(), objects;
   c.for_dead_aliases.rewarded();
+  note_dead(s, c, objects, *alive);
   return settled(std::move(*alive));
 }
 

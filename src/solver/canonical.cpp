@@ -14,6 +14,7 @@
 #include "sat/arithmetic.hpp"
 #include "sat/sat_core.hpp"
 #include "support.hpp"
+#include "z3/integer_core.hpp"
 #include "z3/z3_core.hpp"
 
 namespace heapsum::solver {
@@ -39,6 +40,7 @@ class Search {
       : terms_(&terms),
         limits_(limits),
         sat_(terms, limits, Reasoning::differences),
+        integers_(terms),
         z3_(terms, limits),
         evaluator_(terms) {
     question_.path = &path;
@@ -87,7 +89,9 @@ class Search {
   }
 
   Found solve() {
-    return by_orders_ ? sat_.solve(question_, nullptr, bounds_) : z3_.solve(question_, bounds_);
+    if (by_orders_) return sat_.solve(question_, nullptr, bounds_);
+    Found linear = integers_.solve(question_, bounds_);
+    return linear.answer == Answer::unsat ? linear : z3_.solve(question_, bounds_);
   }
 
   /// Is there a value between two ranks (on one side of zero)? If so, takes it.
@@ -164,6 +168,7 @@ class Search {
   const guard::Terms* terms_;
   Limits limits_;
   SatCore sat_;
+  IntegerCore integers_;
   Z3Core z3_;
   guard::Evaluator evaluator_;
   Question question_;

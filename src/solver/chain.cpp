@@ -208,10 +208,9 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
   ModelPool* const pool = models.get();
   if (models) chain->add(std::move(models), &Stats::model);
-  if (o.sat) chain->add(propagation_layer(terms, pool), &Stats::sat, &Stats::sat_seconds);
+  if (o.sat) chain->add(propagation_layer(terms), &Stats::sat, &Stats::sat_seconds);
   if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
-  if (o.cache) chain->add(cache_layer(), &Stats::cache);
   chain->add(limits_layer(o.limits));
   if (o.sat) chain->add_sat(o.limits);
   chain->add(z3_layer(terms, o.limits), &Stats::z3, &Stats::z3_seconds);

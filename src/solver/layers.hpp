@@ -17,12 +17,10 @@ class ModelPool;
 using LayerPtr = std::unique_ptr<Layer>;
 
 LayerPtr syntactic_layer(const guard::Terms& terms, Trail& trail);
-/// `models` may be null, and else outlives the layer.
-LayerPtr propagation_layer(const guard::Terms& terms, ModelPool* models);
+LayerPtr propagation_layer(const guard::Terms& terms);
 LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);
-LayerPtr cache_layer();
 LayerPtr limits_layer(const Limits& limits);
 LayerPtr sat_layer(const guard::Terms& terms, const Limits& limits, PartStats& of_parts);
 LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits);

@@ -11,8 +11,8 @@ Stats added(Stats a, const Stats& b, int times) {
   using Counter = std::uint64_t Stats::*;
   const auto more = static_cast<std::uint64_t>(times);
   for (const Counter c :
-       {&Stats::queries, &Stats::syntactic, &Stats::model, &Stats::cache, &Stats::sat,
-        &Stats::orders, &Stats::parts, &Stats::z3, &Stats::unknown, &Stats::glances})
+       {&Stats::queries, &Stats::syntactic, &Stats::model, &Stats::sat, &Stats::orders,
+        &Stats::parts, &Stats::z3, &Stats::unknown, &Stats::glances})
     a.*c += more * (b.*c);
   using PartCounter = std::uint64_t PartStats::*;
   for (const PartCounter c : {&PartStats::guessed, &PartStats::enumerated, &PartStats::congruence,

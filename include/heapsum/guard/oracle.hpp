@@ -40,7 +40,7 @@ class Path {
   /// A model of the conjuncts; null where none is known (after an `unknown`).
   [[nodiscard]] const ModelPtr& model() const { return model_; }
   [[nodiscard]] Path with(Formula conjunct, ModelPtr model) const;
-  /// The conjunct is no decision: it says of an unknown what any heap within the bounds has.
+  /// The conjunct is no decision: it says of an unknown what any heap within the bounds has, or the path implies it.
   [[nodiscard]] Path with_fact(Formula conjunct, ModelPtr model) const;
   /// The same conjuncts, another model of them.
   [[nodiscard]] Path with_model(ModelPtr model) const;

@@ -5,18 +5,17 @@
 //   model       a known model of the path satisfies the goal, or one that differs from the path's in a
 //               few choices does (models/nearby.hpp)
 //   slice       never answers: drops the conjuncts that share no unknown with the goal
-//   cache       the same conjuncts and goal were answered before
 //   sat         choices and booleans only: by cases without search (propagation.cpp), else a SAT core (cdcl.hpp)
 //   orders      comparisons of 32-bit integers too, and of their sums with known numbers: the same core with a
 //               theory of orders (orders.hpp)
 //   parts       other numbers too: what the core proposes for choices, booleans and orders leaves parts of
 //               pure numbers, each of which is guessed, enumerated where its unknowns have few values, refuted by congruence,
-//               or asked of Z3 by itself (parts/parts.hpp)
+//               or asked of Z3 by itself, as integers and then as bit vectors (parts/parts.hpp)
 //   z3          the whole question, where a part has no answer or there are too many proposals
 //
 // What is refuted at sight (guard::Oracle::refutes) is found by syntax and by propagation over the
 // path's own formulas (propagator.hpp): it depends on the path and the goal, not on earlier
-// questions. What has a model near that of the path cannot be refuted, and is not propagated.
+// questions. What a known model satisfies cannot be refuted, and is not propagated.
 //
 // Promise: every configuration answers like bare Z3, or `unknown` with a reason; a sat answer
 // carries a model of the path and the goal; the same questions in the same order give the same
@@ -53,7 +52,6 @@ struct ChainOptions {
   Limits limits;
   bool reuse_models = true;
   bool slice = true;
-  bool cache = true;
   bool sat = true;
   bool cross_check = false;  // every answer is checked against bare Z3 and by evaluation; slow
 };
@@ -76,7 +74,7 @@ inline constexpr std::size_t kSlowest = 5;
 /// Questions by who answered them, and where the time went.
 struct Stats {
   std::uint64_t queries = 0;
-  std::uint64_t syntactic = 0, model = 0, cache = 0, sat = 0, orders = 0, parts = 0, z3 = 0;
+  std::uint64_t syntactic = 0, model = 0, sat = 0, orders = 0, parts = 0, z3 = 0;
   std::uint64_t unknown = 0;
   std::uint64_t glances = 0;            // goals looked at without search (Oracle::refutes)
   PartStats of_parts;                   // of the questions that parts answered

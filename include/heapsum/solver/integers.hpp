@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refutes queries in linear integer arithmetic. Sums and comparisons of mixed widths, such as (long) n - (i + 1) < (long) n - i,
-// are hard as bit vectors and easy as integers that wrap explicitly. Each other operation is an arbitrary value of its range.
+// are hard as bit vectors and easy as integers that wrap explicitly. Of other operations only bounds are known.
 //
 // Promise: `unsat` is right for the bit-vector query. `sat` says only that no refutation exists here, and has no model.
 #pragma once
@@ -10,6 +10,8 @@
 #include <heapsum/solver/chain.hpp>
 
 namespace heapsum::solver {
+
+class IntegerCore;
 
 class IntegerRefuter {
  public:
@@ -22,10 +24,7 @@ class IntegerRefuter {
   guard::Answer ask(const guard::Path& path, guard::Formula goal);
 
  private:
-  class Session;
-  const guard::Terms& terms_;
-  unsigned effort_;
-  std::unique_ptr<Session> session_;
+  std::unique_ptr<IntegerCore> core_;
 };
 
 }  // namespace heapsum::solver

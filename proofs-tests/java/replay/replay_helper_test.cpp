@@ -48,6 +48,13 @@ class ReplayHelper : public ::testing::Test {
   ScratchFolder folder_;
 };
 
+TEST_F(ReplayHelper, SaysThatARecordCannotContainItself) {
+  const std::string file = folder_.write(
+      "R.java", std::string("record R(R next) { void f() { assert next != this; } }"));
+  const ToolRun run = heapsum({"check", file, "--entry", "f"});
+  EXPECT_NE(run.out.find("a record cannot contain itself"), std::string::npos) << run.out;
+}
+
 TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
   const std::string file =
       folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));

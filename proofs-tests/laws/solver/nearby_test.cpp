@@ -155,7 +155,8 @@ bool shows(solver::ModelPool& pool, const guard::Path& path, Formula goal) {
   solver::Question q;
   q.path = &path;
   q.conjuncts = conjuncts;
-  return pool.shows(q, goal);
+  q.goal = goal;
+  return pool.answer(q).has_value();
 }
 
 /// Two choices that are not both to be 1.

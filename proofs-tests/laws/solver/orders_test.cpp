@@ -67,7 +67,7 @@ void answers_like_bare_z3(const ChainOptions& options, Tally& tally) {
 TEST(Orders, TheSatCoreAnswersThemAllLikeBareZ3) {
   Tally tally;
   ChainOptions options;
-  options.reuse_models = options.cache = false;
+  options.reuse_models = false;
   EXPECT_TRUE(testing::sampled_check([&] {
     for (int round = 0; round < kRounds; ++round) answers_like_bare_z3(options, tally);
   }));

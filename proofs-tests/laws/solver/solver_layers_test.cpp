@@ -76,27 +76,22 @@ TEST_F(SolverLayers, TheModelAnswersOnlyWhatItSatisfies) {
   EXPECT_EQ(chain->stats().orders, 1U);
 }
 
-TEST_F(SolverLayers, TheCacheKnowsASliceFromAnotherPath) {
+TEST_F(SolverLayers, AModelOfASliceKeepsTheRestOfItsOwnPath) {
   const auto chain = solver::make_chain(terms, {.limits = {}, .reuse_models = false});
   const Formula together = terms.iff(a, b);
-  const Path first = Path().with(together, Path().model());
-  const Verdict on_first = chain->ask(first, a);
-  EXPECT_EQ(chain->stats().cache, 0U);
+  const Verdict on_first = chain->ask(Path().with(together, Path().model()), a);
   const guard::ModelPtr with_c = chain->ask({}, c).model;
-  const Path second = Path().with(c, with_c).with(together, with_c);
-  const Verdict on_second = chain->ask(second, a);
-  EXPECT_EQ(chain->stats().cache, 1U);
+  const Verdict on_second = chain->ask(Path().with(c, with_c).with(together, with_c), a);
   EXPECT_TRUE(on_second.model->value(BoolSymbol(0)) && on_second.model->value(BoolSymbol(2)));
   EXPECT_FALSE(on_first.model->value(BoolSymbol(2)));
 }
 
-TEST_F(SolverLayers, TheCacheKeepsPathsApartThatDifferWhereItMatters) {
+TEST_F(SolverLayers, PathsThatDifferWhereItMattersAreKeptApart) {
   const auto chain = solver::make_chain(terms, {});
   EXPECT_EQ(chain->ask(Path().with(terms.implies(a, b), Path().model()), a).answer, Answer::sat);
   EXPECT_EQ(chain->ask(Path().with(terms.implies(a, b), Path().model()).with(!b, Path().model()), a)
                 .answer,
             Answer::unsat);
-  EXPECT_EQ(chain->stats().cache, 0U);
 }
 
 TEST_F(SolverLayers, SatAnswersPropositions) {
@@ -234,7 +229,6 @@ TEST_F(SolverLayers, ALimitOfTheEffortGivesUnknownAndIsNotRemembered) {
     EXPECT_EQ(v.reason, "too much work");
     EXPECT_EQ(chain->stats().unknown, times);
   }
-  EXPECT_EQ(chain->stats().cache, 0U);
   EXPECT_EQ(chain->ask(hard_path(), terms.less(y, number(-7))).answer, Answer::sat);
   const double of_whole = chain->stats().z3_seconds;
   EXPECT_GT(of_whole, 0);

@@ -58,7 +58,6 @@ inline solver::ChainOptions any_options() {
   solver::ChainOptions o;
   o.reuse_models = *rc::gen::arbitrary<bool>();
   o.slice = *rc::gen::arbitrary<bool>();
-  o.cache = *rc::gen::arbitrary<bool>();
   o.sat = *rc::gen::arbitrary<bool>();
   return o;
 }

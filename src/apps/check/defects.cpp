@@ -108,9 +108,11 @@ class Confirmer {
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
           "the clause at {} is not checked, and may forbid this counterexample", dropped);
-    if (d.unconfirmed.empty() && java_.machine != nullptr)
-      replay_in_java(d, site, *input,
-                     jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
+    if (!d.unconfirmed.empty() || java_.machine == nullptr) return d;
+    const jvm::Ending end =
+        replay_in_java(d, site, *input,
+                       jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
+    if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
     return d;
   }
 
@@ -283,10 +285,10 @@ class Confirmer {
       d.values = values_at({code, task_.target.java}, same.value(), site, most_steps);
   }
 
-  void replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
-                      const std::string& thrown) {
+  jvm::Ending replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
+                             const std::string& thrown) {
     const auto at_most = d.is_endless_loop() ? kForEndlessLoop : java_.at_most;
-    const jvm::Ending end =
+    jvm::Ending end =
         java_.machine->run(program_, *task_.target.java, input, at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
@@ -301,9 +303,9 @@ class Confirmer {
       d.is_on_jvm = true;
       d.replayed_on += " and a Java virtual machine";
     } else {
-      d.unconfirmed =
-          "on a Java virtual machine " + jvm::worded(end) + parting(program_, end, input);
+      d.unconfirmed = "on a Java virtual machine " + jvm::worded(end);
     }
+    return end;
   }
 
   /// The roots of a picture are the receiver and the parameters, with the source's names.

@@ -45,6 +45,7 @@ final class Replay {
     final List<String[]> fields = new ArrayList<>();
     String[] is;
     boolean isFunction;
+    boolean isBegun;
     Object object;
 
     Made(Class<?> of) {
@@ -284,6 +285,8 @@ final class Replay {
   }
 
   private Object record(Made m) throws ReflectiveOperationException {
+    if (m.isBegun) throw new IllegalStateException("a record cannot contain itself");
+    m.isBegun = true;
     RecordComponent[] parts = m.of.getRecordComponents();
     Class<?>[] types = new Class<?>[parts.length];
     Object[] values = new Object[parts.length];

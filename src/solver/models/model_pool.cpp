@@ -15,8 +15,6 @@ namespace {
 
 constexpr Nearby::Reach kAtFirst{.ways = 1, .mendings = 1, .conjuncts = 10'000};
 constexpr Nearby::Reach kOfQuestion{.ways = 4, .mendings = 4, .conjuncts = 10'000};
-constexpr Nearby::Reach kOfGlance{.ways = 1, .mendings = 0, .conjuncts = 8};
-constexpr Nearby::Reach kOfPart{.ways = 1, .mendings = 1, .conjuncts = 10'000};
 
 class FurtherModels : public Layer {
  public:
@@ -50,15 +48,7 @@ void ModelPool::admit(const Question& q, std::span<const guard::Formula> goals,
                       std::vector<bool>& marks) {
   if (!q.path->model()) return;
   follow(*q.path);
-  // All goals come first: a new model would have each of the later ones evaluated for it alone.
   for (std::size_t i = 0; i < goals.size(); ++i) marks[i] = known_to_satisfy(goals[i]).has_value();
-  for (std::size_t i = 0; i < goals.size(); ++i)
-    if (!marks[i]) marks[i] = near(q, goals[i], kOfGlance, in_glances_).has_value();
-}
-
-bool ModelPool::shows(const Question& q, guard::Formula f) {
-  follow(*q.path);
-  return known_to_satisfy(f) || near(q, f, kOfPart, in_parts_);
 }
 
 void ModelPool::told(const Question&, const guard::Verdict& verdict) {

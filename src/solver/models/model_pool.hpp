@@ -28,8 +28,6 @@ class ModelPool : public Layer {
   void told(const Question& q, const guard::Verdict& verdict) override;
   /// Looks further than `answer` has for the same question. That is in vain for a goal without a model, so propagation comes between.
   std::optional<guard::Verdict> answer_from_further(const Question& q);
-  /// Does a model of the question's path satisfy the formula? It looks further than `admit`. False says nothing.
-  bool shows(const Question& q, guard::Formula f);
 
  private:
   using Seat = guard::ModelTable::Seat;
@@ -54,7 +52,7 @@ class ModelPool : public Layer {
   std::vector<const guard::PathNode*> nodes_, ahead_;
   std::vector<Level> levels_{1};  // by number of conjuncts
   std::optional<Seat> of_path_;   // of the last path that had a model
-  Patience at_first_, in_questions_, in_glances_, in_parts_;
+  Patience at_first_, in_questions_;
 };
 
 }  // namespace heapsum::solver

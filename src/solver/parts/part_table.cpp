@@ -20,8 +20,7 @@ using guard::Formula;
 using guard::ModelPtr;
 
 constexpr std::size_t kMostNodes = 200'000, kMostAnswers = 20'000;
-constexpr std::size_t kLargestCore = 12,
-                      kLargestText = 800;  // formulas and nodes, that are worth shrinking
+constexpr std::size_t kMostIntegerNodes = 2000;  // larger sets have lookup tables
 
 }  // namespace
 
@@ -31,6 +30,7 @@ PartTable::PartTable(const Limits& limits, PartStats& stats)
       arithmetic_(terms_),
       evaluator_(terms_),
       small_(terms_, evaluator_),
+      integers_(terms_),
       z3_(terms_, limits) {}
 
 bool PartTable::is_full() const {
@@ -82,16 +82,23 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->guessed;
     return a;
   }
+  if (solve_in_integers(q, a)) {
+    ++stats_->z3;
+    return a;
+  }
   const Found found = z3_.solve_apart(q, a.core);
   a.answer = found.answer;
   a.reason = found.reason;
   ++(a.answer == Answer::unknown ? stats_->unknown : stats_->z3);
-  if (found.answer == Answer::unsat && !speaks_of_floats(q)) shrink(a.core);
-  if (found.answer != Answer::sat) return a;
-  const auto model = std::make_shared<guard::Model>();
-  for (std::size_t i = 0; i < q.unknowns.size(); ++i)
-    set_value(*model, q.unknowns[i], found.values[i]);
-  return fits(q, model, a) ? a : PartAnswer{};
+  return found.answer != Answer::sat || fits(q, found, a) ? a : PartAnswer{};
+}
+
+bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {
+  if (nodes_of(q.sent) > kMostIntegerNodes) return false;
+  const Found found = integers_.solve(q, {}, &answer.core);
+  if (found.answer == Answer::sat) return fits(q, found, answer);
+  answer.answer = found.answer;
+  return found.answer == Answer::unsat;
 }
 
 /// Where unknowns have few values together.
@@ -134,6 +141,13 @@ bool PartTable::fits(const Question& q, const ModelPtr& model, PartAnswer& answe
   return true;
 }
 
+bool PartTable::fits(const Question& q, const Found& found, PartAnswer& answer) {
+  const auto model = std::make_shared<guard::Model>();
+  for (std::size_t i = 0; i < q.unknowns.size(); ++i)
+    set_value(*model, q.unknowns[i], found.values[i]);
+  return fits(q, model, answer);
+}
+
 std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {
   std::unordered_set<guard::NodeRef, guard::NodeHash> seen;
   std::vector<guard::NodeRef> stack;
@@ -143,32 +157,6 @@ std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {
           terms_, {false, f.node()}, stack, [&](guard::NodeRef n) { return seen.contains(n); },
           [&](guard::NodeRef n) { seen.insert(n); });
   return seen.size();
-}
-
-/// Leaves out what the others contradict without. What is needed stays needed in a smaller core.
-void PartTable::shrink(std::vector<Formula>& core) {
-  if (core.size() > kLargestCore || nodes_of(core) > kLargestText) return;
-  for (std::size_t i = 0; i < core.size() && core.size() > 1;) {
-    std::vector<Formula> rest = core;
-    rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(i));
-    Question q;
-    q.sent = rest;
-    q.unknowns = supports_.unknowns(rest, guard::yes());
-    PartAnswer a;
-    if (guess(q, nullptr, a)) {
-      ++i;
-      continue;
-    }
-    std::vector<Formula> smaller;
-    const Found found = z3_.solve_apart(q, smaller);
-    if (found.answer == Answer::unsat) {
-      const auto is_kept = [&](Formula f) { return std::ranges::count(smaller, f) > 0; };
-      i = static_cast<std::size_t>(std::ranges::count_if(std::span(core).first(i), is_kept));
-      core = std::move(smaller);
-    } else {
-      ++i;
-    }
-  }
 }
 
 }  // namespace heapsum::solver

@@ -21,6 +21,7 @@
 #include "question.hpp"
 #include "sat/arithmetic.hpp"
 #include "support.hpp"
+#include "z3/integer_core.hpp"
 #include "z3/z3_core.hpp"
 
 namespace heapsum::solver {
@@ -49,8 +50,9 @@ class PartTable {
   bool guess(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool enumerate(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
+  bool fits(const Question& q, const Found& found, PartAnswer& answer);
+  bool solve_in_integers(const Question& q, PartAnswer& answer);
   [[nodiscard]] std::size_t nodes_of(std::span<const guard::Formula> formulas) const;
-  void shrink(std::vector<guard::Formula>& core);
 
   guard::Terms terms_;
   PartStats* stats_;
@@ -58,6 +60,7 @@ class PartTable {
   Arithmetic arithmetic_;
   guard::Evaluator evaluator_;
   SmallSets small_;
+  IntegerCore integers_;
   Z3Core z3_;
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code
   std::unordered_map<Key, PartAnswer, HashKey> known_;                // by codes, ascending

@@ -5,7 +5,6 @@
 #include <cstdint>
 
 #include "layers.hpp"
-#include "models/model_pool.hpp"
 #include "sat/propagator.hpp"
 
 namespace heapsum::solver {
@@ -40,7 +39,7 @@ class Credit {
 
 class Propagation : public Layer {
  public:
-  Propagation(const guard::Terms& terms, ModelPool* models) : propagator_(terms), models_(models) {}
+  explicit Propagation(const guard::Terms& terms) : propagator_(terms) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     if (propagator_.ahead(q.conjuncts) > kFarAhead || !credit_.is_left()) return std::nullopt;
@@ -56,9 +55,7 @@ class Propagation : public Layer {
 
   void refute(const Question& q, std::span<const guard::Formula> goals,
               std::vector<bool>& marks) override {
-    propagator_.follow(q.conjuncts, [&](guard::Formula part) {
-      return models_ != nullptr && models_->shows(q, part);
-    });
+    propagator_.follow(q.conjuncts);
     for (std::size_t i = 0; i < goals.size(); ++i)
       if (!marks[i]) marks[i] = propagator_.refutes_within(goals[i], kWorkOfGlance);
   }
@@ -76,7 +73,6 @@ class Propagation : public Layer {
   }
 
   Propagator propagator_;
-  ModelPool* models_;
   Credit credit_;
   guard::Path lemma_path_;
   guard::Formula lemma_ = guard::yes();
@@ -84,8 +80,8 @@ class Propagation : public Layer {
 
 }  // namespace
 
-LayerPtr propagation_layer(const guard::Terms& terms, ModelPool* models) {
-  return std::make_unique<Propagation>(terms, models);
+LayerPtr propagation_layer(const guard::Terms& terms) {
+  return std::make_unique<Propagation>(terms);
 }
 
 }  // namespace heapsum::solver

@@ -12,8 +12,8 @@ using guard::FormulaNode;
 
 namespace {
 
-// Conjuncts; of fewer the parts are propagated sooner than evaluated.
-constexpr std::size_t kMany = 32;
+// Parts of a conjunct that cannot be refuted. Of the disjunctions that are worth trying, all parts but one can.
+constexpr unsigned kMostSurvivors = 2;
 constexpr unsigned kDeepestCase = 2;
 constexpr unsigned kMostCases = 256;  // of one goal
 // Parts of one goal or conjunct. They are walked as a tree, which may have 2^n of them where the formula has n nodes.
@@ -34,7 +34,7 @@ bool Propagator::takes_part() {
   return true;
 }
 
-void Propagator::follow(std::span<const Formula> conjuncts, const Admits& admits) {
+void Propagator::follow(std::span<const Formula> conjuncts) {
   if (cells_.size() < terms_->size()) {
     cells_.resize(terms_->size());
     truths_.resize(2 * terms_->size());
@@ -42,10 +42,9 @@ void Propagator::follow(std::span<const Formula> conjuncts, const Admits& admits
   if (choices_.size() < terms_->choice_count()) choices_.resize(terms_->choice_count());
   const std::size_t shared = conjuncts.size() - ahead(conjuncts);
   while (levels_.size() > shared) leave();
-  const bool are_many = conjuncts.size() - shared >= kMany;
   for (const Formula f : conjuncts.subspan(shared)) {
     enter(f);
-    try_parts(f, are_many ? admits : Admits{});
+    try_parts(f);
   }
 }
 
@@ -142,20 +141,22 @@ void Propagator::leave() {
   levels_.pop_back();
 }
 
-void Propagator::try_parts(Formula conjunct, const Admits& admits) {
+void Propagator::try_parts(Formula conjunct) {
   if (!splits(conjunct)) return;
   parts_.assign(1, conjunct);
   parts_left_ = kMostParts;
-  while (!parts_.empty() && takes_part()) {
+  for (unsigned survivors = 0; survivors < kMostSurvivors && !parts_.empty() && takes_part();) {
     const Formula part = parts_.back();
     parts_.pop_back();
     if (truth(part) == Truth::no) continue;
     if (splits(part)) {
       parts_.push_back(!terms_->node(part).left_child());
       parts_.push_back(!terms_->node(part).right_child());
-    } else if (truth(part) == Truth::open && !(admits && admits(part)) && refutes(part)) {
+    } else if (truth(part) == Truth::open && refutes(part)) {
       make_true(!part);
       propagate();
+    } else if (truth(part) == Truth::open) {
+      ++survivors;
     }
   }
 }

@@ -6,7 +6,7 @@
 //
 // It is a stack. A level is a conjunct of the path: the nodes that occur in it first, and what
 // became true or false since. Going back takes both away again, so that no node is looked at that
-// the path does not speak of. Where a conjunct is a disjunction its parts are tried one by one, and
+// the path does not speak of. Where a conjunct is a disjunction its parts are tried until two are left, and
 // those that contradict the path are false from there on: "the list ends here" then says at once
 // that it ends nowhere else. Comparisons of integers are free.
 #pragma once
@@ -14,7 +14,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -26,11 +25,8 @@ namespace heapsum::solver {
 class Propagator {
  public:
   explicit Propagator(const guard::Terms& terms) : terms_(&terms) {}
-  /// Whether a model of all conjuncts is known that satisfies a formula: then these do not contradict it. False says nothing.
-  using Admits = std::function<bool(guard::Formula)>;
-  /// Goes to the path with these conjuncts; what it shares with the one before stays. Where many are new, `admits` is asked
-  /// instead of propagating each part of them; what is found is the same.
-  void follow(std::span<const guard::Formula> conjuncts, const Admits& admits = {});
+  /// Goes to the path with these conjuncts; what it shares with the one before stays.
+  void follow(std::span<const guard::Formula> conjuncts);
   /// How many of the conjuncts are not yet followed.
   [[nodiscard]] std::size_t ahead(std::span<const guard::Formula> conjuncts) const;
   /// Does the goal contradict the path?
@@ -71,7 +67,7 @@ class Propagator {
   void leave();
   [[nodiscard]] bool splits(guard::Formula f) const;
   bool takes_part();
-  void try_parts(guard::Formula conjunct, const Admits& admits);
+  void try_parts(guard::Formula conjunct);
   bool refutes_by_cases(guard::Formula f, unsigned depth);
   void try_cases(guard::Formula f, unsigned depth);
   std::optional<guard::Formula> refute_parts(guard::Formula disjunction, unsigned depth);

@@ -10,7 +10,6 @@
 #include <new>
 #include <optional>
 #include <system_error>
-#include <type_traits>
 #include <utility>
 
 #include <z3++.h>
@@ -20,6 +19,7 @@
 #include "layers.hpp"
 #include "limits.hpp"
 #include "translate.hpp"
+#include "z3/context.hpp"
 #include "z3/watch.hpp"
 
 namespace heapsum::solver {
@@ -32,9 +32,6 @@ namespace {
 constexpr unsigned kPartOfEffort = 4;  // what the session that is kept may take: a quarter
 constexpr unsigned kPartInDoubt = 8;   // what was too much work before mostly is again
 constexpr unsigned kMoment = 5;        // milliseconds
-// Bytes of addresses. Where there are none left Z3 may end the process: it throws where nothing may be thrown. So it is
-// not asked where there are few.
-constexpr std::uint64_t kToBegin = 64U << 20, kToGoOn = 24U << 20;
 
 /// No effort is none to share: 0 stands for any.
 unsigned part_of(unsigned effort, unsigned parts) { return (effort + parts - 1) / parts; }
@@ -42,32 +39,6 @@ unsigned part_of(unsigned effort, unsigned parts) { return (effort + parts - 1) 
 void demand(std::uint64_t addresses) {
   if (address_space_left() < addresses) throw std::bad_alloc();
 }
-
-/// A context of Z3. Where there is no memory for one Z3 gives none, and says no more: its C++ interface would take
-/// that for a context.
-class Context {
- public:
-  Context() : raw_(made()), scope_(raw_.get()) {}
-  z3::context& operator*() { return scope_(); }
-
- private:
-  struct Delete {
-    void operator()(Z3_context c) const { Z3_del_context(c); }
-    void operator()(Z3_config c) const { Z3_del_config(c); }
-  };
-  using Raw = std::unique_ptr<std::remove_pointer_t<Z3_context>, Delete>;
-  using Config = std::unique_ptr<std::remove_pointer_t<Z3_config>, Delete>;
-
-  static Raw made() {
-    const Config config(Z3_mk_config());
-    Raw context(config ? Z3_mk_context_rc(config.get()) : nullptr);
-    if (!context) throw std::bad_alloc();
-    return context;
-  }
-
-  Raw raw_;
-  z3::scoped_context scope_;
-};
 
 }  // namespace
 
@@ -240,7 +211,7 @@ class Z3Core::Session {
   [[nodiscard]] bool is_over() const {
     return (limits_.cancel != nullptr && *limits_.cancel) ||
            (limits_.memory != nullptr && limits_.memory->is_passed()) ||
-           address_space_left() < kToGoOn;
+           address_space_left() < kRoomForQuery;
   }
 
   /// Z3 says why it stopped as it likes, and may stop a moment before the time is up.
@@ -277,7 +248,7 @@ void Z3Core::forget() {
 }
 
 std::unique_ptr<Z3Core::Session> Z3Core::new_session() const {
-  demand(kToBegin);
+  demand(kRoomForContext);
   return std::make_unique<Session>(*terms_, limits_);
 }
 
@@ -290,7 +261,7 @@ Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
   if (speaks_of_floats(q)) return new_session()->solve(q, bounds, effort(q));
   if (session_ && session_->crowded()) restart();
   if (session_) {
-    demand(kToGoOn);
+    demand(kRoomForQuery);
     Found found = session_->solve(q, bounds, part_of(effort(q), kPartOfEffort));
     if (found.reason != Allowance::kTooMuchWork) return found;
   }

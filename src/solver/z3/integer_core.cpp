@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "z3/integer_core.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <unordered_set>
+
+#include <heapsum/base/address_space.hpp>
+#include <heapsum/base/check.hpp>
+#include <heapsum/solver/integers.hpp>
+
+#include "support.hpp"
+#include "z3/context.hpp"
+#include "z3/integer_translation.hpp"
+
+namespace heapsum::solver {
+
+class IntegerCore::Session {
+ public:
+  Session(const guard::Terms& terms, unsigned effort)
+      : terms_(terms), translator_(terms, *context_), solver_(*context_, z3::solver::simple()) {
+    constexpr unsigned kCountOfEffort = 2'000;
+    constexpr unsigned kPlainSimplex = 2;  // faster than the default on queries this small
+    z3::params params(*context_);
+    params.set("rlimit", effort * kCountOfEffort);
+    params.set("ctrl_c", false);
+    params.set("auto_config", false);
+    params.set("arith.solver", kPlainSimplex);
+    params.set("arith.propagate_eqs", false);
+    solver_.set(params);
+  }
+
+  Found solve(const Question& q, std::span<const Bound> bounds, std::vector<guard::Formula>* core) {
+    solver_.push();
+    const Symbols symbols = define(q.sent);
+    for (const Bound& b : bounds)
+      if (const auto symbol = symbols.find(b.unknown); symbol != symbols.end())
+        solver_.add((*context_).int_val(b.lo) <= symbol->second &&
+                    symbol->second <= (*context_).int_val(b.hi));
+    z3::expr_vector assumed(*context_);
+    for (const guard::Formula f : q.sent)
+      core != nullptr ? assumed.push_back(translator_.formula(f))
+                      : solver_.add(translator_.formula(f));
+    const z3::check_result result = solver_.check(assumed);
+    Found found{guard::Answer::unknown, {}, {}};
+    if (result == z3::unsat) found.answer = guard::Answer::unsat;
+    if (result == z3::unsat && core != nullptr) *core = core_of(q.sent);
+    if (result == z3::sat) found = {guard::Answer::sat, values_of(q.unknowns, symbols), {}};
+    solver_.pop();
+    return found;
+  }
+
+ private:
+  using Symbols = std::map<Unknown, z3::expr>;
+
+  Symbols define(std::span<const guard::Formula> formulas) {
+    Symbols symbols;
+    for (const guard::NumberTerm t : translator_.add(formulas)) {
+      solver_.add(translator_.definition(t));
+      if (const auto unknown = unknown_at(terms_, {true, t.node()}))
+        symbols.emplace(*unknown, translator_.number(t));
+    }
+    return symbols;
+  }
+
+  std::vector<guard::Formula> core_of(std::span<const guard::Formula> formulas) {
+    std::unordered_set<unsigned> ids;
+    for (const z3::expr& assumption : solver_.unsat_core()) ids.insert(assumption.id());
+    std::vector<guard::Formula> core;
+    std::ranges::copy_if(formulas, std::back_inserter(core), [&](guard::Formula f) {
+      return ids.contains(translator_.formula(f).id());
+    });
+    HS_CHECK(!core.empty() && core.size() >= ids.size());
+    return core;
+  }
+
+  std::vector<std::int64_t> values_of(std::span<const Unknown> unknowns, const Symbols& symbols) {
+    const z3::model model = solver_.get_model();
+    std::vector<std::int64_t> values;
+    for (const Unknown u : unknowns) {
+      const auto symbol = symbols.find(u);
+      values.push_back(
+          symbol == symbols.end() ? 0 : model.eval(symbol->second, true).get_numeral_int64());
+    }
+    return values;
+  }
+
+  const guard::Terms& terms_;
+  Context context_;
+  IntegerTranslator translator_;
+  z3::solver solver_;
+};
+
+IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort)
+    : terms_(terms), effort_(effort) {}
+
+IntegerCore::~IntegerCore() = default;
+
+Found IntegerCore::solve(const Question& q, std::span<const Bound> bounds,
+                         std::vector<guard::Formula>* core) {
+  if (address_space_left() < kRoomForContext) return {guard::Answer::unknown, {}, {}};
+  // An exception leaves the session half done, and ends it.
+  std::unique_ptr<Session> session = std::move(session_);
+  try {
+    if (!session) session = std::make_unique<Session>(terms_, effort_);
+    Found found = session->solve(q, bounds, core);
+    session_ = std::move(session);
+    return found;
+  } catch (const z3::exception& e) {
+    return {guard::Answer::unknown, {}, e.msg()};
+  }
+}
+
+IntegerRefuter::IntegerRefuter(const guard::Terms& terms, const Limits& limits)
+    : core_(std::make_unique<IntegerCore>(terms, limits.effort)) {}
+
+IntegerRefuter::~IntegerRefuter() = default;
+
+guard::Answer IntegerRefuter::ask(const guard::Path& path, guard::Formula goal) {
+  Question q;
+  q.sent = path.conjuncts();
+  q.sent.push_back(goal);
+  return core_->solve(q).answer;
+}
+
+}  // namespace heapsum::solver
