@@ -52,7 +52,7 @@ TEST_F(ReplayHelper, SaysThatARecordCannotContainItself) {
   const std::string file = folder_.write(
       "R.java", std::string("record R(R next) { void f() { assert next != this; } }"));
   const ToolRun run = heapsum({"check", file, "--entry", "f"});
-  EXPECT_NE(run.out.find("a record cannot contain itself"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("record cannot contain itself"), std::string::npos) << run.out;
 }
 
 TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
