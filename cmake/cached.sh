@@ -4,10 +4,16 @@
 # Runs the compiler through ccache, so that what one checkout compiled serves another.
 export CCACHE_BASEDIR="$1" CCACHE_NOHASHDIR=1 CCACHE_SLOPPINESS=pch_defines,time_macros
 shift
-# ccache would hash a stale precompiled header into the key of its successor.
 previous=
 for word in "$@"; do
-  case "$previous $word" in "-o "*.gch) rm -f "$word" ;; esac
+  case "$previous $word" in
+    "-o "*.gch)
+      # ccache would hash a stale precompiled header into the key of its successor.
+      rm -f "$word"
+      # g++ recognizes a "#pragma once" file in it by its bytes, so the key must cover comments too.
+      export CCACHE_DEPEND=1
+      ;;
+  esac
   previous="$word"
 done
 exec "$@"

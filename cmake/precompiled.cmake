@@ -8,7 +8,7 @@ set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <ite
           <memory> <optional> <set> <span> <sstream> <string> <string_view> <tuple> <unordered_map> <unordered_set>
           <utility> <variant> <vector> <fmt/format.h> <fmt/ranges.h>)
 # What works on a configuration of the machine reads all of its headers, and what numbers and JSON are made of.
-set(machine ${usual} <atomic> <iomanip> <iostream> <numeric> <boost/multiprecision/cpp_int.hpp> <nlohmann/json.hpp>
+set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <boost/multiprecision/cpp_int.hpp> <nlohmann/json.hpp>
             <heapsum/explore/engine.hpp>)
 set(on_machine bisim counting report task jvm apps_check apps_testgen apps_compare apps_contract apps_diff apps_effects apps_enumerate
                apps_equiv apps_prob apps_scan apps_view api options cli)

@@ -56,6 +56,22 @@ class Dev {
   ScratchFolder folder_;
 };
 
+TEST(CompilerCache, PrecompilesAHeaderAgainWhenOnlyACommentChanges) {
+  ScratchFolder folder;
+  shell("cp cmake/cached.sh " + folder.path());
+  folder.write("all.hxx", "#include \"once.hpp\"\n");
+  folder.write("user.cpp", "#include \"once.hpp\"\n");
+  for (const char* comment : {"short", "longer"}) {
+    folder.write("once.hpp", fmt::format("// {}\n#pragma once\nstruct Once {{}};\n", comment));
+    const ToolRun run = shell(
+        fmt::format("cd {0} && CCACHE_DIR={0}/cache sh cached.sh {0} ccache "
+                    "c++ -fpch-preprocess -MD -MF all.d -x c++-header -o all.hxx.gch -c all.hxx && "
+                    "c++ -Winvalid-pch -include all.hxx -fsyntax-only user.cpp",
+                    folder.path()));
+    EXPECT_EQ(run.exit_code, 0) << comment << run.err;
+  }
+}
+
 TEST(Dev, NamesThePackagesThatItCannotInstall) {
   Dev dev;
   dev.put("dpkg", kMissing);
