@@ -60,7 +60,8 @@ void questions(benchmark::State& state, const char* file, const char* entry, std
   state.counters["questions"] = static_cast<double>(asked.queries);
   state.counters["glances"] = static_cast<double>(asked.glances);
   state.counters["searched"] = static_cast<double>(asked.sat + asked.orders + asked.parts);
-  state.counters["z3"] = static_cast<double>(asked.z3 + asked.of_parts.z3);
+  state.counters["z3"] =
+      static_cast<double>(asked.z3 + asked.of_parts.integers + asked.of_parts.z3);
 }
 
 BENCHMARK_CAPTURE(questions, aliases, "examples/lists/contains.javalite", "List.both", 20);

@@ -2,6 +2,7 @@
 // The parser of the command line.
 #include <cstdio>
 #include <functional>
+#include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -73,10 +74,11 @@ struct All {
 
 using Commands = std::vector<std::pair<const CLI::App*, std::function<Command()>>>;
 
-/// Adds commands in the order of the help.
+/// Adds commands in the order of the help. Declaring the options of all takes longer than a small run, so if `only` names a
+/// command, the others get none.
 class CommandList {
  public:
-  CommandList(CLI::App& app, All& all) : app_(app), all_(all) {}
+  CommandList(CLI::App& app, All& all, std::string_view only) : app_(app), all_(all), only_(only) {}
 
   void section(const char* title) { section_ = title; }
 
@@ -84,6 +86,7 @@ class CommandList {
   template <typename Options, typename... Flags>
   void add(const char* name, const char* text, auto fill, Options& options, Flags&... flags) {
     CLI::App& command = *app_.add_subcommand(name, text);
+    if (!only_.empty() && only_ != name) return;
     fill(command, options, flags...);
     finish(command, [&options, &all = all_] {
       if constexpr (requires { options.color; }) options.color = all.color;
@@ -114,12 +117,21 @@ class CommandList {
 
   CLI::App& app_;
   All& all_;
+  std::string_view only_;
   std::string section_;
   Commands commands_;
 };
 
-Commands add_commands(CLI::App& app, All& all) {
-  CommandList list(app, all);
+/// The first argument, unless the result may describe other commands than that one.
+std::string_view only_command(int argc, char** argv) {
+  const std::string_view first = argc > 1 ? argv[1] : "";
+  const bool describes =
+      first.starts_with("-") || first == "completion" || first == "man" || first == "help";
+  return describes ? "" : first;
+}
+
+Commands add_commands(CLI::App& app, All& all, std::string_view only) {
+  CommandList list(app, all, only);
   list.section("Main commands");
   list.add("run", "Explore a program and show its paths, with their conditions and heaps", add_run,
            all.run);
@@ -173,7 +185,7 @@ Invocation read(int argc, char** argv) {
   app.footer("heapsum help COMMAND shows a command's options, examples and exit codes.");
   app.require_subcommand(1);
   All all;
-  const auto commands = add_commands(app, all);
+  const auto commands = add_commands(app, all, only_command(argc, argv));
   try {
     app.parse(arguments_of(argc, argv));
     for (const auto& [command, options] : commands)

@@ -59,10 +59,7 @@ class Search {
       is_float() ? simplify() : minimise();
       bounds_.push_back({question_.unknowns[at_], values_[at_], values_[at_]});
     }
-    const auto model = std::make_shared<guard::Model>();
-    for (std::size_t i = 0; i < values_.size(); ++i)
-      set_value(*model, question_.unknowns[i], values_[i]);
-    return sat_verdict(model);
+    return sat_verdict(model_of(question_.unknowns, values_));
   }
 
  private:

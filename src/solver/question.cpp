@@ -30,12 +30,16 @@ bool speaks_of_floats(const Question& q) {
                              [](Unknown u) { return u.is_number() && guard::is_float(u.type()); });
 }
 
+guard::ModelPtr model_of(std::span<const Unknown> unknowns, std::span<const std::int64_t> values,
+                         Model base) {
+  HS_DCHECK(values.size() == unknowns.size());
+  for (std::size_t i = 0; i < values.size(); ++i) set_value(base, unknowns[i], values[i]);
+  return std::make_shared<Model>(std::move(base));
+}
+
 guard::ModelPtr extended(const Question& q, const std::vector<std::int64_t>& values) {
-  HS_DCHECK(values.size() == q.unknowns.size());
   const guard::ModelPtr& base = q.path->model();
-  auto model = base ? std::make_shared<Model>(*base) : std::make_shared<Model>();
-  for (std::size_t i = 0; i < values.size(); ++i) set_value(*model, q.unknowns[i], values[i]);
-  return model;
+  return model_of(q.unknowns, values, base ? *base : Model());
 }
 
 Verdict sat_verdict(guard::ModelPtr model) { return {Answer::sat, std::move(model), {}}; }

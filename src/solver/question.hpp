@@ -95,6 +95,9 @@ struct Question {
 /// Z3 has ways of its own with those, and takes long.
 bool speaks_of_floats(const Question& q);
 
+/// `base` with these values for the unknowns.
+guard::ModelPtr model_of(std::span<const Unknown> unknowns, std::span<const std::int64_t> values,
+                         guard::Model base = {});
 /// The path's model (or zeros, where it has none) with other values for the question's unknowns.
 guard::ModelPtr extended(const Question& q, const std::vector<std::int64_t>& values);
 

@@ -23,11 +23,11 @@ report::Stats costs_of(const syntax::Program& program, const solver::Stats& aske
   stats.seconds_by = {{"sat and orders", asked.sat_seconds},
                       {"parts of numbers", asked.of_parts.seconds},
                       {"z3, whole queries", asked.z3_seconds}};
-  stats.parts = {{"guessed", asked.of_parts.guessed},
-                 {"enumerated", asked.of_parts.enumerated},
-                 {"congruence", asked.of_parts.congruence},
-                 {"z3", asked.of_parts.z3},
-                 {"unknown", asked.of_parts.unknown}};
+  stats.parts = {
+      {"guessed", asked.of_parts.guessed},       {"enumerated", asked.of_parts.enumerated},
+      {"congruence", asked.of_parts.congruence}, {"integers", asked.of_parts.integers},
+      {"ranges", asked.of_parts.ranges},         {"z3", asked.of_parts.z3},
+      {"unknown", asked.of_parts.unknown}};
   for (const solver::SlowQuestion& slow : asked.slowest)
     stats.slowest.push_back(
         {slow.seconds, slow.answerer, slow.conjuncts,

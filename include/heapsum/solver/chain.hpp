@@ -58,7 +58,8 @@ struct ChainOptions {
 
 /// Parts of pure numbers by who answered them; those that were asked before are not counted.
 struct PartStats {
-  std::uint64_t guessed = 0, enumerated = 0, congruence = 0, z3 = 0, unknown = 0;
+  std::uint64_t guessed = 0, enumerated = 0, congruence = 0, integers = 0, ranges = 0, z3 = 0,
+                unknown = 0;
   double seconds = 0;
 };
 

@@ -22,10 +22,10 @@ inline constexpr Work kWorkOfSetup = 20'000, kWorkOfZ3 = 6'000;
 /// Without the setup. A query without an answer counts as `effort`.
 inline Work work_of(std::uint64_t steps, const solver::Stats& asked,
                     unsigned effort = kBriefEffort) {
-  constexpr Work kStepsOfOne = 4, kQuery = 10, kPropagation = 10, kSearch = 200;
+  constexpr Work kStepsOfOne = 4, kQuery = 10, kPropagation = 10, kSearch = 200, kIntegers = 2000;
   return steps / kStepsOfOne + kQuery * asked.queries + kPropagation * asked.glances +
-         kSearch * (asked.sat + asked.orders + asked.parts) +
-         kWorkOfZ3 * (asked.z3 + asked.of_parts.z3) +
+         kSearch * (asked.sat + asked.orders + asked.parts) + kIntegers * asked.of_parts.integers +
+         kWorkOfZ3 * (asked.z3 + asked.of_parts.ranges + asked.of_parts.z3) +
          kWorkOfEffort * (effort * asked.unknown + kBriefEffort * asked.of_parts.unknown);
 }
 

@@ -148,7 +148,7 @@ TEST_F(FloatSolvers, TakeAtMostAsOneComparison) {
   const guard::Formula at_most = terms.either(terms.equal(d(0), rest), terms.less(rest, d(0)));
   const guard::Formula is_far = terms.less(terms.multiply(d(1e-15), x), terms.subtract(d(0), rest));
   EXPECT_EQ(chain->ask(guard::Path().with(at_most, nullptr), is_far).answer, Answer::sat);
-  EXPECT_EQ(chain->stats().z3 + chain->stats().of_parts.z3, 0U);
+  EXPECT_EQ(chain->stats().z3 + chain->stats().of_parts.integers + chain->stats().of_parts.z3, 0U);
   EXPECT_EQ(chain->ask(guard::Path().with(at_most, nullptr), terms.less(d(2), x)).answer,
             Answer::unsat);
   const NumberTerm thrice = terms.multiply(d(3), x);

@@ -121,10 +121,11 @@ TEST_F(SolverLayers, PartsOfNumbersAreAskedByThemselves) {
   EXPECT_EQ(chain->ask({}, terms.equal(terms.multiply(x, number(2)), number(21))).answer,
             Answer::unsat);
   EXPECT_EQ(chain->stats().parts, 2U);
-  EXPECT_EQ(chain->stats().of_parts.z3, 2U);
+  EXPECT_EQ(chain->stats().of_parts.z3, 1U);
+  EXPECT_EQ(chain->stats().of_parts.integers, 1U);
   const Verdict both = chain->ask(Path().with(square_is(x, 361), nullptr), square_is(y, 1));
   EXPECT_EQ(both.answer, Answer::sat);
-  EXPECT_EQ(chain->stats().of_parts.z3, 2U) << "x was answered before, and y is in no part with it";
+  EXPECT_EQ(chain->stats().of_parts.z3, 1U) << "x was answered before, and y is in no part with it";
   EXPECT_EQ(chain->stats().of_parts.guessed, 1U);
   EXPECT_EQ(chain->stats().z3, 0U);
 }
@@ -136,8 +137,8 @@ TEST_F(SolverLayers, WhatAPartCannotBeIsLearnt) {
       chain->ask({}, terms.either(terms.both(twice_is_odd, a), terms.both(twice_is_odd, b))).answer,
       Answer::unsat);
   EXPECT_EQ(chain->ask({}, terms.either(twice_is_odd, terms.both(a, b))).answer, Answer::sat);
-  EXPECT_EQ(chain->stats().of_parts.z3, 1U);
-  EXPECT_EQ(chain->stats().z3, 0U);
+  EXPECT_EQ(chain->stats().of_parts.integers, 1U);
+  EXPECT_EQ(chain->stats().of_parts.z3 + chain->stats().z3, 0U);
 }
 
 TEST_F(SolverLayers, WhatAPartCannotBeIsAllThatIsInItsCore) {

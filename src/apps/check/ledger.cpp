@@ -12,7 +12,9 @@ namespace heapsum::check {
 using semantics::OutcomeKind;
 
 void Ledger::look_at(const semantics::History& history) {
-  for (const semantics::Event& event : history.events()) {
+  const std::size_t seen = history.shared_with(last_looked_at_);
+  last_looked_at_ = history;
+  for (const semantics::Event& event : history.events_after(seen)) {
     for (const Site& site : check::looked_at(program_, event)) looked_at_.insert(site);
     if (event.kind == semantics::Event::Kind::branch)
       for (const Site& site : assertions_.tested_by(event.where)) looked_at_.insert(site);

@@ -70,6 +70,7 @@ class Ledger {
   /// Counts paths by their site, their last event in the user's code, the number of events after that, and a null argument.
   std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t, bool>, std::size_t> alike_;
   std::set<Site> looked_at_;
+  semantics::History last_looked_at_;  // the next path mostly shares its beginning
   std::map<Origin, std::vector<semantics::Config>> failures_;
   std::set<syntax::ExprId> unsupported_;
   std::map<syntax::ExprId, std::vector<semantics::Config>> deep_, loops_;

@@ -21,6 +21,9 @@ using guard::ModelPtr;
 
 constexpr std::size_t kMostNodes = 200'000, kMostAnswers = 20'000;
 constexpr std::size_t kMostIntegerNodes = 2000;  // larger sets have lookup tables
+constexpr std::size_t kMostEvaluations =
+    3'000'000;  // of nodes: about the time of a hard bit-vector query
+constexpr std::size_t kLargestCoreToShrink = 12;
 
 }  // namespace
 
@@ -30,6 +33,7 @@ PartTable::PartTable(const Limits& limits, PartStats& stats)
       arithmetic_(terms_),
       evaluator_(terms_),
       small_(terms_, evaluator_),
+      ranges_(terms_, evaluator_),
       integers_(terms_),
       z3_(terms_, limits) {}
 
@@ -82,23 +86,60 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->guessed;
     return a;
   }
-  if (solve_in_integers(q, a)) {
-    ++stats_->z3;
+  const std::size_t nodes = nodes_of(q.sent);
+  if (nodes <= kMostIntegerNodes && solve_in_integers(q, a)) {
+    ++stats_->integers;
+    return a;
+  }
+  if (solve_in_ranges(q, kMostEvaluations / (nodes + 1), a)) {
+    ++stats_->ranges;
     return a;
   }
   const Found found = z3_.solve_apart(q, a.core);
   a.answer = found.answer;
   a.reason = found.reason;
   ++(a.answer == Answer::unknown ? stats_->unknown : stats_->z3);
-  return found.answer != Answer::sat || fits(q, found, a) ? a : PartAnswer{};
+  return found.answer != Answer::sat || fits(q, model_of(q.unknowns, found.values), a)
+             ? a
+             : PartAnswer{};
 }
 
 bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {
-  if (nodes_of(q.sent) > kMostIntegerNodes) return false;
   const Found found = integers_.solve(q, {}, &answer.core);
-  if (found.answer == Answer::sat) return fits(q, found, answer);
-  answer.answer = found.answer;
-  return found.answer == Answer::unsat;
+  if (found.answer == Answer::sat) return fits(q, model_of(q.unknowns, found.values), answer);
+  if (found.answer != Answer::unsat) return false;
+  answer.answer = Answer::unsat;
+  if (answer.core.size() <= kLargestCoreToShrink) shrink(answer.core);
+  return true;
+}
+
+/// Drops the formulas that the contradiction does not need. One that is needed stays needed in a smaller core.
+void PartTable::shrink(std::vector<Formula>& core) {
+  for (std::size_t needed = 0; needed < core.size() && core.size() > 1;) {
+    Question rest;
+    rest.sent = core;
+    rest.sent.erase(rest.sent.begin() + static_cast<std::ptrdiff_t>(needed));
+    rest.unknowns = supports_.unknowns(rest.sent, guard::yes());
+    PartAnswer without;
+    if (guess(rest, nullptr, without) ||
+        integers_.solve(rest, {}, &without.core).answer != Answer::unsat) {
+      ++needed;
+      continue;
+    }
+    const auto is_kept = [&](Formula f) { return std::ranges::count(without.core, f) > 0; };
+    needed =
+        static_cast<std::size_t>(std::ranges::count_if(std::span(core).first(needed), is_kept));
+    core = std::move(without.core);
+  }
+}
+
+bool PartTable::solve_in_ranges(const Question& q, std::uint64_t most_points, PartAnswer& answer) {
+  const auto unknowns_of = [this](Formula f) -> const std::vector<Unknown>& { return unknowns(f); };
+  SmallRanges::Result found = ranges_.solve(q, unknowns_of, most_points);
+  if (found.model) return fits(q, found.model, answer);
+  if (found.core.empty()) return false;
+  answer = {Answer::unsat, {}, std::move(found.core)};
+  return true;
 }
 
 /// Where unknowns have few values together.
@@ -139,13 +180,6 @@ bool PartTable::fits(const Question& q, const ModelPtr& model, PartAnswer& answe
   answer.answer = Answer::sat;
   for (const Unknown u : q.unknowns) answer.values.emplace_back(u, value_of(*model, u));
   return true;
-}
-
-bool PartTable::fits(const Question& q, const Found& found, PartAnswer& answer) {
-  const auto model = std::make_shared<guard::Model>();
-  for (std::size_t i = 0; i < q.unknowns.size(); ++i)
-    set_value(*model, q.unknowns[i], found.values[i]);
-  return fits(q, model, answer);
 }
 
 std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {

@@ -17,6 +17,7 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "key.hpp"
+#include "parts/small_ranges.hpp"
 #include "parts/small_sets.hpp"
 #include "question.hpp"
 #include "sat/arithmetic.hpp"
@@ -50,8 +51,9 @@ class PartTable {
   bool guess(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool enumerate(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
-  bool fits(const Question& q, const Found& found, PartAnswer& answer);
   bool solve_in_integers(const Question& q, PartAnswer& answer);
+  void shrink(std::vector<guard::Formula>& core);
+  bool solve_in_ranges(const Question& q, std::uint64_t most_points, PartAnswer& answer);
   [[nodiscard]] std::size_t nodes_of(std::span<const guard::Formula> formulas) const;
 
   guard::Terms terms_;
@@ -60,6 +62,7 @@ class PartTable {
   Arithmetic arithmetic_;
   guard::Evaluator evaluator_;
   SmallSets small_;
+  SmallRanges ranges_;
   IntegerCore integers_;
   Z3Core z3_;
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code

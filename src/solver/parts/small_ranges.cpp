@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "parts/small_ranges.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace heapsum::solver {
+
+namespace {
+
+std::uint64_t span_of(guard::IntRange range) {
+  return static_cast<std::uint64_t>(range.greatest) - static_cast<std::uint64_t>(range.least);
+}
+
+/// Steps to the next combination of values in the box. False after the last.
+bool step(std::vector<std::int64_t>& values, std::span<const Boxes::Side> box) {
+  for (std::size_t i = 0; i < box.size(); ++i) {
+    if (values[i] < box[i].range.greatest) {
+      ++values[i];
+      return true;
+    }
+    values[i] = box[i].range.least;
+  }
+  return false;
+}
+
+}  // namespace
+
+SmallRanges::Result SmallRanges::solve(const Question& q, const SmallSets::UnknownsOf& unknowns_of,
+                                       std::uint64_t most_points) {
+  std::vector<Boxes::Side> box;
+  std::vector<guard::Formula> bounding;
+  for (const Unknown u : q.unknowns) {
+    if (!u.is_number() || guard::is_float(u.type())) return {};
+    Boxes::Side side{u, guard::range_of(u.type())};
+    for (const guard::Formula f : q.sent) {
+      if (unknowns_of(f) != std::vector{u}) continue;
+      const std::uint64_t before = span_of(side.range);
+      narrow(side, f);
+      if (span_of(side.range) < before) bounding.push_back(f);
+    }
+    if (span_of(side.range) >= most_points) return {};
+    most_points /= span_of(side.range) + 1;
+    box.push_back(side);
+  }
+  return try_each(q, box, std::move(bounding));
+}
+
+/// Cuts from both ends what intervals show `f` to exclude, and leaves at least one value.
+void SmallRanges::narrow(Boxes::Side& side, guard::Formula f) {
+  const auto excludes = [&](std::int64_t least, std::int64_t greatest) {
+    const Boxes::Side part{side.unknown, {least, greatest}};
+    return boxes_.truth(f, {&part, 1}) == Boxes::Truth::no;
+  };
+  auto& [least, greatest] = side.range;
+  for (std::int64_t stop = greatest; least < stop && excludes(least, least);) {
+    const std::int64_t middle = std::midpoint(least, stop);
+    if (excludes(least, middle))
+      least = middle + 1;
+    else
+      stop = middle;
+  }
+  for (std::int64_t stop = least; stop < greatest && excludes(greatest, greatest);) {
+    const std::int64_t middle = std::midpoint(greatest, stop);
+    if (excludes(middle, greatest))
+      greatest = middle - 1;
+    else
+      stop = middle;
+  }
+}
+
+/// `core` excludes all values outside the box. It grows by a formula for each combination that it does not exclude yet.
+SmallRanges::Result SmallRanges::try_each(const Question& q, std::span<const Boxes::Side> box,
+                                          std::vector<guard::Formula> core) {
+  std::vector<std::int64_t> values;
+  for (const Boxes::Side& side : box) values.push_back(side.range.least);
+  for (bool is_left = true; is_left; is_left = step(values, box)) {
+    const guard::ModelPtr model = model_of(q.unknowns, values);
+    const auto fails = [&](guard::Formula f) { return !evaluator_->holds(f, model); };
+    if (std::any_of(core.rbegin(), core.rend(), fails)) continue;
+    const auto failing = std::find_if(q.sent.rbegin(), q.sent.rend(), fails);
+    if (failing == q.sent.rend()) return {model, {}};
+    core.push_back(*failing);
+  }
+  return {nullptr, std::move(core)};
+}
+
+}  // namespace heapsum::solver
