@@ -17,9 +17,9 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "key.hpp"
-#include "parts/small_ranges.hpp"
 #include "parts/small_sets.hpp"
 #include "question.hpp"
+#include "ranges/small_ranges.hpp"
 #include "sat/arithmetic.hpp"
 #include "support.hpp"
 #include "z3/integer_core.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "parts/small_ranges.hpp"
+#include "ranges/small_ranges.hpp"
 
 #include <algorithm>
 #include <numeric>
