@@ -66,6 +66,14 @@ TEST(Equiv, ALoopAndARecursionAreEquivalentOnlyWithinAcceptedBounds) {
   EXPECT_EQ(compared_case("Turn", {"--k", "2"})["verdict"], "inconclusive");
 }
 
+TEST(Equiv, TheTimeoutEndsTheAnalysisOfTheClasses) {
+  HS_NEEDS_JDK();
+  const ToolRun run = heapsum({"equiv", kHere + "cases/old/Move.java",
+                               kHere + "cases/new/Move.java", "--timeout", "0.000000001"});
+  EXPECT_EQ(run.exit_code, 5) << run.out << run.err;
+  EXPECT_NE(run.out.find("stopped the analysis of the classes"), std::string::npos) << run.out;
+}
+
 TEST(Equiv, OfFortyPairsAllButOneGetTheVerdictOfTheirLabel) {
   HS_NEEDS_JDK();
   const std::regex labelled(R"(// (equivalent|different).*\n[^(]* (\w+)\()");

@@ -75,6 +75,11 @@ class PairBuilder {
   [[nodiscard]] lower::JavaNames& names() const { return now_->lowered->names; }
   [[nodiscard]] const syntax::Program& program() const { return now_->lowered->program; }
 
+  [[nodiscard]] bool has_to_stop() const {
+    const std::atomic<bool>* cancel = merged_.wanted.cancel;
+    return (cancel != nullptr && *cancel) || (deadline_ && task::Clock::now() >= *deadline_);
+  }
+
   void add(const Driver& driver) {
     is_written_ &= write_class(folder_ + "/lowered", driver.entry.owner, driver.lowered);
     has_drivers_ = true;
@@ -117,7 +122,10 @@ class PairBuilder {
     start.unknown = merged_.wanted.unknown;
     start.deadline = deadline_;
     start.implementations = merged_.wanted.implementations;
-    start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name);
+    bool has_given_up = false;
+    start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name,
+                                       [&] { return has_given_up = has_to_stop(); });
+    if (has_given_up) return Error{"--timeout or an interrupt stopped the analysis of the classes"};
     auto lowered = lower::lower(now_->classes, start);
     if (!lowered) return as_error(lowered.error());
     now_->lowered = std::move(lowered).value();
