@@ -221,6 +221,8 @@ TEST(JavaRun, ComplaintsSayWhatIsWanted) {
   EXPECT_NE(complaint({"--entry", "nothing"}).find("no method with a body nothing"),
             std::string::npos);
   EXPECT_NE(complaint({"--entry", "over"}).find("several methods over"), std::string::npos);
+  EXPECT_TRUE(complaint({"--entry", "over"})
+                  .ends_with("hint: it has over(I)I, over(J)I, over(Ljava/lang/Object;)I\n"));
   EXPECT_NE(complaint({"--entry", "No.m"}).find("no class No to start in"), std::string::npos);
   EXPECT_EQ(heapsum({"lower", table, "--entry", "over(J)I"}).exit_code, 0);
   EXPECT_EQ(heapsum({"lower", "examples/lists/merge.javalite"}).exit_code, 1);

@@ -42,11 +42,10 @@ bool is_main(const EntryName& entry) {
          (entry.descriptor.empty() || entry.descriptor == "([Ljava/lang/String;)V");
 }
 
-std::string listed(const Klass& k) {
+std::string listed(const std::vector<MethodPlace>& methods) {
   std::string all;
-  for (const classfile::Method& m : k.file->methods)
-    if (!m.flags.is_synthetic() && !m.name.starts_with('<'))
-      all += fmt::format("{}{}{}", all.empty() ? "" : ", ", m.name, m.descriptor);
+  for (const auto& [owner, m] : methods)
+    all += fmt::format("{}{}{}", all.empty() ? "" : ", ", m->name, m->descriptor);
   return all.empty() ? "it has no methods" : "it has " + all;
 }
 
@@ -54,13 +53,10 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
   const EntryName name = parts(entry);
   const Klass& k = world.hierarchy.find(name.of);
   if (k.file == nullptr) {
-    const std::string& trouble = world.hierarchy.trouble();
+    if (!world.hierarchy.trouble().empty()) return Failure{world.hierarchy.trouble()};
     return Failure{
-        !trouble.empty()
-            ? trouble
-            : fmt::format("heapsum: error: no class {} to start in\n  hint: -cp says where "
-                          "classes are\n",
-                          classfile::java_name(name.of))};
+        fmt::format("heapsum: error: no class {} to start in\n  hint: -cp says where classes are\n",
+                    classfile::java_name(name.of))};
   }
   std::vector<MethodPlace> found;
   for (const Klass* c = &k; c->file != nullptr && found.empty();
@@ -70,8 +66,11 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
         found.push_back({c, m});
   if (found.size() == 1) return found[0];
   const std::string problem = found.empty() ? "no method with a body" : "several methods";
+  if (found.empty())
+    for (const classfile::Method& m : k.file->methods)
+      if (!m.flags.is_synthetic() && !m.name.starts_with('<')) found.push_back({&k, &m});
   return Failure{fmt::format("heapsum: error: {} {} in class {}\n  hint: {}\n", problem,
-                             name.method, classfile::java_name(name.of), listed(k))};
+                             name.method, classfile::java_name(name.of), listed(found))};
 }
 
 std::string refused(const syntax::Refusal& wrong) {
