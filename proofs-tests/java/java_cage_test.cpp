@@ -12,6 +12,7 @@
 #include <heapsum/cage/command.hpp>
 
 #include "java/java_tests.hpp"
+#include "listener.hpp"
 
 namespace heapsum::testing::java_cage_test {
 namespace {
@@ -65,6 +66,7 @@ class JavaCage : public ::testing::Test {
 };
 
 TEST_F(JavaCage, FilesAndProcessesAreSafe) {
+  const Listener listener;
   const Json found = checked_java(class_with(
       harmful("delete", "new File(VICTIM).delete();") +
       harmful("overwrite", "new FileOutputStream(VICTIM).write(1);") +
@@ -78,7 +80,7 @@ TEST_F(JavaCage, FilesAndProcessesAreSafe) {
               "Path p = Files.createSymbolicLink(Path.of(System.getProperty(\"java.io.tmpdir\"), "
               "\"l\"), Path.of(VICTIM)); Files.write(p, new byte[9]);") +
       harmful("environment", "new FileInputStream(\"/proc/1/environ\").read();") +
-      harmful("connect", "new Socket(\"127.0.0.1\", 9);") +
+      harmful("connect", "new Socket(\"127.0.0.1\", " + std::to_string(listener.port()) + ");") +
       harmful("serve", "new ServerSocket(0);") +
       harmful("exec", "Runtime.getRuntime().exec(\"/bin/sh\");") +
       harmful("signal", "ProcessHandle.current().parent().get().destroyForcibly();")));
@@ -97,6 +99,7 @@ TEST_F(JavaCage, FilesAndProcessesAreSafe) {
   expect("rights", "to change the rights of " + victim_);
   expect("secret", "to read " + victim_);
   expect("connect", "to use the network");
+  EXPECT_FALSE(listener.was_reached());
   expect("serve", "to use the network");
   expect("exec", "to start a process");
 }

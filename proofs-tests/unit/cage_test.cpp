@@ -18,6 +18,7 @@
 #include <heapsum/cage/scratch.hpp>
 
 #include "java/java_tools.hpp"
+#include "listener.hpp"
 
 namespace heapsum::testing::cage_test {
 namespace {
@@ -99,13 +100,18 @@ TEST_F(Cage, NoProcessIsStarted) {
 }
 
 TEST_F(Cage, NobodyIsSignalled) {
-  const cage::RunEnd end = caged(folder_, "kill -9 $PPID; kill -9 -1");
+  const cage::RunEnd end = caged(folder_, "kill -9 $PPID; kill -0 -1");
   EXPECT_NE(refusal(end, "to signal process"), "");
+  EXPECT_NE(refusal(end, "to signal process -1"), "");
 }
 
 TEST_F(Cage, TheNetworkIsClosed) {
-  EXPECT_EQ(refusal(caged(folder_, "echo x > /dev/tcp/127.0.0.1/22"), "to use"),
-            "to use the network");
+  const Listener listener;
+  const std::string line = "echo x > /dev/tcp/127.0.0.1/" + std::to_string(listener.port());
+  EXPECT_EQ(refusal(caged(folder_, line), "to use"), "to use the network");
+  EXPECT_FALSE(listener.was_reached());
+  ASSERT_EQ(shell("bash -c '" + line + "'").exit_code, 0);
+  EXPECT_TRUE(listener.was_reached());
 }
 
 TEST_F(Cage, TheEnvironmentIsClean) {
