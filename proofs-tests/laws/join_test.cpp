@@ -73,7 +73,21 @@ class Pairs {
     for (const Config* c : {&joined, &mirrored})
       if (in_a != in_b && !has_reservations_of(e, *c, in_a ? a : b, judged.heap))
         wrong = "a reservation gained or lost";
+    for (const Config* c : {&joined, &mirrored})
+      if (wrong.empty() && in_a != in_b &&
+          existing(e, *c, judged.heap) != existing(e, in_a ? a : b, judged.heap))
+        wrong = "an object gained or lost";
     if (!wrong.empty()) wrong += "\n" + shown(program_, judged.heap);
+  }
+
+  /// Counts the input objects that exist if the input is the heap.
+  static std::size_t existing(const Explored& e, const Config& c, const InputHeap& heap) {
+    const guard::ModelPtr model = model_of(*e.terms, c, heap);
+    guard::Evaluator evaluator(*e.terms);
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < c.heap.input_count(); ++i)
+      if (evaluator.holds(c.heap.input(semantics::Location::input(i)).exists, model)) ++count;
+    return count;
   }
 
   /// Where both represent the heap.

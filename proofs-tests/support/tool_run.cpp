@@ -79,7 +79,9 @@ ToolRun run_process(std::vector<std::string> arguments, const std::string& input
   int status = 0;
   waitpid(child, &status, 0);
   const int code = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
-  return {code, content(out.name()), content(err.name())};
+  ToolRun run{code, content(out.name()), content(err.name())};
+  EXPECT_FALSE(says(run, "please report this")) << "a proof by induction contradicts a defect";
+  return run;
 }
 
 /// The binary of this build, unless the environment names another.

@@ -80,6 +80,22 @@ TEST(Induction, AConstructorLeavesOlderObjectsAloneOnlyWhereItsReceiverIsNew) {
     EXPECT_FALSE(proof_of_loop(":constructor", old).open.empty()) << old;
 }
 
+TEST(Induction, ALoopMayLeaveANewObjectInAFieldOfTheInput) {
+  const auto open = [](const std::string& field) {
+    const std::string text = fmt::format(R"(
+      (((class N () ())
+        (class C ([N held] [N other])
+          ((bool m [int n] (var N mine := (new N) in (begin
+              (while (n > 0) (begin (if (n = 7) (this $ {} := mine) else null) (n := (n - 1))))
+              (assert ((this $ held) != mine))))))))
+       (C m)))",
+                                         field);
+    return induction::prove(loaded(text), {.rounds = 1}).open.size();
+  };
+  EXPECT_EQ(open("held"), 1U);
+  EXPECT_EQ(open("other"), 0U);
+}
+
 /// Of two arrays, which may be one, and an index.
 std::string random_accesses(std::mt19937& random) {
   const auto any = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };

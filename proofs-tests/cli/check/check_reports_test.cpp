@@ -96,6 +96,19 @@ TEST(Check, JUnitHasACaseForEachProperty) {
   }
 }
 
+TEST(Check, AnOpenPropertyIsAnErrorForJUnit) {
+  std::istringstream text(heapsum({"check", "examples/lists/contains.javalite", "--induction",
+                                   "off", "--report", "junit-xml"})
+                              .out);
+  boost::property_tree::ptree tree;
+  boost::property_tree::read_xml(text, tree);
+  std::vector<std::string> errors;
+  for (const auto& [name, child] : tree.get_child("testsuites.testsuite"))
+    if (child.count("error") > 0)
+      errors.push_back(child.get<std::string>("error.<xmlattr>.message"));
+  EXPECT_EQ(errors, std::vector<std::string>(2, "open: not every input was covered"));
+}
+
 TEST(Check, ManyReportsOfOneRun) {
   const ScratchFile a("", ".sarif"), b("", ".xml"), c("", ".json");
   const ToolRun run =

@@ -98,6 +98,28 @@ TEST(JavaInputs, BoundsRiseUnlessOneIsGiven) {
   EXPECT_EQ(heapsum({"check", source, "--k", "3"}).exit_code, 5);
 }
 
+TEST(JavaInputs, AfterADefectBoundsRiseOnlyOnRequest) {
+  HS_NEEDS_JDK();
+  const std::string source =
+      "class Two { static void f(int[] a) { assert a != null; assert a.length != 4; } }";
+  EXPECT_EQ(checked_java(source)["defects"].size(), 1U);
+  EXPECT_EQ(checked_java(source, {"--bounds", "auto"})["defects"].size(), 2U);
+}
+
+TEST(JavaInputs, ARecursionThatReadsNoInputGoesBeyondTheBound) {
+  HS_NEEDS_JDK();
+  const auto verdict = [](const std::string& claim) {
+    const std::string source =
+        "class Down { static int down(int n) { return n == 0 ? 0 : 1 + down(n - 1); }"
+        " static void f() { assert " +
+        claim + "; } }";
+    return checked_java(source, {"--entry", "f", "--bounds", "fixed", "--induction", "off"})
+        .value("verdict", "");
+  };
+  EXPECT_EQ(verdict("down(20) == 20"), "safe");
+  EXPECT_EQ(verdict("down(20) != 20"), "violation");
+}
+
 TEST(JavaInputs, APropertyHasItsParametersInTheirRangesAndItsAssumptions) {
   HS_NEEDS_JUNIT();
   const ScratchFolder folder;
