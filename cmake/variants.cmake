@@ -27,13 +27,13 @@ foreach(module IN LISTS HEAPSUM_CORE)
   add_to_variant(checked ${module} -O1)
   add_to_variant(sanitized ${module} -O1 -g1 ${HEAPSUM_SANITIZERS})
 endforeach()
-# Optimizing instrumented code takes longer than the tests spend in these modules. They come last on the link line, so
-# that the core keeps its optimized copies of inline functions.
+# The tests spend little time in the other modules, and -Og compiles instrumented code faster than both -O0 and -O1. They come
+# last on the link line, so that the core keeps its optimized copies of inline functions.
 foreach(module IN LISTS HEAPSUM_ROOMS)
   list(APPEND HEAPSUM_release_OBJECTS $<TARGET_OBJECTS:heapsum_${module}>)
   if(NOT module IN_LIST HEAPSUM_CORE)
     list(APPEND HEAPSUM_checked_OBJECTS $<TARGET_OBJECTS:heapsum_${module}>)
-    add_to_variant(sanitized ${module} -O0 -g1 ${HEAPSUM_SANITIZERS})
+    add_to_variant(sanitized ${module} -Og -g1 ${HEAPSUM_SANITIZERS})
   endif()
 endforeach()
 
