@@ -57,6 +57,9 @@ class Pairs {
     ++tally_["joins"];
     for (const Config* c : {joined, mirrored})
       if (auto ill = semantics::violation(program_, *c, *e.terms, *e.solver)) wrong = *ill;
+    if (objects_beside(e, *joined, a) > b.heap.input_count() ||
+        objects_beside(e, *mirrored, b) > a.heap.input_count())
+      wrong = "an object of one side exists on the other";
     for (const Judged& judged : heaps_) compare(e, a, b, *joined, *mirrored, judged);
   }
 
@@ -73,20 +76,19 @@ class Pairs {
     for (const Config* c : {&joined, &mirrored})
       if (in_a != in_b && !has_reservations_of(e, *c, in_a ? a : b, judged.heap))
         wrong = "a reservation gained or lost";
-    for (const Config* c : {&joined, &mirrored})
-      if (wrong.empty() && in_a != in_b &&
-          existing(e, *c, judged.heap) != existing(e, in_a ? a : b, judged.heap))
-        wrong = "an object gained or lost";
     if (!wrong.empty()) wrong += "\n" + shown(program_, judged.heap);
   }
 
-  /// Counts the input objects that exist if the input is the heap.
-  static std::size_t existing(const Explored& e, const Config& c, const InputHeap& heap) {
-    const guard::ModelPtr model = model_of(*e.terms, c, heap);
-    guard::Evaluator evaluator(*e.terms);
+  /// Counts the input objects that can exist where the path of the join's first side does not hold.
+  static std::size_t objects_beside(Explored& e, const Config& joined, const Config& first) {
+    guard::Formula of_first = guard::yes();
+    for (const guard::Formula f : first.path.conjuncts()) of_first = e.terms->both(of_first, f);
     std::size_t count = 0;
-    for (std::size_t i = 0; i < c.heap.input_count(); ++i)
-      if (evaluator.holds(c.heap.input(semantics::Location::input(i)).exists, model)) ++count;
+    for (std::size_t i = 0; i < joined.heap.input_count(); ++i) {
+      const guard::Formula exists = joined.heap.input(semantics::Location::input(i)).exists;
+      if (e.solver->ask(joined.path, e.terms->both(!of_first, exists)).answer == guard::Answer::sat)
+        ++count;
+    }
     return count;
   }
 

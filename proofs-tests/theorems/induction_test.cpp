@@ -96,6 +96,22 @@ TEST(Induction, ALoopMayLeaveANewObjectInAFieldOfTheInput) {
   EXPECT_EQ(open("other"), 0U);
 }
 
+/// From the third round on x is true, whatever it was. So only the base case can see the second round fail.
+TEST(Induction, TheBaseCaseHasAsManyRoundsAsTheStepAssumes) {
+  const auto open = [](bool second) {
+    const std::string text = fmt::format(R"(
+      (((class C ()
+          ((bool m [int n] (var bool x := true in (var bool y := {} in (begin
+              (while (n > 0) (begin (assert x) (x := y) (y := true) (n := (n - 1))))
+              true)))))))
+       (C m)))",
+                                         second);
+    return induction::prove(loaded(text), {.rounds = 2}).open.size();
+  };
+  EXPECT_EQ(open(false), 1U);
+  EXPECT_EQ(open(true), 0U);
+}
+
 /// Of two arrays, which may be one, and an index.
 std::string random_accesses(std::mt19937& random) {
   const auto any = [&](const std::vector<std::string>& all) { return all[random() % all.size()]; };

@@ -101,7 +101,8 @@ TEST(JavaInputs, BoundsRiseUnlessOneIsGiven) {
 TEST(JavaInputs, AfterADefectBoundsRiseOnlyOnRequest) {
   HS_NEEDS_JDK();
   const std::string source =
-      "class Two { static void f(int[] a) { assert a != null; assert a.length != 4; } }";
+      "class Two { static void f(int n) { assert n != -1;"
+      " int j = 0; while (j < n) j++; assert j != 6; } }";
   EXPECT_EQ(checked_java(source)["defects"].size(), 1U);
   EXPECT_EQ(checked_java(source, {"--bounds", "auto"})["defects"].size(), 2U);
 }
