@@ -12,7 +12,7 @@
 #include <heapsum/cage/command.hpp>
 
 #include "java/java_tests.hpp"
-#include "listener.hpp"
+#include "network/listener.hpp"
 
 namespace heapsum::testing::java_cage_test {
 namespace {

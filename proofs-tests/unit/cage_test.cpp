@@ -18,7 +18,7 @@
 #include <heapsum/cage/scratch.hpp>
 
 #include "java/java_tools.hpp"
-#include "listener.hpp"
+#include "network/listener.hpp"
 
 namespace heapsum::testing::cage_test {
 namespace {
