@@ -54,6 +54,7 @@ find_path(BOOST_HEADERS boost/multiprecision/cpp_int.hpp REQUIRED)
 find_path(RANGE_V3_HEADERS range/v3/view/filter.hpp REQUIRED)
 find_path(CEREAL_HEADERS cereal/cereal.hpp REQUIRED)
 find_path(Z3_HEADERS z3_version.h REQUIRED)
+include_directories(SYSTEM ${Z3_HEADERS} ${BOOST_HEADERS} ${RANGE_V3_HEADERS} ${CEREAL_HEADERS})
 file(STRINGS ${Z3_HEADERS}/z3_version.h HEAPSUM_Z3_VERSION REGEX "Z3_FULL_VERSION")
 string(REGEX REPLACE ".*\"(.*)\".*" "\\1" HEAPSUM_Z3_VERSION "${HEAPSUM_Z3_VERSION}")
 

@@ -7,9 +7,9 @@ endif()
 set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <iterator> <limits> <map>
           <memory> <optional> <set> <span> <sstream> <string> <string_view> <tuple> <unordered_map> <unordered_set>
           <utility> <variant> <vector> <fmt/format.h> <fmt/ranges.h>)
-# What works on a configuration of the machine reads all of its headers, and what numbers and JSON are made of.
-set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <boost/multiprecision/cpp_int.hpp> <nlohmann/json.hpp>
-            <heapsum/explore/engine.hpp>)
+# What works on a configuration of the machine reads all of its headers. Boost.Multiprecision and the JSON library stay
+# out: g++ instantiates the templates of a precompiled header again in each unit, and few units need those two.
+set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <heapsum/explore/engine.hpp>)
 set(on_machine bisim counting report task jvm apps_check apps_testgen apps_compare apps_contract apps_diff apps_effects apps_enumerate
                apps_equiv apps_prob apps_scan apps_view api options cli)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
@@ -34,6 +34,7 @@ foreach(room IN LISTS HEAPSUM_ROOMS)
     continue()
   endif()
   if(room IN_LIST each_step)
+    target_compile_options(heapsum_${room} PRIVATE -O2)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
       target_compile_options(heapsum_${room} PRIVATE --param=large-unit-insns=200000)
     endif()

@@ -1,5 +1,6 @@
-# One executable for each kind of claim (see README.md). The files of a folder are compiled as one, so each test file has a
-# namespace of its own. Targets: `tests`, and `sanitized_tests` for the same tests with the sanitized modules.
+# One executable for each kind of claim (see README.md). Many files are compiled as one, so each test file has a namespace of
+# its own. Targets: `tests`, `sanitized_tests` and `core_sanitized_tests` (cmake/variants.cmake). `tests_listed` builds only
+# what the fast tier needs.
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -31,7 +32,10 @@ function(add_test_objects name level)
   foreach(source IN LISTS ARGN)
     get_filename_component(folder ${source} DIRECTORY)
     file(RELATIVE_PATH folder ${CMAKE_CURRENT_SOURCE_DIR} ${folder})
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+    # Each unit instantiates the same library templates again, so all subfolders of a folder are one unit.
+    string(REGEX REPLACE "/.*" "_subfolders" unit ${folder})
+    string(REGEX REPLACE "^(browser|install|fuzz)$" "cli" unit ${unit})
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
 endfunction()
 
@@ -78,12 +82,13 @@ endforeach()
 # Headers of the solver name each other from their module.
 target_include_directories(laws_objects PRIVATE ${PROJECT_SOURCE_DIR}/src/solver)
 
-# add_tests(TARGET VARIANT BINARY_TARGET): an executable of each kind in the build's folder TARGET, and the list of their cases
+# add_tests(TARGET VARIANT BINARY_TARGET KINDS...): an executable of each kind in the build's folder TARGET, and the list of their cases
 # for CTest. The linker keeps the first copy of an inline function, so the tests' own objects come last.
 function(add_tests target variant binary)
   set(folder ${PROJECT_BINARY_DIR}/${target})
   set(lists "")
-  foreach(kind IN LISTS in_process end_to_end)
+  string(REPLACE "core_" "" checks ${variant})
+  foreach(kind IN LISTS ARGN)
     set(name ${kind}_${variant})
     set(label in-process)
     set(objects ${HEAPSUM_release_OBJECTS})
@@ -94,7 +99,7 @@ function(add_tests target variant binary)
       set(objects ${HEAPSUM_${variant}_OBJECTS})
     endif()
     if(kind STREQUAL "laws")
-      list(APPEND objects $<TARGET_OBJECTS:template_laws_${variant}>)
+      list(APPEND objects $<TARGET_OBJECTS:template_laws_${checks}>)
     endif()
     add_executable(${name} EXCLUDE_FROM_ALL ${objects} $<TARGET_OBJECTS:test_support> $<TARGET_OBJECTS:${kind}_objects>)
     set_target_properties(${name} PROPERTIES OUTPUT_NAME ${kind} RUNTIME_OUTPUT_DIRECTORY ${folder} LINKER_LANGUAGE CXX)
@@ -102,7 +107,7 @@ function(add_tests target variant binary)
     target_link_options(${name} PRIVATE ${HEAPSUM_${variant}_LINK})
     # A sanitized process takes longer to start than most cases take to run.
     set(joined "")
-    if(label STREQUAL "in-process" AND variant STREQUAL "sanitized")
+    if(label STREQUAL "in-process" AND checks STREQUAL "sanitized")
       set(joined --join-quick)
     endif()
     # Some cases are made from files, so the list is written at every build.
@@ -113,16 +118,16 @@ function(add_tests target variant binary)
     list(APPEND targets ${name}_cases)
     string(APPEND lists "include(${kind}.cmake OPTIONAL)\n")
   endforeach()
-  add_dependencies(cli_${variant}_cases heapsum_library)
-  add_dependencies(theorems_${variant}_cases coq_model)
+  add_custom_target(${target}_listed)
+  add_dependencies(${target}_listed ${targets})
   add_custom_target(${target})
-  add_dependencies(${target} ${targets})
+  add_dependencies(${target} ${target}_listed heapsum_library coq_model)
   file(CONFIGURE OUTPUT ${folder}/CTestTestfile.cmake CONTENT "${lists}")
 endfunction()
 
-add_tests(tests checked heapsum)
+add_tests(tests checked heapsum ${in_process} ${end_to_end})
 if(HEAPSUM_MPI)
-  add_dependencies(cli_checked_cases heapsum-mpi)
+  add_dependencies(tests heapsum-mpi)
 endif()
 
 # ./dev simulate
@@ -131,6 +136,7 @@ add_executable(cluster_simulation EXCLUDE_FROM_ALL
 target_link_libraries(cluster_simulation PRIVATE heapsum_cli)
 target_compile_options(cluster_simulation PRIVATE -O1)
 set_target_properties(cluster_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
-add_dependencies(cli_checked_cases cluster_simulation)
+add_dependencies(tests cluster_simulation)
 
-add_tests(sanitized_tests sanitized heapsum_sanitized_binary)
+add_tests(sanitized_tests sanitized heapsum_sanitized_binary ${in_process} ${end_to_end})
+add_tests(core_sanitized_tests core_sanitized heapsum ${in_process})

@@ -4,7 +4,7 @@
 set -euo pipefail
 shopt -s globstar
 cd "$(dirname "$0")/.."
-compiler=clang++-16  # older ones do not read the ranges of the standard library
+compiler="$(command -v clang++-16 || echo clang++-17)"  # older ones do not read the ranges of the standard library
 seconds="$1" target="$2"
 corpus="build/fuzz/$target"
 mkdir -p "$corpus"

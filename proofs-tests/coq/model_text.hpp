@@ -17,6 +17,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/machine.hpp>

@@ -3,15 +3,11 @@
 // key that they do not name is wrong, so that all of our output is documented.
 #pragma once
 
-#include <fstream>
+#include <stdexcept>
 #include <string>
+#include <utility>
 
 #include <nlohmann/json.hpp>
-#include <valijson/adapters/nlohmann_json_adapter.hpp>
-#include <valijson/schema.hpp>
-#include <valijson/schema_parser.hpp>
-#include <valijson/validation_results.hpp>
-#include <valijson/validator.hpp>
 
 #include "tool_run.hpp"
 
@@ -19,35 +15,18 @@ namespace heapsum::testing {
 
 class JsonSchema {
  public:
-  explicit JsonSchema(const std::string& name)
-      : text_(nlohmann::json::parse(std::ifstream(root() / "docs" / name))) {
-    close_objects(text_);
-    valijson::SchemaParser().populateSchema(Adapter(text_), schema_);
-  }
+  explicit JsonSchema(std::string name) : name_(std::move(name)) {}
   /// What is wrong with a document; empty: nothing.
   std::string complaint(const nlohmann::json& document) {
-    valijson::ValidationResults results;
-    if (valijson::Validator().validate(schema_, Adapter(document), &results)) return {};
-    std::string all;
-    for (valijson::ValidationResults::Error error; results.popError(error);) {
-      for (const std::string& part : error.context) all += part;
-      all += ": " + error.description + "\n";
-    }
-    return all.empty() ? "not valid" : all;
+    const ScratchFile file(document.dump(), ".json");
+    const ToolRun run =
+        shell("python3 proofs-tests/support/validate.py docs/" + name_ + " " + file.name());
+    if (run.exit_code != 0) throw std::runtime_error("the validator failed: " + run.err);
+    return run.out;
   }
 
  private:
-  /// A schema without a type only adds conditions to another one, and stays open.
-  static void close_objects(nlohmann::json& schema) {
-    if (!schema.is_structured()) return;
-    for (nlohmann::json& part : schema) close_objects(part);
-    if (schema.contains("properties") && schema.contains("type") && !schema["type"].is_object())
-      schema.emplace("additionalProperties", false);
-  }
-
-  using Adapter = valijson::adapters::NlohmannJsonAdapter;
-  nlohmann::json text_;
-  valijson::Schema schema_;
+  std::string name_;
 };
 
 }  // namespace heapsum::testing

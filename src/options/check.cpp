@@ -10,7 +10,7 @@
 #include "inputs/contracts.hpp"
 #include "inputs/project.hpp"
 #include "limits.hpp"
-#include "results/reports.hpp"
+#include "reports.hpp"
 
 namespace heapsum::options {
 

@@ -5,7 +5,7 @@
 
 #include "limits.hpp"
 #include "numbers/bound_list.hpp"
-#include "results/reports.hpp"
+#include "reports.hpp"
 
 namespace heapsum::options {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diff.hpp"
 
-#include "results/reports.hpp"
+#include "reports.hpp"
 
 namespace heapsum::options {
 

@@ -12,6 +12,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -22,6 +23,7 @@ from pathlib import Path
 from list_cases import CACHE
 
 FIRST_RELEASE = "d20668d8"
+TIDY = "clang-tidy-16" if shutil.which("clang-tidy-16") else "clang-tidy-17"  # Debian 13 begins at 17
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -91,7 +93,7 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
         # A header may be reached by a path with "..", so the filter has the file's name and not its whole path.
         names = "|".join(re.escape(file.name) for file in unit.files)
         lines = json.dumps([{"name": file.name} for file in unit.files])
-        commands.append(["clang-tidy-16", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--line-filter={lines}",
+        commands.append([TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--line-filter={lines}",
                          f"--header-filter=/({names})$", str(source), "--", *unit.flags])
     return commands
 

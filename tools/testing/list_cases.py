@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes the cases of a GoogleTest executable as CTest tests, into EXECUTABLE.cmake.
 
-A case is named FILE:SUITE.TEST. Its labels are the folders above its file and the given label. Its cost comes from
+A case is named FILE:SUITE.TEST. Its labels are the folders above its file, the given label and its tier. Its cost comes from
 proofs-tests/costs.txt, so that CTest starts the long cases first.
 """
 import argparse
@@ -13,6 +13,9 @@ import sys
 import tempfile
 from collections.abc import Container, Iterator
 from pathlib import Path
+
+from mutant_list import read_catchers
+from tiers import Tiers
 
 COSTS = Path(__file__).resolve().parents[2] / "proofs-tests/costs.txt"
 SEED = "RC_PARAMS=seed=20160117"
@@ -60,11 +63,13 @@ def main() -> None:
     parser.add_argument("--join-quick", action="store_true", help="one test, FILE:quick, for a file's cases without a cost")
     options = parser.parse_args()
     costs = read_costs()
+    tiers = Tiers(read_catchers().values(), costs)
     environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
                             f"XDG_CACHE_HOME={CACHE}"])
     lines = []
     for file, name, cases in ctest_tests(options.executable, costs if options.join_quick else None):
-        labels = ";".join([*file.parent.parts, options.label, *(["quick"] if name.endswith(":quick") else [])])
+        tier = ["quick"] if name.endswith(":quick") else tiers.labels(file.parent, name)
+        labels = ";".join([*file.parent.parts, options.label, *tier])
         lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={':'.join(cases)}]])")
         lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{labels}]]"
                      f" COST {costs.get(name, 0)} TIMEOUT {TIMEOUT_SECONDS} ENVIRONMENT [[{environment}]]"

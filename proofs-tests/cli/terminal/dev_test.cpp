@@ -47,9 +47,11 @@ class Dev {
     shell("chmod +x " + folder_.path("bin/" + tool));
   }
 
-  ToolRun run(const std::string& arguments, const std::string& says = {}) {
-    return shell(fmt::format("cd {0} && export BUILD_SAYS='{1}' && PATH={0}/bin ./dev {2}",
-                             folder_.path(), says, arguments));
+  ToolRun run(const std::string& arguments, const std::string& says = {},
+              const std::string& setting = {}) {
+    return shell(
+        fmt::format("cd {0} && export BUILD_SAYS='{1}' && CONDA_PREFIX= PATH={0}/bin {3} ./dev {2}",
+                    folder_.path(), says, arguments, setting));
   }
 
  private:
@@ -89,6 +91,26 @@ TEST(Dev, NamesThePackagesWhereThereIsNoDebian) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_TRUE(says(run.err, "this is no Debian; what is needed has these names there: g++ cmake"))
       << run.err;
+}
+
+TEST(Dev, InstallsTheFirstAlternativeThatTheSystemOffers) {
+  Dev dev;
+  dev.put("id", "#!/bin/sh\necho 0\n");
+  dev.put("dpkg", "#!/bin/bash\n[[ $2 != clang-tidy* ]] && echo 'Status: install ok installed'\n");
+  dev.put("apt-get", "#!/bin/sh\n");
+  dev.put("env", "#!/bin/sh\necho \"$@\"; exit 1\n");
+  dev.put("apt-cache", "#!/bin/bash\n[[ $2 =~ $BUILD_SAYS ]] && echo '  Candidate: 1:1.0'\n");
+  EXPECT_TRUE(says(dev.run("lint", "16|17").err, "recommends clang-tidy-16\n"));
+  EXPECT_TRUE(says(dev.run("lint", "17").err, "recommends clang-tidy-17\n"));
+}
+
+TEST(Dev, AWarningFailsOnlyAStrictBuild) {
+  Dev dev;
+  dev.put("dpkg", kInstalled);
+  dev.put("cmake", kConfigures);
+  dev.put("ninja", "#!/bin/sh\necho 'a.cpp:1:1: warning: unused'\n");
+  EXPECT_EQ(dev.run("build", "", "HEAPSUM_STRICT=").exit_code, 0);
+  EXPECT_NE(dev.run("build", "", "HEAPSUM_STRICT=1").exit_code, 0);
 }
 
 TEST(Dev, SaysHowFarABuildIs) {

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <heapsum/semantics/numbers.hpp>
 
 #include <heapsum/base/match.hpp>

@@ -11,7 +11,7 @@ using Shape = Candidate::Kind;
 
 namespace {
 
-constexpr std::int32_t kDeepest = 1000;  // by a measure that falls or rises
+constexpr std::int32_t kDeepestRecursion = 1000;  // by a measure that falls or rises
 
 void add_of_value(std::set<Candidate>& all, LocalSlot x, Type type) {
   if (type.kind == Type::Kind::object) all.insert({Shape::not_null, x, x});
@@ -44,7 +44,7 @@ std::string text(const std::vector<std::string>& names, const Measure& m) {
   const std::string what = names[m.x.index()] + (m.x == m.y ? "" : " - " + names[m.y.index()]);
   if (m.kind == Measure::Kind::halves) return what + " halves";
   return fmt::format("{} {} between 0 and {}", what,
-                     m.kind == Measure::Kind::falls ? "falls" : "rises", kDeepest);
+                     m.kind == Measure::Kind::falls ? "falls" : "rises", kDeepestRecursion);
 }
 
 }  // namespace
@@ -81,7 +81,7 @@ Formula formula(guard::Terms& terms, const Measure& m, const Variables& outer,
   const NumberTerm old = value(outer), now = value(inner);
   const auto number = [&](std::int32_t n) { return guard::literal_like(old, n); };
   const Formula is_natural = terms.less_equal(number(0), old);
-  const Formula is_small = terms.both(is_natural, terms.less_equal(old, number(kDeepest)));
+  const Formula is_small = terms.both(is_natural, terms.less_equal(old, number(kDeepestRecursion)));
   const Formula falls = terms.less(now, old), rises = terms.less(old, now);
   if (m.kind != Measure::Kind::halves)
     return terms.both(is_small, m.kind == Measure::Kind::falls ? falls : rises);

@@ -5,7 +5,7 @@
 
 #include <heapsum/apps/prob/profile.hpp>
 
-#include "../results/reports.hpp"
+#include "../reports.hpp"
 #include "domain.hpp"
 
 namespace heapsum::options {

@@ -3,7 +3,7 @@
 
 #include "../inputs/contracts.hpp"
 #include "../limits.hpp"
-#include "../results/reports.hpp"
+#include "../reports.hpp"
 
 namespace heapsum::options {
 

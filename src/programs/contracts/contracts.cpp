@@ -22,13 +22,14 @@ namespace {
 namespace fs = std::filesystem;
 
 /// "m" and "(I)V" of "p.C.m(I)V"; the second may be empty.
-struct Entry {
+struct ContractEntry {
   std::string of, method, descriptor;
 };
-Entry parts_of_entry(const std::string& entry) {
+ContractEntry parts_of_entry(const std::string& entry) {
   const std::size_t bracket = std::min(entry.find('('), entry.size());
   const std::size_t dot = entry.rfind('.', bracket);
-  Entry e{entry.substr(0, dot), entry.substr(dot + 1, bracket - dot - 1), entry.substr(bracket)};
+  ContractEntry e{entry.substr(0, dot), entry.substr(dot + 1, bracket - dot - 1),
+                  entry.substr(bracket)};
   std::ranges::replace(e.of, '.', '/');
   return e;
 }
@@ -53,7 +54,7 @@ const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_v
 
 std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
                                                            const std::string& entry) {
-  const Entry e = parts_of_entry(entry);
+  const ContractEntry e = parts_of_entry(entry);
   if (const classfile::ClassFile* file = file_of(classes, e.of))
     for (const classfile::Method& m : file->methods)
       if (m.name == e.method && (e.descriptor.empty() || m.descriptor == e.descriptor))
@@ -140,7 +141,7 @@ void number_lines(Contracted& source, const std::string& folder) {
 }
 
 std::string with_contract(const std::string& entry, classfile::ClassPath& classes) {
-  const Entry e = parts_of_entry(entry);
+  const ContractEntry e = parts_of_entry(entry);
   const auto found = classes.find(e.of);
   if (!found || found.value() == nullptr) return entry;
   const std::string name = e.method == "<init>" ? std::string(jml::kNewContract)

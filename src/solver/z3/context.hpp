@@ -5,39 +5,32 @@
 
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <new>
-#include <type_traits>
 
 #include <z3++.h>
+
+#include <heapsum/base/memory.hpp>
 
 namespace heapsum::solver {
 
 /// Bytes of address space that Z3 needs for a new context, and for a query.
 inline constexpr std::uint64_t kRoomForContext = 64U << 20U, kRoomForQuery = 24U << 20U;
 
-/// Throws std::bad_alloc if Z3 gives no context. Z3's C++ interface would use the null pointer.
+/// Throws std::bad_alloc if there is no room for a context. Z3's C++ interface would use a null pointer.
 class Context {
  public:
-  Context() : raw_(made()), scope_(raw_.get()) {}
-  z3::context& operator*() { return scope_(); }
+  Context() {
+    // No other thread's context may take the room between the test and the allocation.
+    static std::mutex one_at_a_time;
+    const std::scoped_lock lock(one_at_a_time);
+    if (address_space_left() < kRoomForContext) throw std::bad_alloc();
+    context_ = std::make_unique<z3::context>();
+  }
+  z3::context& operator*() { return *context_; }
 
  private:
-  struct Delete {
-    void operator()(Z3_context c) const { Z3_del_context(c); }
-    void operator()(Z3_config c) const { Z3_del_config(c); }
-  };
-  using Raw = std::unique_ptr<std::remove_pointer_t<Z3_context>, Delete>;
-  using Config = std::unique_ptr<std::remove_pointer_t<Z3_config>, Delete>;
-
-  static Raw made() {
-    const Config config(Z3_mk_config());
-    Raw context(config ? Z3_mk_context_rc(config.get()) : nullptr);
-    if (!context) throw std::bad_alloc();
-    return context;
-  }
-
-  Raw raw_;
-  z3::scoped_context scope_;
+  std::unique_ptr<z3::context> context_;
 };
 
 }  // namespace heapsum::solver

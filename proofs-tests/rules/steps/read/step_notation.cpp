@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/guard/literal_text.hpp>

@@ -2,7 +2,7 @@
 // The options of heapsum scan.
 #pragma once
 
-#include "../common.hpp"
+#include "common.hpp"
 
 namespace heapsum::options {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "../results/reports.hpp"
+#include "reports.hpp"
 
 namespace heapsum::options {
 

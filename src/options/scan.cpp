@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "../inputs/project.hpp"
+#include "inputs/project.hpp"
 #include "reports.hpp"
 
 namespace heapsum::options {

@@ -2,7 +2,7 @@
 // --checkpoint, --resume and --stats, for the commands whose work is divided into units.
 #pragma once
 
-#include "../common.hpp"
+#include "common.hpp"
 
 namespace heapsum::options {
 

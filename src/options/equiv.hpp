@@ -2,7 +2,7 @@
 // The options of `heapsum equiv`.
 #pragma once
 
-#include "../common.hpp"
+#include "common.hpp"
 
 namespace heapsum::options {
 

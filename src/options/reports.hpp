@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "../common.hpp"
+#include "common.hpp"
 
 namespace heapsum::options {
 

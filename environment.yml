@@ -1,0 +1,30 @@
+# heapsum's dependencies from conda-forge, for any Linux and without root. docs/library.md shows how to use them.
+name: heapsum
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # To build
+  - gxx
+  - cmake
+  - ninja
+  - ccache
+  - cereal
+  - cli11
+  - fmt
+  - libboost-headers
+  - libseccomp
+  - libzip
+  - nlohmann_json
+  - openssl
+  - range-v3
+  - z3-solver
+  - zlib
+  # For Java programs
+  - openjdk
+  # For ./dev test
+  - graphviz
+  - gtest
+  - jsonschema
+  - python
+  - rapidcheck
