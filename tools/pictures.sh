@@ -1,9 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Draws docs/pictures with our own dot output.
+# Draws docs/pictures from the .dot files there and from the output of heapsum.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mkdir -p docs/pictures
+for source in docs/pictures/*.dot; do
+  dot -Tsvg "$source" >"${source%.dot}.svg"
+done
 build/release/heapsum run examples/lists/contains.javalite --path 4 --format dot |
   dot -Tsvg >docs/pictures/contains.svg
 build/release/heapsum compare examples/papers/linked-list.javalite --k 1..8 --plot docs/pictures/linked-list.svg >/dev/null
