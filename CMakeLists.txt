@@ -40,6 +40,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # The compiler's garbage collection takes a tenth of its time and finds little. Begun at 1 GB, the largest file takes 1.6.
     add_compile_options(--param=ggc-min-heapsize=1000000)
   endif()
+else()
+  add_compile_options(-Wno-sign-conversion)  # clang's -Wconversion includes it, and that of g++ does not
 endif()
 
 find_package(fmt REQUIRED)

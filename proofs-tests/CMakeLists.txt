@@ -32,8 +32,8 @@ function(add_test_objects name level)
   foreach(source IN LISTS ARGN)
     get_filename_component(folder ${source} DIRECTORY)
     file(RELATIVE_PATH folder ${CMAKE_CURRENT_SOURCE_DIR} ${folder})
-    # Each unit instantiates the same library templates again, so all subfolders of a folder are one unit.
-    string(REGEX REPLACE "/.*" "_subfolders" unit ${folder})
+    # Each unit instantiates the same library templates again, so the subfolders of a kind of test are one unit.
+    string(REGEX REPLACE "^(unit|laws|theorems|papers|cli|java)/.*" "\\1_subfolders" unit ${folder})
     string(REGEX REPLACE "^(browser|install|fuzz)$" "cli" unit ${unit})
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()

@@ -3,7 +3,7 @@
 """Lints the files that the first release did not have: clang-tidy, flake8, mypy (outside the tests) and shellcheck.
 
 A file that git recognises as a moved file of that release is not new. clang-tidy spends most of its time in library
-headers, so the new files that the build compiles as one unit are linted as one unit, and so are all new tests.
+headers, so the new files of several modules are linted as one unit, and so are all new tests.
 A unit that has passed is linted again when it, a file that it includes, the checks or clang-tidy change.
 """
 import argparse
@@ -23,6 +23,7 @@ from pathlib import Path
 from list_cases import CACHE
 
 FIRST_RELEASE = "d20668d8"
+MOST_FILES = 60
 TIDY = "clang-tidy-16" if shutil.which("clang-tidy-16") else "clang-tidy-17"  # Debian 13 begins at 17
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -74,6 +75,26 @@ def nearest(units: Sequence[Unit], file: Path) -> Unit:
     return max(units, key=lambda unit: max(len(os.path.commonpath([module, other])) for other in unit.files))
 
 
+def private_headers(unit: Unit) -> set[Path]:
+    """Returns the names by which the unit's modules can include their own headers."""
+    folders = {Path(flag[2:]) for flag in unit.flags if flag.startswith("-I")} - {ROOT / "include"}
+    return {header.relative_to(folder) for folder in folders for header in folder.rglob("*.hpp")}
+
+
+def joined(units: Sequence[Unit]) -> list[Unit]:
+    """Joins small units where no #include becomes ambiguous. The largest comes first."""
+    groups: list[Unit] = []
+    for unit in units:
+        for group in groups:
+            if len(group.files + unit.files) <= MOST_FILES and not private_headers(group) & private_headers(unit):
+                group.flags = list(dict.fromkeys(group.flags + unit.flags))
+                group.files += unit.files
+                break
+        else:
+            groups.append(unit)
+    return sorted(groups, key=lambda group: -len(group.files))
+
+
 def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     if not files:
         return []
@@ -87,7 +108,8 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     commands = []
-    for number, unit in enumerate(chosen.values()):
+    tests = [chosen.pop(0)] if 0 in chosen else []
+    for number, unit in enumerate(tests + joined(list(chosen.values()))):
         source = folder / f"unit_{number}.cpp"
         source.write_text("".join(f'#include "{file}"\n' for file in unit.files))
         # A header may be reached by a path with "..", so the filter has the file's name and not its whole path.

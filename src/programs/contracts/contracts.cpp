@@ -22,14 +22,13 @@ namespace {
 namespace fs = std::filesystem;
 
 /// "m" and "(I)V" of "p.C.m(I)V"; the second may be empty.
-struct ContractEntry {
+struct Entry {
   std::string of, method, descriptor;
 };
-ContractEntry parts_of_entry(const std::string& entry) {
+Entry parts_of_entry(const std::string& entry) {
   const std::size_t bracket = std::min(entry.find('('), entry.size());
   const std::size_t dot = entry.rfind('.', bracket);
-  ContractEntry e{entry.substr(0, dot), entry.substr(dot + 1, bracket - dot - 1),
-                  entry.substr(bracket)};
+  Entry e{entry.substr(0, dot), entry.substr(dot + 1, bracket - dot - 1), entry.substr(bracket)};
   std::ranges::replace(e.of, '.', '/');
   return e;
 }
@@ -54,7 +53,7 @@ const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_v
 
 std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
                                                            const std::string& entry) {
-  const ContractEntry e = parts_of_entry(entry);
+  const Entry e = parts_of_entry(entry);
   if (const classfile::ClassFile* file = file_of(classes, e.of))
     for (const classfile::Method& m : file->methods)
       if (m.name == e.method && (e.descriptor.empty() || m.descriptor == e.descriptor))
@@ -141,7 +140,7 @@ void number_lines(Contracted& source, const std::string& folder) {
 }
 
 std::string with_contract(const std::string& entry, classfile::ClassPath& classes) {
-  const ContractEntry e = parts_of_entry(entry);
+  const Entry e = parts_of_entry(entry);
   const auto found = classes.find(e.of);
   if (!found || found.value() == nullptr) return entry;
   const std::string name = e.method == "<init>" ? std::string(jml::kNewContract)
