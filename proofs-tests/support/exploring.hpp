@@ -29,11 +29,13 @@ struct Explored {
 struct Effort {
   std::optional<std::uint64_t> most_paths, most_steps;
   std::optional<task::Work> most_work;
+  std::size_t table_rows = 0;  // of the solver
 
   /// One query may take all the work.
   [[nodiscard]] solver::ChainOptions chain_options() const {
     solver::ChainOptions options;
     options.limits.effort = static_cast<unsigned>(most_work.value_or(0) / task::kWorkOfEffort);
+    options.table_rows = table_rows;
     return options;
   }
   [[nodiscard]] bool is_out_of_work(std::uint64_t steps, const solver::Solver& asked) const {

@@ -24,6 +24,11 @@ void Settled::add(Formula f) {
   ++round_;
 }
 
+void Settled::add_pick(ChoiceId choice, std::uint32_t value, bool picked) {
+  assume_pick(choice, value, picked);
+  ++round_;
+}
+
 /// Takes f for true, and what follows from it at once. True where that was news.
 bool Settled::assume(Formula f) {
   bool learned = false;

@@ -14,6 +14,7 @@
 #include "models/model_pool.hpp"
 #include "sat/arithmetic.hpp"
 #include "stats.hpp"
+#include "table/table_layer.hpp"
 #include "z3/z3_core.hpp"
 
 namespace heapsum::solver {
@@ -37,9 +38,14 @@ class Chain : public Solver {
            double Stats::*seconds = nullptr) {
     steps_.push_back({std::move(layer), answered, seconds});
   }
+  void add_table(const ChainOptions& options) {
+    auto layer = std::make_unique<TableLayer>(*terms_, options, stats_.counted_work);
+    table_ = layer.get();
+    add(std::move(layer), &Stats::model);
+  }
   /// By what a question speaks of it is told who of the layer answered.
   void add_sat(const Limits& limits) {
-    add(sat_layer(*terms_, limits, stats_.of_parts), &Stats::sat, &Stats::sat_seconds);
+    add(sat_layer(*terms_, limits, stats_), &Stats::sat, &Stats::sat_seconds);
   }
 
   Verdict ask(const Path& path, Formula goal) override {
@@ -62,6 +68,7 @@ class Chain : public Solver {
   }
 
   std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {
+    if (auto refuted = refuted_by_table(path, goals)) return *std::move(refuted);
     stats_.glances += goals.size();
     if (path.newest() != glanced_at_.newest()) {
       glanced_at_ = path;
@@ -132,6 +139,13 @@ class Chain : public Solver {
     stats_.slowest = slowest_of(std::move(stats_.slowest), {q});
   }
 
+  std::optional<std::vector<bool>> refuted_by_table(const Path& path,
+                                                    std::span<const Formula> goals) {
+    if (table_ == nullptr) return std::nullopt;
+    trail_.follow(path);
+    return table_->refuted(trail_.conjuncts(), goals);
+  }
+
   /// At the new goals. What has a model need not be propagated.
   void glance(const Path& path) {
     begin(path, guard::yes());
@@ -160,6 +174,7 @@ class Chain : public Solver {
   Arithmetic arithmetic_;
   Stats stats_;
   std::vector<Step> steps_;
+  TableLayer* table_ = nullptr;
   Question question_;
   std::uint32_t place_ = 0;
   enum class Glanced : std::uint8_t { not_yet, not_refuted, refuted };
@@ -205,6 +220,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   auto chain = std::make_unique<Chain>(terms);
   Trail& trail = chain->trail();
   chain->add(syntactic_layer(terms, trail), &Stats::syntactic);
+  if (o.table_rows > 0) chain->add_table(o);
   auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
   ModelPool* const pool = models.get();
   if (models) chain->add(std::move(models), &Stats::model);

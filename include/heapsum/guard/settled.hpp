@@ -20,6 +20,7 @@ class Settled {
   Settled(const Terms& terms, const Path& path);
   /// One more conjunct.
   void add(Formula f);
+  void add_pick(ChoiceId choice, std::uint32_t value, bool picked);
   /// True or false on every input of the path; nothing where a look does not tell.
   [[nodiscard]] std::optional<bool> value(Formula f) const;
   /// Nothing that is known says that the choice does not pick the value.

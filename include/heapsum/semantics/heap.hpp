@@ -161,6 +161,9 @@ struct Object {
   std::shared_ptr<const ClassChoice> kind{};  // of one class: null
 };
 
+/// The lengths that the chain of an object may have.
+using Chains = guard::GuardedSet<std::uint32_t>;
+
 /// What is known of an object of the input heap beside its fields.
 struct InputObject {
   Counted<Object> object;
@@ -170,6 +173,7 @@ struct InputObject {
   AccessPathPtr name;  // that way
   std::uint32_t call = 0;  // 0: of the input; else a call by contract may have made it
   bool answers = false;    // no object of the program: its fields are what that call left unknown
+  Counted<const Chains> chains{};  // if the length depends on the input; `chain` is the least then
 };
 
 class Heap {
@@ -187,6 +191,9 @@ class Heap {
   void put(Location l, FieldSlot f, Value value);
   /// Of an object of the input.
   void put_exists(Location l, Formula exists) { inputs_.update(l.index()).exists = exists; }
+  void put_chains(Location l, Counted<const Chains> chains) {
+    inputs_.update(l.index()).chains = std::move(chains);
+  }
   void put_call(Location l, std::uint32_t call, bool answers) {
     inputs_.update(l.index()).call = call;
     inputs_.update(l.index()).answers = answers;

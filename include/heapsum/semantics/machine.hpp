@@ -40,6 +40,9 @@ struct Bounds {
   std::optional<std::uint32_t> text_length{};  // instead of array_length, for bytes and chars
   /// Arrays have any length, and those bounds are on the elements that a state knows. No witness can be read of such a path.
   bool is_length_free = false;
+  /// A summary's read that initialises at least so many fields gives them one choice and one new object. The paths stay
+  /// the same, but their states cannot be merged.
+  std::uint32_t shares_from = kUnbounded;
 
   [[nodiscard]] std::uint32_t longest(const syntax::Program& program, ClassId array) const;
   /// How many elements an array of the input has room for.

@@ -2,6 +2,7 @@
 // The solver room: it answers guard::Oracle's question with a chain of layers, cheapest first.
 //
 //   syntactic   the goal is a constant, or it or its negation is already a conjunct of the path
+//   table       the path's case table, while it has few enough rows (table/case_table.hpp); it counts as `model`
 //   model       a known model of the path satisfies the goal, or one that differs from the path's in a
 //               few choices does (models/nearby.hpp)
 //   slice       never answers: drops the conjuncts that share no unknown with the goal
@@ -13,7 +14,7 @@
 //               or asked of Z3 by itself, as integers and then as bit vectors (parts/parts.hpp)
 //   z3          the whole question, where a part has no answer or there are too many proposals
 //
-// What is refuted at sight (guard::Oracle::refutes) is found by syntax and by propagation over the
+// What is refuted at sight (guard::Oracle::refutes) is found in the case table, or else by syntax and by propagation over the
 // path's own formulas (propagator.hpp): it depends on the path and the goal, not on earlier
 // questions. What a known model satisfies cannot be refuted, and is not propagated.
 //
@@ -53,7 +54,8 @@ struct ChainOptions {
   bool reuse_models = true;
   bool slice = true;
   bool sat = true;
-  bool cross_check = false;  // every answer is checked against bare Z3 and by evaluation; slow
+  bool cross_check = false;    // every answer is checked against bare Z3 and by evaluation; slow
+  std::size_t table_rows = 0;  // the most live rows of the case table; 0: there is none
 };
 
 /// Parts of pure numbers by who answered them; those that were asked before are not counted.
@@ -77,10 +79,11 @@ struct Stats {
   std::uint64_t queries = 0;
   std::uint64_t syntactic = 0, model = 0, sat = 0, orders = 0, parts = 0, z3 = 0;
   std::uint64_t unknown = 0;
-  std::uint64_t glances = 0;            // goals looked at without search (Oracle::refutes)
-  PartStats of_parts;                   // of the questions that parts answered
-  double sat_seconds = 0;               // orders included, parts not
-  double z3_seconds = 0;                // of whole questions
+  std::uint64_t glances = 0;       // goals looked at without search (Oracle::refutes)
+  std::uint64_t counted_work = 0;  // of the case table and of long searches; about microseconds
+  PartStats of_parts;              // of the questions that parts answered
+  double sat_seconds = 0;          // orders included, parts not
+  double z3_seconds = 0;           // of whole questions
   std::vector<SlowQuestion> slowest{};  // kSlowest at most, the slowest first
 };
 

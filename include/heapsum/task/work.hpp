@@ -23,8 +23,9 @@ inline constexpr Work kWorkOfSetup = 20'000, kWorkOfZ3 = 6'000;
 inline Work work_of(std::uint64_t steps, const solver::Stats& asked,
                     unsigned effort = kBriefEffort) {
   constexpr Work kStepsOfOne = 4, kQuery = 10, kPropagation = 10, kSearch = 200, kIntegers = 2000;
-  return steps / kStepsOfOne + kQuery * asked.queries + kPropagation * asked.glances +
-         kSearch * (asked.sat + asked.orders + asked.parts) + kIntegers * asked.of_parts.integers +
+  return steps / kStepsOfOne + asked.counted_work + kQuery * asked.queries +
+         kPropagation * asked.glances + kSearch * (asked.sat + asked.orders + asked.parts) +
+         kIntegers * asked.of_parts.integers +
          kWorkOfZ3 * (asked.z3 + asked.of_parts.ranges + asked.of_parts.z3) +
          kWorkOfEffort * (effort * asked.unknown + kBriefEffort * asked.of_parts.unknown);
 }

@@ -89,6 +89,7 @@ void Cdcl::assign(Lit l, ClauseRef reason, std::uint32_t at_level) {
   values_[l ^ 1U] = -1;
   reason_[var(l)] = reason;
   level_of_[var(l)] = at_level;
+  ++assignments_;
   trail_.push_back(l);
 }
 

@@ -61,6 +61,7 @@ class Cdcl {
                const std::function<bool()>& stop, const Objection& objection = {});
   /// After sat: true, false, or open, which is false.
   [[nodiscard]] bool holds(int literal) const { return value(literal) > 0; }
+  [[nodiscard]] std::uint64_t assignments() const { return assignments_; }
 
  private:
   using Lit = std::uint32_t;  // 2·variable, +1 where negated
@@ -138,6 +139,7 @@ class Cdcl {
   std::vector<Lit> assumptions_;
   std::vector<Lit> inputs_;
   std::vector<Lit> learnt_, added_;
+  std::uint64_t assignments_ = 0;
   double bump_ = 1;
   float clause_bump_ = 1;
   bool contradictory_ = false;

@@ -15,6 +15,8 @@ constexpr double kTooLarge = 1e100;
 constexpr std::uint64_t kConflictsPerRestart = 128;
 constexpr std::size_t kMostLearnt = 4000;
 constexpr std::uint64_t kDecisionsBetweenLooks = 1024;
+constexpr std::uint64_t kAssignmentsBetweenLooks =
+    200'000;  // in a large circuit, conflicts are rare
 
 }  // namespace
 
@@ -133,10 +135,12 @@ Cdcl::Status Cdcl::solve(std::span<const int> assumptions, std::span<const int> 
   sort_inputs();
   std::uint64_t conflicts = 0;
   std::uint64_t decisions = 0;
+  std::uint64_t looked_at = assignments_;
   while (!contradictory_) {
     if (const ClauseRef conflict = propagate(); conflict != kNoClause) {
       learn_from(conflict);
       if (++conflicts % kConflictsPerRestart != 0) continue;
+      looked_at = assignments_;
       if (stop()) return Status::stopped;
       if (learnts_.size() > kMostLearnt) forget_clauses();
       cancel_to(static_cast<std::uint32_t>(assumptions_.size()));
@@ -148,6 +152,10 @@ Cdcl::Status Cdcl::solve(std::span<const int> assumptions, std::span<const int> 
     if (assume_next(failed)) {
       if (failed) return Status::unsat;
       continue;
+    }
+    if (assignments_ - looked_at > kAssignmentsBetweenLooks) {
+      looked_at = assignments_;
+      if (stop()) return Status::stopped;
     }
     if (++decisions % kDecisionsBetweenLooks == 0 && stop()) return Status::stopped;
     if (!decide_next() && !is_refuted(objection)) return Status::sat;

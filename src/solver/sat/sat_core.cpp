@@ -60,10 +60,13 @@ Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bo
   };
   Cdcl::Objection of_proposal;
   if (objection) of_proposal = [&] { return objection(*encoding_); };
+  const std::uint64_t before = encoding_->solver().assignments();
   const Cdcl::Status status = encoding_->solver().solve(assumptions_, decided_, stop, of_proposal);
-  if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}};
-  if (status == Cdcl::Status::stopped) return {guard::Answer::unknown, {}, allowance.reason()};
-  Found found{guard::Answer::sat, {}, {}};
+  const std::uint64_t made = encoding_->solver().assignments() - before;
+  if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}, made};
+  if (status == Cdcl::Status::stopped)
+    return {guard::Answer::unknown, {}, allowance.reason(), made};
+  Found found{guard::Answer::sat, {}, {}, made};
   found.values.reserve(q.unknowns.size());
   const bool keeps_integers = integers_go_with_answer();
   for (const Unknown u : q.unknowns) found.values.push_back(value(u, *known, keeps_integers));

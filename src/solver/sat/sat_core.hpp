@@ -36,6 +36,7 @@ struct Found {
   guard::Answer answer = guard::Answer::unknown;
   std::vector<std::int64_t> values;
   std::string reason;
+  std::uint64_t assignments = 0;  // that the SAT core made
 };
 
 class SatCore {

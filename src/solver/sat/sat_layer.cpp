@@ -18,19 +18,21 @@ namespace {
 
 class SatLayer : public Layer {
  public:
-  SatLayer(const guard::Terms& terms, const Limits& limits, PartStats& of_parts)
+  SatLayer(const guard::Terms& terms, const Limits& limits, Stats& stats)
       : core_(terms, limits, Reasoning::orders),
         of_differences_(terms, limits, Reasoning::differences),
-        parts_(terms, limits, of_parts),
+        parts_(terms, limits, stats.of_parts),
         limits_(limits),
         arithmetic_(terms),
         evaluator_(terms),
-        terms_(&terms) {}
+        terms_(&terms),
+        counted_work_(&stats.counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     const Reasoning needed = arithmetic_.needed(q);
     if (needed == Reasoning::arithmetic) return answer_by_parts(q);
     Found found = (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
+    count(found);
     if (found.answer == guard::Answer::unsat) return unsat_verdict();
     if (found.answer == guard::Answer::unknown) return unknown_verdict(found.reason);
     guard::ModelPtr model = extended(q, found.values);
@@ -39,12 +41,19 @@ class SatLayer : public Layer {
   }
 
  private:
+  /// The work counter has a flat rate for each search, which covers the short ones.
+  void count(const Found& found) {
+    constexpr std::uint64_t kAssignmentsOfUnit = 20, kCovered = 4000;
+    *counted_work_ += (std::max(found.assignments, kCovered) - kCovered) / kAssignmentsOfUnit;
+  }
+
   std::optional<guard::Verdict> answer_by_parts(Question& q) {
     parts_.begin(q, q.path->model());
     const auto objection = [&](const Encoding& encoding) {
       return parts_.refute(Proposal(*terms_, encoding));
     };
     Found found = core_.solve(q, q.path->model(), {}, objection);
+    count(found);
     if (found.answer == guard::Answer::unsat) return unsat_verdict();
     if (parts_.met_too_much_work() && std::exchange(q.in_doubt, true))
       return unknown_verdict(Allowance(limits_).reason());
@@ -68,12 +77,13 @@ class SatLayer : public Layer {
   Arithmetic arithmetic_;
   guard::Evaluator evaluator_;
   const guard::Terms* terms_;
+  std::uint64_t* counted_work_;
 };
 
 }  // namespace
 
-LayerPtr sat_layer(const guard::Terms& terms, const Limits& limits, PartStats& of_parts) {
-  return std::make_unique<SatLayer>(terms, limits, of_parts);
+LayerPtr sat_layer(const guard::Terms& terms, const Limits& limits, Stats& stats) {
+  return std::make_unique<SatLayer>(terms, limits, stats);
 }
 
 }  // namespace heapsum::solver

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// The case table of a path: rows that exclude each other, and whose disjunction is the path condition. A row is split only where
+// a conjunct is open in it, so the rows are about the states of lazier# that the summary stands for (docs/decisions/0018).
+//
+// The table is a stack with a level for each conjunct. Its rows, and whether they have overflowed, depend on the path alone.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "table/truths.hpp"
+
+namespace heapsum::solver::table {
+
+class CaseTable {
+ public:
+  CaseTable(const guard::Terms& terms, const Limits& limits, std::size_t most_rows);
+
+  /// Goes to the path with these conjuncts. Returns false if the table has overflowed; nothing else may be called then.
+  bool follow(std::span<const guard::Formula> conjuncts);
+  /// True if the goal is false in every row.
+  bool refutes(guard::Formula goal);
+  /// Returns nothing if the table overflows or a constraint has no answer. It includes `follow`.
+  std::optional<guard::Verdict> ask(std::span<const guard::Formula> conjuncts, guard::Formula goal);
+  /// In the units of Stats::counted_work.
+  [[nodiscard]] std::uint64_t work() const;
+
+  [[nodiscard]] const Rows& rows() const { return rows_; }
+  Constraints& constraints() { return constraints_; }
+  Truth evaluate(guard::Formula f) { return truths_.evaluate(f); }
+
+ private:
+  struct Mark {
+    Rows::Mark rows;
+    Truths::Mark truths;
+    std::size_t constraints = 0;
+  };
+  /// The rows are first split until the formula is decided in each. Both sides of a decision share that work.
+  struct Level {
+    guard::Formula formula;
+    Mark before;
+    std::optional<Mark> decided;  // none: the table has overflowed
+  };
+
+  Mark mark();
+  void undo(const Mark& to);
+  bool assume_all(std::span<const guard::Formula> conjuncts);
+  bool assume(std::size_t level, guard::Formula f);
+  void truncate(std::size_t levels);
+  bool split_until_decided(guard::Formula f);
+  [[nodiscard]] Split split_on(const guard::FormulaNode& atom, Row row) const;
+  std::optional<guard::Verdict> find_model(const Truth& among);
+  [[nodiscard]] guard::ModelPtr model_of(Row row) const;
+
+  const guard::Terms& terms_;
+  std::size_t most_rows_;
+  Rows rows_;
+  Constraints constraints_;
+  Truths truths_;
+  std::vector<Level> levels_;
+  std::vector<std::pair<Row, Obstacle>> obstacles_;
+  std::vector<Row> candidates_;
+};
+
+}  // namespace heapsum::solver::table

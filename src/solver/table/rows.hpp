@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rows of a case table. A row is a conjunction of literals: those of its parent and one more. Splitting a row replaces it
+// by children that exclude each other and cover it, so the live rows always partition the inputs of the path.
+#pragma once
+
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include <heapsum/base/sparse_table.hpp>
+
+#include "question.hpp"
+
+namespace heapsum::solver::table {
+
+using Row = std::uint32_t;
+using Word = std::uint64_t;
+inline constexpr std::uint32_t kWordBits = 64;
+constexpr Word bit_of(Row row) { return Word{1} << (row % kWordBits); }
+
+/// Names a conjunction of comparisons (constraints.hpp). 0 is the empty one.
+using ConstraintId = std::uint32_t;
+
+struct Split {
+  enum class Kind : std::uint8_t {
+    zero_test,  // the first child has the value 0, which is mostly null or false, and the second any other
+    values,     // child i has the value `least` + i
+    comparison  // the children differ in their constraints
+  };
+  Kind kind = Kind::comparison;
+  Unknown unknown{};
+  Row parent = 0;
+  std::uint32_t count = 2, least = 0;
+  Row first = 0;  // child
+};
+
+class Rows {
+ public:
+  struct Mark {
+    std::size_t rows = 0, splits = 0, saved = 0;
+    std::uint32_t first_word = 0;
+  };
+
+  [[nodiscard]] std::size_t size() const { return rows_.size(); }
+  [[nodiscard]] std::span<const Split> splits() const { return splits_; }
+  /// The index of the first split on a choice or boolean, or the number of splits.
+  [[nodiscard]] std::size_t first_split(Unknown u) const;
+  /// The split that created a row other than row 0.
+  [[nodiscard]] const Split& origin(Row row) const { return splits_[rows_[row].split]; }
+  [[nodiscard]] ConstraintId constraint(Row row) const { return rows_[row].constraint; }
+  [[nodiscard]] bool was_split_on(Row row, Unknown u) const;
+
+  /// The words of the bit vector of live rows; those before the first are 0.
+  [[nodiscard]] std::uint32_t first_word() const { return first_word_; }
+  [[nodiscard]] std::uint32_t end_word() const { return static_cast<std::uint32_t>(live_.size()); }
+  [[nodiscard]] Word live(std::uint32_t word) const { return live_[word]; }
+  [[nodiscard]] std::size_t live_count() const;
+  /// Visits the live rows whose bit is set in `chosen(word)`.
+  void for_each(const auto& chosen, const auto& visit) const {
+    for (std::uint32_t w = first_word(); w < end_word(); ++w)
+      for (Word left = live_[w] & chosen(w); left != 0; left &= left - 1)
+        visit(w * kWordBits + static_cast<Row>(std::countr_zero(left)));
+  }
+
+  /// Returns the first child.
+  Row split(Split how);
+  void constrain(Row row, ConstraintId constraint) { rows_[row].constraint = constraint; }
+  void keep(const auto& chosen) {
+    for (std::uint32_t w = first_word(); w < end_word(); ++w) live_[w] &= chosen(w);
+    skip_dead_words();
+  }
+
+  Mark mark();
+  /// The mark stays valid, and later ones do not.
+  void undo(const Mark& to);
+  void release(const Mark& last) { saved_.resize(last.saved); }
+
+ private:
+  struct Data {
+    std::uint32_t split = 0;
+    ConstraintId constraint = 0;
+  };
+  void skip_dead_words();
+
+  std::vector<Data> rows_{1};
+  std::vector<Split> splits_;
+  SparseTable<std::uint32_t> after_first_split_;  // by unknown; 0: no split
+  std::vector<Word> live_{1}, saved_;
+  std::uint32_t first_word_ = 0;
+};
+
+}  // namespace heapsum::solver::table

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// The layer that answers from the path's case table, and passes a query on where the table has overflowed.
+#pragma once
+
+#include "table/case_table.hpp"
+
+namespace heapsum::solver {
+
+class TableLayer : public Layer {
+ public:
+  TableLayer(const guard::Terms& terms, const ChainOptions& options, std::uint64_t& counted_work)
+      : terms_(terms),
+        table_(terms, options.limits, options.table_rows),
+        counted_work_(counted_work) {}
+
+  std::optional<guard::Verdict> answer(Question& q) override {
+    if (terms_.choice_count() == 0) return std::nullopt;
+    std::optional<guard::Verdict> verdict = table_.ask(q.conjuncts, q.goal);
+    count_work();
+    return verdict;
+  }
+
+  /// Answers guard::Oracle::refutes, unless the table has overflowed.
+  std::optional<std::vector<bool>> refuted(std::span<const guard::Formula> conjuncts,
+                                           std::span<const guard::Formula> goals) {
+    if (!table_.follow(conjuncts)) return std::nullopt;
+    std::vector<bool> marks(goals.size());
+    for (std::size_t i = 0; i < goals.size(); ++i) marks[i] = table_.refutes(goals[i]);
+    count_work();
+    return marks;
+  }
+
+ private:
+  void count_work() {
+    const std::uint64_t now = table_.work();
+    counted_work_ += now - std::exchange(counted_, now);
+  }
+
+  const guard::Terms& terms_;
+  table::CaseTable table_;
+  std::uint64_t& counted_work_;
+  std::uint64_t counted_ = 0;
+};
+
+}  // namespace heapsum::solver
