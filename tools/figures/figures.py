@@ -10,7 +10,10 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True  # nothing is written into the sources
 from measuring import ROOT, Bench  # noqa: E402
-from tables import TABLES  # noqa: E402
+from ratios import TIMEOUT, Ratio, totals  # noqa: E402
+from tables import TABLES, textbook  # noqa: E402
+
+TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT}  # the default of each table
 
 
 def parts_of(page: Path, name: str) -> tuple[str, str, str]:
@@ -40,11 +43,19 @@ def subjects(rows: list[str], only: str) -> Iterator[tuple[str, list[str]]]:
 def measure(bench: Bench, name: str, page: Path, only: str) -> None:
     heading, rule, *rows = rows_of(page, name)
     lines = [heading, rule]
+    ratios: dict[str, Ratio] = {}
     for first, cells in subjects(rows, only):
-        figures = TABLES[name](bench, cells)
+        if name == "textbook":
+            ratios[first] = textbook(bench, cells)
+            figures = ratios[first].cells()
+        else:
+            figures = TABLES[name](bench, cells)
         cells[-len(figures):] = figures
         print(f"{name}: {' | '.join(cells)}", flush=True)
         lines.append("|" + "".join(f" {cell} |" if cell else " |" for cell in [first, *cells[1:]]))
+    if ratios:
+        print(f"{name}: {totals(ratios)}")
+        lines += ["", totals(ratios)]
     if not only:
         before, _, after = parts_of(page, name)
         page.write_text(before + "\n".join([*lines, "", bench.machine(), ""]) + after)
@@ -52,17 +63,18 @@ def measure(bench: Bench, name: str, page: Path, only: str) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("tables", nargs="*", metavar="TABLE", help=f"{', '.join(TABLES)} (default: all)")
+    parser.add_argument("tables", nargs="*", metavar="TABLE", help=f"{', '.join(TIMEOUTS)} (default: all)")
     parser.add_argument("--only", default="", metavar="REGEX", help="measure and print the matching rows, and write nothing")
-    parser.add_argument("--timeout", type=int, default=600, metavar="SECONDS", help="the limit of a run (default 600)")
+    parser.add_argument("--timeout", type=int, metavar="SECONDS", help=f"the limit of a run (default 600; textbook: {TIMEOUT})")
     parser.add_argument("--binary", type=Path, default=ROOT / "build/release/heapsum")
     parser.add_argument("--page", type=Path, default=ROOT / "docs/benchmarks.md")
     options = parser.parse_args()
-    if unknown := set(options.tables) - set(TABLES):
+    if unknown := set(options.tables) - set(TIMEOUTS):
         parser.error(f"there is no table {min(unknown)}")
     with tempfile.TemporaryDirectory() as scratch:
-        bench = Bench(options.binary.resolve(), Path(scratch), options.timeout)
-        for name in options.tables or TABLES:
+        for name in options.tables or TIMEOUTS:
+            timeout = TIMEOUTS[name] if options.timeout is None else options.timeout
+            bench = Bench(options.binary.resolve(), Path(scratch), timeout)
             measure(bench, name, options.page, options.only)
 
 

@@ -4,9 +4,11 @@ import json
 import os
 import platform
 import re
+import signal
 import subprocess
 import sys
 import tempfile
+import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -23,10 +25,22 @@ def count(number: int) -> str:
     return f"{number:,}".replace(",", " ") if number >= 10_000 else str(number)
 
 
+def killed_after(pid: int, limit: float) -> bool:
+    """Waits for a child without reaping it, and kills it once it has used more processor seconds than the limit."""
+    while not os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+        user, system = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+        if int(user) + int(system) > limit * os.sysconf("SC_CLK_TCK"):
+            os.kill(pid, signal.SIGKILL)
+            return True
+        time.sleep(0.02)
+    return False
+
+
 @dataclass(frozen=True)
 class Measurement:
     output: str
     seconds: float  # of the processor, child processes included
+    killed: bool = False  # at its limit of processor time, so the output is incomplete
 
     @property
     def report(self) -> Any:
@@ -43,18 +57,19 @@ class Bench:
     scratch: Path
     timeout: int  # seconds, for each run that has no limit of its own
 
-    def measure(self, *command: str, cache: str = "") -> Measurement:
+    def measure(self, *command: str, cache: str = "", limit: float = 0) -> Measurement:
         """Ends the program if the command fails, so that no figure comes from a failed run."""
         environment = os.environ | {"XDG_CACHE_HOME": cache} if cache else None
         with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
             process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=out, stderr=errors)
+            killed = limit > 0 and killed_after(process.pid, limit)
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
             out.seek(0)
             errors.seek(0)
-            if process.returncode not in VERDICT_CODES:
+            if process.returncode not in VERDICT_CODES and not killed:
                 sys.exit(f"{errors.read()}figures: error: exit code {process.returncode} of {' '.join(command)}")
-            return Measurement(out.read(), usage.ru_utime + usage.ru_stime)
+            return Measurement(out.read(), usage.ru_utime + usage.ru_stime, killed)
 
     def heapsum(self, *words: str, cache: str = "") -> Measurement:
         limit = [] if "--timeout" in words else ["--timeout", str(self.timeout)]

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from measuring import ROOT, Bench, Measurement, count
+from ratios import Program, Ratio
 
 OBJECT = "Ljava/lang/Object;"
 MODES = ["summary", "lazier#", "lazier", "lazy"]
@@ -52,6 +53,13 @@ def policies(bench: Bench, cells: list[str]) -> list[str]:
     run = bench.explore(javalite_file(name), *options, "--mode", cells[1])
     stats = run.report["stats"]
     return [paths_of(run), count(stats["states"]), run.time, f"{stats['peak_memory_bytes'] / 1e6:.0f}"]
+
+
+def textbook(bench: Bench, cells: list[str]) -> Ratio:
+    """Is not in TABLES: its bounds depend on the binary, and its rows have totals."""
+    name, _, flags = code_in(cells[0])[0].partition(" ")
+    program = Program(bench, f"proofs-tests/bench/{name}.javalite")
+    return program.ratio_at(flags) if flags else program.ratio()
 
 
 def merging(bench: Bench, cells: list[str]) -> list[str]:
