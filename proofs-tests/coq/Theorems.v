@@ -1,8 +1,8 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
 (** The theorems. They hold for every program, well-typed or not, all bounds, and any number of steps.
     Every term in a statement is defined in model/; the relations are in model/Representation.v. *)
-From Heapsum Require Import Representation Solver Programs.
-From Heapsum Require Solving Bisimulation Exactness Examples.
+From Heapsum Require Import Representation Replacement Solver Programs.
+From Heapsum Require Solving Bisimulation Exactness Coverage Replacing Examples.
 
 Section Theorems.
   Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
@@ -63,6 +63,49 @@ Section Theorems.
   Theorem exactness_same_result : forall input b v, final summary p limits b -> satisfies_by input v (store b) ->
     exists c, final (concrete input) p limits c /\ same_result input v b c.
   Proof. exact (Exactness.exact_sound sat sat_is_right p limits). Qed.
+
+  (** "Every input is covered": if the exploration ends and k left nothing out, each well-typed input satisfies a path.
+      The input may have any size. That its concrete run ends follows from [exactness_same_result]. *)
+  Theorem every_input_is_covered : forall fuel paths input,
+    explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false) -> well_typed input ->
+    exists b, In b paths /\ final summary p limits b /\ satisfies input b.
+  Proof. exact (Coverage.input_covered sat sat_is_right p limits). Qed.
+
+  (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
+  Theorem safe_on_every_input : forall fuel paths input wider,
+    explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false /\ returns b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
+  Proof. exact (Coverage.input_returns sat sat_is_right p limits). Qed.
+
+  (** Replacing guards by ones that are equivalent under the path keeps representation. That is all that
+      [bisimulation_forward] and [bisimulation_backward] require of the summary state, so they apply to the result. *)
+  Theorem replacement_keeps_representation : forall a b c, equivalent_states b c -> represented a b -> represented a c.
+  Proof. exact Replacing.still_represented. Qed.
+
+  (** Two such replacements in a field: that of one guard, and the removal of the cells that the path refutes. *)
+  Theorem one_guard_may_be_replaced : forall b u before g h l after,
+    cells (store b) u = before ++ (g, l) :: after -> equivalent_under (path (store b)) g h ->
+    equivalent_states b (with_cell b u (before ++ (h, l) :: after)).
+  Proof. exact Replacing.guard_replaced. Qed.
+
+  Theorem refuted_cells_may_be_dropped : forall b u, equivalent_states b (drop_refuted sat u b).
+  Proof. exact (Replacing.refuted_dropped sat sat_is_right). Qed.
+
+  (** The bisimulation holds of whole runs in which any such replacement follows each step. *)
+  Context (simplify : summary_state -> summary_state) (simplify_is_right : forall b, equivalent_states b (simplify b)).
+  Notation simplified := (simplified sat p limits simplify).
+
+  Theorem simplified_forward : forall a, reachable lazy p limits a -> exists b, simplified b /\ represented a b.
+  Proof. exact (Replacing.lazy_is_simplified sat sat_is_right p limits simplify simplify_is_right). Qed.
+
+  Theorem simplified_backward : forall b v, simplified b -> holds v (path (store b)) = true ->
+    exists a, reachable lazy p limits a /\ represented a b /\ lazy_holds v (store a).
+  Proof. exact (Replacing.simplified_represents sat sat_is_right p limits simplify simplify_is_right). Qed.
+
+  Theorem simplified_same_flows : forall d, has_flow lazy p limits d <-> exists b, simplified b /\ ended b = true /\ decisions b = d.
+  Proof. exact (Replacing.simplified_flows sat sat_is_right p limits simplify simplify_is_right). Qed.
 End Theorems.
 
 (** The procedure [solve] meets the specification of a solver. *)
@@ -82,3 +125,11 @@ Proof. exact Examples.figure_1_counts. Qed.
 Theorem one_node_is_an_input :
   well_typed one_node /\ within one_node 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
 Proof. exact Examples.one_node_is_admitted. Qed.
+
+(** A program that follows two links meets the hypotheses of [safe_on_every_input] at k = 2, and not at k = 1. *)
+Theorem second_node_is_safe :
+  let report k := let limits := Bounds k 1 in let P := summary solve second_node limits in
+    option_map (map (fun b => (left_out limits (initialised (store b)), returns b)))
+               (explore P second_node limits 100 [start P second_node] []) in
+  report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
+Proof. exact Examples.second_node_reports. Qed.

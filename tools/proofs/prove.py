@@ -78,21 +78,23 @@ def check_mutants(folder: pathlib.Path) -> None:
     """A seeded change counts only if the changed definitions compile and a proof then fails."""
     sources = read_sources()
     text = (SOURCES / "mutants.txt").read_text(encoding="utf-8")
-    mutants = re.findall(r"^(.+)\n@ (.+)\n- (.+)\n\+ (.+)$", text, re.M)
+    mutants = re.findall(r"^(.+)\n@ (.+)\n- (.+)\n\+ (.+)(?:\n! (.+))?$", text, re.M)
     if not mutants or len(mutants) != text.count("\n@ "):
         raise Failure("proofs-tests/coq/mutants.txt: error: a block is malformed")
     make(folder, sources, "Theorems.vo")
-    for name, file, old, new in mutants:
+    for name, file, old, new, expected in mutants:
         if sources.get(file, "").count(old) != 1:
             raise Failure(f"proofs-tests/coq/mutants.txt: error: the text of '{name}' is not in {file} exactly once")
         changed = {**sources, file: sources[file].replace(old, new)}
-        make(folder, changed, "model/Representation.vo")
+        make(folder, changed, *(source + "o" for source in sources if source.startswith("model/")))
         try:
             make(folder, changed, "Theorems.vo")
         except Failure as failure:
             where = re.search(r'File "\./(proofs/\S+)", line (\d+)[^\n]*\nError', str(failure))
             if where is None:
                 raise
+            if expected and where[1] != expected:
+                raise Failure(f"error: the change '{name}' breaks {where[1]}, not {expected}") from failure
             print(f"{name}: breaks {where[1]}:{where[2]}", flush=True)
         else:
             raise Failure(f"error: all proofs still hold with the change '{name}'")

@@ -221,6 +221,7 @@ Section Rules.
   (** * Runs *)
   Definition ended (s : state R B S) : bool :=
     match control (regs s) with Returned _ | Failed _ => true | _ => false end.
+  Definition returns (s : state R B S) : bool := match control (regs s) with Returned _ => true | _ => false end.
 
   Inductive leads (s : state R B S) : state R B S -> Prop :=
   | leads_here : leads s s

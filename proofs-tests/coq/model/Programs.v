@@ -34,3 +34,8 @@ Definition partly_written : program :=
   let m := LetIn 2 (ReadField (Var 0) g)
              (Begin [WriteField 1 f (Var 0); If (Equal (ReadField (Var 2) f) (Var 0)) same same]) in
   Program [m] 0 0 [Field 0 (Some 0)].
+
+(** if (this.next = null) null else this.next.next *)
+Definition second_node : program :=
+  let next e := ReadField e (Field 0 (Some 0)) in
+  Program [If (Equal (next (Var 0)) NullLiteral) NullLiteral (next (next (Var 0)))] 0 0 [].

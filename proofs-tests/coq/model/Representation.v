@@ -81,7 +81,8 @@ Record stores_match (v : valuation) (a : lazy_store) (b : summary_store) : Prop 
   same_objects : forall l, holds v (exists_under b l) = true <-> there a l;
   all_listed : incl (discovered a) (inputs b);
   same_fields : forall l f, there a l -> points v (cells b (l, f)) (content (fields a (l, f)));
-  same_bits : forall u, eval (bit v) (terms a u) = holds v (bits b u)
+  same_bits : forall u, eval (bit v) (terms a u) = holds v (bits b u);
+  all_initialised : incl (map fst (choices a)) (initialised b)
 }.
 
 Definition states_match (v : valuation) (a : lazy_state) (b : summary_state) : Prop :=

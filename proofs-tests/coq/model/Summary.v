@@ -10,14 +10,16 @@ Record summary_store := SummaryStore {
   bits : place -> guard; (* the bool fields *)
   inputs : list location; (* the input objects, which may exclude each other *)
   exists_under : location -> guard; (* φa *)
+  initialised : list place; (* the fields that have an rf *)
   path : guard (* φ *)
 }.
 Definition summary_value := value reference guard.
 Definition summary_state := state reference guard summary_store.
 
-Definition set_cell s u r := SummaryStore (put (cells s) u r) (bits s) (inputs s) (exists_under s) (path s).
-Definition set_bits s u b := SummaryStore (cells s) (put (bits s) u b) (inputs s) (exists_under s) (path s).
-Definition set_path s g := SummaryStore (cells s) (bits s) (inputs s) (exists_under s) g.
+Definition set_cell s u r := SummaryStore (put (cells s) u r) (bits s) (inputs s) (exists_under s) (initialised s) (path s).
+Definition set_bits s u b := SummaryStore (cells s) (put (bits s) u b) (inputs s) (exists_under s) (initialised s) (path s).
+Definition set_path s g := SummaryStore (cells s) (bits s) (inputs s) (exists_under s) (initialised s) g.
+Definition add_initialised s u := SummaryStore (cells s) (bits s) (inputs s) (exists_under s) (u :: initialised s) (path s).
 
 Definition only (l : location) : reference := [(Yes, l)].
 Definition guard_of (r : reference) (l : location) : guard := any (fun c => if location_eq (snd c) l then fst c else No) r.
@@ -44,6 +46,8 @@ Section Summary.
   (** ρ. The new object of this field is not an alias, even if an earlier initialisation has discovered it. *)
   Definition rho s l f := filter (fun la => has_type f la && negb (same_location la (Input l f))) (inputs s).
   Definition has_room l f : bool := chain (Input l f) <=? bound_k limits.
+  (** Config::heaps_left_out: the bound k kept the new object out of one of these initialisations. *)
+  Definition left_out (us : list place) : bool := existsb (fun u => negb (has_room (fst u) (snd u))) us.
 
   Definition theta_null l f kept : reference := [(both kept (picks (l, f) Null), Null)].
   Definition theta_alias s l f kept : reference := map (fun la => (both kept (picks (l, f) la), la)) (rho s l f).
@@ -67,7 +71,7 @@ Section Summary.
       (bits s)
       (if in_dec location_eq lf (inputs s) then inputs s else inputs s ++ [lf])
       (fun l => if location_eq l lf then now else exists_under s l)
-      (path s).
+      (initialised s) (path s).
 
   (** Initialises (l, f) under φx, which is [when]. If [whole], the guards repeat only ψ (D3). *)
   Definition summarise s l f (when : guard) (whole : bool) : summary_store :=
@@ -75,7 +79,7 @@ Section Summary.
     let kept := if whole then guard_of old Uninitialised else when in
     let theta := theta_null l f kept ++ theta_alias s l f kept ++ theta_new l f kept ++ theta_orig old when whole in
     let grown := if has_room l f then exists_also s (Input l f) (both when (picks (l, f) (Input l f))) else s in
-    set_path (set_cell grown (l, f) theta) (both (path s) (implies when (covered s l f))).
+    set_path (set_cell (add_initialised grown (l, f)) (l, f) theta) (both (path s) (implies when (covered s l f))).
 
   (** 𝕌ℕ at one cell (φ0, l) of r: φx = φ0 ∧ ψ (D1). *)
   Definition uninitialised s (phi0 : guard) l f : guard := both phi0 (guard_of (cells s (l, f)) Uninitialised).
@@ -120,7 +124,7 @@ Section Summary.
     same_boolean := equivalent;
     initial := SummaryStore (fun u => only (if is_allocated (fst u) then Null else Uninitialised))
                             (fun u => if is_allocated (fst u) then No else Atom (Symbol u))
-                            [this_of p] (fun l => truth_value (is_fixed l || same_location l (this_of p))) Yes;
+                            [this_of p] (fun l => truth_value (is_fixed l || same_location l (this_of p))) [] Yes;
     decide s b := map (fun side => (set_path s (fst side), snd side)) (sides sat (path s) b);
     read := read;
     write := summary_write

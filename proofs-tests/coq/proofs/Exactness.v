@@ -59,10 +59,12 @@ Section Exactness.
     at_ (Input l f) = Null \/ exists c n, field_class f = Some c /\ at_ (Input l f) = Given c n.
   Proof. intros W; simpl; destruct (is_allocated _); auto. Qed.
 
-  Lemma some_offer s h l f : admitted -> heaps_match s h -> there s l -> l <> Null ->
+  (** The input's content of a field is on offer, if there is room for it in case it is a new object. *)
+  Lemma fitting_offer s l f : well_typed input -> fits s ->
+    ((forall y, there s y -> at_ y <> at_ (Input l f)) -> has_room limits l f = true) ->
     exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
   Proof.
-    intros [W K] M T N; destruct (h_fits _ _ M) as (A & B & C).
+    intros W (A & B & C) Room.
     assert (Fit : forall t new, at_ t = at_ (Input l f) ->
               (forall x, In x new -> x = t /\ forall y, there s y -> at_ y <> at_ t) -> fits (fst (choose s (l, f) t new))).
     { intros t new E New; split; [|split]; auto; [intros m g x [[= <- <- <-] | ?]; auto|].
@@ -78,10 +80,17 @@ Section Exactness.
     - assert (New : forall y, there s y -> at_ y <> at_ (Input l f)).
       { rewrite E; intros y [Y | Y] Eq; [now destruct y | apply I; rewrite <- Eq; now apply in_map]. }
       exists (Input l f), [Input l f]; split; [|apply Fit; [auto | intros x [<- | []]; auto]].
-      right; right; repeat split; apply Nat.leb_le, K; destruct (h_routes _ _ M l T N) as [D All].
-      change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
-      + intros [Z | Z]; [congruence | auto].
-      + intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.
+      right; right; auto.
+  Qed.
+
+  Lemma some_offer s h l f : admitted -> heaps_match s h -> there s l -> l <> Null ->
+    exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
+  Proof.
+    intros [W K] M T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New.
+    apply Nat.leb_le, K; destruct (h_routes _ _ M l T N) as [D All].
+    change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
+    - intros [Z | Z]; auto. apply (New Null); auto. now left.
+    - intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.
   Qed.
 
   Lemma put_at {A} s h (m : place -> A) l f x g y : heaps_match s h -> there s l -> there s x ->
@@ -186,13 +195,9 @@ Section Exactness.
     apply (final_unique summary p limits (summary_forks sat p limits)); auto. now rewrite Dc, Dd, (concrete_final c d).
   Qed.
 
-  Lemma exact_complete c : well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
-    exists b, final summary p limits b /\ satisfies input b.
+  Lemma fitting_satisfies a b : reachable lazy p limits a -> represented a b -> fits (store a) -> satisfies input b.
   Proof.
-    intros Ty K [Rc Ec].
-    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regc).
-    destruct (lazy_is_represented sat Hsat p limits a Ra) as (b & Rb & Rep), (h_fits _ _ W) as (A & B & Inj).
-    exists b; split; [split; auto; now rewrite <- (proj2 (represented_alike _ _ Rep)), (match_ended _ _ _ _ Regc)|].
+    intros Ra Rep (A & B & Inj).
     destruct (reachable_consistent sat Hsat p limits a Ra) as [(w & _ & Once) _].
     destruct (proj2 Rep (valuation_of input (store a))) as [M _].
     { split; auto; intros u t I; simpl; destruct (find _ _) as [[x y] |] eqn:F.
@@ -201,5 +206,15 @@ Section Exactness.
     exists (valuation_of input (store a)); split; [|split; [apply M | intros x y X Y; apply Inj; now apply M]].
     intros l f; split; auto; cbn [pick valuation_of]; destruct (find _ _) as [[x y] |] eqn:F; auto.
     apply find_some in F as [J F]; cbn [fst snd] in *; destruct (place_eq x (l, f)) as [-> |]; [auto | easy].
+  Qed.
+
+  Lemma exact_complete c : well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    exists b, final summary p limits b /\ satisfies input b.
+  Proof.
+    intros Ty K [Rc Ec].
+    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regc).
+    destruct (lazy_is_represented sat Hsat p limits a Ra) as (b & Rb & Rep).
+    exists b; split; [split; auto; now rewrite <- (proj2 (represented_alike _ _ Rep)), (match_ended _ _ _ _ Regc)|].
+    exact (fitting_satisfies a b Ra Rep (h_fits _ _ W)).
   Qed.
 End Exactness.

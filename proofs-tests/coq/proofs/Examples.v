@@ -28,3 +28,10 @@ Proof.
   - assert (F : exists d, flows (concrete one_node) figure_1 (Bounds 1 1) 500 = Some [d]) by (eexists; vm_compute; reflexivity).
     destruct F as [d F]; destruct (proj1 (flows_are_flows _ _ _ _ _ F d) (or_introl eq_refl)) as (c & C & _); now exists c.
 Qed.
+
+Lemma second_node_reports :
+  let report k := let limits := Bounds k 1 in let P := summary solve second_node limits in
+    option_map (map (fun b => (left_out limits (initialised (store b)), returns b)))
+               (explore P second_node limits 100 [start P second_node] []) in
+  report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
+Proof. split; vm_compute; reflexivity. Qed.

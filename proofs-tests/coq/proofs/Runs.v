@@ -52,6 +52,17 @@ Section Runs.
       apply leads_first in L as [-> | (b & I & L)]; [congruence | eauto 7 using in_or_app].
   Qed.
 
+  (** A finished exploration has a final state with each property that some successor always inherits. *)
+  Lemma explore_follows (I : state R B S -> Prop) : (forall a, I a -> ended a = false -> exists b, In b (step a) /\ I b) ->
+    forall fuel pending found all, explore P p limits fuel pending found = Some all ->
+    forall a, In a pending \/ In a found -> I a -> exists c, In c all /\ I c.
+  Proof.
+    intros Next; induction fuel as [|fuel IH]; intros [|s rest] found all H a A Ia; simpl in H; try discriminate;
+      try (injection H as <-; destruct A as [[] |]; now eauto).
+    destruct (ended s) eqn:E; [apply (IH _ _ _ H a); simpl in *; tauto|].
+    destruct A as [[-> | A] | A]; [destruct (Next a Ia E) as (b & ? & ?) | ..]; eauto 6 using in_or_app.
+  Qed.
+
   Lemma flows_are_flows fuel all : flows P p limits fuel = Some all -> forall d, In d all <-> has_flow P p limits d.
   Proof.
     unfold flows; destruct (explore P p limits fuel _ _) eqn:E; [intros [= <-] d | easy].

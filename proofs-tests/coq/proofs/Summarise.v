@@ -63,6 +63,9 @@ Section Summarise.
   Lemma bits_after : bits b' = bits b.
   Proof. unfold summarise; now destruct (has_room limits l f). Qed.
 
+  Lemma initialised_after : initialised b' = (l, f) :: initialised b.
+  Proof. unfold summarise; now destruct (has_room limits l f). Qed.
+
   Lemma other_cells_after x g : (x, g) <> (l, f) -> holds v (exists_under b' x) = true ->
     points v (cells b' (x, g)) (content (fields a (x, g))).
   Proof.
@@ -108,6 +111,7 @@ Section Summarise.
     - intros x g T; destruct (place_eq (x, g) (l, f)) as [[= -> ->] | N].
       + intros t; now rewrite cell_after, F.
       + apply other_cells_after; auto. now apply E.
+    - rewrite initialised_after; apply incl_tl, M.
   Qed.
 
   (** Where φx is true, the field is the target that the valuation picks. *)
@@ -130,6 +134,7 @@ Section Summarise.
         destruct O as [[? _] | [(? & ? & _) | (? & ? & _)]]; unfold listed; auto.
         destruct (proj2 (alias_exists picked N)); auto.
       + rewrite put_other by auto; apply other_cells_after; auto. now apply E.
+    - rewrite initialised_after; apply incl_cons; [now left | apply incl_tl, M].
   Qed.
 End Summarise.
 

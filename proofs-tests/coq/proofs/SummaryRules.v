@@ -22,13 +22,17 @@ Section SummaryRules.
     - intros s r f x; unfold summary_write; now rewrite write_path.
   Qed.
 
+  Lemma keeps_satisfiable : keeps summary (fun s => exists v, holds v (path s) = true).
+  Proof.
+    apply (summary_keeps (fun g => exists v, holds v g = true)).
+    - intros g c d x G I; exact (sides_satisfiable sat atom_holds Hsat _ _ _ _ I G).
+    - intros g c _ H _; now apply Hsat.
+  Qed.
+
   Lemma summary_satisfiable b : reachable summary p limits b -> exists v, holds v (path (store b)) = true.
   Proof.
-    apply (leads_keeps summary p limits (fun s => exists v, holds v (path s) = true)).
-    - apply (summary_keeps (fun g => exists v, holds v g = true)).
-      + intros g c d x G I; exact (sides_satisfiable sat atom_holds Hsat _ _ _ _ I G).
-      + intros g c _ H _; now apply Hsat.
-    - now exists (Valuation (fun _ => Null) (fun _ => false)).
+    apply (leads_keeps summary p limits _ _ _ keeps_satisfiable).
+    now exists (Valuation (fun _ => Null) (fun _ => false)).
   Qed.
 
   Lemma summary_forks : forks_only_on_decisions summary.

@@ -1,0 +1,114 @@
+(* SPDX-License-Identifier: Apache-2.0 *)
+(** Inputs of any size. A lazy path follows the input until k leaves an object out, and its summary path records that. *)
+From Heapsum Require Export Exactness.
+
+Section Unwind.
+  Context (p : program) (limits wider : bounds) (Hwider : unwind limits <= unwind wider) (input : heap).
+  Notation concrete := (concrete input).
+
+  Lemma step_wider a b : control (regs b) <> Failed Cut -> In b (step concrete p limits a) -> In b (step concrete p wider a).
+  Proof.
+    intros N; unfold step, rule; destruct (control (regs a)) as [|v| |]; auto.
+    destruct (kont (regs a)) as [|[| | | | | | |m vs []| |] k]; auto; cbn [resume]; unfold ceks_invoke_null.
+    destruct (vs ++ [v]) as [|[r|] ?]; auto; simpl; destruct (same_location r Null); auto; unfold ceks_invoke_cut.
+    destruct (unwind limits <=? _) eqn:E; [now intros [<- | []]|].
+    apply Nat.leb_gt in E; now rewrite leb_correct_conv by lia.
+  Qed.
+
+  Lemma reachable_wider c : reachable concrete p limits c -> control (regs c) <> Failed Cut -> reachable concrete p wider c.
+  Proof.
+    induction 1 as [|a b _ IH I]; intros N; [constructor|]. apply leads_step with a; [apply IH | now apply step_wider].
+    intros E; unfold step, rule in I; now rewrite E in I.
+  Qed.
+End Unwind.
+
+Section Coverage.
+  Context (sat : guard -> bool) (Hsat : decides sat) (p : program) (limits : bounds).
+  Notation lazy := (lazy sat p limits).
+  Notation summary := (summary sat p limits).
+
+  Lemma left_out_more us ws : incl us ws -> left_out limits us = true -> left_out limits ws = true.
+  Proof. unfold left_out; rewrite !existsb_exists; intros H (u & ? & ?); eauto. Qed.
+
+  Section Following.
+    Context (input : heap) (Htyped : well_typed input).
+
+    Definition follows (s : lazy_store) := fits input s \/ left_out limits (map fst (choices s)) = true.
+
+    Lemma decide_follows s b : follows s -> exists x, In x (decide lazy s b) /\ follows (fst x).
+    Proof.
+      intros [[A B] | L].
+      - destruct (sides_complete _ bit (sat_symbols_decides sat Hsat) _ b (valuation_of input s) A) as (g & I & G).
+        eexists; split; [apply in_map, I | left; now split].
+      - simpl; destruct (sides_cases (sat_symbols sat) (condition s) b) as [[_ ->] | [[_ ->] | ->]];
+          repeat destruct (sat_symbols _ _); (eexists; split; [now left | now right]).
+    Qed.
+
+    Lemma offer_follows s l f : follows s -> exists t new, offers limits s l f t new /\ follows (fst (choose s (l, f) t new)).
+    Proof.
+      intros [F | L]; [destruct (has_room limits l f) eqn:Room|].
+      - destruct (fitting_offer limits input s l f Htyped F (fun _ => Room)) as (t & new & ? & ?); exists t, new; split; [easy | now left].
+      - exists Null, []; split; [now left | right]. simpl; now rewrite Room.
+      - exists Null, []; split; [now left | right]. revert L; apply left_out_more, incl_tl, incl_refl.
+    Qed.
+
+    Lemma read_follows s l f : follows s -> exists x, In x (lazy_read limits s l f) /\ follows (fst x).
+    Proof.
+      intros F; unfold lazy_read; destruct (field_class f); [destruct (fields s (l, f))|]; try (eexists; split; [now left | exact F]).
+      destruct (offer_follows s l f F) as (t & new & O & G); eexists; split; [apply in_map, in_initialise; eauto | exact G].
+    Qed.
+
+    Lemma perform_follows e : forall s d, follows s -> exists a, In a (perform lazy e s d) /\ follows (store a).
+    Proof.
+      induction e as [c | kind b y IHy n IHn | l f c | l f x c]; intros s d F; cbn [perform].
+      - eexists; split; [now left | exact F].
+      - destruct (decide_follows s b F) as ([t side] & I & G).
+        assert (exists a, In a (perform lazy (if side then y else n) t ((kind, side) :: d)) /\ follows (store a)) as (a & ? & ?)
+          by (destruct side; auto).
+        exists a; split; auto. apply in_flat_map; now exists (t, side).
+      - destruct (read_follows s l f F) as (x & I & G); eexists; split; [apply in_map, I | exact G].
+      - eexists; split; [now left | destruct x; exact F].
+    Qed.
+
+    Lemma step_follows a : follows (store a) -> ended a = false -> exists a', In a' (step lazy p limits a) /\ follows (store a').
+    Proof.
+      unfold ended, step, rule; intros F; destruct (control (regs a)), (kont (regs a)); try discriminate; auto using perform_follows.
+    Qed.
+
+    Definition followed b := exists a, reachable lazy p limits a /\ represented a b /\ follows (store a).
+
+    Lemma start_followed : followed (start summary p).
+    Proof. exists (start lazy p); split; [constructor | split; [now apply starts_represented | left; eapply h_fits, initial_heaps]]. Qed.
+
+    Lemma step_followed b : followed b -> ended b = false -> exists b', In b' (step summary p limits b) /\ followed b'.
+    Proof.
+      intros (a & Ra & Rep & F); rewrite <- (proj2 (represented_alike _ _ Rep)); intros E.
+      destruct (step_follows a F E) as (a' & A & G), (forward sat Hsat p limits a b a' Ra Rep A) as (b' & ? & ?).
+      exists b'; split; auto. exists a'; split; auto. econstructor; eauto.
+    Qed.
+  End Following.
+
+  Lemma input_covered fuel paths input : explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false) -> well_typed input ->
+    exists b, In b paths /\ final summary p limits b /\ satisfies input b.
+  Proof.
+    intros E Whole Ty.
+    destruct (explore_follows _ _ _ _ (step_followed input Ty) _ _ _ _ E _ (or_introl (in_eq _ _)) (start_followed input))
+      as (b & I & a & Ra & Rep & F).
+    exists b; split; [exact I | split].
+    - now apply (explore_finds _ _ _ _ _ _ _ E) in I as [[] | (s & [<- | []] & ?)].
+    - destruct F as [F | L]; [now apply (fitting_satisfies sat Hsat p limits input a)|].
+      destruct Rep as [[v H] All]; apply (left_out_more _ _ (all_initialised _ _ _ (proj1 (All v H)))) in L.
+      now rewrite Whole in L.
+  Qed.
+
+  Lemma input_returns fuel paths input wider : explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false /\ returns b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
+  Proof.
+    intros E Safe Ty W; destruct (input_covered _ _ input E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & v & V).
+    destruct (exact_sound sat Hsat p limits input b v F V) as (c & [Rc Ec] & [_ O _ _]), (Safe b I) as [_ Rb].
+    assert (Ret : returns c = true) by (unfold returns in *; now destruct O).
+    exists c; repeat split; auto. apply (reachable_wider p limits); auto. intros C; unfold returns in Ret; now rewrite C in Ret.
+  Qed.
+End Coverage.
