@@ -10,7 +10,7 @@
 
 #include <z3++.h>
 
-#include <heapsum/base/memory.hpp>
+#include <heapsum/base/address_space.hpp>
 
 namespace heapsum::solver {
 
