@@ -109,6 +109,7 @@ struct Discovery {
   Unknown unknown;
   ClassId of{};
   std::uint32_t chain = 0;  // of an object that is new here
+  Chains chains{};          // if that depends on the input; `chain` is the least then
 };
 
 /// The last field of the way is the only reference to its object.

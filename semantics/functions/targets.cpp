@@ -44,6 +44,20 @@ void add_new(const Step& s, Config& c, ClassId of, std::uint32_t chain, std::uin
   if (!room.is_false()) found.push_back({Location::uninitialised(), room, of, call});
 }
 
+/// Where the chain depends on the input, so does the room for a new object.
+void keep_within_k(const Step& s, Config& c, const Discovery& d, Formula when,
+                   std::vector<Target>& found) {
+  Formula too_long = guard::no();
+  for (const auto& [guard, chain] : d.chains)
+    if (chain > s.bounds.k) too_long = s.terms.either(too_long, guard);
+  if (too_long.is_false() || !s.may_hold(c, s.terms.both(when, too_long))) return;
+  for (Target& t : found) {
+    if (!t.location.is_uninitialised()) continue;
+    t.available = s.terms.both(t.available, !too_long);
+    c.heaps_left_out = guard::yes();
+  }
+}
+
 /// Whether what the call left may be the object l of the input, or one that some call made.
 Formula may_be(const Config& c, Location l, std::uint32_t call) {
   const InputObject& known = c.heap.input(l);
@@ -94,6 +108,7 @@ std::vector<Target> objects(const Step& s, Config& c, const Discovery& d, Formul
     add_new(s, c, each, d.chain, 0, found);
     if (call != 0) add_new(s, c, each, d.chain, call, found);
   }
+  keep_within_k(s, c, d, when, found);
   return found;
 }
 

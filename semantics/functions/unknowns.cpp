@@ -66,7 +66,10 @@ Discovery discovery(const Step& s, const Config& c, Location holder, FieldSlot f
   const ClassId of = field_type(s, c.heap[holder].of, f).of;
   const bool is_part = syntax::field(s.program, c.heap[holder].of, f).is_part;
   const std::uint32_t step = is_part || s.program[of].is_stream ? 0 : 1;
-  return {field_of(c, holder, f), of, c.heap.input(holder).chain + step};
+  Discovery d{field_of(c, holder, f), of, c.heap.input(holder).chain + step};
+  if (const auto& chains = c.heap.input(holder).chains)
+    for (const auto& [guard, chain] : *chains) d.chains.add(s.terms, guard, chain + step);
+  return d;
 }
 
 Object unknown_object(const syntax::Program& program, ClassId of, std::uint32_t elements) {

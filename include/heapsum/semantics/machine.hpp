@@ -43,6 +43,8 @@ struct Bounds {
   /// A summary's read that initialises at least so many fields gives them one choice and one new object. The paths stay
   /// the same, but their states cannot be merged.
   std::uint32_t shares_from = kUnbounded;
+  /// A summary initialises fields by the paper's published rule, which is wrong (docs/differs.md, D1). For `diff` alone.
+  bool has_published_rule = false;
 
   [[nodiscard]] std::uint32_t longest(const syntax::Program& program, ClassId array) const;
   /// How many elements an array of the input has room for.

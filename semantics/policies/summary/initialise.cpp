@@ -22,7 +22,8 @@ namespace heapsum::semantics::summary {
 //   differs: φx is φ0 ∧ ψ, the paper's 𝕌ℕ gives φ0 alone (docs/differs.md, D1). That rf picks only
 //   what is there is said once, on the path, instead of by φa in each guard (D2). Where lx exists
 //   only under φx, θ does not repeat φx and θ_orig has no l_un (D3). One lf stands for all classes
-//   of a family (docs/decisions/0004-one-location-for-all-classes.md).
+//   of a family (docs/decisions/0004-one-location-for-all-classes.md). Many places of one read may share
+//   rf and lf (docs/decisions/0018-case-tables.md).
 
 namespace {
 
@@ -42,7 +43,7 @@ std::optional<Uninitialised> uninitialised(const Step& s, Config& c, const Place
   const guard::Verdict v = s.ask(c, when);
   if (!v.may_hold()) return std::nullopt;
   if (v.model && c.path.model()) c.path = c.path.with_model(v.model);
-  return Uninitialised{psi, when};
+  return Uninitialised{psi, s.bounds.has_published_rule ? place.guard : when};
 }
 
 /// r_f while θ is made.
@@ -120,6 +121,7 @@ void theta_new(const Step& s, Config& c, const Discovery& d, Fresh& rf,
     const Location lf = known[i].is_null()
                             ? add_unknown_object(s, c, classes, d.chain, d.unknown.name, exists)
                             : known[i];
+    if (d.chains.size() > 1) c.heap.put_chains(lf, Counted<const Chains>::make(d.chains));
     if (!known[i].is_null()) exists_also(s, c, lf, exists);
     add(s, rf, lf, has_room(s, c, lf, classes));
   }
@@ -173,9 +175,17 @@ std::vector<Location> known_before(const Step& s, const Config& c, const Discove
   return all;
 }
 
-/// θ_null ∪ θ_alias ∪ θ_new of the unknown that is the content under φx (`when`); nothing where no
-/// heap within the bounds has φx on this path. `kept` is the part of φx that the guards must
-/// repeat.
+/// Does ψ imply φx, as far as l exists on this path? Then the field is initialised wherever it was
+/// not, and the guards need not repeat φx (D3).
+bool is_whole(const Step& s, Config& c, Location l, const Uninitialised& field) {
+  if (s.bounds.has_published_rule) return false;
+  const Formula open = s.terms.both(c.heap.input(l).exists, field.psi);
+  const Formula rest = s.terms.both(open, !field.when);
+  return rest.is_false() || s.ask(c, rest).answer == guard::Answer::unsat;
+}
+
+}  // namespace
+
 std::optional<LocationSet> summarise(const Step& s, Config& c, const Discovery& d, Formula when,
                                      Formula kept) {
   Offer offer = offered(s, c, targets(s, c, d, when));
@@ -196,16 +206,6 @@ std::optional<LocationSet> summarise(const Step& s, Config& c, const Discovery& 
   if (!cover(s, c, rf.covered)) return std::nullopt;
   return std::move(rf.theta);
 }
-
-/// Does ψ imply φx, as far as l exists on this path? Then the field is initialised wherever it was
-/// not, and the guards need not repeat φx (D3).
-bool is_whole(const Step& s, Config& c, Location l, const Uninitialised& field) {
-  const Formula open = s.terms.both(c.heap.input(l).exists, field.psi);
-  const Formula rest = s.terms.both(open, !field.when);
-  return rest.is_false() || s.ask(c, rest).answer == guard::Answer::unsat;
-}
-
-}  // namespace
 
 void initialise(const Step& s, Config& c, const Places& places) {
   for (const Place& place : places) {

@@ -80,7 +80,7 @@ bool read_places(const Step& s, Config& c, const Reference& r, const Places& pla
   const auto& before = std::get<Reference>(c.heap[l].fields[f.index()]);
   const bool is_first_read = places.size() == 1 && guard.is_true() && before.is_certain() &&
                              before.location().is_uninitialised();
-  initialise(s, c, places);
+  if (!initialise_together(s, c, r, places)) initialise(s, c, places);
   if (c.ended()) return false;
   if (places.size() > 2 && c.inputs.references.size() == unknowns) hint_existence(s, c, places);
   LocationSet values = is_first_read ? first_value_set(s, c, places[0]) : value_set(s, c, places);
