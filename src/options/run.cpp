@@ -25,8 +25,11 @@ constexpr const char* kLowerExamples = R"(Examples:
 
 Exit codes: 0 printed, 1 wrong usage, 2 there is no such method or a class cannot be read, 6 a bug in heapsum.)";
 
-const std::map<std::string, Format> kRunFormats{
-    {"text", Format::text}, {"json", Format::json}, {"dot", Format::dot}, {"html", Format::html}};
+const std::map<std::string, Format> kRunFormats{{"text", Format::text},
+                                                {"json", Format::json},
+                                                {"dot", Format::dot},
+                                                {"html", Format::html},
+                                                {"smt2", Format::smt2}};
 
 void add_list(CLI::App& command, bool& into) {
   command.add_flag("--list-unsupported", into,
@@ -139,6 +142,22 @@ void keep_one_page(Run& o) {
   o.reports = std::move(written);
 }
 
+void check_smt(const Run& o) {
+  const auto refuse = [](bool is_given, std::string_view what, std::string_view hint) {
+    if (is_given)
+      throw CLI::ValidationError(
+          fmt::format("the format smt2 cannot express {}\n  hint: {}", what, hint));
+  };
+  constexpr std::string_view kInJson = "--format json has each path as a graph";
+  refuse(programs::is_java(o.what.program), "a Java program",
+         "heapsum lower prints it as Javalite, which can be exported");
+  refuse(o.how.mode.policy != semantics::PolicyName::summary, "the paths of this --mode",
+         "use --mode summary");
+  refuse(o.how.merge != explore::Merge::none, "merged paths", kInJson);
+  refuse(o.wish.only_path.has_value(), "a single --path",
+         "the whole summary has a condition for each path");
+}
+
 void check_run(const CLI::App& run, Run& o) {
   if (o.list_unsupported) return check_list(run);
   check_main(run, o);
@@ -148,6 +167,7 @@ void check_run(const CLI::App& run, Run& o) {
   check_cases(run, o);
   check_contracts(o.what, o.how);
   keep_one_page(o);
+  if (is_written_as(o, Format::smt2)) check_smt(o);
   if (o.how.budget.max_paths == 0) warn("--max-paths", "0 stops before the first path");
   if (o.wish.only_path && o.is_quiet())
     warn("--path", "ignored: -q and --paths none show no path");

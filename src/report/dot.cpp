@@ -99,7 +99,7 @@ class Cluster {
     gap(made_);
     std::string text = ": " + dot_lines(outcome(path_), kConditionWidth, "\\l");
     const char* word = "when ";
-    for (const std::string& conjunct : path_.condition) {
+    for (const std::string& conjunct : bracketed(path_.condition)) {
       text += word + dot_lines(conjunct, kConditionWidth, "\\l");
       word = "and ";
     }

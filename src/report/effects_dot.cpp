@@ -66,7 +66,7 @@ class EffectsCluster {
                                                 ? "returned " + p.value
                                                 : with_exception(p.outcome, p.exception)));
     const char* word = "when ";
-    for (const std::string& conjunct : p.condition) {
+    for (const std::string& conjunct : bracketed(p.condition)) {
       text += in_lines(word + conjunct);
       word = "and ";
     }

@@ -28,6 +28,26 @@ solver::ChainOptions chain_options(const Task& task) {
   return {.limits = {effort_of(task), budget.cancel, task.deadline, budget.memory}};
 }
 
+/// A case table and shared choices pay where a summary's paths are explored one by one.
+bool is_plain_summary(const Task& task) {
+  return task.settings.mode.policy == semantics::PolicyName::summary &&
+         task.settings.merge == explore::Merge::none && !task.searched_for && !task.target.java;
+}
+
+solver::ChainOptions exploring_options(const Task& task) {
+  constexpr std::size_t kTableRows = 4096;
+  solver::ChainOptions options = chain_options(task);
+  if (is_plain_summary(task)) options.table_rows = kTableRows;
+  return options;
+}
+
+semantics::Bounds exploring_bounds(const Task& task) {
+  constexpr std::uint32_t kSharesFrom = 4;
+  semantics::Bounds bounds = task.bounds;
+  if (is_plain_summary(task)) bounds.shares_from = kSharesFrom;
+  return bounds;
+}
+
 /// In the order in which the path came to them, whatever other paths did.
 std::vector<guard::ChoiceId> choices(const Config& c) {
   std::vector<guard::ChoiceId> all;
@@ -42,9 +62,10 @@ std::vector<guard::ChoiceId> choices(const Config& c) {
 
 Desk::Desk(const Task& task)
     : task_(task),
-      solver_(solver::make_chain(terms_, chain_options(task))),
+      solver_(solver::make_chain(terms_, exploring_options(task))),
       settler_(solver::make_chain(terms_, chain_options(task))),
-      machine_(task.explored_program(), task.settings.mode.policy, task.bounds, terms_, *solver_),
+      machine_(task.explored_program(), task.settings.mode.policy, exploring_bounds(task), terms_,
+               *solver_),
       places_(task.program(), task.target.java) {
   machine_.limit(
       explore::machine_limits(path_limits(task.settings.limits, task.program()), task.program()));
@@ -102,9 +123,11 @@ std::unique_ptr<explore::Frontier> Desk::frontier(std::function<void(const Confi
   return explore::merging(task_.program(), terms_, merge, std::move(joins), cases);
 }
 
-report::PathFinding Desk::describe(const Config& ended) {
+report::PathFinding Desk::describe(const Config& ended, report::Formulas formulas) {
   Config shown = ended;
   explore::settle(shown, terms_, *settler_);
+  if (formulas == report::Formulas::whole && !task_.input)
+    return report::describe_whole(places_, terms_, ended, shown);
   return report::describe(places_, terms_, 0, shown);
 }
 

@@ -67,7 +67,7 @@ class Exploration {
 
  private:
   report::PathFinding described(Desk& desk, const Config& ended) const {
-    report::PathFinding path = desk.describe(ended);
+    report::PathFinding path = desk.describe(ended, writer_->formulas());
     if (!wish_.witness) return path;
     if (const auto input = desk.input_of(ended))
       path.witness = report::describe({task_.program(), task_.target.java}, *input);

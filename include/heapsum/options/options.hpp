@@ -28,7 +28,7 @@
 
 namespace heapsum::options {
 
-enum class Format : std::uint8_t { text, json, dot, html };
+enum class Format : std::uint8_t { text, json, dot, html, smt2 };
 
 struct Run {
   programs::Wanted what{};

@@ -61,6 +61,9 @@ std::optional<syntax::ExprId> library_call(const JavaView& java, const semantics
 
 PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
                      const semantics::Config& ended);
+/// The same with Formulas::whole, and without a number. `shown` is the state after explore::settle.
+PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms,
+                           const semantics::Config& ended, const semantics::Config& shown);
 
 /// A value in a state of a concrete run.
 std::string describe(const DescribedPlaces& places, const guard::Terms& terms,

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -149,6 +150,11 @@ struct HeapLiteral {
 
 using semantics::OutcomeKind;
 
+struct PathGraph;
+
+/// A long formula ends in `...` for people. For machines it ends in `#N`, which is a node of the path's graph.
+enum class Formulas : std::uint8_t { shortened, whole };
+
 struct PathFinding {
   std::uint64_t number = 0;  // from 1, depth first
   OutcomeKind outcome = OutcomeKind::returned;
@@ -165,6 +171,7 @@ struct PathFinding {
   HeapPicture heap;
   std::optional<HeapLiteral> witness;
   std::optional<PlaceInSource> thrown_at{};  // in a library, to which `where` led
+  std::shared_ptr<const PathGraph> graph{};  // with Formulas::whole
 };
 
 struct Options {

@@ -39,6 +39,10 @@ class Writer {
   /// Ends the document, also one without a path. It is whole then, however early that is.
   void end(const Tail& tail);
 
+  /// How the writer wants its paths described.
+  [[nodiscard]] virtual Formulas formulas() const { return Formulas::shortened; }
+  /// Ready to print, if the format cannot express a path so far; else empty.
+  [[nodiscard]] virtual std::string failure() const { return {}; }
   /// Any thread may ask.
   [[nodiscard]] virtual RenderedPath rendered(const PathFinding& path) const = 0;
   /// The next path.
@@ -71,6 +75,8 @@ struct TextStyle {
 std::unique_ptr<Writer> make_text_writer(const TextStyle& style, std::ostream& out);
 /// One object, schema: docs/findings.schema.json; described in docs/formats.md.
 std::unique_ptr<Writer> make_json_writer(std::ostream& out);
+/// SMT-LIB 2.6, for all paths of an unmerged summary of a Javalite program; described in docs/export.md.
+std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out);
 /// One digraph, a cluster a path: references and locations as a labelled bipartite graph.
 std::unique_ptr<Writer> make_dot_writer(std::ostream& out);
 

@@ -36,7 +36,8 @@ class Desk {
   [[nodiscard]] guard::Terms& terms() { return terms_; }
   [[nodiscard]] solver::Solver& solver() { return *solver_; }
   /// For people; the path has no number and no witness yet.
-  report::PathFinding describe(const semantics::Config& ended);
+  report::PathFinding describe(const semantics::Config& ended,
+                               report::Formulas formulas = report::Formulas::shortened);
   /// An input that takes the path; none where no model of it is found.
   std::optional<semantics::InputHeap> input_of(const semantics::Config& c);
 

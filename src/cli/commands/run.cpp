@@ -2,6 +2,7 @@
 // heapsum run: explore a program and write what was found.
 #include "run.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <memory>
 
@@ -15,6 +16,7 @@
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/page.hpp>
 #include <heapsum/report/writers.hpp>
+#include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
 
 #include "lower.hpp"
@@ -33,7 +35,7 @@ namespace {
 
 using semantics::Config;
 
-std::unique_ptr<report::Writer> writer_of(const options::Run& options,
+std::unique_ptr<report::Writer> writer_of(const task::Task& task, const options::Run& options,
                                           const OpenReport<options::Format>& to) {
   std::ostream& out = to.out->stream();
   const report::TextStyle style{.color = in_color(options.color, to.file),
@@ -44,6 +46,7 @@ std::unique_ptr<report::Writer> writer_of(const options::Run& options,
     case options::Format::html: break;
     case options::Format::json: return report::make_json_writer(out);
     case options::Format::dot: return report::make_dot_writer(out);
+    case options::Format::smt2: return report::make_smt_writer(task.program(), out);
   }
   return report::make_text_writer(style, out);
 }
@@ -52,6 +55,29 @@ bool shows_decisions(const options::Run& options) {
   return !options.reports.empty() ||
          (!options.is_quiet() && (options.format == options::Format::json ||
                                   options.format == options::Format::html || options.verbose));
+}
+
+/// Adds what the exploration knows beyond a path's description.
+report::PathFinding numbered_as(const report::PathFinding& other, report::PathFinding path) {
+  path.number = other.number;
+  path.witness = other.witness;
+  path.printed = other.printed;
+  return path;
+}
+
+/// Why a task has no summary in SMT-LIB, as far as the options alone do not tell; else empty.
+std::string obstacle_to_smt(const task::Task& task, const options::Run& options) {
+  if (options.format != options::Format::smt2 &&
+      std::ranges::count(options.reports, options::Format::smt2,
+                         &options::Report<options::Format>::kind) == 0)
+    return {};
+  if (!task.searched_for && task.program().by_contract.empty() &&
+      task.settings.merge == explore::Merge::none)
+    return {};
+  return fmt::format(
+      "heapsum: error: the format smt2 cannot express {}\n  hint: --format json has each path as a "
+      "graph\n",
+      task.program().by_contract.empty() ? "an invariant that is not run" : "a call by contract");
 }
 
 /// Passes what is found to each report. At most one of them is a page.
@@ -64,7 +90,7 @@ class Sink {
         has_main_writer_(options.format != options::Format::html) {
     for (const auto& to : reports) {
       if (to.kind != options::Format::html) {
-        writers_.push_back(writer_of(options, to));
+        writers_.push_back(writer_of(task, options, to));
         continue;
       }
       page_ = std::make_unique<report::Page>(to.out->stream(), syntax::entry_name(task.program()),
@@ -87,15 +113,30 @@ class Sink {
       if (!is_quiet || !is_main_result) followers.push_back(writer.get());
     }
     task::Hooks all = hooks;
-    if (!all.on_path) all.on_path = [](const Config&, task::Desk&) {};  // on_described needs it
+    std::function<report::PathFinding(report::Formulas)> describe;
+    all.on_path = [&](const Config& ended, task::Desk& desk) {
+      if (hooks.on_path) hooks.on_path(ended, desk);
+      describe = [&ended, &desk](report::Formulas formulas) {
+        return desk.describe(ended, formulas);
+      };
+    };
     all.on_described = [&](report::PathFinding& path) {
       hooks.on_described(path);
-      for (report::Writer* writer : followers) writer->path(path);
+      for (report::Writer* writer : followers)
+        writer->path(writer->formulas() == leader().formulas()
+                         ? path
+                         : numbered_as(path, describe(writer->formulas())));
     };
     return led(for_files, all);
   }
 
   [[nodiscard]] std::uint64_t paths() const { return leader().paths(); }
+
+  [[nodiscard]] std::string failures() const {
+    std::string all;
+    for (const auto& writer : writers_) all += writer->failure();
+    return all;
+  }
 
   void end(const report::Tail& tail) {
     for (const auto& writer : writers_) writer->end(tail);
@@ -174,6 +215,8 @@ int explore(const task::Task& task, const options::Run& options,
   progress.erase();
   if (options.wish.only_path && sink.paths() == 0 && !options.is_quiet())
     return complain(no_such_path(*options.wish.only_path, tail.stats), kUsage);
+  if (const std::string failures = sink.failures(); !failures.empty())
+    return complain(failures, kUsage);
   sink.end(tail);
   if (!finish_all(reports)) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
@@ -204,6 +247,8 @@ int run(const options::Run& options, cluster::Job* job) {
     if (!input) return complain(input.error(), kBadInput);
     whole.input = std::move(input).value();
   }
+  if (const std::string why = obstacle_to_smt(whole, options); !why.empty())
+    return complain(why, kUsage);
   const auto reports = open_reports(options, {options.what.program, options.heap});
   if (!reports) return complain(reports.error(), kUsage);
   return explore(whole, options, reports.value(), job);

@@ -87,11 +87,12 @@ class Conditions {
  public:
   /// Of the first events nothing is told: they are known.
   Conditions(const syntax::Program& program, const Naming& naming, std::span<const Event> events,
-             std::size_t known = 0)
+             std::size_t known = 0, std::span<const solver::PickLiteral> facts = {})
       : naming_(naming), events_(events), known_(naming.nothing_settled()) {
+    for (const auto& [choice, value, holds] : facts) known_.add_pick(choice, value, holds);
     for (const Event& e : events) {
       const bool is_told = static_cast<std::size_t>(&e - events.data()) >= known;
-      if (is_told && !e.forced) add(program, e);
+      if (is_told && !e.forced && (facts.empty() || !is_known(e.added))) add(program, e);
       if (!e.added.is_constant()) waiting_.push_back(e.added);
     }
   }
@@ -128,6 +129,16 @@ class Conditions {
   }
 
  private:
+  void catch_up() {
+    for (const Formula f : waiting_) known_.add(f);
+    waiting_.clear();
+  }
+
+  bool is_known(Formula f) {
+    catch_up();
+    return known_.value(f).has_value();
+  }
+
   /// What each of the flows says beyond what was said before they met.
   [[nodiscard]] std::vector<std::vector<std::string>> cases(const syntax::Program& program,
                                                             const Event& met) const {
@@ -146,8 +157,7 @@ class Conditions {
     if (naming_.is_internal(e) || tests_generated_class(program, naming_.java(), e)) return;
     Condition c{.event = &e, .text = in_names(program, naming_, e, events_)};
     if (c.text.empty()) {
-      for (const Formula f : waiting_) known_.add(f);
-      waiting_.clear();
+      catch_up();
       c.text = naming_.formula(e.added, known_);
       c.conjuncts = naming_.conjuncts_shown(e.added, known_);
       if (std::erase_if(c.conjuncts, [&](Formula f) { return naming_.is_internal(f); }) > 0) {
@@ -202,8 +212,9 @@ std::vector<std::string> conditions(const syntax::Program& program, const Naming
 }
 
 LeastConditions least_conditions(const syntax::Program& program, const Naming& naming,
-                                 std::span<const Event> events) {
-  return Conditions(program, naming, events).least_texts(program);
+                                 std::span<const Event> events,
+                                 std::span<const solver::PickLiteral> facts) {
+  return Conditions(program, naming, events, 0, facts).least_texts(program);
 }
 
 }  // namespace heapsum::report

@@ -8,6 +8,7 @@
 
 #include <heapsum/report/findings.hpp>
 #include <heapsum/semantics/config.hpp>
+#include <heapsum/solver/cases.hpp>
 
 #include "naming.hpp"
 
@@ -20,9 +21,10 @@ struct LeastConditions {
   std::vector<std::string> texts;
   std::vector<FlowsThatMet> met;
 };
-/// The same together, with the least (least.hpp), and the flows that came together one by one.
+/// The same together, with the least (least.hpp), and the flows that came together one by one. What the facts settle is left out.
 LeastConditions least_conditions(const syntax::Program& program, const Naming& naming,
-                                 std::span<const semantics::Event> events);
+                                 std::span<const semantics::Event> events,
+                                 std::span<const solver::PickLiteral> facts = {});
 
 /// "C.m"
 std::string method_name(const syntax::Program& program, const Naming& naming, syntax::MethodId id);

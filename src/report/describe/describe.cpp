@@ -9,8 +9,10 @@
 #include <heapsum/base/check.hpp>
 
 #include "conditions.hpp"
+#include "graph/graph_builder.hpp"
 #include "naming.hpp"
 #include "picture.hpp"
+#include "simplest.hpp"
 
 namespace heapsum::report {
 
@@ -116,13 +118,13 @@ std::string sentence(const Decision& d) {
   return {};
 }
 
-PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
-                     const Config& ended) {
+namespace {
+
+PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const Config& ended) {
   const syntax::Program& program = places.program();
-  const Naming naming(program, terms, ended, places.java());
+  const guard::Terms& terms = naming.terms();
   const semantics::Outcome& outcome = ended.outcome();
   PathFinding path;
-  path.number = number;
   path.outcome = outcome.kind;
   if (outcome.kind == OutcomeKind::exception) path.exception = naming.type(outcome.of);
   path.bound =
@@ -135,12 +137,32 @@ PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::ui
   path.certain = !ended.is_unsure();
   path.heaps_left_out = !ended.heaps_left_out.is_false() || !ended.arrays_left_out.is_false();
   const std::vector<Event> events = ended.history.events();
-  LeastConditions said = least_conditions(program, naming, events);
+  LeastConditions said = simplest_conditions(program, naming, ended, events);
   path.condition = std::move(said.texts);
   path.met = std::move(said.met);
   path.decisions = decisions(places, naming, events);
   path.heap = picture(program, naming, ended);
   if (has_result(naming, ended)) path.value = in_one_line(path.heap.roots.back().cases);
+  return path;
+}
+
+}  // namespace
+
+PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
+                     const Config& ended) {
+  PathFinding path =
+      path_in_words(places, Naming(places.program(), terms, ended, places.java()), ended);
+  path.number = number;
+  return path;
+}
+
+PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms, const Config& ended,
+                           const Config& shown) {
+  Naming naming(places.program(), terms, shown, places.java());
+  GraphBuilder graph(places.program(), naming, ended);
+  naming.refer_to(graph);
+  PathFinding path = path_in_words(places, naming, shown);
+  path.graph = std::make_shared<const PathGraph>(graph.take());
   return path;
 }
 

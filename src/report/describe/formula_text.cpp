@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Formulas and integer terms as text. The graph has only conjunction and negation; what is shown
 // has `or` where a conjunction is negated, and comparisons without `not`.
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/guard/literal_text.hpp>
 
+#include "graph/graph_builder.hpp"
 #include "naming.hpp"
 
 namespace heapsum::report {
@@ -47,6 +50,16 @@ std::string Naming::integer(NumberTerm t) const {
   return show(t, false, left);
 }
 
+std::string Naming::beyond(Formula f) const {
+  ++cuts_;
+  return graph_ == nullptr ? kMore : fmt::format("#{}", graph_->formula(f));
+}
+
+std::string Naming::beyond(NumberTerm t) const {
+  ++cuts_;
+  return graph_ == nullptr ? kMore : fmt::format("#{}", graph_->number(t));
+}
+
 /// The parts of a conjunction of conjunctions, from left to right, as far as people read.
 std::vector<Formula> Naming::conjuncts(Formula f) const {
   std::vector<Formula> parts;
@@ -62,6 +75,7 @@ std::vector<Formula> Naming::conjuncts(Formula f) const {
       parts.push_back(top);
     }
   }
+  parts.insert(parts.end(), stack.rbegin(), stack.rend());
   return parts;
 }
 
@@ -127,7 +141,7 @@ std::string Naming::show(Formula f, bool nested, Budget& left) const {
   if (left.known != nullptr)
     if (const std::optional<bool> known = left.known->value(f)) f = guard::constant(*known);
   if (f.is_constant()) return f.is_true() ? "true" : "false";
-  if (left.atoms <= 0 || left.depth <= 0) return kMore;
+  if (left.atoms <= 0 || left.depth <= 0) return beyond(f);
   if (const auto named = formula_names_.find(f); named != formula_names_.end())
     return boolean(named->second, true);
   if (const auto named = formula_names_.find(!f); named != formula_names_.end())
@@ -140,7 +154,7 @@ std::string Naming::show(Formula f, bool nested, Budget& left) const {
   // Conjuncts that are settled are true here: a false one would have settled the whole.
   if (left.known != nullptr)
     std::erase_if(parts, [&](Formula part) { return left.known->value(part).has_value(); });
-  if (parts.empty()) return kMore;
+  if (parts.empty()) return beyond(f);
   if (parts.size() == 1) return show(f.negated() ? !parts[0] : parts[0], nested, left);
   if (is_at_most(parts)) {
     --left.atoms;
@@ -153,18 +167,16 @@ std::string Naming::show(Formula f, bool nested, Budget& left) const {
 
 std::string Naming::show_list(const std::vector<Formula>& parts, const char* word, bool nested,
                               Budget& left) const {
-  std::string text;
+  std::vector<std::string> texts;
   --left.depth;
   for (const Formula part : parts) {
-    if (!text.empty()) text += word;
-    if (left.atoms <= 0) {
-      text += kMore;
-      break;
-    }
-    text += show(part, true, left);
+    // A field that was initialised twice has two choices with one name.
+    std::string text = show(part, true, left);
+    if (std::ranges::find(texts, text) == texts.end()) texts.push_back(std::move(text));
   }
   ++left.depth;
-  return nested ? "(" + text + ")" : text;
+  const std::string text = fmt::format("{}", fmt::join(texts, word));
+  return nested && texts.size() > 1 ? "(" + text + ")" : text;
 }
 
 std::string Naming::show_pick(guard::ChoiceId c, std::uint32_t value, bool picked) const {
@@ -177,10 +189,25 @@ std::string Naming::show_pick(guard::ChoiceId c, std::uint32_t value, bool picke
                      type(object.kind->classes[value]));
 }
 
+/// In a condition, `a = b` holds for any two names of one object. A pick says more, unless b is known to be fresh.
+std::string Naming::show_alias(Formula pick, const Budget& left) const {
+  const guard::FormulaNode n = terms_.node(pick);
+  const auto at = references_.find(guard::ChoiceId(n.a));
+  if (at != references_.end() && left.known != nullptr && left.known != &settled_) {
+    const semantics::InputReference& r = config_.inputs.references[at->second];
+    const semantics::Location l = (*r.targets)[n.b];
+    if (l.is_input() && config_.heap.input(l).name != r.name &&
+        left.known->value(config_.heap.input(l).exists) != true)
+      return fmt::format("{} is {}the fresh {}", path(r.name), pick.negated() ? "not " : "",
+                         object(l));
+  }
+  return show_pick(guard::ChoiceId(n.a), n.b, !pick.negated());
+}
+
 std::string Naming::show_atom(Formula f, Budget& left) const {
   const guard::FormulaNode& n = terms_.node(f);
   switch (n.kind) {
-    case FormulaKind::pick: return show_pick(guard::ChoiceId(n.a), n.b, !f.negated());
+    case FormulaKind::pick: return show_alias(f, left);
     case FormulaKind::symbol: return boolean(config_.inputs.bools[n.a].name, !f.negated());
     case FormulaKind::less:
       if (n.left.is_float()) return show_related(f, "<", left);
@@ -229,7 +256,7 @@ std::string Naming::show(NumberTerm t, bool nested, Budget& left) const {
   if (t.is_literal()) return guard::literal_text(t);
   if (const auto named = integer_names_.find(t); named != integer_names_.end())
     return path(named->second);
-  if (left.atoms <= 0 || left.depth <= 0) return kMore;
+  if (left.atoms <= 0 || left.depth <= 0) return beyond(t);
   const guard::NumberNode& n = terms_.node(t);
   if (std::string character = latin_character(unsigned_byte(t)); !character.empty())
     return character;

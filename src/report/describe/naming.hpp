@@ -21,12 +21,19 @@ namespace heapsum::report {
 /// "call 2 of Verifier.nondetInt"
 std::string name_of_call(std::size_t number, const std::string& method);
 
+class GraphBuilder;
+
 /// The words of one state. Formulas are shown with at most some dozen atoms; what is beyond is "…".
 class Naming {
  public:
   /// `java` is null for Javalite.
   Naming(const syntax::Program& program, const guard::Terms& terms, const semantics::Config& c,
          const JavaView* java = nullptr);
+
+  /// What is beyond is then a node of the graph, as "#17".
+  void refer_to(GraphBuilder& graph) { graph_ = &graph; }
+  /// How often a formula has been too long so far.
+  [[nodiscard]] std::size_t cuts() const { return cuts_; }
 
   [[nodiscard]] const JavaView* java() const { return java_; }
   [[nodiscard]] std::string type(syntax::ClassId of) const;
@@ -79,6 +86,8 @@ class Naming {
   [[nodiscard]] std::string integer(guard::NumberTerm t) const;
   /// What an unknown reference was found to be: "this.head = null", "this.next is fresh".
   [[nodiscard]] std::string pick(std::size_t reference, std::uint32_t target, bool picked) const;
+  [[nodiscard]] std::string show_pick(guard::ChoiceId c, std::uint32_t value, bool picked) const;
+  [[nodiscard]] std::size_t fresh_targets(const semantics::InputReference& r) const;
 
  private:
   static constexpr std::string_view kCall = "?";  // as a PathText's field: the n-th call of `start`
@@ -92,7 +101,6 @@ class Naming {
   };
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
-  [[nodiscard]] std::size_t fresh_targets(const semantics::InputReference& r) const;
   [[nodiscard]] PathText extended(const semantics::AccessPath& p) const;
   [[nodiscard]] static std::string text(const PathText& p);
   [[nodiscard]] std::string boolean(const semantics::AccessPathPtr& p, bool holds) const;
@@ -123,10 +131,12 @@ class Naming {
     const guard::Settled* known = nullptr;  // leave out what this settles
   };
   std::string show(guard::Formula f, bool nested, Budget& left) const;
+  [[nodiscard]] std::string beyond(guard::Formula f) const;
+  [[nodiscard]] std::string beyond(guard::NumberTerm t) const;
+  [[nodiscard]] std::string show_alias(guard::Formula pick, const Budget& left) const;
   std::string show_atom(guard::Formula f, Budget& left) const;
   std::string show_related(guard::Formula f, const char* word, Budget& left) const;
   [[nodiscard]] bool is_at_most(std::vector<guard::Formula>& parts) const;
-  [[nodiscard]] std::string show_pick(guard::ChoiceId c, std::uint32_t value, bool picked) const;
   std::string show_list(const std::vector<guard::Formula>& parts, const char* word, bool nested,
                         Budget& left) const;
   std::string show(guard::NumberTerm t, bool nested, Budget& left) const;
@@ -141,6 +151,8 @@ class Naming {
   const semantics::Config& config_;
   const JavaView* java_;
   guard::Settled settled_;
+  GraphBuilder* graph_ = nullptr;
+  mutable std::size_t cuts_ = 0;
   std::optional<JavaValues> values_{};
   std::map<const semantics::AccessPath*, bool>
       is_latin_{};                           // by string, as the path condition says

@@ -23,6 +23,7 @@
 
 #include "json/json_parts.hpp"
 #include "packed.hpp"
+#include "text/text_layout.hpp"
 #include "text/text_path.hpp"
 
 namespace heapsum::report {
@@ -113,7 +114,7 @@ std::string for_row(const std::string& text) {
 }
 
 std::string condition_of(const PathFinding& path) {
-  return fmt::format("{}", fmt::join(path.condition, " and "));
+  return fmt::format("{}", fmt::join(bracketed(path.condition), " and "));
 }
 
 /// What a row says of how the path ends, beside the outcome.

@@ -73,6 +73,10 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   to.key("decisions");
   report::write(path.decisions, to);
   write_if_any("exception", path.exception, to);
+  if (path.graph) {
+    to.key("graph");
+    report::write(*path.graph, to);
+  }
   to.key("heap");
   report::write(path.heap, to);
   to.key("heaps_left_out");
@@ -114,6 +118,7 @@ class JsonWriter final : public Writer {
  public:
   using Writer::Writer;
 
+  [[nodiscard]] Formulas formulas() const override { return Formulas::whole; }
   [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
     RenderedPath made;
     JsonLine line(made.bytes);

@@ -16,6 +16,7 @@
 namespace heapsum::report {
 
 void write(const PlaceInSource& where, JsonLine& to);
+void write(const PathGraph& graph, JsonLine& to);
 void write(const HeapPicture& heap, JsonLine& to);
 void write(const std::vector<Decision>& decisions, JsonLine& to);
 /// As to_json(heap), on one line.

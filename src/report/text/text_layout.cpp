@@ -46,6 +46,19 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
   return lines;
 }
 
+std::vector<std::string> bracketed(std::vector<std::string> conjuncts) {
+  for (std::string& text : conjuncts) {
+    int depth = 0;
+    bool is_disjunction = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+      depth += text[i] == '(' ? 1 : text[i] == ')' ? -1 : 0;
+      is_disjunction |= depth == 0 && std::string_view(text).substr(i).starts_with(" or ");
+    }
+    if (is_disjunction && conjuncts.size() > 1) text = "(" + text + ")";
+  }
+  return conjuncts;
+}
+
 std::string counted(std::uint64_t n, std::string_view singular, std::string_view plural) {
   if (n == 1) return fmt::format("1 {}", singular);
   return plural.empty() ? fmt::format("{} {}s", grouped(n), singular)

@@ -16,6 +16,8 @@ inline constexpr std::size_t kNumberWidth = 4, kNumberMargin = kNumberWidth + 2;
 
 /// Lines of at most `width` columns where that is possible: broken before ∧ and ∨, else at spaces.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
+/// The conjuncts of a path's condition, with the brackets that they need when `and` joins them.
+std::vector<std::string> bracketed(std::vector<std::string> conjuncts);
 /// "1 path", "2 paths".
 std::string counted(std::uint64_t n, std::string_view singular, std::string_view plural = {});
 /// 1234567 as 1 234 567.

@@ -279,6 +279,7 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   if (path.thrown_at) Block("thrown", ink, out).line("at " + place_text(*path.thrown_at));
   Block when("when", ink, out);
   write_conditions(path, when);
+  if (path.heaps_left_out) Block("bound", ink, out).line("larger inputs are left out of this path");
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);
     write_heap(path, style, ink, out);

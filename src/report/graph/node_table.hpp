@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Creates the nodes of a PathGraph, each once, and folds constants.
+#pragma once
+
+#include <unordered_map>
+
+#include <heapsum/report/graph.hpp>
+
+namespace heapsum::report {
+
+class NodeTable {
+ public:
+  using Index = PathGraph::Index;
+  static constexpr Index kTrue = 0, kFalse = 1, kNull = 2;
+
+  explicit NodeTable(std::vector<PathGraph::Node>& nodes);
+
+  Index add(PathGraph::Node node);
+  Index negation(Index a);
+  Index all(std::vector<Index> parts) { return junction(kTrue, std::move(parts)); }
+  Index any(std::vector<Index> parts) { return junction(kFalse, std::move(parts)); }
+  Index same(Index a, Index b);
+  /// Takes a guard and a value for each case. One guard must hold, so the last is dropped.
+  Index cases(std::vector<Index> pairs);
+
+ private:
+  Index junction(Index neutral, std::vector<Index> parts);
+
+  std::vector<PathGraph::Node>& nodes_;
+  std::unordered_multimap<std::size_t, Index> by_hash_;
+};
+
+}  // namespace heapsum::report
