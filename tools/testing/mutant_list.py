@@ -1,16 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The mutants of proofs-tests/mutants: their faults, the case that catches each, and the sample that CI runs."""
+"""The mutants of proofs-tests/mutants: their faults, the case that catches each, and a sample of them."""
 import random
 import re
 import subprocess
+import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from enum import Enum
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 FAULTS = ROOT / "proofs-tests/mutants/mutants.txt"
 CATCHERS = ROOT / "proofs-tests/mutants/caught.tsv"
 RECENT_COMMITS = 20
+HEADING = """\
+# A mutant, the case or test file that catches it, the commit at which that was seen (+: with uncommitted changes), and `full`
+# if the case needs its full sample. ./dev mutants --write updates this.
+"""
 
 
 @dataclass(frozen=True)
@@ -19,6 +25,7 @@ class Mutant:
     file: str
     old: str
     new: str
+    needs_own_build: bool
 
     def applied_to(self, text: str) -> str | None:
         """Returns the text with the fault, or None if the old code is not there. Line breaks do not matter."""
@@ -27,35 +34,48 @@ class Mutant:
         return changed if count else None
 
 
+class Sample(Enum):
+    DEFAULT = ""
+    FULL = "full"
+
+
+@dataclass(frozen=True)
+class Row:
+    case: str  # a CTest case, or FILE: for some case of that test file
+    commit: str
+    sample: Sample
+
+
+def git(*words: str) -> str:
+    return subprocess.run(["git", "-C", ROOT, *words], capture_output=True, text=True, check=True).stdout
+
+
 def read_mutants() -> Iterator[Mutant]:
     for block in FAULTS.read_text().split("\n\n"):
         lines = [line for line in block.splitlines() if line and not line.startswith("#")]
         if lines:
             old, new = ("\n".join(line[2:] for line in lines[2:] if line.startswith(sign)) for sign in "-+")
-            yield Mutant(lines[0], lines[1].removeprefix("@ "), old, new)
+            yield Mutant(lines[0], lines[1].removeprefix("@ "), old, new, "! own build" in lines)
+
+
+def read_rows() -> dict[str, Row]:
+    rows = {}
+    for number, line in enumerate(CATCHERS.read_text().splitlines(), 1):
+        if fields := re.fullmatch(r"([^#\t][^\t]*)\t([^\t]+)\t([0-9a-f]{7,40}\+?)(?:\t(full))?", line):
+            rows[fields[1]] = Row(fields[2], fields[3], Sample(fields[4] or ""))
+        elif not line.startswith("#"):
+            sys.exit(f"{CATCHERS.relative_to(ROOT)}:{number}: error: expected a mutant, a case and a commit, separated by tabs")
+    return rows
 
 
 def read_catchers() -> dict[str, str]:
-    """Maps a mutant's name to a CTest case, or to FILE: where any case of that test file may catch it."""
-    rows = (line.split("\t") for line in CATCHERS.read_text().splitlines() if not line.startswith("#"))
-    return {name: case for name, case in rows}
+    return {name: row.case for name, row in read_rows().items()}
 
 
-def write_catchers(catchers: dict[str, str]) -> None:
-    rows = "".join(f"{mutant.name}\t{catchers[mutant.name]}\n" for mutant in read_mutants() if mutant.name in catchers)
-    CATCHERS.write_text("# A mutant, and the case or test file that catches it. ./dev mutants --write updates this.\n" + rows)
-
-
-def stale(mutants: Sequence[Mutant]) -> Iterator[str]:
-    """Yields a diagnostic for each mutant that no longer fits the code or whose catching test is gone."""
-    catchers = read_catchers()
-    test_files = {file.stem for file in (ROOT / "proofs-tests").rglob("*_test.cpp")}
-    for mutant in mutants:
-        file = ROOT / mutant.file
-        if not file.exists() or mutant.applied_to(file.read_text()) is None:
-            yield f"{FAULTS.relative_to(ROOT)}: error: '{mutant.name}' does not fit {mutant.file}"
-        if mutant.name in catchers and catchers[mutant.name].partition(":")[0] not in test_files:
-            yield f"{CATCHERS.relative_to(ROOT)}: error: the test that caught '{mutant.name}' is gone"
+def write_rows(rows: dict[str, Row]) -> None:
+    lines = ("\t".join([mutant.name, row.case, row.commit, row.sample.value]).rstrip() + "\n"
+             for mutant in read_mutants() if (row := rows.get(mutant.name)))
+    CATCHERS.write_text(HEADING + "".join(lines))
 
 
 def sample(mutants: Sequence[Mutant], count: int) -> list[Mutant]:
@@ -63,9 +83,6 @@ def sample(mutants: Sequence[Mutant], count: int) -> list[Mutant]:
 
     Left to the full run are faults in public headers, which rebuild most of the tree, and those without a known test.
     """
-    def git(*words: str) -> str:
-        return subprocess.run(["git", "-C", ROOT, *words], capture_output=True, text=True, check=True).stdout
-
     changed = set(git("log", f"-{RECENT_COMMITS}", "--name-only", "--format=").splitlines())
     catchers = read_catchers()
     pool = [mutant for mutant in mutants if mutant.name in catchers and not mutant.file.startswith("include/")]

@@ -1,150 +1,188 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Builds each mutant in a copy of the tree, and names the first test case that fails on it.
+"""Names a test case that fails on each mutant.
+
+One copy of the tree, in build/mutants, is built with a switch for each fault in a C++ function body. Each other fault gets a
+build of its own there. The copy stays, so that the next run builds only what changed.
 
 The cases are tried in this order: the one that caught the mutant before, those that catch other mutants of its file, those
-of its folder, and then all. A case that runs into its time limit catches nothing, and nor does one that also fails on the
-unchanged tree, whose tests must be built. The copy stays in build/mutants, so that the next run builds only what changed.
---in-place saves the first build of the copy: it changes and restores the tree itself, whose tests must just have passed.
+of its folder, all, and all with their full samples. A case that hits a limit catches nothing, and nor does one that does not
+pass without the fault.
 """
 import argparse
-import json
-import os
+import math
 import re
-import signal
 import subprocess
 import sys
-import tempfile
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from pathlib import Path
 
-from mutant_list import ROOT, Mutant, read_catchers, read_mutants, sample, stale, write_catchers
+from mutant_build import BUILD, COPY, Build, BuildError, read_sources
+from mutant_cases import Case, Result, cases_of
+from mutant_check import stale
+from mutant_list import ROOT, Mutant, Row, Sample, git, read_mutants, read_rows, sample, write_rows
 
-COPY = ROOT / "build/mutants/tree"
-BUILD = "build/release"
-
-
-@dataclass(frozen=True)
-class Case:
-    name: str
-    command: list[str]
-    environment: dict[str, str]
-    cost: float
-
-    def fails(self) -> bool:
-        """Runs the case with its full sample, up to its first failure. Reaching the time limit is not a failure."""
-        with tempfile.TemporaryDirectory() as scratch:
-            run = subprocess.Popen([*self.command, "--gtest_break_on_failure"], cwd=scratch, start_new_session=True,
-                                   env={**os.environ, **self.environment, "HEAPSUM_FULL": "1"},
-                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-            try:
-                return run.wait(timeout=60 + 25 * self.cost) != 0
-            except subprocess.TimeoutExpired:
-                return False
-            finally:
-                end_group(run)
+# What --search counts for a case that costs.txt does not list.
+LEAST_COST = 0.1
 
 
-def end_group(run: subprocess.Popen[bytes]) -> None:
-    """A fault may let processes outlive their test."""
-    try:
-        os.killpg(run.pid, signal.SIGKILL)
-    except ProcessLookupError:
-        pass
-    run.wait()
+class Search:
+    def __init__(self, build: Build, commit: str, options: argparse.Namespace) -> None:
+        self.build = build
+        self.commit = commit
+        self.options = options
+        self.mutants = list(read_mutants())
+        self.rows = read_rows()
+        self.cases = [case for case in cases_of(build.tree / BUILD / "tests") if re.search(options.cases, case.name)]
+        catches = Counter(row.case for row in self.rows.values())
+        self.cases.sort(key=lambda case: max(case.cost, LEAST_COST) / (1 + catches[case.name]))
+        self.without_fault: dict[tuple[str, Sample], Result] = {}
+        self.is_interrupted = False
 
+    def stored(self, mutant: Mutant) -> list[tuple[Case, Sample]]:
+        row = self.rows.get(mutant.name)
+        return [(case, row.sample) for case in self.cases if row and row.case == case.name]
 
-def cases_of(tree: Path) -> dict[str, Case]:
-    listing = subprocess.run(["ctest", "--test-dir", tree / BUILD / "tests", "--show-only=json-v1"],
-                             capture_output=True, check=True).stdout
-    cases = {}
-    for test in json.loads(listing)["tests"]:
-        properties = {entry["name"]: entry["value"] for entry in test["properties"]}
-        environment = dict(setting.split("=", 1) for setting in properties["ENVIRONMENT"])
-        cases[test["name"]] = Case(test["name"], test["command"], environment, properties.get("COST", 0))
-    return cases
+    def by_promise(self, mutant: Mutant) -> list[Case]:
+        same_file = [other for other in self.mutants if other.file == mutant.file]
+        same_folder = [other for other in self.mutants if Path(other.file).parent == Path(mutant.file).parent]
+        groups = []
+        for neighbours in ([mutant], same_file, same_folder):
+            names = {self.rows[other.name].case for other in neighbours if other.name in self.rows}
+            groups += [names, set(map(file_of, names))]
+        return sorted(self.cases, key=lambda case: [group.isdisjoint((case.name, file_of(case.name))) for group in groups])
 
+    def attempts(self, mutant: Mutant) -> Iterator[tuple[Case, Sample]]:
+        stored = self.stored(mutant)
+        yield from stored
+        tried = {(case.name, size) for case, size in stored}
+        others = [(case, size) for size in Sample for case in self.by_promise(mutant)]
+        left = self.options.search
+        for case, size in [(case, Sample.FULL) for case, _ in stored] + others:
+            cost = max(case.cost, LEAST_COST)
+            if (case.name, size) not in tried and cost <= left:
+                tried.add((case.name, size))
+                left -= cost
+                yield case, size
 
-def update_copy() -> None:
-    """Unchanged files keep their time, so that what was built from them stays valid."""
-    listed = subprocess.run(["git", "-C", ROOT, "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
-                            capture_output=True, text=True, check=True).stdout.split("\0")
-    wanted = {name for name in listed if (ROOT / name).is_file()}
-    for old in [file for file in COPY.rglob("*") if file.is_file() and not file.is_relative_to(COPY / "build")]:
-        if str(old.relative_to(COPY)) not in wanted:
-            old.unlink()
-    for name in wanted:
-        copy, content = COPY / name, (ROOT / name).read_bytes()
-        if not copy.exists() or copy.read_bytes() != content:
-            copy.parent.mkdir(parents=True, exist_ok=True)
-            copy.write_bytes(content)
-            copy.chmod((ROOT / name).stat().st_mode)
-    subprocess.run(["cmake", "--preset", "test"], cwd=COPY, capture_output=True, check=True)
+    def passes_without_fault(self, case: Case, size: Sample) -> bool:
+        if (case.name, size) not in self.without_fault:
+            self.build.restore()
+            self.without_fault[case.name, size] = case.run("", size, math.inf)
+        return self.without_fault[case.name, size] is Result.PASSES
 
-
-def build_errors(tree: Path, jobs: int) -> str:
-    built = subprocess.run(["ninja", "-C", tree / BUILD, f"-j{jobs}", "tests"], capture_output=True, text=True)
-    return built.stdout if built.returncode else ""
-
-
-def suspects(mutant: Mutant, mutants: Sequence[Mutant], cases: dict[str, Case]) -> Iterator[list[Case]]:
-    """Yields groups of cases, the most promising first; each case comes once."""
-    catchers = read_catchers()
-    left = sorted(cases.values(), key=lambda case: case.cost)
-    same_file = [other for other in mutants if other.file == mutant.file]
-    same_folder = [other for other in mutants if Path(other.file).parent == Path(mutant.file).parent]
-    own, near, far = ({catchers[m.name] for m in group if m.name in catchers} for group in ([mutant], same_file, same_folder))
-    files = [{name.partition(":")[0] + ":" for name in names} for names in (own, near, far)]
-    for prefixes in (own, files[0], near, files[1], far, files[2], {""}):
-        yield [case for case in left if case.name.startswith(tuple(prefixes))]
-        left = [case for case in left if not case.name.startswith(tuple(prefixes))]
-
-
-def catcher(groups: Iterator[list[Case]], unchanged: dict[str, Case], jobs: int) -> str | None:
-    for group in groups:
-        with ThreadPoolExecutor(jobs) as pool:
-            for case, fails in zip(group, pool.map(Case.fails, group)):
-                if fails and not (case.name in unchanged and unchanged[case.name].fails()):
-                    pool.shutdown(cancel_futures=True)
-                    return case.name
-    return None
-
-
-def examine(mutant: Mutant, mutants: Sequence[Mutant], options: argparse.Namespace) -> str | None:
-    """Returns the case that catches the mutant, and prints the result."""
-    tree = ROOT if options.in_place else COPY
-    file = tree / mutant.file
-    text = file.read_text()
-    changed = mutant.applied_to(text)
-    if changed is None:
-        print(f"{mutant.name}: does not fit {mutant.file}")
-        return None
-    file.write_text(changed)
-    try:
-        if errors := build_errors(tree, options.jobs):
-            print(f"{mutant.name}: does not build\n{errors}")
+    def catcher(self, mutant: Mutant) -> Row | None:
+        try:
+            for case, size in self.attempts(mutant):
+                if self.is_interrupted:
+                    raise KeyboardInterrupt
+                self.build.insert(mutant)
+                result = case.run(mutant.name, size, self.options.limit)
+                if result is Result.HITS_LIMIT:
+                    say(mutant, f"note: {case.name} hits a limit")
+                elif result is Result.FAILS:
+                    if self.passes_without_fault(case, size):
+                        return Row(case.name, self.commit, size)
+                    say(mutant, f"note: {case.name} does not pass without the fault")
             return None
-        cases = {name: case for name, case in cases_of(tree).items() if re.search(options.cases, name)}
-        case = catcher(suspects(mutant, mutants, cases), {} if options.in_place else cases_of(ROOT), options.jobs)
-    finally:
-        file.write_text(text)
-    print(f"{mutant.name}: " + (f"caught by {case}" if case else "SURVIVES"), flush=True)
-    return case
+        finally:
+            self.build.restore()
+
+    def examine(self, mutant: Mutant) -> Row | None:
+        """Returns the mutant's new row, and prints the result."""
+        if self.build.faulty_text(mutant) is None:
+            say(mutant, f"does not fit {mutant.file}")
+            return None
+        try:
+            row = self.catcher(mutant)
+        except BuildError as error:
+            say(mutant, f"does not build\n{error}")
+            return None
+        if row:
+            say(mutant, f"caught by {row.case}" + (" with its full sample" if row.sample is Sample.FULL else ""))
+        else:
+            say(mutant, "SURVIVES" + (" the cases tried" if self.options.cases or self.options.search < math.inf else ""))
+        return row
+
+    def examine_all(self, mutants: Sequence[Mutant]) -> Iterator[tuple[Mutant, Row | None]]:
+        """Mutants with a switch run side by side, the cheapest first. The others change the build, so they run alone."""
+        switched = [mutant for mutant in mutants if mutant in self.build.switched]
+        switched.sort(key=lambda mutant: min((case.cost for case, _ in self.stored(mutant)), default=math.inf))
+        with ThreadPoolExecutor(self.options.jobs) as pool:
+            try:
+                yield from zip(switched, pool.map(self.examine, switched))
+            except KeyboardInterrupt:
+                self.is_interrupted = True
+                raise
+        yield from ((mutant, self.examine(mutant)) for mutant in mutants if mutant not in self.build.switched)
+
+
+def file_of(case: str) -> str:
+    return case.partition(":")[0] + ":"
+
+
+def say(mutant: Mutant, text: str) -> None:
+    print(f"{mutant.name}: {text}\n", end="", flush=True)
+
+
+def commit_of(revision: str | None) -> str:
+    """A plus says that the working tree has changes, other than to the mutants and their table."""
+    try:
+        commit = git("rev-parse", "--short=8", "--verify", f"{revision or 'HEAD'}^{{commit}}").strip()
+    except subprocess.CalledProcessError:
+        sys.exit(f"mutants: error: '{revision or 'HEAD'}' is not a commit")
+    return commit + ("+" if revision is None and git("status", "--porcelain", "--", ":!proofs-tests/mutants") else "")
 
 
 def parse_options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", default="", metavar="REGEX", help="mutants whose name or file matches")
     parser.add_argument("--new", action="store_true", help="mutants that no test is known to catch")
+    parser.add_argument("--resume", action="store_true", help="mutants whose row is not from this commit")
     parser.add_argument("--sample", type=int, metavar="N", help="N mutants, chosen by the commit and the files that changed")
+    parser.add_argument("--switched", action="store_true", help="skip the mutants that need a build of their own")
     parser.add_argument("--cases", default="", metavar="REGEX", help="try only the cases whose name matches")
-    parser.add_argument("--write", action="store_true", help="record the catching cases in caught.tsv")
-    parser.add_argument("--in-place", action="store_true", help="change and restore this tree, not a copy (for CI)")
-    parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits the code")
+    parser.add_argument("--search", type=float, default=math.inf, metavar="SECONDS",
+                        help="after a mutant's stored case, try others that together cost this much by costs.txt")
+    parser.add_argument("--limit", type=float, default=math.inf, metavar="SECONDS",
+                        help="the processor time of a case with a fault (at most 60 and 25 times its cost)")
+    parser.add_argument("--write", action="store_true", help="record the catching cases and the commit in caught.tsv")
+    tree = parser.add_mutually_exclusive_group()
+    tree.add_argument("--at", metavar="COMMIT", help="take the code and the tests from this commit, not the working tree")
+    tree.add_argument("--in-place", action="store_true", help="no copy and no switches: change, build and restore this tree")
+    parser.add_argument("--check", action="store_true", help="build nothing: check that mutants fit and their cases exist")
     parser.add_argument("--jobs", type=int, default=1)
-    return parser.parse_args()
+    options = parser.parse_args()
+    if options.in_place and options.switched:
+        parser.error("--in-place has no switches, so --switched would skip every mutant")
+    return options
+
+
+def choose(mutants: Sequence[Mutant], commit: str, options: argparse.Namespace) -> list[Mutant]:
+    done = {name for name, row in read_rows().items() if options.new or (options.resume and row.commit == commit)}
+    chosen = [m for m in mutants if re.search(options.only, f"{m.name}\n{m.file}") and m.name not in done]
+    return sample(chosen, options.sample) if options.sample else chosen
+
+
+def measure(mutants: Sequence[Mutant], options: argparse.Namespace) -> int:
+    commit = commit_of(options.at)
+    chosen = choose(mutants, commit, options)
+    build = Build(ROOT if options.in_place else COPY, read_sources(options.at), options.jobs)
+    if not options.in_place:
+        print(f"mutants: building {COPY.relative_to(ROOT)} at {commit}", flush=True)
+        build.add_switches(mutants)
+        print(f"mutants: {len(build.switched)} of {len(mutants)} have a switch", flush=True)
+    wanted = [mutant for mutant in chosen if mutant in build.switched or not options.switched]
+    caught = 0
+    for mutant, row in Search(build, commit, options).examine_all(wanted):
+        caught += row is not None
+        if row and options.write:
+            write_rows(read_rows() | {mutant.name: row})
+    skipped = len(chosen) - len(wanted)
+    print(f"mutants: {caught} of {len(wanted)} caught" + (f"; {skipped} without a switch skipped" if skipped else ""))
+    return 0 if caught == len(wanted) else 1
 
 
 def main() -> int:
@@ -152,26 +190,13 @@ def main() -> int:
     mutants = list(read_mutants())
     if options.check:
         diagnostics = list(stale(mutants))
-        caught = len(read_catchers())
+        caught = len(read_rows())
         print("\n".join(diagnostics) or f"mutants: all {len(mutants)} fit the code; a test is known to catch {caught} of them")
         return 1 if diagnostics else 0
-    known = read_catchers() if options.new else {}
-    chosen = [m for m in mutants if re.search(options.only, f"{m.name}\n{m.file}") and m.name not in known]
-    if options.sample:
-        chosen = sample(chosen, options.sample)
-    if not options.in_place:
-        update_copy()
-    caught = 0
-    # Mutants of one module follow each other, so that no other module is built again between them.
-    for mutant in sorted(chosen, key=lambda m: m.file):
-        case = examine(mutant, mutants, options)
-        caught += case is not None
-        if case and options.write:
-            write_catchers(read_catchers() | {mutant.name: case})
-    if options.in_place and (errors := build_errors(ROOT, options.jobs)):
-        sys.exit(errors)
-    print(f"mutants: {caught} of {len(chosen)} caught")
-    return 0 if caught == len(chosen) else 1
+    try:
+        return measure(mutants, options)
+    except BuildError as error:
+        sys.exit(f"{error}mutants: error: the tests do not build")
 
 
 if __name__ == "__main__":
