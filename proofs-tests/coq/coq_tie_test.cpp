@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The engine and the rules that are extracted from Coq agree on random core programs: in the decisions and the outcome of
-// every lazy and summary path, and, for a sample of input heaps, in the concrete run and the summary path that admits each.
+// every lazy and summary path, and in whether k left heaps out of it. For a sample of input heaps they also agree in the
+// concrete run and the paths that admit each heap, with the returned value and the final heap.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -19,6 +20,7 @@
 #include "exactness.hpp"
 #include "judge/represents.hpp"
 #include "model_text.hpp"
+#include "result_text.hpp"
 
 namespace heapsum::testing::coq_tie_test {
 namespace {
@@ -29,7 +31,9 @@ using semantics::PolicyName;
 using Lines = std::multiset<std::string>;
 
 constexpr Effort kEffort{.most_paths = 300, .most_steps = 20'000, .most_work = 10'000'000};
+constexpr Effort kProbeEffort{.most_paths = 40, .most_steps = 4000, .most_work = 10'000'000};
 constexpr int kRandomHeaps = 8;
+constexpr std::uint32_t kDefaultK = 3;
 
 Vocabulary core_vocabulary() {
   Vocabulary core = heap_vocabulary();
@@ -86,19 +90,36 @@ std::vector<InputHeap> sample(const syntax::Program& program, const Explored& la
   return heaps;
 }
 
+std::string heap_line(std::size_t heap, const char* policy, const Config& c,
+                      const std::string& result) {
+  return fmt::format("heap {} {} {}: {}", heap, policy, path_text(c), result);
+}
+
+Lines policy_lines(const syntax::Program& program, const char* policy, const Explored& e,
+                   const std::vector<InputHeap>& heaps) {
+  Lines lines;
+  for (const Config& c : e.ended) {
+    lines.insert(fmt::format("{} {}{}", policy, path_text(c),
+                             c.heaps_left_out.is_false() ? "" : ", heaps left out"));
+    for (std::size_t i = 0; i < heaps.size(); ++i)
+      if (const guard::ModelPtr model = model_of(*e.terms, c, heaps[i]))
+        lines.insert(
+            heap_line(i, policy, c, ResultText(*e.terms, c, heaps[i], model).text(program)));
+  }
+  return lines;
+}
+
 Lines engine_lines(const syntax::Program& program, const semantics::Bounds& bounds,
                    const Explored& lazy, const Explored& summary,
                    const std::vector<InputHeap>& heaps) {
-  Lines lines;
-  for (const Config& c : lazy.ended) lines.insert("lazy " + path_text(c));
-  for (const Config& c : summary.ended) lines.insert("summary " + path_text(c));
+  Lines lines = policy_lines(program, "lazy", lazy, heaps);
+  lines.merge(policy_lines(program, "summary", summary, heaps));
+  const auto no_symbols = std::make_shared<const guard::Model>();
   semantics::Machine concrete(program, PolicyName::concrete, bounds, *lazy.terms, *lazy.solver);
   for (std::size_t i = 0; i < heaps.size(); ++i) {
-    for (const Config& c : summary.ended)
-      if (represents(*summary.terms, c, heaps[i]))
-        lines.insert(fmt::format("heap {} satisfies {}", i, path_text(c)));
     const auto ran = [&](std::uint64_t, const Config& c) {
-      lines.insert(fmt::format("heap {} runs {}", i, path_text(c)));
+      lines.insert(heap_line(i, "concrete", c,
+                             ResultText(*lazy.terms, c, heaps[i], no_symbols).text(program)));
     };
     explore::explore(concrete, {concrete.start(heaps[i])}, {}, {ran, {}});
   }
@@ -150,14 +171,34 @@ std::optional<std::string> difference(const syntax::Program& program,
   return std::nullopt;
 }
 
+/// Compares a small program at k = 3 if k = 2 leaves heaps out. Otherwise both bounds give the same paths.
+std::optional<std::string> difference_at_default_k(const syntax::Program& program,
+                                                   semantics::Bounds bounds, Tally& tally) {
+  bounds.k = kDefaultK - 1;
+  const explore::Result probe = explored(program, PolicyName::lazy, bounds, kProbeEffort).result;
+  if (probe.stop != explore::Stop::finished || !probe.heaps_left_out) return std::nullopt;
+  bounds.k = kDefaultK;
+  ++tally["programs at k = 3"];
+  const std::optional<std::string> found = difference(program, bounds, tally);
+  return found ? *found + "with --k 3 in place of the k below" : found;
+}
+
 TEST(CoqTie, TheEngineAndTheExtractedRulesHaveTheSamePathsAndHeaps) {
   const char* model = std::getenv("HEAPSUM_COQ_MODEL");
   ASSERT_TRUE(model != nullptr && std::filesystem::exists(model))
       << "HEAPSUM_COQ_MODEL must name the program that the target coq_model builds";
   const char* wanted = std::getenv("HEAPSUM_TIE_PROGRAMS");
   const int count = wanted == nullptr ? 1000 : std::stoi(wanted);
+  Tally deep;
+  const auto check = [&](const syntax::Program& program, const semantics::Bounds& bounds,
+                         Tally& tally) {
+    const std::optional<std::string> found = difference(program, bounds, tally);
+    return found ? found : difference_at_default_k(program, bounds, deep);
+  };
   const Tally tally =
-      expect_of_random_programs({.count = count, .vocabulary = core_vocabulary()}, difference);
+      expect_of_random_programs({.count = count, .vocabulary = core_vocabulary()}, check);
+  report(deep);
+  EXPECT_GT(deep["heaps"], 0U) << "no program was compared at k = 3";
   EXPECT_GT(tally.at("lazy paths"), tally.at("summary paths"));
 }
 

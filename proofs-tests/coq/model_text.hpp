@@ -3,7 +3,7 @@
 //
 //   case     k unwind [expression] entry entry-class [field] [heap]      [x] is a count and so many x
 //   field    number (class | bool)
-//   heap     [location field location] [location field]                  references; booleans that are true
+//   heap     [location] [location field location] [location field]       objects; references; booleans that are true
 //   location null | arguments | class number
 //
 // An expression is its keyword followed by its parts, in the order of the constructor in model/Syntax.v.
@@ -92,6 +92,7 @@ class BodyText {
 };
 
 inline std::string heap_text(const syntax::Program& program, const semantics::InputHeap& heap) {
+  std::vector<std::string> objects;
   std::vector<std::string> references;
   std::vector<std::string> booleans;
   const auto object = [&](std::size_t i) {
@@ -107,9 +108,11 @@ inline std::string heap_text(const syntax::Program& program, const semantics::In
   };
   add("arguments", program[program.entry].parameters, heap.arguments);
   for (std::size_t i = 0; i < heap.objects.size(); ++i)
-    add(object(i), program[heap.objects[i].of].fields, heap.objects[i].fields);
-  return fmt::format("{} {} {} {}\n", references.size(), fmt::join(references, " "),
-                     booleans.size(), fmt::join(booleans, " "));
+    add(objects.emplace_back(object(i)), program[heap.objects[i].of].fields,
+        heap.objects[i].fields);
+  return fmt::format("{} {} {} {} {} {}\n", objects.size(), fmt::join(objects, " "),
+                     references.size(), fmt::join(references, " "), booleans.size(),
+                     fmt::join(booleans, " "));
 }
 
 inline std::string case_text(const syntax::Program& program, const semantics::Bounds& bounds,

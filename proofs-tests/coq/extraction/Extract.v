@@ -3,4 +3,4 @@
 From Coq Require Import Extraction ExtrOcamlBasic.
 From Heapsum Require Import Inputs Solver.
 
-Extraction "rules.ml" start step ended concrete lazy summary solve object_at valuation_of holds.
+Extraction "rules.ml" start step ended concrete lazy summary solve object_at valuation_of holds left_out.

@@ -1,6 +1,6 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
 (* Runs the extracted rules on one case from the standard input; ../model_text.hpp describes the format.
-   Prints one line for each path of each policy, and for each heap the summary paths that admit it. *)
+   Prints one line for each path of each policy, and for each heap the paths that admit it, with their results. *)
 open Rules
 
 exception Too_large
@@ -14,13 +14,19 @@ let sat g = weigh g; solve g
 let word () = Scanf.scanf " %s" Fun.id
 let int () = int_of_string (word ())
 let rec nat_of n = if n = 0 then O else S (nat_of (n - 1))
+let rec int_of = function O -> 0 | S n -> 1 + int_of n
 let nat () = nat_of (int ())
 let rec times n read = if n = 0 then [] else let x = read () in x :: times (n - 1) read
 let list read = times (int ()) read
 
+(* The fields that the case mentions, by number. *)
+let known_fields = ref []
+
 let field () =
   let field_number = nat () in
-  { field_number; field_class = (match word () with "bool" -> None | c -> Some (nat_of (int_of_string c))) }
+  let f = { field_number; field_class = (match word () with "bool" -> None | c -> Some (nat_of (int_of_string c))) } in
+  if not (List.mem f !known_fields) then known_fields := List.merge compare [f] !known_fields;
+  f
 
 let rec expr () =
   match word () with
@@ -47,8 +53,10 @@ let location () =
 
 let heap () =
   let cell read () = let l = location () in let f = field () in ((l, f), read ()) in
+  let objects = list location in
   let targets = list (cell location) in
   let truths = list (cell (fun () -> true)) in
+  objects,
   { references = (fun u -> Option.value (List.assoc_opt u targets) ~default:Null); booleans = (fun u -> List.mem_assoc u truths) }
 
 let finals policy p limits =
@@ -75,6 +83,47 @@ let fitting input (s : lazy_store) =
      && List.length (List.sort_uniq compare objects) = List.length objects && eval v.bit s.condition
   then Some v else None
 
+(* A store under a valuation: its input objects, the content of a place, and the meaning of references and booleans. *)
+type ('r, 'b) view = {
+  present : location list;
+  reference_at : place -> 'r;
+  boolean_at : place -> 'b;
+  targets : 'r -> location list;
+  truth : 'b -> bool;
+}
+
+let concrete_view present h =
+  { present; reference_at = h.references; boolean_at = h.booleans; targets = (fun l -> [l]); truth = Fun.id }
+
+let lazy_view v s =
+  { present = s.discovered; reference_at = (fun u -> Option.value (s.fields u) ~default:Uninitialised); boolean_at = s.terms;
+    targets = (fun l -> [l]); truth = eval v.bit }
+
+let summary_view v s =
+  let targets r = List.sort_uniq compare (List.filter_map (fun (g, l) -> if holds v g then Some l else None) r) in
+  { present = List.filter (fun l -> holds v (s.exists_under l)) s.inputs; reference_at = s.cells; boolean_at = s.bits;
+    targets; truth = holds v }
+
+(* ../result_text.hpp describes the format. *)
+let result_text input view s =
+  let name l = match object_at input l with
+    | Null -> "null"
+    | Given (_, n) -> "in" ^ string_of_int (int_of n)
+    | Allocated n -> "new" ^ string_of_int (int_of n)
+    | Uninitialised | Arguments | Input _ -> "?" in
+  let value = function
+    | Ref r -> String.concat "|" (List.map name (view.targets r))
+    | Boolean b -> string_of_bool (view.truth b) in
+  let change l f =
+    let before, now = match f.field_class with
+      | Some _ -> name (Input (l, f)), value (Ref (view.reference_at (l, f)))
+      | None -> string_of_bool (bit_at input (l, f)), value (Boolean (view.boolean_at (l, f))) in
+    if now = "?" || now = before then "" else Printf.sprintf " %d=%s" (int_of f.field_number) now in
+  let object_text l = name l ^ "{" ^ String.concat "" (List.map (change l) !known_fields) ^ " }" in
+  let allocated = List.init (int_of s.regs.allocations) (fun n -> Allocated (nat_of n)) in
+  let result = match s.regs.control with Returned v -> value v | _ -> "-" in
+  String.concat " " (result :: List.sort compare (List.map object_text (view.present @ allocated)))
+
 let () =
   let bound_k = nat () in
   let limits = { bound_k; unwind = nat () } in
@@ -86,13 +135,15 @@ let () =
   try
     let lazies = finals (lazy0 sat p limits) p limits in
     let summaries = finals (summary sat p limits) p limits in
-    let runs = List.map (fun input -> finals (concrete input) p limits) heaps in
-    let print label s = print_string (label ^ " " ^ path_text s ^ "\n") in
-    List.iter (print "lazy") lazies;
-    List.iter (print "summary") summaries;
-    List.iteri (fun i -> List.iter (print (Printf.sprintf "heap %d runs" i))) runs;
-    heaps |> List.iteri (fun i input ->
-      let models = List.filter_map (fun s -> fitting input s.store) lazies in
-      let admits s = List.exists (fun v -> holds v s.store.path) models in
-      List.iter (print (Printf.sprintf "heap %d satisfies" i)) (List.filter admits summaries))
+    let print label s places =
+      Printf.printf "%s %s%s\n" label (path_text s) (if left_out limits places then ", heaps left out" else "") in
+    List.iter (fun s -> print "lazy" s (List.map fst s.store.choices)) lazies;
+    List.iter (fun s -> print "summary" s s.store.initialised) summaries;
+    heaps |> List.iteri (fun i (objects, input) ->
+      let print label view s = Printf.printf "heap %d %s %s: %s\n" i label (path_text s) (result_text input (view s.store) s) in
+      List.iter (print "concrete" (concrete_view objects)) (finals (concrete input) p limits);
+      lazies |> List.iter (fun a ->
+        fitting input a.store |> Option.iter (fun v ->
+          print "lazy" (lazy_view v) a;
+          List.iter (print "summary" (summary_view v)) (List.filter (fun b -> holds v b.store.path) summaries))))
   with Too_large -> print_string "too large\n"

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// The result and the final heap of a path on one input, as extraction/driver.ml prints them:
+//
+//   new0 in0{ 1=new0 } in2{ } new0{ 0=true }
+//
+// The returned value, or "-", comes first. Each object that the state has follows, reachable or not, with the fields that
+// differ from the input, or from their defaults in an allocated object. An input object has its number in the input heap.
+#pragma once
+
+#include <cstddef>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/guard/model.hpp>
+#include <heapsum/semantics/config.hpp>
+#include <heapsum/semantics/input_heap.hpp>
+
+namespace heapsum::testing::coq_tie_test {
+
+class ResultText {
+ public:
+  /// The model is that of the input on this path.
+  ResultText(const guard::Terms& terms, const semantics::Config& ended,
+             const semantics::InputHeap& input, guard::ModelPtr model)
+      : ended_(&ended), input_(&input), model_(std::move(model)), evaluator_(terms) {}
+
+  std::string text(const syntax::Program& program) {
+    const semantics::Heap& heap = ended_->heap;
+    std::multiset<std::string> objects;
+    for (std::size_t i = 0; i < heap.input_count(); ++i)
+      if (const Location l = Location::input(i); evaluator_.holds(heap.input(l).exists, model_))
+        objects.insert(object(l, input_->objects.at(number(l))));
+    for (std::size_t i = 0; i < heap.made_count(); ++i) {
+      const Location l = Location::made(i);
+      objects.insert(object(l, semantics::default_object(program, heap[l].of)));
+    }
+    const semantics::Outcome& outcome = ended_->outcome();
+    const bool returned = outcome.kind == semantics::OutcomeKind::returned;
+    return fmt::format("{} {}", returned ? value(outcome.value) : "-", fmt::join(objects, " "));
+  }
+
+ private:
+  using Location = semantics::Location;
+  static constexpr const char* kUninitialised = "?";
+
+  std::size_t object_at(const semantics::AccessPath& path) const {
+    if (!path.base && path.root.index() == 0) return 0;
+    const semantics::InputValue& content =
+        path.base ? input_->objects.at(object_at(*path.base)).fields.at(path.field.index())
+                  : input_->arguments.at(path.root.index() - 1);
+    return std::get<semantics::ObjectIndex>(content).index();
+  }
+
+  /// `this` and the objects of a concrete run are given, in the input's order. The others are discovered.
+  std::size_t number(Location l) const {
+    const semantics::InputObject& known = ended_->heap.input(l);
+    return known.chain == 0 ? l.index() : object_at(*known.name);
+  }
+
+  std::string name(Location l) const {
+    if (!l.is_object()) return l.is_null() ? "null" : kUninitialised;
+    return l.is_input() ? fmt::format("in{}", number(l)) : fmt::format("new{}", l.index());
+  }
+
+  std::string value(const semantics::Value& v) {
+    if (std::holds_alternative<semantics::Unread>(v)) return kUninitialised;
+    if (const auto* f = std::get_if<guard::Formula>(&v))
+      return fmt::to_string(evaluator_.holds(*f, model_));
+    std::vector<std::string> targets;
+    for (const auto& [guard, l] : std::get<semantics::Reference>(v).set())
+      if (evaluator_.holds(guard, model_)) targets.push_back(name(l));
+    return fmt::to_string(fmt::join(targets, "|"));
+  }
+
+  static std::string input_value(const semantics::InputValue& v) {
+    if (const auto* b = std::get_if<bool>(&v)) return fmt::to_string(*b);
+    const auto* target = std::get_if<semantics::ObjectIndex>(&v);
+    return target == nullptr ? "null" : fmt::format("in{}", target->index());
+  }
+
+  std::string object(Location l, const semantics::InputHeap::Object& before) {
+    std::string words = name(l) + "{";
+    for (std::size_t f = 0; f < before.fields.size(); ++f) {
+      const std::string now = value(ended_->heap[l].fields[f]);
+      const bool untouched = l.is_input() && now == kUninitialised;
+      if (!untouched && now != input_value(before.fields[f]))
+        words += fmt::format(" {}={}", f, now);
+    }
+    return words + " }";
+  }
+
+  const semantics::Config* ended_;
+  const semantics::InputHeap* input_;
+  guard::ModelPtr model_;
+  guard::Evaluator evaluator_;
+};
+
+}  // namespace heapsum::testing::coq_tie_test
