@@ -34,6 +34,32 @@ LocationSet live(const Step& s, const Config& c, LocationSet set) {
   return live(s, c, std::move(set), [](const auto& cell) { return cell.guard; });
 }
 
+/// Marks the cells whose guards cannot hold together with `given`, as far as the oracle sees that. Most cells of a large set
+/// cannot, and their conjunctions would be most of a run's formulas.
+std::vector<bool> excluded_by(const Step& s, const Config& c, Formula given,
+                              const LocationSet& set) {
+  // Small sets stay whole, so that a second walk gets the formulas of the first, which the path refutes at sight.
+  constexpr std::size_t kLargeSet = 12;
+  std::vector<bool> excluded;
+  if (!given.is_true() && set.size() > kLargeSet) {
+    std::vector<Formula> guards;
+    guards.reserve(set.size());
+    for (const auto& cell : set) guards.push_back(cell.guard);
+    excluded = s.oracle.refutes_under(c.path, given, guards);
+  }
+  excluded.resize(set.size());
+  return excluded;
+}
+
+/// Adds the cells of `from` under one more guard, without l_un.
+void add_under(const Step& s, const Config& c, Formula given, const LocationSet& from,
+               LocationSet& to) {
+  const std::vector<bool> excluded = excluded_by(s, c, given, from);
+  for (std::size_t i = 0; i < from.size(); ++i)
+    if (!excluded[i] && !from[i].value.is_uninitialised())
+      to.add(s.terms, s.terms.both(given, from[i].guard), from[i].value);
+}
+
 /// The cell whose guard the model satisfies. It is most often that of the newest object, which is the last.
 std::optional<Location> meant(guard::Evaluator& evaluator, const LocationSet& set,
                               const guard::ModelPtr& model) {
@@ -114,8 +140,7 @@ Places places_of(const LocationSet& objects, FieldSlot f) {
 LocationSet value_set(const Step& s, Config& c, const Places& places) {
   LocationSet values;
   for (const auto& [guard, l, f] : places)
-    for (const auto& [field_guard, target] : std::get<Reference>(c.heap[l].fields[f.index()]).set())
-      if (!target.is_uninitialised()) values.add(s.terms, s.terms.both(guard, field_guard), target);
+    add_under(s, c, guard, std::get<Reference>(c.heap[l].fields[f.index()]).set(), values);
   return live(s, c, std::move(values));
 }
 
@@ -129,8 +154,12 @@ LocationSet first_value_set(const Step& s, const Config& c, const Place& place) 
 LocationSet strengthen(const Step& s, Config& c, const Reference& r, const Reference& old,
                        Formula when) {
   LocationSet both;
-  for (const auto& [guard, l] : r.set()) both.add(s.terms, s.terms.both(when, guard), l);
-  for (const auto& [guard, l] : old.set()) both.add(s.terms, s.terms.both(!when, guard), l);
+  add_under(s, c, when, r.set(), both);
+  const LocationSet before = old.set();
+  const std::vector<bool> untouched = excluded_by(s, c, when, before);
+  for (std::size_t i = 0; i < before.size(); ++i)
+    both.add(s.terms, untouched[i] ? before[i].guard : s.terms.both(!when, before[i].guard),
+             before[i].value);
   if (both.size() <= kSmallSet) return live(s, c, std::move(both));
   // Most of a large set is never read, and a read drops dead cells anyway. Only a dead l_un would cost it a query.
   const std::array unread{both.guard_of(Location::uninitialised())};

@@ -67,8 +67,15 @@ class Chain : public Solver {
     for (const Step& step : steps_) step.layer->hint(path, lemma);
   }
 
+  std::vector<bool> refutes_under(const Path& path, Formula given,
+                                  std::span<const Formula> goals) override {
+    if (table_ == nullptr) return {};
+    trail_.follow(path);
+    return table_->refuted(trail_.conjuncts(), given, goals);
+  }
+
   std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {
-    if (auto refuted = refuted_by_table(path, goals)) return *std::move(refuted);
+    if (auto refuted = refutes_under(path, guard::yes(), goals); !refuted.empty()) return refuted;
     stats_.glances += goals.size();
     if (path.newest() != glanced_at_.newest()) {
       glanced_at_ = path;
@@ -137,13 +144,6 @@ class Chain : public Solver {
 
   void note_slow(const SlowQuestion& q) {
     stats_.slowest = slowest_of(std::move(stats_.slowest), {q});
-  }
-
-  std::optional<std::vector<bool>> refuted_by_table(const Path& path,
-                                                    std::span<const Formula> goals) {
-    if (table_ == nullptr) return std::nullopt;
-    trail_.follow(path);
-    return table_->refuted(trail_.conjuncts(), goals);
   }
 
   /// At the new goals. What has a model need not be propagated.

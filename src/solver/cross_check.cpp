@@ -43,6 +43,15 @@ class CrossChecked : public Solver {
     return refuted;
   }
 
+  std::vector<bool> refutes_under(const guard::Path& path, guard::Formula given,
+                                  std::span<const guard::Formula> goals) override {
+    std::vector<bool> refuted = inner_->refutes_under(path, given, goals);
+    for (std::size_t i = 0; i < refuted.size(); ++i)
+      HS_CHECK(!refuted[i] ||
+               judge_->ask(path.with(given, nullptr), goals[i]).answer != Answer::sat);
+    return refuted;
+  }
+
   [[nodiscard]] const Stats& stats() const override { return inner_->stats(); }
 
  private:

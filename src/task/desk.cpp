@@ -35,7 +35,7 @@ bool is_plain_summary(const Task& task) {
 }
 
 solver::ChainOptions exploring_options(const Task& task) {
-  constexpr std::size_t kTableRows = 4096;
+  constexpr std::size_t kTableRows = 16384;
   solver::ChainOptions options = chain_options(task);
   if (is_plain_summary(task)) options.table_rows = kTableRows;
   return options;
@@ -44,7 +44,7 @@ solver::ChainOptions exploring_options(const Task& task) {
 semantics::Bounds exploring_bounds(const Task& task) {
   constexpr std::uint32_t kSharesFrom = 4;
   semantics::Bounds bounds = task.bounds;
-  if (is_plain_summary(task)) bounds.shares_from = kSharesFrom;
+  if (is_plain_summary(task) && task.settings.shares_choices) bounds.shares_from = kSharesFrom;
   return bounds;
 }
 

@@ -81,6 +81,11 @@ class Oracle {
   /// Which of the goals does the path refute, as far as is seen without search? `false` says
   /// nothing.
   virtual std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) = 0;
+  /// The same for `given` ∧ each goal, before these conjunctions exist. Empty if the oracle cannot tell that cheaply.
+  virtual std::vector<bool> refutes_under(const Path& /*path*/, Formula /*given*/,
+                                          std::span<const Formula> /*goals*/) {
+    return {};
+  }
 };
 
 }  // namespace heapsum::guard

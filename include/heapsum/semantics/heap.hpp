@@ -79,7 +79,8 @@ struct AccessPath {
   LocalSlot root{};      // where base is null
   bool statics = false;  // what holds the static fields: their names need nothing before them
   std::optional<std::uint32_t> constant{};  // of Program::constants: the object is named by it
-  std::uint32_t call = 0;  // not 0: what that call by contract left, of class owner
+  std::uint32_t call = 0;    // not 0: what that call by contract left, of class owner
+  std::uint32_t number = 0;  // not 0: the way depends on the input, so there is only this number
 
   ~AccessPath();  // a loop: a path of any length is freed without recursion
 };

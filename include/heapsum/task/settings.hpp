@@ -88,6 +88,8 @@ struct Settings {
   Limits limits{};
   Budget budget{};
   std::uint32_t jobs = 1;  // threads
+  /// Allows Bounds::shares_from. Commands that count inputs or turn names into code need one field for each choice.
+  bool shares_choices = false;
 };
 
 /// What automatic stands for: search where the policy decides the shape of the input on each path, run in a summary

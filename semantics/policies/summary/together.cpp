@@ -36,11 +36,13 @@ Places shareable(const Step& s, const Config& c, const Places& places) {
 }
 
 /// The new object is named by the access path of the read, and its chain continues that of the place which is meant.
-Discovery discovery_at_all(const Step& s, const Config& c, const AccessPath& origin,
+Discovery discovery_at_all(const Step& s, const Config& c, const AccessPathPtr& origin,
                            const Places& open) {
   Discovery all = discovery(s, c, open[0].location, open[0].field);
   AccessPath name = *all.unknown.name;
-  name.base = std::make_shared<const AccessPath>(origin);  // a copy is no object's name
+  // The copy is no object's name, so the new object is not taken for that of a single place (S13).
+  name.base = std::make_shared<const AccessPath>(origin ? *origin : *name.base);
+  if (!origin) name.number = static_cast<std::uint32_t>(c.heap.input_count() + 1);
   all.unknown.name = std::make_shared<const AccessPath>(name);
   all.chains = {};
   for (const auto& [when, l, f] : open) {
@@ -67,16 +69,15 @@ void register_places(Config& c, const Places& open) {
 }  // namespace
 
 bool initialise_together(const Step& s, Config& c, const Reference& r, const Places& places) {
-  if (places.size() < s.bounds.shares_from || !r.origin() || !s.program.regions.empty())
-    return false;
+  if (places.size() < s.bounds.shares_from || !s.program.regions.empty()) return false;
   const Places open = shareable(s, c, places);
-  if (open.empty()) return false;
+  // After a write through an alias the new object has no access path, which makes reports harder to read.
+  if (open.empty() || (!r.origin() && open.size() / 2 < s.bounds.shares_from)) return false;
   Formula any = guard::no();
   for (const Place& place : open) any = s.terms.either(any, place.guard);
   if (!s.may_hold(c, any)) return true;
   const std::size_t references = c.inputs.references.size();
-  const auto targets =
-      summarise(s, c, discovery_at_all(s, c, *r.origin(), open), any, guard::yes());
+  const auto targets = summarise(s, c, discovery_at_all(s, c, r.origin(), open), any, guard::yes());
   if (!targets) return c.ends({.kind = OutcomeKind::cut, .bound = Bound::inputs}), true;
   if (c.inputs.references.size() > references) register_places(c, open);
   for (const Place& place : open) {

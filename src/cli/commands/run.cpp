@@ -238,6 +238,7 @@ int run(const options::Run& options, cluster::Job* job) {
   const MemoryLimit memory(memory_of(how.budget, job));
   how.budget.cancel = &interrupted();
   how.budget.memory = &memory;
+  how.shares_choices = true;
   if (is_main(options.what)) how.mode = {semantics::PolicyName::concrete, "concrete"};
   auto task = task::task_of(target.value(), how);
   if (!task) return complain(task.error(), kUsage);

@@ -193,6 +193,8 @@ std::string Naming::show_pick(guard::ChoiceId c, std::uint32_t value, bool picke
 std::string Naming::show_alias(Formula pick, const Budget& left) const {
   const guard::FormulaNode n = terms_.node(pick);
   const auto at = references_.find(guard::ChoiceId(n.a));
+  if (at != references_.end() && config_.inputs.references[at->second].name->number > 0)
+    return beyond(pick);
   if (at != references_.end() && left.known != nullptr && left.known != &settled_) {
     const semantics::InputReference& r = config_.inputs.references[at->second];
     const semantics::Location l = (*r.targets)[n.b];

@@ -126,6 +126,7 @@ bool Naming::is_internal(const semantics::Event& e) const {
 /// The path one hop further, where the way to it is known already.
 Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
   if (p.statics) return {{}, {}, 0};
+  if (p.number > 0) return {fmt::format("object@{}", p.number), {}, 0};
   if (p.call > 0) return {after_call(program_[p.owner].name, p.call), {}, 0};
   if (p.constant) return {program_.constants[*p.constant].literal, {}, 0};
   if (!p.base) {

@@ -164,6 +164,8 @@ LeastConditions simplest_conditions(const syntax::Program& program, const Naming
   if (!std::ranges::all_of(events, semantics::is_decision) || naming.java() != nullptr ||
       ended.inputs.references.empty())
     return said;
+  for (std::size_t i = 0; i < ended.inputs.references.size(); ++i)
+    if (ended.inputs.references[i].name->number > 0) return said;
   said.texts = shortest_form(program, naming, ended, events, std::move(said.texts));
   if (!ended.heaps_left_out.is_false()) add_facts_of_bounds(naming, ended, said.texts);
   std::set<std::string> seen;

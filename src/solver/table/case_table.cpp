@@ -60,6 +60,7 @@ bool CaseTable::assume(std::size_t level, Formula f) {
   }
   const Truth truth = truths_.evaluate(f);
   rows_.keep([&](std::uint32_t w) { return truth[w].holds; });
+  drop_infeasible_rows();
   return true;
 }
 
@@ -112,6 +113,30 @@ bool CaseTable::refutes(Formula goal) {
   return true;
 }
 
+std::vector<bool> CaseTable::refutes(Formula given, std::span<const Formula> goals) {
+  admitted_.clear();
+  const Truth of_given = truths_.evaluate(given);
+  for (std::uint32_t w = rows_.first_word(); w < rows_.end_word(); ++w)
+    if (const Word rows = rows_.live(w) & ~of_given[w].fails) admitted_.emplace_back(w, rows);
+  std::vector<bool> marks(goals.size());
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    const Truth truth = truths_.evaluate(goals[i]);
+    marks[i] = std::ranges::all_of(
+        admitted_, [&](const auto& word) { return (word.second & ~truth[word.first].fails) == 0; });
+  }
+  return marks;
+}
+
+/// A dead alias costs formulas at every read. Where rows are many, most are never solved.
+void CaseTable::drop_infeasible_rows() {
+  constexpr std::size_t kFewRows = 64;
+  if (constraints_.size() == 1 || rows_.live_count() == 1 || rows_.live_count() > kFewRows) return;
+  rows_.for_each([](std::uint32_t) { return ~Word{0}; },
+                 [&](Row row) {
+                   if (constraints_.is_refuted(rows_.constraint(row))) rows_.drop(row);
+                 });
+}
+
 std::optional<guard::Verdict> CaseTable::ask(std::span<const Formula> conjuncts, Formula goal) {
   if (!assume_all(conjuncts)) return std::nullopt;
   const std::size_t level = conjuncts.size();
@@ -133,7 +158,14 @@ std::optional<guard::Verdict> CaseTable::find_model(const Truth& among) {
       candidates_.push_back(row);
     }
   }
+  // Arithmetic is too costly to solve for many rows, and the later layers are as good for one.
+  constexpr std::uint64_t kMostArithmetic = 8;
+  const std::uint64_t most = constraints_.arithmetic_queries() +
+                             (rows_.size() > constraints_.size() ? kMostArithmetic : 0);
   for (const Row row : candidates_) {
+    if (constraints_.needs_arithmetic(rows_.constraint(row)) &&
+        constraints_.arithmetic_queries() >= most)
+      return std::nullopt;
     const Answer answer = constraints_.solve(rows_.constraint(row));
     if (answer == Answer::sat) return sat_verdict(model_of(row));
     if (answer == Answer::unknown) return std::nullopt;
@@ -156,8 +188,8 @@ guard::ModelPtr CaseTable::model_of(Row row) const {
 }
 
 std::uint64_t CaseTable::work() const {
-  constexpr std::uint64_t kStepsOfUnit = 250, kUnitsOfQuery = 10;
-  return truths_.steps() / kStepsOfUnit + kUnitsOfQuery * constraints_.queries();
+  constexpr std::uint64_t kStepsOfUnit = 250;
+  return truths_.steps() / kStepsOfUnit + constraints_.work();
 }
 
 }  // namespace heapsum::solver::table

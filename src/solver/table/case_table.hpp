@@ -20,8 +20,8 @@ class CaseTable {
 
   /// Goes to the path with these conjuncts. Returns false if the table has overflowed; nothing else may be called then.
   bool follow(std::span<const guard::Formula> conjuncts);
-  /// True if the goal is false in every row.
-  bool refutes(guard::Formula goal);
+  /// Marks the goals that are false in every row in which `given` is not.
+  std::vector<bool> refutes(guard::Formula given, std::span<const guard::Formula> goals);
   /// Returns nothing if the table overflows or a constraint has no answer. It includes `follow`.
   std::optional<guard::Verdict> ask(std::span<const guard::Formula> conjuncts, guard::Formula goal);
   /// In the units of Stats::counted_work.
@@ -44,6 +44,8 @@ class CaseTable {
     std::optional<Mark> decided;  // none: the table has overflowed
   };
 
+  bool refutes(guard::Formula goal);
+  void drop_infeasible_rows();
   Mark mark();
   void undo(const Mark& to);
   bool assume_all(std::span<const guard::Formula> conjuncts);
@@ -62,6 +64,7 @@ class CaseTable {
   std::vector<Level> levels_;
   std::vector<std::pair<Row, Obstacle>> obstacles_;
   std::vector<Row> candidates_;
+  std::vector<std::pair<std::uint32_t, Word>> admitted_;  // the words that are not 0
 };
 
 }  // namespace heapsum::solver::table

@@ -54,8 +54,7 @@ std::optional<PathCase> case_of_row(table::CaseTable& table, table::Row row,
 std::optional<PathCases> cases_of(const guard::Terms& terms, const guard::Path& path,
                                   const ChoiceGuards& guards) {
   constexpr std::size_t kMostRows = 2048, kMostCases = 128;
-  constexpr unsigned kEffortOfRow = 100;
-  table::CaseTable table(terms, {.effort = kEffortOfRow, .deadline = {}}, kMostRows);
+  table::CaseTable table(terms, {}, kMostRows);
   if (!table.follow(path.conjuncts()) || table.rows().live_count() > kMostCases)
     return std::nullopt;
   std::vector<table::Row> rows;
@@ -63,7 +62,7 @@ std::optional<PathCases> cases_of(const guard::Terms& terms, const guard::Path& 
                         [&](table::Row row) { rows.push_back(row); });
   std::vector<PathCase> cases;
   for (const table::Row row : rows) {
-    if (table.constraints().solve(table.rows().constraint(row)) == guard::Answer::unsat) continue;
+    if (table.constraints().is_refuted(table.rows().constraint(row))) continue;
     std::optional<PathCase> one = case_of_row(table, row, guards);
     if (!one) return std::nullopt;
     if (std::ranges::find(cases, *one) == cases.end()) cases.push_back(*std::move(one));

@@ -24,11 +24,17 @@ class Constraints {
   [[nodiscard]] std::optional<bool> value(ConstraintId id, guard::Formula literal) const;
   [[nodiscard]] guard::Formula last_literal(ConstraintId id) const { return nodes_[id].literal; }
 
-  /// Returns `unknown` for arithmetic beyond differences, which is too costly to solve for each row.
+  /// With little effort.
   guard::Answer solve(ConstraintId id);
+  /// A literal that is not solved yet goes beyond differences.
+  bool needs_arithmetic(ConstraintId id);
+  /// Looks only at a constraint with little arithmetic.
+  bool is_refuted(ConstraintId id);
   /// Null unless `solve` has returned `sat`.
   [[nodiscard]] const guard::Model* model(ConstraintId id) const;
-  [[nodiscard]] std::uint64_t queries() const { return solver_ ? solver_->stats().queries : 0; }
+  [[nodiscard]] std::uint64_t arithmetic_queries() const { return arithmetic_queries_; }
+  /// In the units of Stats::counted_work.
+  [[nodiscard]] std::uint64_t work() const;
 
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
   void undo(std::size_t size) { nodes_.resize(size); }
@@ -37,6 +43,7 @@ class Constraints {
   struct Node {
     ConstraintId before = 0;
     guard::Formula literal{};
+    std::uint32_t arithmetic = 0;  // literals that go beyond differences
     std::optional<guard::Answer> answer{};
     std::optional<guard::Path> path{};  // if sat
   };
@@ -48,6 +55,7 @@ class Constraints {
   std::unique_ptr<Solver> solver_;
   std::vector<Node> nodes_{Node{.answer = guard::Answer::sat, .path = guard::Path()}};
   std::vector<ConstraintId> unsolved_;
+  std::uint64_t arithmetic_queries_ = 0;
 };
 
 }  // namespace heapsum::solver::table

@@ -68,6 +68,7 @@ class Rows {
   /// Returns the first child.
   Row split(Split how);
   void constrain(Row row, ConstraintId constraint) { rows_[row].constraint = constraint; }
+  void drop(Row row) { live_[row / kWordBits] &= ~bit_of(row); }
   void keep(const auto& chosen) {
     for (std::uint32_t w = first_word(); w < end_word(); ++w) live_[w] &= chosen(w);
     skip_dead_words();

@@ -20,12 +20,11 @@ class TableLayer : public Layer {
     return verdict;
   }
 
-  /// Answers guard::Oracle::refutes, unless the table has overflowed.
-  std::optional<std::vector<bool>> refuted(std::span<const guard::Formula> conjuncts,
-                                           std::span<const guard::Formula> goals) {
-    if (!table_.follow(conjuncts)) return std::nullopt;
-    std::vector<bool> marks(goals.size());
-    for (std::size_t i = 0; i < goals.size(); ++i) marks[i] = table_.refutes(goals[i]);
+  /// Answers guard::Oracle::refutes_under.
+  std::vector<bool> refuted(std::span<const guard::Formula> conjuncts, guard::Formula given,
+                            std::span<const guard::Formula> goals) {
+    if (!table_.follow(conjuncts)) return {};
+    std::vector<bool> marks = table_.refutes(given, goals);
     count_work();
     return marks;
   }
