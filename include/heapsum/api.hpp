@@ -17,6 +17,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -83,6 +84,28 @@ struct Path {
   bool is_certain = true;           // false: the solver did not answer a question about it
 };
 
+/// A path's condition, result and final heap as terms over the input. It is the key `graph` of docs/export.md.
+struct Graph {
+  using Index = std::uint32_t;  // into `nodes`
+  struct Node {
+    std::string op{}, type{}, label{}, owner{};
+    std::vector<Index> args{};  // earlier nodes
+  };
+  struct Write {
+    Index cell = 0, value = 0;
+  };
+  struct Object {
+    std::string name{}, of_class{};
+    bool is_input = true;
+    Index reference = 0, exists = 0;
+    std::vector<Write> writes{};  // the other fields of an input object are as at entry
+  };
+  std::vector<Node> nodes{};
+  std::vector<Object> objects{};
+  Index tests = 0, bounds = 0;
+  std::optional<Index> result{};
+};
+
 struct Exploration {
   std::string entry{};  // "C.m"
   std::vector<Path> paths{};
@@ -117,8 +140,41 @@ struct Judgement {
   std::string json{};                 // all of it: docs/check.schema.json
 };
 
+/// What `heapsum diff` finds.
+struct Agreement {
+  std::string verdict{};  // "related", "disagreement" or "inconclusive"
+  std::vector<std::string> reasons{};
+  std::uint64_t pairs = 0;  // of related states
+  std::string input{};      // of a disagreement: JSON that `heapsum run --heap` reads
+  std::string json{};
+};
+
+/// What `heapsum compare` measures.
+struct Comparison {
+  struct Row {
+    std::string mode{};
+    std::uint32_t k = 0;
+    std::string status{};  // unless it is "finished", the figures are lower bounds
+    std::uint64_t complete = 0, cut = 0, flows = 0, states = 0;
+    double seconds = 0;
+  };
+  std::vector<Row> rows{};
+  std::string json{};  // docs/comparison.schema.json
+};
+
 /// Every path of the entry within the bounds.
 std::variant<Exploration, Error> explore(const Request& request);
+/// Passes each path to the callback as it is found, and keeps none. The answer and its JSON have the totals.
+std::variant<Exploration, Error> for_each_path(
+    const Request& request, const std::function<void(const Path&, const Graph&)>& on_path);
+/// The totals alone, at the cost of `heapsum run -q`.
+std::variant<Exploration, Error> count_paths(const Request& request);
+/// Runs the policy `left` and the request's mode in lock step.
+std::variant<Agreement, Error> diff(const Request& request, const std::string& left = "lazy");
+/// Measures each mode at each k, in a child process of its own. The request's mode and k are not used.
+std::variant<Comparison, Error> compare(const Request& request,
+                                        const std::vector<std::string>& modes,
+                                        const std::vector<std::uint32_t>& ks);
 /// Which methods can fail, and on which input.
 std::variant<Judgement, Error> check(const Request& request);
 

@@ -32,6 +32,50 @@ const std::string kSecond = R"((((class Node ([Node next] [int value])
     ((int second ((this $ next) $ value)))))
   (Node second)))";
 
+TEST(ForEachPath, PassesThePathsAndGraphsOfTheToolAndKeepsNone) {
+  Request ask = about("examples/lists/reverse.javalite");
+  ask.with_inputs = true;
+  const auto told = findings(ask.program, {"--witness"})["paths"];
+  std::size_t seen = 0, writes = 0;
+  const auto answer = api::for_each_path(ask, [&](const api::Path& path, const api::Graph& graph) {
+    const auto& same = told.at(seen++);
+    EXPECT_EQ(path.number, seen);
+    EXPECT_EQ(nlohmann::json::parse(path.input), same["witness"]);
+    EXPECT_EQ(graph.nodes.size(), same["graph"]["nodes"].size());
+    EXPECT_EQ(graph.nodes.at(graph.tests).op,
+              same["graph"]["nodes"].at(graph.tests)["op"].get<std::string>());
+    for (const auto& object : graph.objects)
+      for (const auto& write : object.writes)
+        writes += graph.nodes.at(write.cell).label == "next" ? 1U : 0U;
+  });
+  EXPECT_EQ(seen, told.size());
+  EXPECT_GT(writes, 0U);
+  EXPECT_TRUE(std::get<api::Exploration>(answer).paths.empty());
+}
+
+TEST(CountPaths, GivesTheTotalsWithoutPaths) {
+  const auto counted = std::get<api::Exploration>(api::count_paths(about(kContains)));
+  const auto all = std::get<api::Exploration>(api::explore(about(kContains)));
+  EXPECT_EQ(counted.complete, all.complete);
+  EXPECT_EQ(counted.reasons, all.reasons);
+  EXPECT_TRUE(nlohmann::json::parse(counted.json)["paths"].empty());
+}
+
+TEST(Policies, AreRelatedAndHaveTheSameFlows) {
+  EXPECT_EQ(std::get<api::Agreement>(api::diff(about_text(kSecond))).verdict, "related");
+  const auto rows =
+      std::get<api::Comparison>(api::compare(about_text(kSecond), {"lazy", "summary"}, {1})).rows;
+  ASSERT_EQ(rows.size(), 2U);
+  EXPECT_EQ(rows[0].complete, 3U);
+  EXPECT_EQ(rows[0].flows, 2U);
+  EXPECT_EQ(rows[1].complete, 2U);
+}
+
+TEST(Policies, WithoutAKnownModeAreAnError) {
+  EXPECT_TRUE(std::holds_alternative<api::Error>(api::diff(about_text(kSecond), "eager")));
+  EXPECT_TRUE(std::holds_alternative<api::Error>(api::compare(about_text(kSecond), {}, {1})));
+}
+
 TEST(Explore, FindsThePathsThatTheToolFinds) {
   Request ask = about(kContains);
   ask.k = 2;
