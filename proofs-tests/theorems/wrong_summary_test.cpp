@@ -131,6 +131,23 @@ TEST(WrongSummary, AnIntegerIsAnother) {
   EXPECT_EQ(d.parting.where, "field n of this");
 }
 
+/// The lost write is overwritten at once, and the stray one is never read.
+TEST(WrongSummary, AWriteIsLostOrStraysAmongManyObjects) {
+  std::string text = "(((class A ([int n]) ((int m (var A x := (new A) in (begin";
+  for (int i = 0; i < 100; ++i) text += " (new A)";
+  text += " (x $ n := 7) (x $ n := 8))))))) (A m))";
+  for (const std::size_t object : {0U, 1U}) {
+    const Fault fault = each([=](const Config&, Config& c, Terms&) {
+      using guard::NumberTerm;
+      if (c.heap.made_count() > 0 &&
+          std::get<NumberTerm>(c.heap[Location::made(0)].fields[0]) == NumberTerm::literal(7))
+        c.heap.put(Location::made(object), FieldSlot(0), NumberTerm::literal(1));
+    });
+    EXPECT_EQ(disagreement(fault, text.c_str()).parting.where,
+              "field n of new A #" + std::to_string(object + 1));
+  }
+}
+
 TEST(WrongSummary, AVariableIsAnother) {
   const Disagreement d = disagreement(each([](const Config& before, Config& c, Terms&) {
     if (c.env.size() > 1 && std::holds_alternative<Reference>(c.env[semantics::LocalSlot(1)]) &&

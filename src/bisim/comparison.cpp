@@ -18,14 +18,18 @@ using semantics::Unread;
 using semantics::Value;
 
 Relation Comparison::run() {
+  if (left_.heap.made_count() != right_.heap.made_count())
+    return {Relation::Kind::parted,
+            {"the number of allocated objects", std::to_string(left_.heap.made_count()),
+             std::to_string(right_.heap.made_count())}};
   compare_control();
-  if (!parting_) compare_environment(left_.env, right_.env, 0);
+  if (!parting_) compare_variables();
   if (!parting_) compare_continuation();
   if (!parting_) compare_heap();
   if (!parting_) ask_conditions();
   if (!parting_) ask_demands();
   // A parting that rests on an `unknown` is none.
-  if (open_ || h_.is_open()) return {Relation::Kind::open};
+  if (open_) return {Relation::Kind::open};
   return parting_ ? Relation{Relation::Kind::parted, *parting_} : Relation{Relation::Kind::related};
 }
 
@@ -84,12 +88,27 @@ void Comparison::compare_environment(const Environment& a, const Environment& b,
   }
 }
 
+void Comparison::compare_variables() {
+  const Environment &a = left_.env, &b = right_.env;
+  if (before_ == nullptr || a.size() != b.size() || a.size() != before_->left.env.size())
+    return compare_environment(a, b, 0);
+  const Environment &old_a = before_->left.env, &old_b = before_->right.env;
+  if (is_copy(a, old_a) && is_copy(b, old_b)) return;
+  for (std::size_t i = 0; i < a.size(); ++i)
+    if (const semantics::LocalSlot x(i); !is_copy(a[x], old_a[x]) || !is_copy(b[x], old_b[x]))
+      compare(a[x], b[x], {.kind = Spot::Kind::variable, .index = i});
+}
+
 void Comparison::compare_continuation() {
   semantics::Continuation a = left_.kont;
   semantics::Continuation b = right_.kont;
   if (a.depth() != b.depth()) return part_control();
+  semantics::Continuation old_a, old_b;
+  if (before_ != nullptr) old_a = before_->left.kont, old_b = before_->right.kont;
   std::size_t activation = 0;
   for (std::size_t depth = 0; !a.empty() && !parting_; ++depth) {
+    while (old_a.depth() > a.depth()) old_a.pop(), old_b.pop();
+    if (a.same_as(old_a) && b.same_as(old_b)) return;
     if (!compare_frame(a.top(), b.top(), depth, activation)) return part_control();
     a.pop();
     b.pop();
@@ -150,17 +169,36 @@ bool Comparison::compare_frame(const Frame& a, const Frame& b, std::size_t depth
       a);
 }
 
+/// Of many allocated objects, only the new ones and those that the step assigns to are searched for changes. A stray write to
+/// another one shows when it is read, or at the end of the path, where all are compared.
 void Comparison::compare_heap() {
-  const auto compare_fields = [&](Location l) {
-    const semantics::Object& a = left_.heap[l];
-    const semantics::Object& b = right_.heap[h_(l)];
-    for (std::size_t f = 0; f < a.fields.size(); ++f)
-      if (words_.has_field(left_, l, FieldSlot(f)))
-        compare(a.fields[f], b.fields[f],
-                {.kind = Spot::Kind::field, .of = l, .field = FieldSlot(f)});
-  };
-  for (std::size_t i = 0; i < left_.heap.input_count(); ++i) compare_fields(Location::input(i));
-  for (std::size_t i = 0; i < left_.heap.made_count(); ++i) compare_fields(Location::made(i));
+  constexpr std::size_t kMostSearched = 64;
+  for (std::size_t i = 0; i < left_.heap.input_count(); ++i) compare_object(Location::input(i));
+  std::size_t first = 0;
+  const std::size_t old = before_ == nullptr ? 0 : before_->left.heap.made_count();
+  if (!left_.ended() && old > kMostSearched && old <= left_.heap.made_count()) {
+    first = old;
+    for (const Location l : assigned_objects(words_.program(), before_->right)) compare_object(l);
+  }
+  for (std::size_t i = first; i < left_.heap.made_count(); ++i) compare_object(Location::made(i));
+}
+
+void Comparison::compare_object(Location l) {
+  const semantics::Object& a = left_.heap[l];
+  const semantics::Object& b = right_.heap[h_(l)];
+  const bool is_old = before_ != nullptr && !left_.ended() &&
+                      (l.is_input() || l.index() < before_->left.heap.made_count());
+  if (parting_ || (is_old && &a == &before_->left.heap[l] && &b == &before_->right.heap[h_(l)]))
+    return;
+  if (!l.is_input() && a.of != b.of) {
+    parting_ =
+        Parting{words_.location(left_, l), words_.class_of(left_, l), words_.class_of(right_, l)};
+    return;
+  }
+  for (std::size_t f = 0; f < a.fields.size(); ++f)
+    if (words_.has_field(left_, l, FieldSlot(f)))
+      compare(a.fields[f], b.fields[f],
+              {.kind = Spot::Kind::field, .of = l, .field = FieldSlot(f)});
 }
 
 void Comparison::compare(const Value& a, const Value& b, const Spot& spot) {

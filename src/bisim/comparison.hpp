@@ -8,6 +8,7 @@
 
 #include <heapsum/bisim/relation.hpp>
 
+#include "evidence.hpp"
 #include "homomorphism.hpp"
 #include "wording.hpp"
 
@@ -15,17 +16,22 @@ namespace heapsum::bisim {
 
 class Comparison {
  public:
+  /// `before`: of the predecessors, if their unchanged values are still related; else null.
   Comparison(const Wording& words, const semantics::Config& left, const semantics::Config& right,
-             guard::Terms& terms, guard::Oracle& oracle, const Unknowns& unknowns, Homomorphism& h)
+             guard::Terms& terms, guard::Oracle& oracle, const Unknowns& unknowns, Homomorphism& h,
+             const Evidence* before)
       : words_(words),
         left_(left),
         right_(right),
         terms_(terms),
         oracle_(oracle),
         unknowns_(unknowns),
-        h_(h) {}
+        h_(h),
+        before_(before) {}
 
   Relation run();
+  /// After `run` has found the states related. `h` is the one that it used.
+  [[nodiscard]] EvidencePtr evidence(std::shared_ptr<Homomorphism> h) const;
 
  private:
   /// A formula that must hold, or must not, for the values at a place to correspond.
@@ -38,7 +44,9 @@ class Comparison {
   // Values, in their places.
   void compare_control();
   void compare_continuation();
+  void compare_variables();
   void compare_heap();
+  void compare_object(semantics::Location l);
   void compare_environment(const semantics::Environment& a, const semantics::Environment& b,
                            std::size_t activation);
   bool compare_frame(const semantics::Frame& a, const semantics::Frame& b, std::size_t depth,
@@ -55,6 +63,8 @@ class Comparison {
   void part_control();
 
   // Conditions.
+  /// Returns the path under h. `before` has its beginning, or is null.
+  guard::Formula condition_of(const guard::Path& path, Rewriting& under_h, const Snapshot* before);
   void ask_conditions();
   void ask_demands();
   /// S(f); an `unknown` leaves the relation open.
@@ -68,11 +78,13 @@ class Comparison {
   guard::Oracle& oracle_;
   const Unknowns& unknowns_;
   Homomorphism& h_;
+  const Evidence* before_;
 
   std::vector<Demand> picked_;      // HC: the guards of the pairs that h picks
   std::vector<Demand> excluded_;    // the guards of the other pairs
   std::vector<Demand> equalities_;  // of bools and ints
   guard::Formula together_{};       // φ_s ∧ HC, as far as it is not known already
+  guard::Formula left_condition_{}, right_condition_{};
   std::optional<Parting> parting_;
   bool open_ = false;
 };

@@ -44,10 +44,10 @@ Unknowns::Unknowns(const Config& c) {
     ints.emplace(stand_of(c.inputs.ints[i]), guard::NumberSymbol(i));
 }
 
-Homomorphism::Homomorphism(const Wording& words, std::size_t given, const Config& left,
-                           const guard::Terms& left_terms, const Config& right,
-                           guard::Terms& right_terms, guard::Oracle& oracle,
-                           const Unknowns& unknowns)
+HomomorphismBuilder::HomomorphismBuilder(const Wording& words, std::size_t given,
+                                         const Config& left, const Config& right,
+                                         guard::Terms& right_terms, guard::Oracle& oracle,
+                                         const Unknowns& unknowns, Homomorphism& h)
     : words_(words),
       given_(given),
       left_(left),
@@ -55,8 +55,7 @@ Homomorphism::Homomorphism(const Wording& words, std::size_t given, const Config
       terms_(right_terms),
       oracle_(oracle),
       unknowns_(unknowns),
-      in_left_(left_terms, right_terms),
-      in_right_(right_terms, right_terms) {}
+      h_(h) {}
 
 Location Homomorphism::operator()(Location l) const {
   if (!l.is_input()) return l;
@@ -64,10 +63,10 @@ Location Homomorphism::operator()(Location l) const {
   return *inputs_[l.index()];
 }
 
-std::optional<Parting> Homomorphism::make() {
-  inputs_.resize(left_.heap.input_count());
+std::optional<Parting> HomomorphismBuilder::make() {
+  h_.inputs_.resize(left_.heap.input_count());
   for (std::size_t i = 0; i < given_; ++i) {
-    inputs_[i] = Location::input(i);
+    h_.inputs_[i] = Location::input(i);
     images_.insert(Location::input(i));
   }
   const std::vector<Event> events = left_.history.of_input();
@@ -79,15 +78,16 @@ std::optional<Parting> Homomorphism::make() {
         return parting;
   if (auto parting = map_symbols()) return parting;
   if (auto parting = compare_classes()) return parting;
-  in_right_.start_over();
-  if (!told_apart_.empty()) in_left_.start_over();
+  h_.right().start_over();
+  if (!told_apart_.empty()) h_.left().start_over();
+  h_.conditions_ = conditions();
   return std::nullopt;
 }
 
 /// h(target) is what the counterpart picks.
-std::optional<Parting> Homomorphism::map_unknown(const InputReference& unknown,
-                                                 std::uint32_t value) {
-  in_left_.pick(unknown.choice, value);
+std::optional<Parting> HomomorphismBuilder::map_unknown(const InputReference& unknown,
+                                                        std::uint32_t value) {
+  h_.left().pick(unknown.choice, value);
   const Location target = (*unknown.targets)[value];
   const std::optional<std::size_t> index = counterpart(image(stand_of(unknown)));
   if (!index)
@@ -96,10 +96,10 @@ std::optional<Parting> Homomorphism::map_unknown(const InputReference& unknown,
   for (std::uint32_t i = 0; i < other.targets->size(); ++i) {
     const Location t = (*other.targets)[i];
     if (!is_image(unknown, target, other, t)) continue;
-    in_right_.pick(other.choice, i);
+    h_.right().pick(other.choice, i);
     matched_.insert(*index);
     if (is_own(left_, unknown, target)) {
-      inputs_[target.index()] = t;
+      h_.inputs_[target.index()] = t;
       images_.insert(t);
       pick_class(t, left_.heap[target].of);
     }
@@ -109,28 +109,29 @@ std::optional<Parting> Homomorphism::map_unknown(const InputReference& unknown,
                  words_.locations(right_, *other.targets)};
 }
 
-void Homomorphism::pick_class(Location l, syntax::ClassId of) {
-  if (const auto& kind = right_.heap[l].kind) in_right_.pick(kind->choice, *kind_of(right_, l, of));
+void HomomorphismBuilder::pick_class(Location l, syntax::ClassId of) {
+  if (const auto& kind = right_.heap[l].kind)
+    h_.right().pick(kind->choice, *kind_of(right_, l, of));
 }
 
 /// The unknown of the right state at a place. Of several, initialised on some aliases or elements
 /// each, that whose condition holds: they exclude each other, and speak of what has been picked, and
 /// of the elements that indices were found to name, before.
-std::optional<std::size_t> Homomorphism::counterpart(const Stand& at) {
+std::optional<std::size_t> HomomorphismBuilder::counterpart(const Stand& at) {
   const auto [first, last] = unknowns_.references.equal_range(at);
   std::optional<std::size_t> found;
   if (first != last) found = first->second;
   if (first == last || std::next(first) == last) return found;
-  in_right_.start_over();
+  h_.right().start_over();
   for (auto i = first; i != last; ++i) {
-    const guard::Formula when = in_right_(right_.inputs.references[i->second].when);
+    const guard::Formula when = h_.right()(right_.inputs.references[i->second].when);
     if (when.is_true()) return i->second;
     if (!when.is_false() && may_hold(when)) found = i->second;
   }
   return found;
 }
 
-bool Homomorphism::may_hold(guard::Formula when) {
+bool HomomorphismBuilder::may_hold(guard::Formula when) {
   if (told_apart_.empty()) return true;
   const guard::Formula both = terms_.both(when, known_elements());
   if (both.is_false()) return false;
@@ -140,30 +141,30 @@ bool Homomorphism::may_hold(guard::Formula when) {
 }
 
 /// What was told of indices that are known by now: others name elements that come later.
-guard::Formula Homomorphism::known_elements() {
+guard::Formula HomomorphismBuilder::known_elements() {
   map_known_symbols();
   guard::Formula all = guard::yes();
   for (const guard::Formula f : told_apart_) {
-    in_left_.start_over();
-    const guard::Formula known = in_left_(f);
-    if (!in_left_.met_unnamed_symbol()) all = terms_.both(all, known);
+    h_.left().start_over();
+    const guard::Formula known = h_.left()(f);
+    if (!h_.left().met_unnamed_symbol()) all = terms_.both(all, known);
   }
   return all;
 }
 
-bool Homomorphism::is_image(const InputReference& unknown, Location l, const InputReference& other,
-                            Location t) const {
+bool HomomorphismBuilder::is_image(const InputReference& unknown, Location l,
+                                   const InputReference& other, Location t) const {
   if (is_own(left_, unknown, l))
     return is_own(right_, other, t) && kind_of(right_, t, left_.heap[l].of) && !images_.contains(t);
-  return (*this)(l) == t;
+  return h_(l) == t;
 }
 
-std::optional<Parting> Homomorphism::map_symbols() {
+std::optional<Parting> HomomorphismBuilder::map_symbols() {
   const auto map_all = [&](const auto& symbols, const auto& others) -> std::optional<Parting> {
     for (std::size_t i = 0; i < symbols.size(); ++i) {
       const auto at = others.find(image(stand_of(symbols[i])));
       if (at == others.end()) return Parting{words_.path(symbols[i].name), "read", "never read"};
-      in_left_.rename(std::decay_t<decltype(at->second)>(i), at->second);
+      h_.left().rename(std::decay_t<decltype(at->second)>(i), at->second);
     }
     return std::nullopt;
   };
@@ -172,52 +173,43 @@ std::optional<Parting> Homomorphism::map_symbols() {
 }
 
 /// Those of objects that have an image by now: a formula of what has happened so far has no others.
-void Homomorphism::map_known_symbols() {
+void HomomorphismBuilder::map_known_symbols() {
   const auto map_all = [&](const auto& symbols, const auto& others) {
     for (std::size_t i = 0; i < symbols.size(); ++i) {
       const Location holder = symbols[i].holder;
-      if (holder.is_input() && !inputs_[holder.index()]) continue;
+      if (holder.is_input() && !h_.inputs_[holder.index()]) continue;
       const auto at = others.find(image(stand_of(symbols[i])));
-      if (at != others.end()) in_left_.rename(std::decay_t<decltype(at->second)>(i), at->second);
+      if (at != others.end()) h_.left().rename(std::decay_t<decltype(at->second)>(i), at->second);
     }
   };
   map_all(left_.inputs.bools, unknowns_.bools);
   map_all(left_.inputs.ints, unknowns_.ints);
 }
 
-std::optional<Parting> Homomorphism::compare_classes() const {
+std::optional<Parting> HomomorphismBuilder::compare_classes() const {
   for (std::size_t i = 0; i < left_.heap.input_count(); ++i) {
     const Location l = Location::input(i);
-    if (!kind_of(right_, (*this)(l), left_.heap[l].of))
+    if (!kind_of(right_, h_(l), left_.heap[l].of))
       return Parting{words_.location(left_, l), words_.class_of(left_, l),
-                     words_.class_of(right_, (*this)(l))};
-  }
-  if (left_.heap.made_count() != right_.heap.made_count())
-    return Parting{"the number of allocated objects", std::to_string(left_.heap.made_count()),
-                   std::to_string(right_.heap.made_count())};
-  for (std::size_t i = 0; i < left_.heap.made_count(); ++i) {
-    const Location l = Location::made(i);
-    if (left_.heap[l].of != right_.heap[l].of)
-      return Parting{words_.location(left_, l), words_.class_of(left_, l),
-                     words_.class_of(right_, l)};
+                     words_.class_of(right_, h_(l))};
   }
   return std::nullopt;
 }
 
-std::vector<Homomorphism::Condition> Homomorphism::conditions() {
-  std::vector<Condition> all;
+std::vector<Homomorphism::Condition> HomomorphismBuilder::conditions() {
+  std::vector<Homomorphism::Condition> all;
   for (std::size_t i = 0; i < right_.inputs.references.size(); ++i) {
     const InputReference& unknown = right_.inputs.references[i];
-    if (matched_.contains(i)) {
-      all.push_back(
-          {in_right_(unknown.when), {words_.path(unknown.name), "read", "not read here"}});
-    } else if (unknown.holder.is_null() || images_.contains(unknown.holder)) {
-      all.push_back(
-          {!in_right_(unknown.when), {words_.path(unknown.name), "not read here", "read"}});
-    }
+    const bool is_read = matched_.contains(i);
+    if (!is_read && !unknown.holder.is_null() && !images_.contains(unknown.holder)) continue;
+    const guard::Formula when = h_.right()(unknown.when);
+    if (is_read && !when.is_true())
+      all.push_back({when, {words_.path(unknown.name), "read", "not read here"}});
+    if (!is_read && !when.is_false())
+      all.push_back({!when, {words_.path(unknown.name), "not read here", "read"}});
   }
   for (const guard::Formula f : told_apart_)
-    all.push_back({in_left_(f), {"the element that an index selects", "this one", "another one"}});
+    all.push_back({h_.left()(f), {"the element that an index selects", "this one", "another one"}});
   return all;
 }
 

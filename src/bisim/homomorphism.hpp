@@ -29,18 +29,11 @@ struct Unknowns {
   std::map<Stand, guard::NumberSymbol> ints;
 };
 
+/// It refers to neither state, so it serves their successors until those discover more of the input.
 class Homomorphism {
  public:
-  Homomorphism(const Wording& words, std::size_t given, const semantics::Config& left,
-               const guard::Terms& left_terms, const semantics::Config& right,
-               guard::Terms& right_terms, guard::Oracle& oracle, const Unknowns& unknowns);
-
-  /// Makes h: the first `given` locations are their own images. Returns the first thing that has no
-  /// image, if there is one.
-  std::optional<Parting> make();
-
-  /// A question on the way was answered `unknown`.
-  [[nodiscard]] bool is_open() const { return open_; }
+  Homomorphism(const guard::Terms& left_terms, guard::Terms& right_terms)
+      : in_left_(left_terms, right_terms), in_right_(right_terms, right_terms) {}
 
   [[nodiscard]] semantics::Location operator()(semantics::Location l) const;
   /// Formulas of either state, in the right state's table, where the unknowns pick as h says.
@@ -54,9 +47,30 @@ class Homomorphism {
   };
   /// Unknowns that pick must exist; unknowns without a counterpart must not; indices name the elements
   /// that the left state found.
-  std::vector<Condition> conditions();
+  [[nodiscard]] const std::vector<Condition>& conditions() const { return conditions_; }
 
  private:
+  friend class HomomorphismBuilder;
+  Rewriting in_left_, in_right_;
+  std::vector<std::optional<semantics::Location>> inputs_;  // by index of input locations
+  std::vector<Condition> conditions_;
+};
+
+class HomomorphismBuilder {
+ public:
+  HomomorphismBuilder(const Wording& words, std::size_t given, const semantics::Config& left,
+                      const semantics::Config& right, guard::Terms& right_terms,
+                      guard::Oracle& oracle, const Unknowns& unknowns, Homomorphism& h);
+
+  /// Makes h: the first `given` locations are their own images. Returns the first thing that has no
+  /// image, if there is one.
+  std::optional<Parting> make();
+
+  /// A question on the way was answered `unknown`.
+  [[nodiscard]] bool is_open() const { return open_; }
+
+ private:
+  std::vector<Homomorphism::Condition> conditions();
   std::optional<Parting> map_unknown(const semantics::InputReference& unknown, std::uint32_t value);
   void pick_class(semantics::Location l, syntax::ClassId of);
   std::optional<Parting> map_symbols();
@@ -68,7 +82,7 @@ class Homomorphism {
   [[nodiscard]] bool may_hold(guard::Formula when);
   [[nodiscard]] bool is_image(const semantics::InputReference& unknown, semantics::Location l,
                               const semantics::InputReference& other, semantics::Location t) const;
-  [[nodiscard]] Stand image(const Stand& s) const { return {(*this)(s.first), s.second}; }
+  [[nodiscard]] Stand image(const Stand& s) const { return {h_(s.first), s.second}; }
 
   const Wording& words_;
   std::size_t given_;
@@ -77,8 +91,7 @@ class Homomorphism {
   guard::Terms& terms_;
   guard::Oracle& oracle_;
   const Unknowns& unknowns_;
-  Rewriting in_left_, in_right_;
-  std::vector<std::optional<semantics::Location>> inputs_;  // h, by index of input locations
+  Homomorphism& h_;
   std::set<semantics::Location> images_;
   std::set<std::size_t> matched_;  // unknowns of the right state
   std::vector<guard::Formula>

@@ -152,11 +152,11 @@ bool is_same_loop(const Config& now, const Config& then, Judge judge) {
 
 bool is_deeper(const Config& now, const Config& then, Judge judge) {
   if (now.kont.depth() <= then.kont.depth()) return false;
+  Sameness same(judge);
+  if (!same(now.env, then.env) || !same_inputs(now, then, same)) return false;
   Continuation k = now.kont;
   while (k.depth() > then.kont.depth()) k.pop();
-  Sameness same(judge);
-  return k.same_as(then.kont) && same(now.env, then.env) && same_inputs(now, then, same) &&
-         same_reached(now, then, same) && same.is_certain(now.path);
+  return k.same_as(then.kont) && same_reached(now, then, same) && same.is_certain(now.path);
 }
 
 bool is_again(const Visit& now, const Visit& then, Judge right, Judge left, auto relation) {
@@ -196,10 +196,15 @@ bool is_at_head(const syntax::Program& program, const Config& c) {
 }
 
 bool comes_back(const Visit& now, Judge right, Judge left) {
+  constexpr std::size_t kLatest = 64;
+  const auto repeats = [&](const Visit& then) {
+    return at_same_place(now.right, then.right) &&
+           (is_again(now, then, right, left, is_same_loop) ||
+            is_again(now, then, right, left, is_deeper));
+  };
   for (const Visit* then = now.before.get(); then != nullptr; then = then->before.get()) {
-    if (!at_same_place(now.right, then->right)) continue;
-    if (is_again(now, *then, right, left, is_same_loop)) return true;
-    if (is_again(now, *then, right, left, is_deeper)) return true;
+    if (now.number - then->number > kLatest) return repeats(*now.anchor);
+    if (repeats(*then)) return true;
   }
   return false;
 }

@@ -10,6 +10,7 @@
 // Guards and numbers may differ as terms if the path condition makes them equal.
 #pragma once
 
+#include <bit>
 #include <memory>
 #include <vector>
 
@@ -22,6 +23,10 @@ struct Visit {
   semantics::Config right;
   std::vector<semantics::Config> left;
   std::shared_ptr<const Visit> before;
+  std::size_t number = before ? before->number + 1 : 1;
+  /// The latest earlier visit whose number is a power of two, as in Brent's cycle detection.
+  const Visit* anchor =
+      !before || std::has_single_bit(before->number) ? before.get() : before->anchor;
   Visit(semantics::Config r, std::vector<semantics::Config> l, std::shared_ptr<const Visit> b)
       : right(std::move(r)), left(std::move(l)), before(std::move(b)) {}
   Visit(const Visit&) = delete;
@@ -39,7 +44,7 @@ struct Judge {
   guard::Oracle& oracle;
 };
 
-/// A pair at a head is the same as one of those before it.
+/// A pair at a head is the same as one of the latest before it, or as its anchor, which finds a longer cycle a little later.
 bool comes_back(const Visit& now, Judge right, Judge left);
 
 }  // namespace heapsum::bisim

@@ -100,7 +100,7 @@ void Relocation::add_unknowns(Config& to) {
                     .target = value});
     to.inputs.references.push_back(std::move(r));
   }
-  for (const semantics::Event& e : c_.history.events())
+  for (const semantics::Event& e : c_.history.of_input())
     if (e.kind == semantics::Event::Kind::element) to.history.add(e);
   const auto moved = [&](semantics::InputSymbol s) {
     s.holder = at(s.holder);

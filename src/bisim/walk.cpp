@@ -5,12 +5,13 @@
 
 #include <algorithm>
 #include <chrono>
+#include <deque>
 #include <memory>
 #include <new>
 #include <set>
 #include <utility>
 
-#include "completion.hpp"
+#include "pair.hpp"
 #include "recurrence.hpp"
 #include "successors.hpp"
 #include "wording.hpp"
@@ -23,37 +24,20 @@ using semantics::Config;
 using semantics::Event;
 using semantics::OutcomeKind;
 
-struct Pair {
-  Config right;
-  std::vector<Config> left{};
-  VisitPtr visited{};  // on the way to it
-};
-
-/// A successor of a pair's right state, and who it turned out to represent.
-struct Candidate {
-  Pair pair;
-  std::vector<Event> decisions;
-  std::vector<Config> states{};  // what represents: itself, or its completions
-  bool is_open = false;  // they are too many, or the solver cannot tell: nothing more is asked
-  std::vector<std::unique_ptr<Representer>> representers{};
-};
-
-/// Of where a pair comes from.
-struct Way {
-  std::optional<Config> from{};  // the right state; none: it is a start
-  VisitPtr visited{};
-};
+/// Evidence is much larger than a state. So many left states of a pair keep theirs, and one more for each step of the path.
+constexpr std::uint64_t kMostEvidence = 4096;
 
 class Walk {
  public:
   Walk(const syntax::Program& program, Side left, Side right, const explore::Budget& budget,
-       const std::function<void(const Result&)>& on_progress)
+       const std::function<void(const Result&)>& on_progress, const Share& share)
       : program_(program),
         words_(program),
         left_(std::move(left)),
         right_(std::move(right)),
         budget_(budget),
-        on_progress_(on_progress) {}
+        on_progress_(on_progress),
+        share_(share) {}
 
   Result run() {
     std::uint64_t lost = 0;
@@ -69,12 +53,41 @@ class Walk {
 
  private:
   void walk() {
-    match(std::move(left_.start), std::move(right_.start), 0, 0, {});
+    std::vector<LeftState> start;
+    for (Config& c : left_.start) start.push_back({std::move(c)});
+    match(std::move(start), std::move(right_.start), 0, {});
+    if (!share_.from.empty()) follow_route();
     while (!waiting_.empty() && may_go_on()) {
-      Pair next = std::move(waiting_.back());
-      waiting_.pop_back();
-      if (is_of_interest(next.right.steps)) advance(std::move(next));
+      if (waiting_.size() > 1 && share_.is_wanted && share_.is_wanted()) give_oldest();
+      advance_newest();
     }
+  }
+
+  void advance_newest() {
+    Pair next = std::move(waiting_.back());
+    waiting_.pop_back();
+    if (is_of_interest(next.right.steps)) advance(std::move(next));
+  }
+
+  /// Leaves only the pair of this share waiting. Another walk has counted the steps to it.
+  void follow_route() {
+    const auto is_aside = [&](const Pair& p) {
+      return !p.route.empty() && p.route.back() != share_.from[p.route.size() - 1];
+    };
+    for (;; advance_newest()) {
+      std::erase_if(waiting_, is_aside);
+      result_ = {};
+      if (waiting_.empty()) ++result_.open;  // the other walk's solver decided more
+      if (waiting_.empty() || waiting_[0].route.size() == share_.from.size() || !may_go_on())
+        return;
+    }
+  }
+
+  void give_oldest() {
+    Pair oldest = std::move(waiting_.front());
+    waiting_.pop_front();
+    if (oldest.right.ended()) return finish(oldest);
+    share_.give(std::move(oldest.route));
   }
 
   /// Only disagreements after fewer steps are of interest once there is one.
@@ -98,24 +111,25 @@ class Walk {
   void advance(Pair pair) {
     if (pair.right.ended()) return finish(pair);
     if (is_at_head(program_, pair.right) && has_come_back(pair)) return;
-    const Way way{pair.right, pair.visited};
+    Way way{pair.right, pair.visited, std::move(pair.route)};
     const std::size_t seen_right = pair.right.history.size();
     std::vector<Config> right = successors(right_, std::move(pair.right));
-    std::vector<Config> left;
-    std::vector<std::size_t> seen_left;
-    for (Config& c : pair.left) {
-      const std::size_t seen = c.history.size();
-      for (Config& next : successors(left_, std::move(c))) {
-        left.push_back(std::move(next));
-        seen_left.push_back(seen);
-      }
+    std::vector<LeftState> left;
+    left.reserve(pair.left.size());
+    for (LeftState& one : pair.left) {
+      const std::size_t seen = one.state.history.size();
+      for (Config& next : successors(left_, std::move(one.state)))
+        left.push_back({std::move(next), seen, one.evidence});
+      one.evidence.clear();
     }
-    match(std::move(left), std::move(right), seen_right, std::move(seen_left), way);
+    match(std::move(left), std::move(right), seen_right, std::move(way));
   }
 
   /// True: it is not walked again. Else it is remembered.
   bool has_come_back(Pair& pair) {
-    auto here = std::make_shared<const Visit>(pair.right, pair.left, pair.visited);
+    std::vector<Config> left;
+    for (const LeftState& one : pair.left) left.push_back(one.state);
+    auto here = std::make_shared<const Visit>(pair.right, std::move(left), pair.visited);
     if (comes_back(*here, {right_.terms, right_.oracle}, {left_.terms, left_.oracle})) {
       ++result_.came_back;
       return true;
@@ -131,22 +145,21 @@ class Walk {
     return all;
   }
 
-  void match(std::vector<Config> left, std::vector<Config> right, std::size_t seen_right,
-             std::size_t seen_left, const Way& way) {
-    std::vector<std::size_t> seen(left.size(), seen_left);
-    match(std::move(left), std::move(right), seen_right, std::move(seen), way);
-  }
-
-  void match(std::vector<Config> left, std::vector<Config> right, std::size_t seen_right,
-             std::vector<std::size_t> seen_left, const Way& way) {
+  void match(std::vector<LeftState> left, std::vector<Config> right, std::size_t seen_right,
+             Way way) {
     const auto binds = [](const Config& c) { return !c.heaps_left_out.is_false(); };
-    bound_binds_ = std::ranges::any_of(left, binds) || std::ranges::any_of(right, binds);
+    bound_binds_ =
+        std::ranges::any_of(left, binds, &LeftState::state) || std::ranges::any_of(right, binds);
+    evidence_left_ = kMostEvidence + (way.from ? way.from->steps : 0);
     std::vector<Candidate> candidates;
     candidates.reserve(right.size());
-    for (Config& c : right) {
-      if (note(c)) continue;
-      std::vector<Event> decisions = decisions_since(c, seen_right);
-      candidates.push_back({{std::move(c), {}, way.visited}, std::move(decisions)});
+    for (std::uint32_t i = 0; i < right.size(); ++i) {
+      if (note(right[i])) continue;
+      std::vector<Event> decisions = decisions_since(right[i], seen_right);
+      Route route = right.size() == 1 ? std::exchange(way.route, {}) : way.route;
+      if (right.size() > 1 && share_.is_wanted) route.push_back(i);
+      candidates.push_back(
+          {{std::move(right[i]), {}, way.visited, std::move(route)}, std::move(decisions)});
     }
     for (Candidate& c : candidates) {
       auto states = completions(right_, c.pair.right);
@@ -157,8 +170,8 @@ class Walk {
         c.representers.push_back(
             std::make_unique<Representer>(program_, state, right_.terms, right_.oracle));
     }
-    for (std::size_t i = 0; i < left.size(); ++i)
-      if (!note(left[i])) place(std::move(left[i]), seen_left[i], candidates, way);
+    for (LeftState& one : left)
+      if (!note(one.state)) place(std::move(one), candidates, way);
     for (Candidate& c : candidates) {
       if (c.is_open) continue;
       if (c.states.empty()) ++result_.at_the_edge;
@@ -175,8 +188,9 @@ class Walk {
   }
 
   /// Completeness: a right successor with the same decisions represents the left one.
-  void place(Config left, std::size_t seen, std::vector<Candidate>& candidates, const Way& way) {
-    const std::vector<Event> decisions = decisions_since(left, seen);
+  void place(LeftState one, std::vector<Candidate>& candidates, const Way& way) {
+    const Config& left = one.state;
+    const std::vector<Event> decisions = decisions_since(left, one.seen);
     if (parts_at_unwind(left, decisions, candidates)) return;
     std::optional<Disagreement> disagreement;
     const std::optional<std::vector<Config>> found = completions(left_, left);
@@ -184,17 +198,20 @@ class Walk {
     const std::vector<Config>& states = *found;
     if (states.empty()) ++result_.at_the_edge;
     std::set<Candidate*> partners;
-    for (const Config& state : states) {
+    one.evidence.resize(states.size());
+    for (std::size_t i = 0; i < states.size(); ++i) {
+      const EvidencePtr before = std::move(one.evidence[i]);
       Candidate* partner = nullptr;
       for (Candidate& c : candidates) {
         if (partner != nullptr || c.is_open || !same_decisions(decisions, c.decisions)) continue;
-        const Relation relation = represents(c, state);
+        const Relation relation = represents(c, states[i], before.get());
         if (relation.kind == Relation::Kind::open) {
           ++result_.open;
           c.is_open = true;
         } else if (relation.kind == Relation::Kind::related) {
           ++result_.pairs;
           partner = &c;
+          if (evidence_left_ > 0) --evidence_left_, one.evidence[i] = relation.evidence;
         } else if (!disagreement) {
           disagreement = {
               Disagreement::Kind::parted, left.steps, {}, c.pair.right, relation.parting};
@@ -208,7 +225,7 @@ class Walk {
       }
       disagreement.reset();
     }
-    for (Candidate* c : partners) c->pair.left.push_back(left);
+    for (Candidate* c : partners) c->pair.left.push_back(one);
   }
 
   /// A value may be a literal under one policy and a term under another. Only the first then goes on
@@ -239,14 +256,14 @@ class Walk {
                   std::vector<Candidate>& candidates) {
     ++result_.too_many;
     for (Candidate& c : candidates)
-      if (same_decisions(decisions, c.decisions)) c.pair.left.push_back(left);
+      if (same_decisions(decisions, c.decisions)) c.pair.left.push_back({left});
   }
 
   /// One of the states that the right one is, or stands for, represents the left one.
-  Relation represents(Candidate& c, const Config& left) {
+  Relation represents(Candidate& c, const Config& left, const Evidence* before) {
     std::optional<Relation> first;
     for (const auto& representer : c.representers) {
-      Relation relation = representer->represents(left, left_.terms);
+      Relation relation = representer->represents(left, left_.terms, before);
       if (relation.kind != Relation::Kind::parted) return relation;
       if (!first) first = std::move(relation);
     }
@@ -307,29 +324,18 @@ class Walk {
   Side left_, right_;
   const explore::Budget& budget_;
   const std::function<void(const Result&)>& on_progress_;
-  std::vector<Pair> waiting_;
-  bool bound_binds_ = false;  // in the states that are being matched
+  const Share& share_;
+  std::deque<Pair> waiting_;
+  std::uint64_t evidence_left_ = 0;  // for the states that are being matched
+  bool bound_binds_ = false;         // in the states that are being matched
   Result result_;
 };
 
 }  // namespace
 
-Side side_of(const syntax::Program& program, semantics::Machine& machine, guard::Terms& terms,
-             guard::Oracle& oracle) {
-  Side side{terms, oracle, machine.start(),
-            [&machine](Config& c, std::vector<Config>& forks) { machine.step(c, forks); }};
-  using semantics::PolicyName;
-  const PolicyName policy = machine.policy_name();
-  if (policy == PolicyName::lazier || policy == PolicyName::lazier_sharp)
-    side.completions = [&](const Config& c) {
-      return completions(program, terms, machine.bounds(), c);
-    };
-  return side;
-}
-
 Result check(const syntax::Program& program, Side left, Side right, const explore::Budget& budget,
-             const std::function<void(const Result&)>& on_progress) {
-  return Walk(program, std::move(left), std::move(right), budget, on_progress).run();
+             const std::function<void(const Result&)>& on_progress, const Share& share) {
+  return Walk(program, std::move(left), std::move(right), budget, on_progress, share).run();
 }
 
 }  // namespace heapsum::bisim

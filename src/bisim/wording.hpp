@@ -24,6 +24,7 @@ class Wording {
  public:
   explicit Wording(const syntax::Program& program) : program_(program) {}
 
+  [[nodiscard]] const syntax::Program& program() const { return program_; }
   /// `this.head.next`
   [[nodiscard]] std::string path(const semantics::AccessPathPtr& name) const;
   /// `null`, `this.next`, `new Node #2`

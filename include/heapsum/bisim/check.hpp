@@ -74,8 +74,21 @@ struct Result {
   std::optional<Disagreement> disagreement;  // after the fewest steps of those found
 };
 
+/// The way to a pair: the right successor that it takes at each fork.
+using Route = std::vector<std::uint32_t>;
+
+/// One of several walks that divide the pairs among them. Without a disagreement, their results add up to that of one walk.
+struct Share {
+  Route from{};  // it walks there without counting, and compares all that follows
+  std::function<bool()> is_wanted{};  // another walk waits for work; unset: there is no other
+  std::function<void(Route)> give{};  // leaves a pair to another walk
+};
+
+/// Adds the counts and reservations of a share, but not its disagreement.
+void add(Result& sum, const Result& share);
+
 /// Of the budget, the deadline, `cancel`, the memory and the work, with pairs for steps. `on_progress` is called before each pair is walked on.
 Result check(const syntax::Program& program, Side left, Side right, const explore::Budget& budget,
-             const std::function<void(const Result&)>& on_progress = {});
+             const std::function<void(const Result&)>& on_progress = {}, const Share& share = {});
 
 }  // namespace heapsum::bisim

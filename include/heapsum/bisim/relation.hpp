@@ -50,10 +50,15 @@ struct Parting {
   std::string where, left, right;
 };
 
+/// Why two states are related (src/bisim/evidence.hpp).
+struct Evidence;
+using EvidencePtr = std::shared_ptr<const Evidence>;
+
 struct Relation {
   enum class Kind : std::uint8_t { related, parted, open };
   Kind kind = Kind::related;
-  Parting parting{};  // parted
+  Parting parting{};       // parted
+  EvidencePtr evidence{};  // related
   // open: the solver could not answer
 };
 
@@ -68,7 +73,9 @@ class Representer {
   Representer& operator=(const Representer&) = delete;
 
   /// state ⊏ this. Requires a policy that decides every reference when it reads it.
-  Relation represents(const semantics::Config& state, const guard::Terms& terms);
+  /// `before` is the evidence of the two states one step earlier, or null. It saves comparing what the step left alone.
+  Relation represents(const semantics::Config& state, const guard::Terms& terms,
+                      const Evidence* before = nullptr);
 
  private:
   struct Index;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The inputs and results of a walk.
+#include <heapsum/bisim/check.hpp>
+
+#include "completion.hpp"
+
+namespace heapsum::bisim {
+
+Side side_of(const syntax::Program& program, semantics::Machine& machine, guard::Terms& terms,
+             guard::Oracle& oracle) {
+  Side side{terms, oracle, machine.start(),
+            [&machine](semantics::Config& c, std::vector<semantics::Config>& forks) {
+              machine.step(c, forks);
+            }};
+  using semantics::PolicyName;
+  const PolicyName policy = machine.policy_name();
+  if (policy == PolicyName::lazier || policy == PolicyName::lazier_sharp)
+    side.completions = [&](const semantics::Config& c) {
+      return completions(program, terms, machine.bounds(), c);
+    };
+  return side;
+}
+
+void add(Result& sum, const Result& share) {
+  if (sum.stop == explore::Stop::finished) sum.stop = share.stop;
+  for (const auto count :
+       {&Result::unexplored, &Result::pairs, &Result::left_ended, &Result::right_ended,
+        &Result::came_back, &Result::at_the_edge, &Result::open, &Result::too_many})
+    sum.*count += share.*count;
+  for (const auto& [cut, paths] : share.cuts) sum.cuts[cut] += paths;
+  sum.heaps_left_out |= share.heaps_left_out;
+  sum.arrays_left_out |= share.arrays_left_out;
+}
+
+}  // namespace heapsum::bisim
