@@ -46,6 +46,14 @@ def findings(name):
     return json.loads(done.stdout)
 
 
+def steps_of(path):
+    """The decisions, without a comparison that the next one branches on."""
+    def is_repeated(one, after):
+        same = (one["subject"], one["subject"].replace(" = ", " != "))
+        return (one["kind"], after.get("kind")) == ("equality", "branch") and after["subject"] in same
+    return [one for one, after in zip(path["decisions"], [*path["decisions"][1:], {}]) if not is_repeated(one, after)]
+
+
 class PageTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -108,7 +116,7 @@ class PageTest(unittest.TestCase):
         self.open("contains")
         b.run("(document.querySelector('#sort').value = 'length', document.querySelector('#sort').dispatchEvent(new Event('change')))")
         b.click("#turn")
-        longest = max(found["paths"], key=lambda path: (len(path["decisions"]), -path["number"]))
+        longest = max(found["paths"], key=lambda path: (len(steps_of(path)), -path["number"]))
         self.assertIn(f"#{longest['number']}\n", b.text("#row-0") + "\n")
 
     def test_a_line_shows_its_paths(self):
@@ -144,7 +152,7 @@ class PageTest(unittest.TestCase):
         path = found["paths"][3]
         shown = b.text(".conjuncts").split("\n")
         self.assertEqual([text.strip() for text in shown], path["condition"])
-        self.assertEqual(b.count(".steps li"), len(path["decisions"]) + ("where" in path))
+        self.assertEqual(b.count(".steps li"), len(steps_of(path)) + ("where" in path))
         self.assertEqual(b.count("#path .heap"), 2)
         boxes = b.run("[...document.querySelectorAll('#path .heap')[1].querySelectorAll('text.head')].map((one) => one.textContent)")
         for thing in path["heap"]["objects"]:
@@ -159,7 +167,7 @@ class PageTest(unittest.TestCase):
         self.open("contains")
         b.click("#row-3")
         b.wait("!document.querySelector('#path').hidden")
-        for decision in found["paths"][3]["decisions"]:
+        for decision in steps_of(found["paths"][3]):
             self.assertEqual(b.run("document.querySelector('.line.here').id"), f"line-{decision['where']['line']}")
             b.keys(".")
 
@@ -245,6 +253,31 @@ class PageTest(unittest.TestCase):
         b.wait("!document.querySelector('#path').hidden")
         steps = b.run("[...document.querySelectorAll('.steps .words')].map((one) => one.textContent)")
         self.assertEqual(steps[:2], ["this is not null", "(this $ head) is not null"])
+
+    def test_a_negated_comparison_is_one_chip_and_one_step(self):
+        b = self.browser
+        self.open("reverse")
+        chips = b.run("[...document.querySelectorAll('.mark.side .subject')].map((one) => one.title)")
+        negated = next(chip for chip in chips if " != " in chip)
+        self.assertNotIn(negated.replace(" != ", " = "), chips)
+        b.click("#row-1")
+        b.wait("!document.querySelector('#path').hidden")
+        self.assertIn(negated, b.text(".steps"))
+        self.assertNotIn(negated.replace(" != ", " = "), b.text(".steps"))
+
+    def test_a_row_shows_where_its_condition_differs_from_the_one_above(self):
+        b = self.browser
+        self.open("many")
+        b.run("void moveTo(view.run.condition.findIndex((text) => text.endsWith('…')) + 3)")
+        b.wait("[...document.querySelectorAll('.when')].every((one) => !one.title.endsWith('…'))")
+        rows = b.run("""[...document.querySelectorAll('.when')].map((one) => [one.title, one.querySelector('b').textContent,
+          one.querySelector('b').getBoundingClientRect().top < one.getBoundingClientRect().bottom])""")
+        for (above, _, _), (own, bold, is_in_sight) in zip(rows, rows[1:]):
+            self.assertEqual(bold, next(x for x, y in zip(own.split(" and "), above.split(" and ")) if x != y))
+            self.assertTrue(is_in_sight)
+        b.run("void openPath(shown[chosen])")
+        b.wait("!document.querySelector('#path').hidden")
+        self.assertEqual(*b.run("[document.querySelector('.conjuncts')].flatMap((box) => [box.scrollHeight, box.clientHeight])"))
 
     def test_a_line_has_at_most_three_chips_each_with_a_subject(self):
         b = self.browser

@@ -32,27 +32,29 @@ TEST(Page, SaysToWhichLinesAPathComes) {
   EXPECT_EQ(numbers_of(rows[1][8]), (Numbers{3, 8}));
 }
 
-/// In each path that was cut, the lines are those of its decisions and of the cut.
-void expect_lines_of_decisions(const std::string& page) {
-  const PageParts parts(page);
-  const auto rows = parts.entries("rows"), behind = parts.entries("behind");
-  std::size_t cut = 0;
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (rows[i][1] != "cut") continue;
-    ++cut;
-    std::set<std::size_t> lines;
-    for (const json& d : behind[i]["path"]["decisions"])
-      lines.insert(d["where"]["line"].get<std::size_t>());
-    if (behind[i]["path"].contains("where"))
-      lines.insert(behind[i]["path"]["where"]["line"].get<std::size_t>());
-    EXPECT_EQ(numbers_of(rows[i][8]), Numbers(lines.begin(), lines.end()));
-  }
-  EXPECT_GT(cut, 0U);
+/// Returns the lists of lines that the cut paths have.
+std::set<Numbers> lines_of_cut_paths(const std::string& page) {
+  std::set<Numbers> all;
+  for (const json& row : PageParts(page).entries("rows"))
+    if (row[1] == "cut") all.insert(numbers_of(row[8]));
+  return all;
 }
 
-TEST(Page, OfACutPathHasTheLinesThatItDecidedOn) {
-  expect_lines_of_decisions(
-      page_of({"run", "examples/lists/contains.javalite", "--format", "html", "--k", "2"}));
+TEST(Page, OfACutPathHasEveryLineThatItPassed) {
+  const ScratchFile file(
+      "(((class Counter () ((int up [int n]\n"
+      "  (var int i := 0 in\n"
+      "    (begin\n"
+      "      (while (i < n)\n"
+      "        (i := (i + 1)))\n"
+      "      i))))))\n"
+      " (Counter up))\n");
+  for (const char* option : {"--mode=summary", "--mode=lazy", "--merge=all", "--max-pc=2"})
+    EXPECT_EQ(lines_of_cut_paths(page_of({"run", file.name(), "--format", "html", option})),
+              (std::set{Numbers{2, 3, 4, 5}}))
+        << option;
+  EXPECT_EQ(lines_of_cut_paths(page_of({"run", file.name(), "--format", "html", "--unwind=0"})),
+            (std::set{Numbers{2, 3, 4}}));
 }
 
 /// The run of its input goes on to the end, in a line that the path has not seen.
@@ -65,7 +67,8 @@ TEST(Page, OfACutPathHasNoLineBeyondTheCut) {
       "      else\n"
       "       (this @ down (n - 1)))))))\n"
       " (Counter down))\n");
-  expect_lines_of_decisions(page_of({"run", file.name(), "--format", "html"}));
+  EXPECT_EQ(lines_of_cut_paths(page_of({"run", file.name(), "--format", "html"})),
+            (std::set{Numbers{3, 6}}));
 }
 
 }  // namespace

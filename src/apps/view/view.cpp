@@ -14,6 +14,7 @@
 #include <heapsum/task/clauses.hpp>
 #include <heapsum/task/desk.hpp>
 
+#include "cut_paths.hpp"
 #include "lines.hpp"
 
 namespace heapsum::view {
@@ -36,9 +37,8 @@ class Beside {
     witness_.reset();
     const auto input = desk.input_of(ended);
     if (input) witness_ = report::describe(places_, *input);
-    // Beyond a cut the input's run goes on.
     if (!input || ended.outcome().kind == OutcomeKind::cut) {
-      next_.lines = lines_.of(decided(ended));
+      next_.lines = lines_.of(input ? cut_paths_.evaluated(ended, *input) : decided(ended));
     } else {
       next_.lines =
           lines_.of(explore::evaluated(task_.program(), *input, ended.steps + kMoreSteps));
@@ -72,6 +72,7 @@ class Beside {
   }
 
   const task::Task& task_;
+  CutPaths cut_paths_{task_};
   Lines lines_;
   report::DescribedPlaces places_;
   BesidePath next_{};

@@ -21,6 +21,16 @@ async function unpacked(part) {
   return new Response(stream.readable).json();
 }
 
+/** Packed parts, each with the range of its paths. */
+function packsOf(parts) {
+  let first = 0;
+  return parts.map((part) => {
+    const pack = { part, first, count: Number(part.dataset.count), paths: null };
+    first += pack.count;
+    return pack;
+  });
+}
+
 /** A list of whole numbers that grows by texts: each letter has 256 more than its number; halves of letters are left out. */
 class Numbers {
   constructor() { this.all = new Int32Array(1024); this.size = 0; }
@@ -41,6 +51,16 @@ class Numbers {
   }
 }
 
+/** A condition without its negations and outer brackets. A shortened one loses its last word, which may be half an operator. */
+const positiveForm = (text) => text.replace(/\S*\.\.\.$/, "").replace(/^(\(not |[!(])+|\)+$/g, "").replace(/ [!=]= /g, " = ");
+
+/** The machine decides a comparison, and then the branch on it or on its negation. The page shows only the branch. */
+function isRepeatedBy(test, next) {
+  if (next?.kind !== "branch" || (test.kind !== "equality" && test.kind !== "class test")) return false;
+  const [own, branch] = [test, next].map((step) => step.subject ?? step.where.text);
+  return branch.endsWith("...") ? positiveForm(own).startsWith(positiveForm(branch)) : positiveForm(own) === positiveForm(branch);
+}
+
 /** One exploration: its paths by their place in the list, from 0. */
 class Run {
   constructor(at, part) {
@@ -51,18 +71,13 @@ class Run {
     this.leftOut = JSON.parse(ofRun("left-out")[0].textContent);
     this.total = Number(part.dataset.count) - this.leftOut.rows;
     this.rowParts = ofRun("rows");
-    this.textParts = ofRun("texts");
-    let first = 0;
-    this.packs = ofRun("behind").map((one) => {
-      const pack = { part: one, first, count: Number(one.dataset.count), paths: null };
-      first += pack.count;
-      return pack;
-    });
-    this.inPacks = first;
+    this.textPacks = packsOf(ofRun("texts"));
+    this.packs = packsOf(ofRun("behind"));
+    this.inPacks = this.packs.reduce((sum, pack) => sum + pack.count, 0);
     this.number = []; this.outcome = []; this.place = []; this.label = []; this.condition = []; this.cases = []; this.certain = [];
     this.steps = new Numbers(); this.stepsEnd = [];
     this.lines = new Numbers(); this.linesEnd = [];
-    this.recent = []; this.whole = false;
+    this.recent = []; this.whole = false; this.repeated = [];
   }
 
   get size() { return this.number.length; }
@@ -86,10 +101,31 @@ class Run {
   addRow([number, outcome, place, label, condition, cases, certain, steps, lines]) {
     this.number.push(number); this.outcome.push(outcome); this.place.push(place); this.label.push(label);
     this.condition.push(condition); this.cases.push(cases); this.certain.push(certain);
-    this.steps.add(steps);
+    this.addSteps(steps);
     this.stepsEnd.push(this.steps.size);
     this.lines.add(lines);
     this.linesEnd.push(this.lines.size);
+  }
+
+  addSteps(text) {
+    let kept = this.steps.size;
+    this.steps.add(text);
+    const { all, size } = this.steps;
+    for (let at = kept; at < size; ++at)
+      if (at + 1 === size || !this.isRepeated(all[at] >> 1, all[at + 1] >> 1)) all[kept++] = all[at];
+    this.steps.size = kept;
+  }
+
+  isRepeated(place, next) {
+    return (this.repeated[place] ??= [])[next] ??= isRepeatedBy(this.places[place], this.places[next]);
+  }
+
+  /** The whole condition. If that is still packed, returns its beginning, and calls `onRead` when it is there. */
+  conditionOf(path, onRead) {
+    const pack = this.condition[path].endsWith("…") && this.textPacks.find((one) => path < one.first + one.count);
+    if (!pack) return this.condition[path];
+    pack.reading ??= unpacked(pack.part).then((all) => { pack.paths = all; onRead(); });
+    return pack.paths?.[path - pack.first][1] ?? this.condition[path];
   }
 
   stepsOf(path) { return this.steps.all.subarray(path ? this.stepsEnd[path - 1] : 0, this.stepsEnd[path]); }
@@ -112,15 +148,13 @@ class Run {
   get hasWhole() { return this.whole || !(this.condition.some((text) => text.endsWith("…")) || this.label.some((text) => text.endsWith("…"))); }
 
   async readWhole() {
-    let first = 0;
-    for (const part of this.textParts) {
-      (await unpacked(part)).forEach((texts, at) => {
+    for (const { part, first, paths } of this.textPacks) {
+      (paths ?? await unpacked(part)).forEach((texts, at) => {
         if (texts) [this.label[first + at], this.condition[first + at]] = texts;
       });
-      first += Number(part.dataset.count);
       part.remove();
     }
-    this.textParts = [];
+    this.textPacks = [];
     this.whole = true;
   }
 

@@ -1,6 +1,6 @@
 // The list of paths: filtered, sorted, and only the rows in sight are elements.
 
-const rowHeight = 62;
+const rowHeight = 80;
 const filter = { text: "", outcome: "", line: null, step: null, end: null, sort: "number", down: false };
 let shown = [];      // the paths that the filter lets through, in order
 let chosen = 0;      // of these, the one with the cursor
@@ -84,6 +84,21 @@ function endText(run, path) {
   return [label, where ? `${placeText(where)}  ${where.text}` : ""].filter(Boolean).join(" · ");
 }
 
+/** A row's condition. Its first difference from the row above is bold, and a long common beginning is left out. */
+function conditionElement(run, at) {
+  const mostShared = 60, neighbour = shown[at - 1] ?? shown[1] ?? shown[at];
+  const piecesOf = (path) => run.conditionOf(path, () => drawRows()).split(/(?<= and | or )/);
+  const atom = (piece) => piece?.replace(/ (and|or) $/, "");
+  const own = piecesOf(shown[at]), other = piecesOf(neighbour), whole = own.join("");
+  const first = own.findIndex((piece, i) => atom(piece) !== atom(other[i]));
+  if (!whole || first < 0) return make("span", { class: "when", title: whole }, whole || "every input");
+  let shared = own.slice(0, first).join("");
+  const gap = `… as #${run.number[neighbour]} …`;
+  if (at > 0 && shared.length > mostShared) shared = `${own[0].length > mostShared / 2 ? "" : own[0]}${gap}${shared.slice(atom(shared).length)}`;
+  const differing = atom(own[first]);
+  return make("span", { class: "when", title: whole }, shared, make("b", {}, differing), own.slice(first).join("").slice(differing.length));
+}
+
 function rowElement(run, at) {
   const path = shown[at];
   const cases = run.cases[path];
@@ -93,7 +108,7 @@ function rowElement(run, at) {
     make("span", { class: "end" }, badge(run.outcome[path]), make("code", { class: "label" }, endText(run, path)),
       run.certain[path] ? null : make("span", { class: "badge warn" }, "uncertain")),
     make("span", { class: "size" }, plural(run.length(path), "step"), cases ? ` · ${plural(cases, "case")}` : ""),
-    make("span", { class: "when" }, run.condition[path] || "every input"));
+    conditionElement(run, at));
 }
 
 /** `all`: for paper, where nothing scrolls. */

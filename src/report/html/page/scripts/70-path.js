@@ -13,11 +13,12 @@ function stepWords(step) {
 }
 
 function stepList(path) {
-  pathView.steps = path.decisions.map((step) => step.where);
+  const steps = path.decisions.filter((step, at) => !isRepeatedBy(step, path.decisions[at + 1]));
+  pathView.steps = steps.map((step) => step.where);
   const entry = (where, words, at) => make("li", {}, make("button", { type: "button", onclick: () => goToStep(at) },
     make("span", { class: "nr" }, String(at + 1)), make("span", { class: "at", title: placeText(where) }, isHome(where) && where.file ? `line ${where.line}` : placeText(where)),
     make("span", { class: "words" }, words)));
-  const rows = path.decisions.map((step, at) => entry(step.where, stepWords(step), at));
+  const rows = steps.map((step, at) => entry(step.where, stepWords(step), at));
   if (path.where) {
     pathView.steps.push(path.where);
     const thrown = path.thrown_at ? `, thrown at ${placeText(path.thrown_at)}` : "";

@@ -11,12 +11,16 @@ function comparisonTable({ rows }) {
   const figure = (text) => ({ text, figure: true });
   const heads = [figure("k"), { text: "Mode" }, figure("Paths"), figure("Errors"), figure("Cut"), figure("Flows"), figure("States"), figure("Aliasing forks"),
     figure("Seconds"), figure("In solvers"), figure("Peak MB"), figure("Paths ÷ summary’s"), figure("Seconds ÷ summary’s"), { text: "Status" }];
+  const isRepeated = rows.some((row) => row.cpu_seconds);
+  if (isRepeated) heads.push(figure("Processor seconds: median (min–max)"));
+  const spread = (time) => (time ? `${seconds(time.median)} (${seconds(time.min)}–${seconds(time.max)})` : "–");
   return table(heads, rows.map((row) => {
     const f = row.figures;
     const errors = f && Object.entries(f.paths.by_outcome).reduce((sum, [outcome, count]) => sum + (outcome === "returned" ? 0 : count), 0);
     const all = f ? [f.paths.complete, errors, f.paths.cut, f.flows, f.states, f.aliasing_forks].map((count) => least(row, grouped(count))) : Array(6).fill("–");
     const costs = f ? [seconds(f.seconds), seconds(f.solver_seconds), (f.peak_memory_bytes / 1e6).toFixed(1)] : Array(3).fill("–");
-    return [String(row.k), make("code", {}, row.mode), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status];
+    return [String(row.k), make("code", {}, row.mode), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status,
+      ...(isRepeated ? [spread(row.cpu_seconds)] : [])];
   }), "Policies and bounds");
 }
 
@@ -56,12 +60,13 @@ function curve(rows, title, value) {
 }
 
 function comparisonPanel() {
-  const { rows } = found.comparison;
+  const { rows, flow_differences: differences } = found.comparison;
   const reasons = [...new Set(rows.flatMap((row) => row.figures?.reasons ?? []))];
   return [
     make("section", {}, make("h3", {}, "Paths and seconds against k"), make("div", { class: "curves" },
       curve(rows, "Paths", (figures) => figures.paths.complete), curve(rows, "Seconds", (figures) => figures.seconds))),
     make("section", { class: "comparison" }, make("h3", {}, "Table"), comparisonTable(found.comparison)),
+    differences ? make("section", {}, make("h3", {}, "Not all modes found equally many flows"), reasonList(differences.map((one) => one.text))) : null,
     reasons.length ? make("section", {}, make("h3", {}, "Not every input is covered"), reasonList(reasons)) : null,
   ].filter(Boolean);
 }
