@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "generate/expression_maker.hpp"
+#include "generate/program_generator.hpp"
 
 namespace heapsum::testing {
 

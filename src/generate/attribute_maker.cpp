@@ -4,7 +4,7 @@
 
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -51,4 +51,4 @@ void add_never_as(Program& program, Choices& choices) {
   }
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

@@ -4,7 +4,7 @@
 
 #include <limits>
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -107,4 +107,4 @@ bool ExpressionMaker::is_number(std::string_view type) {
          is_floating(type);
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <set>
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -262,4 +262,4 @@ std::vector<ExpressionMaker::Member> ExpressionMaker::methods(std::string_view t
   return out;
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

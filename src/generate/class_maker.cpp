@@ -2,7 +2,7 @@
 // Classes below each other, and what is static.
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -48,4 +48,4 @@ std::vector<ExpressionMaker::Member> ExpressionMaker::static_fields(std::string_
   return fields(type, &Class::of_class);
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

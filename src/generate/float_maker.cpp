@@ -4,7 +4,7 @@
 
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -48,4 +48,4 @@ ExprId ExpressionMaker::floating(const Wanted& w) {
   return add(Arithmetic{op, left, add(decimal_of(w.type, by))});
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

@@ -8,32 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/generate/programs.hpp>
 #include <heapsum/syntax/ast.hpp>
 
-#include "program_generator.hpp"
-
-namespace heapsum::testing {
-
-/// The list of choices, read from the front; 0 forever after its end.
-class Choices {
- public:
-  explicit Choices(std::vector<std::uint32_t> list) : list_(std::move(list)) {}
-  std::uint32_t below(std::uint32_t count) {
-    return at_ < list_.size() && count > 0 ? list_[at_++] % count : 0;
-  }
-  template <typename T>
-  const T& among(const std::vector<T>& options) {
-    return options[below(static_cast<std::uint32_t>(options.size()))];
-  }
-  template <typename T>
-  T among(std::vector<T>&& options) {
-    return options[below(static_cast<std::uint32_t>(options.size()))];
-  }
-
- private:
-  std::vector<std::uint32_t> list_;
-  std::size_t at_ = 0;
-};
+namespace heapsum::generate {
 
 /// The classes, then bool, then int if there are any.
 std::vector<std::string> type_names(const syntax::Program& program, const Vocabulary& vocabulary);
@@ -173,4 +151,4 @@ class ExpressionMaker {
   syntax::MethodId method_{};
 };
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

@@ -2,7 +2,7 @@
 // Arrays in random programs: short ones, with indices that are known and indices that are not.
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -67,4 +67,4 @@ std::string ExpressionMaker::any_reference_type() {
 
 ExprId ExpressionMaker::any_object(std::uint32_t fuel) { return make(any_reference_type(), fuel); }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

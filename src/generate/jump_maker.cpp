@@ -4,7 +4,7 @@
 
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -52,4 +52,4 @@ ExprId ExpressionMaker::jump() {
   return way == labels_.size() ? add(BreakLoop{}) : add(ContinueLoop{});
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Declarations are made before bodies, so that a body may use every field and call every method.
-#include "program_generator.hpp"
+#include <heapsum/generate/programs.hpp>
 
 #include <algorithm>
 #include <string>
@@ -8,7 +8,7 @@
 
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -179,12 +179,4 @@ Program make_program(const std::vector<std::uint32_t>& choices, const Vocabulary
   return ProgramMaker(choices, vocabulary).run();
 }
 
-rc::Gen<Program> programs(const Vocabulary& vocabulary) {
-  return rc::gen::map(rc::gen::scale(10.0, rc::gen::container<std::vector<std::uint32_t>>(
-                                               rc::gen::inRange<std::uint32_t>(0, 1000))),
-                      [vocabulary](const std::vector<std::uint32_t>& choices) {
-                        return make_program(choices, vocabulary);
-                      });
-}
-
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate

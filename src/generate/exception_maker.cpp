@@ -4,7 +4,7 @@
 
 #include "expression_maker.hpp"
 
-namespace heapsum::testing {
+namespace heapsum::generate {
 
 using namespace heapsum::syntax;
 
@@ -74,4 +74,4 @@ ExprId ExpressionMaker::written_twice(const std::string& of) {
   return add(std::move(steps));
 }
 
-}  // namespace heapsum::testing
+}  // namespace heapsum::generate
