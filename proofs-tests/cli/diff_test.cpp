@@ -42,6 +42,35 @@ TEST(Diff, ACutIsInconclusive) {
   EXPECT_TRUE(says(run, "not everything was compared")) << run.out;
 }
 
+TEST(Diff, AcceptsTheNamedBoundsButNoLimit) {
+  const ToolRun run =
+      heapsum({"diff", kContains, "--k", "1", "--accept", "unwind", "--format", "json"});
+  EXPECT_EQ(run.exit_code, 0);
+  EXPECT_EQ(nlohmann::json::parse(run.out)["verdict"], "related within bounds");
+  EXPECT_EQ(heapsum({"diff", kContains, "--k", "1", "--accept", "k,arrays"}).exit_code, 5);
+  EXPECT_EQ(
+      heapsum({"diff", kContains, "--accept", "k,unwind,arrays", "--max-work", "9000"}).exit_code,
+      5);
+}
+
+TEST(Diff, ThreadsGiveTheSameResult) {
+  for (const char* option :
+       {"--left=lazy", "--left=lazier", "--right=lazier#", "--published-rule"}) {
+    const ToolRun one = heapsum({"diff", kContains, "--k", "2", option});
+    const ToolRun four = heapsum({"diff", kContains, "--k", "2", option, "-j", "4"});
+    EXPECT_EQ(four.out, one.out);
+    EXPECT_EQ(four.exit_code, one.exit_code);
+  }
+}
+
+TEST(Diff, ALongCycleComesBack) {
+  const ScratchFile program(
+      "(((class C () ((bool m (var int i := 0 in (while true (i := ((i + 1) % 100)))))))) (C m))");
+  const ToolRun run = heapsum({"diff", program.name(), "--unwind", "400"});
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_TRUE(says(run, "for ever")) << run.out;
+}
+
 TEST(Diff, ATimeoutIsInconclusive) {
   const ToolRun run = heapsum({"diff", kContains, "--k", "40", "--timeout", "0.2"});
   EXPECT_EQ(run.exit_code, 5);

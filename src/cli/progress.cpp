@@ -82,6 +82,10 @@ void Progress::show(const explore::Census& so_far) {
                   so_far.refused + so_far.undecided()));
 }
 
+void Progress::show_state(const std::string& state) {
+  if (is_due()) put(state);
+}
+
 void Progress::note(const std::string& line) {
   erase();
   fmt::print(stderr, "{}{}\n", label_, line);

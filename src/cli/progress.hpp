@@ -28,6 +28,7 @@ class Progress {
   void show(const task::Progress& so_far);
   /// Of `diff`.
   void show_pairs(std::uint64_t related);
+  void show_state(const std::string& state);
   /// Prints a line that stays.
   void note(const std::string& line);
   void erase();

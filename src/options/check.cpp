@@ -55,22 +55,6 @@ void read_k(const std::string& given, check::Settings& into) {
   into.how.limits.k = static_cast<std::uint32_t>(read_whole("--k", given, {}, "auto or "));
 }
 
-/// Each has one word for itself.
-const std::map<std::string, bool task::BoundKinds::*> kAcceptable{
-    {"k", &task::BoundKinds::heaps},
-    {"unwind", &task::BoundKinds::rounds},
-    {"arrays", &task::BoundKinds::arrays}};
-
-void read_accepted(const std::vector<std::string>& words, task::BoundKinds& into) {
-  for (const std::string& word : words) {
-    const auto at = kAcceptable.find(word);
-    if (at == kAcceptable.end())
-      throw CLI::ValidationError(
-          fmt::format("--accept: '{}' is not one of k, unwind, arrays", word));
-    into.*(at->second) = true;
-  }
-}
-
 /// Of --bounds auto. What the user gives stays as it is given; a scope says how large heaps are.
 void raise_others(const CLI::App& check, check::Settings& into) {
   const auto is_given = [&](const char* name) { return check.get_option(name)->count() > 0; };
@@ -157,15 +141,9 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
           "calls that reach it. A defect that no call sequence reaches may need an object that "
           "cannot be constructed")
       ->type_name("N");
-  check
-      .add_option_function<std::vector<std::string>>(
-          "--accept",
-          [&into](const std::vector<std::string>& words) { read_accepted(words, into.accepted); },
-          "Report a method as safe within bounds, with exit code 0, if only these bounds cut its "
-          "paths; k includes --scope")
-      ->type_name("k,unwind,arrays")
-      ->delimiter(',')
-      ->allow_extra_args(false);
+  add_accept(check, into.accepted,
+             "Report a method as safe within bounds, with exit code 0, if only these bounds cut "
+             "its paths; k includes --scope");
 }
 
 }  // namespace

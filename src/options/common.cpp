@@ -19,12 +19,24 @@ void read_mode(const std::string& name, task::Mode& into) {
 
 void read_scope(const std::vector<std::string>& all, task::Limits& into) {
   for (const std::string& given : all) {
-    const std::size_t equals = given.find('=');
-    if (equals == 0 || equals == std::string::npos)
+    const auto [name, count] = split_scope(given);
+    into.scope[name] = static_cast<std::uint32_t>(read_whole("--scope " + given, count, {}));
+  }
+}
+
+/// Each has one word for itself.
+const std::map<std::string, bool task::BoundKinds::*> kAcceptable{
+    {"k", &task::BoundKinds::heaps},
+    {"unwind", &task::BoundKinds::rounds},
+    {"arrays", &task::BoundKinds::arrays}};
+
+void read_accepted(const std::vector<std::string>& words, task::BoundKinds& into) {
+  for (const std::string& word : words) {
+    const auto at = kAcceptable.find(word);
+    if (at == kAcceptable.end())
       throw CLI::ValidationError(
-          fmt::format("--scope: '{}' is not of the form CLASS=NUMBER", given));
-    into.scope[given.substr(0, equals)] = static_cast<std::uint32_t>(
-        read_whole(fmt::format("--scope {}", given), given.substr(equals + 1), {}));
+          fmt::format("--accept: '{}' is not one of k, unwind, arrays", word));
+    into.*(at->second) = true;
   }
 }
 
@@ -49,10 +61,27 @@ std::string mode_words(Modes modes, std::string_view separator) {
   return fmt::format("{}", fmt::join(words, separator));
 }
 
+std::pair<std::string, std::string> split_scope(const std::string& given) {
+  const std::size_t equals = given.find('=');
+  if (equals == 0 || equals == std::string::npos)
+    throw CLI::ValidationError(fmt::format("--scope: '{}' is not of the form CLASS=NUMBER", given));
+  return {given.substr(0, equals), given.substr(equals + 1)};
+}
+
 void add_k(CLI::App& command, task::Limits& into) {
   add_whole(command, "--k", into.k,
             "Reach input objects through at most N fields (default 3; no bound if --scope bounds "
             "every class)");
+}
+
+void add_accept(CLI::App& command, task::BoundKinds& into, const char* text) {
+  command
+      .add_option_function<std::vector<std::string>>(
+          "--accept",
+          [&into](const std::vector<std::string>& words) { read_accepted(words, into); }, text)
+      ->type_name("k,unwind,arrays")
+      ->delimiter(',')
+      ->allow_extra_args(false);
 }
 
 void add_budget(CLI::App& command, task::Budget& into) {

@@ -15,15 +15,17 @@ constexpr const char* kCompareExamples = R"(Examples:
   heapsum compare list.javalite --k 1..6                      compare all symbolic modes
   heapsum compare list.javalite --k 1..6 --plot figure.svg    also plot the results
   heapsum compare list.javalite --modes lazy,summary --k 2,4,8 --timeout 600 --format csv -o list.csv
+  heapsum compare list.javalite --scope Node=1..6             sweep a scope
+  heapsum compare list.javalite tree.javalite --repeat 5 --format latex
 
 Exit codes: 0 compared (also if --timeout, --max-work or a bound ended paths; the output says so), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a row ran out of memory or hit a bug in heapsum, 128+n stopped by
 signal n after printing what was measured (Ctrl-C: 130).)";
 
-const std::map<std::string, TableFormat> kCompareFormats{{"text", TableFormat::text},
-                                                         {"csv", TableFormat::csv},
-                                                         {"json", TableFormat::json},
-                                                         {"html", TableFormat::html}};
+const std::map<std::string, TableFormat> kCompareFormats{
+    {"text", TableFormat::text},         {"csv", TableFormat::csv},
+    {"json", TableFormat::json},         {"html", TableFormat::html},
+    {"markdown", TableFormat::markdown}, {"latex", TableFormat::latex}};
 
 std::vector<task::Mode> all_modes() {
   std::vector<task::Mode> modes;
@@ -47,10 +49,58 @@ std::vector<task::Mode> read_modes(const std::string& text) {
   return modes;
 }
 
-std::vector<std::uint32_t> read_ks(const std::string& text) {
-  auto ks = read_bound_list(text);
-  if (!ks) throw CLI::ValidationError("--k: " + ks.error());
-  return std::move(ks).value();
+std::vector<std::uint32_t> read_bounds(const std::string& option, const std::string& text) {
+  auto bounds = read_bound_list(text);
+  if (!bounds) throw CLI::ValidationError(option + ": " + bounds.error());
+  return std::move(bounds).value();
+}
+
+/// Returns every combination of the bounds of the classes.
+std::vector<compare::Scope> read_scopes(const std::vector<std::string>& all) {
+  constexpr std::size_t kMostScopes = 1000;
+  std::map<std::string, std::vector<std::uint32_t>> counts;
+  for (const std::string& given : all) {
+    const auto [name, text] = split_scope(given);
+    const std::string option = "--scope " + given;
+    if (text.find("..") == std::string::npos && text.find(',') == std::string::npos)
+      counts[name] = {static_cast<std::uint32_t>(read_whole(option, text, {}))};
+    else
+      counts[name] = read_bounds(option, text);
+  }
+  std::vector<compare::Scope> scopes(1);
+  for (const auto& [name, list] : counts) {
+    if (scopes.size() * list.size() > kMostScopes)
+      throw CLI::ValidationError(
+          fmt::format("--scope: there are more than {} combinations", kMostScopes));
+    for (const compare::Scope& others : std::exchange(scopes, {}))
+      for (const std::uint32_t count : list) scopes.emplace_back(others).emplace(name, count);
+  }
+  return scopes;
+}
+
+/// Replaces the --scope of other commands.
+void add_scopes(CLI::App& command, compare::Settings& into) {
+  command.remove_option(command.get_option("--scope"));
+  command
+      .add_option_function<std::vector<std::string>>(
+          "--scope",
+          [&into](const std::vector<std::string>& all) {
+            into.scopes = read_scopes(all);
+            into.how.limits.scope = into.scopes.front();
+          },
+          "Allow at most N input objects of class C; * stands for all other classes; may be "
+          "repeated. C=1..6 or C=1,2,4 "
+          "runs with each bound; without --k, k then grows with the scope")
+      ->type_name("C=N")
+      ->allow_extra_args(false);
+}
+
+void settle_comparison(const CLI::App& command, Compare& into) {
+  const bool is_sweep = into.how.scopes.size() > 1;
+  if (is_sweep && command.count("--k") == 0) into.how.ks.clear();
+  const bool has_curves = !into.plot.empty() || is_written_as(into, TableFormat::html);
+  if (has_curves && (is_sweep || !into.what.more.empty()))
+    throw CLI::ValidationError("--plot and the html format show one program with one scope");
 }
 
 }  // namespace
@@ -58,7 +108,13 @@ std::vector<std::uint32_t> read_ks(const std::string& text) {
 void add_compare(CLI::App& compare, Compare& into) {
   compare.footer(kCompareExamples);
   add_program(compare, into.what);
+  compare.add_option("MORE", into.what.more, "Further programs, for the same table")->type_name("");
   add_bounds(compare, into.how.how);
+  add_scopes(compare, into.how);
+  add_whole(compare, "--repeat", into.how.repeat,
+            "Run each row N times, and show the median, minimum and maximum of its processor time",
+            {1, 1000});
+  compare.callback([&compare, &into] { settle_comparison(compare, into); });
   into.how.modes = all_modes();
   compare
       .add_option_function<std::string>(
@@ -68,7 +124,7 @@ void add_compare(CLI::App& compare, Compare& into) {
   into.how.ks = {1, 2, 3};
   compare
       .add_option_function<std::string>(
-          "--k", [&into](const std::string& text) { into.how.ks = read_ks(text); },
+          "--k", [&into](const std::string& text) { into.how.ks = read_bounds("--k", text); },
           "Run with each of these bounds on the number of fields that lead to an input object: 3, "
           "1..6 or 1,2,4 (default 1..3)")
       ->type_name("N|N..N|N,...");

@@ -12,9 +12,12 @@ constexpr const char* kDiffExamples = R"(Examples:
   heapsum diff list.javalite --k 2 --unwind 9  allow up to 9 iterations and nested calls
   heapsum diff list.javalite --left lazier#    compare lazier# with summary
   heapsum diff list.javalite --right lazier    compare lazy with lazier
+  heapsum diff list.javalite --accept unwind   exit 0 if they agree within the bounds
+  heapsum diff --random 1000 --seed 7 -j 4     compare them on generated programs
+  heapsum diff --random 1000 --published-rule  find a counterexample to the paper's rule
 
-Exit codes: 0 every pair of states is related within --k and --scope, 10 a pair is not, 5 inconclusive (--unwind cut
-paths, or --timeout, --max-work or the solver left pairs undecided), 1 wrong usage,
+Exit codes: 0 every pair of states is related within --k, --scope and the bounds that --accept names, 10 a pair is not,
+5 inconclusive (another bound cut paths, or --timeout, --max-work or the solver left pairs undecided), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, Format> kDiffFormats{{"text", Format::text}, {"json", Format::json}};
@@ -26,6 +29,40 @@ const std::map<std::string, semantics::PolicyName> kSides = [] {
     sides.emplace(word(policy), policy);
   return sides;
 }();
+
+void add_series(CLI::App& command, diff::Series& into) {
+  command.get_option("PROGRAM")->required(false);
+  add_whole(command, "--random", into.count,
+            "Compare on N generated programs instead of PROGRAM, and shrink the first that "
+            "disagrees. All bounds are accepted, "
+            "--timeout is off unless given, and --max-work limits each program, to 200000 units "
+            "unless given",
+            {1, kGreatestBound});
+  add_whole(command, "--seed", into.seed, "Seed the programs of --random with N (default 0)",
+            {0, kGreatestCount});
+  add_text(
+      command, "--counterexample", into.file,
+      "Write the shrunk program of --random to FILE (default: disagreement-SEED-NUMBER.javalite)",
+      "FILE");
+}
+
+void settle_series(const CLI::App& command, Diff& into) {
+  const auto refuse = [&](std::initializer_list<const char*> names, const char* why) {
+    for (const char* name : names)
+      if (command.count(name) > 0) throw CLI::ValidationError(fmt::format("{} {}", name, why));
+  };
+  if (into.series.count == 0) {
+    refuse({"--seed", "--counterexample"}, "needs --random N");
+    if (command.count("PROGRAM") == 0)
+      throw CLI::ValidationError("PROGRAM is required, or --random N");
+    return;
+  }
+  refuse({"PROGRAM", "--entry", "--assume-method"}, "and --random exclude each other");
+  task::Settings& how = into.how.how;
+  if (how.limits.scope.size() > how.limits.scope.count("*"))
+    throw CLI::ValidationError("--scope: generated programs take only '*=N'");
+  if (command.count("--timeout") == 0) how.budget.timeout_seconds = 0;
+}
 
 }  // namespace
 
@@ -40,6 +77,16 @@ void add_diff(CLI::App& diff, Diff& into) {
   add_choice(diff, "--right", into.how.right, kSides,
              "Choose the policy whose states represent them; it must not decide earlier (default "
              "summary)");
+  diff.add_flag("--published-rule", into.how.has_published_rule,
+                "Let the summary initialize fields by the paper's published rule, which loses "
+                "writes through aliases");
+  add_accept(diff, into.how.accepted,
+             "Report the policies as related within bounds, with exit code 0, if only these bounds "
+             "cut paths");
+  add_whole(diff, "-j,--jobs", into.how.how.jobs, "Compare on N threads; the result is the same",
+            kJobs);
+  add_series(diff, into.series);
+  diff.callback([&diff, &into] { settle_series(diff, into); });
   add_reports(diff, into, kDiffFormats);
   diff.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   add_progress(diff, into.progress);

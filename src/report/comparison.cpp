@@ -6,6 +6,8 @@
 #include <array>
 #include <string_view>
 
+#include <fmt/format.h>
+
 namespace heapsum::report {
 
 namespace {
@@ -68,6 +70,13 @@ std::vector<std::string> answerers(const Comparison& comparison) {
   std::stable_sort(names.begin(), names.end(),
                    [](const std::string& a, const std::string& b) { return rank(a) < rank(b); });
   return names;
+}
+
+std::string scope_text(const Comparison& comparison) {
+  std::string text;
+  for (const auto& [name, count] : comparison.options.scope)
+    text += fmt::format("{}{}={}", text.empty() ? "" : " ", name, count);
+  return text;
 }
 
 std::uint64_t other_errors(const Stats& stats) {

@@ -72,29 +72,46 @@ std::vector<std::string> cells_of(const Figures& f, const std::vector<std::strin
   return cells;
 }
 
+std::vector<std::string> cells_of(const Comparison& c, const ComparisonRow& row,
+                                  const std::vector<std::string>& answerers) {
+  std::vector<std::string> cells{
+      c.file,           c.entry, row.mode, std::to_string(row.k), std::to_string(row.unwind),
+      word(row.status), row.note};
+  if (!row.figures) return cells;
+  for (std::string& cell : cells_of(*row.figures, answerers)) cells.push_back(std::move(cell));
+  const Ratio ratio = to_summary(c, row).value_or(Ratio{});
+  cells.push_back(figure_text(ratio.paths));
+  cells.push_back(figure_text(ratio.seconds));
+  if (const auto& t = row.time)
+    cells.insert(cells.end(), {std::to_string(t->runs), figure_text(t->median),
+                               figure_text(t->least), figure_text(t->most)});
+  return cells;
+}
+
 }  // namespace
 
-void write_csv(const Comparison& comparison, std::ostream& out) {
-  const std::vector<std::string> names = answerers(comparison);
-  const std::vector<std::string> title = heading(names);
+void write_csv(Comparisons all, std::ostream& out) {
+  Comparison joined;
+  for (const Comparison& c : all)
+    joined.rows.insert(joined.rows.end(), c.rows.begin(), c.rows.end());
+  const std::vector<std::string> names = answerers(joined);
+  std::vector<std::string> title = heading(names);
+  if (all.front().repeat)
+    title.insert(title.end(), {"runs", "cpu_seconds_median", "cpu_seconds_min", "cpu_seconds_max"});
+  const bool has_scope = all.size() > 1 && !all.front().options.scope.empty();
+  if (has_scope) title.emplace_back("scope");
   write_line(title, out);
-  for (const ComparisonRow& row : comparison.rows) {
-    std::vector<std::string> cells{comparison.file,
-                                   comparison.entry,
-                                   row.mode,
-                                   std::to_string(row.k),
-                                   std::to_string(row.unwind),
-                                   word(row.status),
-                                   row.note};
-    if (row.figures) {
-      for (std::string& cell : cells_of(*row.figures, names)) cells.push_back(std::move(cell));
-      const Ratio ratio = to_summary(comparison, row).value_or(Ratio{});
-      cells.push_back(figure_text(ratio.paths));
-      cells.push_back(figure_text(ratio.seconds));
+  for (const Comparison& c : all)
+    for (const ComparisonRow& row : c.rows) {
+      std::vector<std::string> cells = cells_of(c, row, names);
+      cells.resize(title.size());
+      if (has_scope) cells.back() = scope_text(c);
+      write_line(cells, out);
     }
-    cells.resize(title.size());
-    write_line(cells, out);
-  }
+}
+
+void write_csv(const Comparison& comparison, std::ostream& out) {
+  write_csv(Comparisons(&comparison, 1), out);
 }
 
 }  // namespace heapsum::report

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <heapsum/report/describe.hpp>
@@ -42,9 +43,29 @@ std::string bounds(const Options& options) {
   return text;
 }
 
-const char* conclusion(const DiffFindings& f) {
-  if (f.verdict == "related") return "every step of one is a step of the other";
-  return f.disagreement ? "they disagree" : "no disagreement, but not everything was compared";
+std::string sides_text(const auto& f) {
+  return fmt::format("{} and {}{}{}", f.left, f.right,
+                     f.has_published_rule ? " with the published rule" : "", bounds(f.options));
+}
+
+const char* conclusion(const std::string& verdict) {
+  if (verdict == kRelated) return "every step of one is a step of the other";
+  if (verdict == kRelatedWithinBounds)
+    return "within the accepted bounds, every step of one is a step of the other";
+  return verdict == kDisagreement ? "they disagree"
+                                  : "no disagreement, but not everything was compared";
+}
+
+void write_covered_rules(const RandomDiffFindings& f, std::ostream& out) {
+  std::vector<std::string> covered, missed;
+  for (const auto& [rule, count] : f.rules) (count > 0 ? covered : missed).push_back(rule);
+  const auto write_list = [&](const std::string& title, const std::vector<std::string>& rules) {
+    const std::string all = fmt::format("{}", fmt::join(rules, " "));
+    if (!rules.empty())
+      fmt::print(out, "{}\n  {}\n\n", title, fmt::join(filled(all, kLineWidth - 2), "\n  "));
+  };
+  write_list(fmt::format("covered {} of {} rules", covered.size(), f.rules.size()), covered);
+  write_list("not covered", missed);
 }
 
 void write_disagreement(const DiffFindings& f, std::ostream& out) {
@@ -69,6 +90,35 @@ Json json_of(const DiffFindings::Disagreement& d) {
     json["derivations"].push_back({{"policy", derivation.policy}, {"events", derivation.events}});
   if (d.heap) json["heap"] = Json::parse(to_json(*d.heap));
   return json;
+}
+
+/// The keys that one program and a series have in common.
+Json common_json(const auto& f) {
+  const Options& o = f.options;
+  Json options{
+      {"scope", o.scope}, {"symbolic_null", o.symbolic_null}, {"symbolic_alias", o.symbolic_alias}};
+  if (!o.assumed.empty()) options["assumed"] = o.assumed;
+  if (o.k) options["k"] = *o.k;
+  if (o.max_array_length) options["max_array_length"] = *o.max_array_length;
+  if (o.unwind) options["unwind"] = *o.unwind;
+  if (f.has_published_rule) options["published_rule"] = true;
+  return {{"schema_version", 1},  {"left", f.left},       {"right", f.right}, {"options", options},
+          {"verdict", f.verdict}, {"reasons", f.reasons}, {"pairs", f.pairs}};
+}
+
+Json json_of(const DiffFindings& f) {
+  Json json = common_json(f);
+  json.update({{"file", f.file},
+               {"entry", f.entry},
+               {"left_ended", f.left_ended},
+               {"right_ended", f.right_ended},
+               {"came_back", f.came_back}});
+  if (f.disagreement) json["disagreement"] = json_of(*f.disagreement);
+  return json;
+}
+
+void write_indented(const Json& json, std::ostream& out) {
+  out << json.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
 }
 
 /// The events of a state that need not have ended.
@@ -108,7 +158,7 @@ DiffFindings::Disagreement describe(const syntax::Program& program, const bisim:
 }
 
 void write_text(const DiffFindings& f, std::ostream& out) {
-  fmt::print(out, "{} in {}\n{} and {}{}\n\n", f.entry, f.file, f.left, f.right, bounds(f.options));
+  fmt::print(out, "{} in {}\n{}\n\n", f.entry, f.file, sides_text(f));
   if (f.disagreement) write_disagreement(f, out);
   fmt::print(out, "{} related, to the end of {} of {} and {} of {}\n",
              counted(f.pairs, "pair") + (f.pairs == 1 ? " of states is" : " of states are"),
@@ -118,31 +168,43 @@ void write_text(const DiffFindings& f, std::ostream& out) {
                f.came_back == 1 ? "1 path goes on" : fmt::format("{} paths go on", f.came_back),
                f.came_back == 1 ? "it comes back" : "each comes back");
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
-  fmt::print(out, "{}\n", conclusion(f));
+  fmt::print(out, "{}\n", conclusion(f.verdict));
 }
 
-void write_json(const DiffFindings& f, std::ostream& out) {
-  Json json{{"schema_version", 1},
-            {"file", f.file},
-            {"entry", f.entry},
-            {"left", f.left},
-            {"right", f.right},
-            {"options",
-             {{"scope", f.options.scope},
-              {"symbolic_null", f.options.symbolic_null},
-              {"symbolic_alias", f.options.symbolic_alias}}},
-            {"verdict", f.verdict},
-            {"reasons", f.reasons},
-            {"pairs", f.pairs},
-            {"left_ended", f.left_ended},
-            {"right_ended", f.right_ended},
-            {"came_back", f.came_back}};
-  if (!f.options.assumed.empty()) json["options"]["assumed"] = f.options.assumed;
-  if (f.options.k) json["options"]["k"] = *f.options.k;
-  if (f.options.max_array_length) json["options"]["max_array_length"] = *f.options.max_array_length;
-  if (f.options.unwind) json["options"]["unwind"] = *f.options.unwind;
-  if (f.disagreement) json["disagreement"] = json_of(*f.disagreement);
-  out << json.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+void write_json(const DiffFindings& f, std::ostream& out) { write_indented(json_of(f), out); }
+
+void write_text(const RandomDiffFindings& f, std::ostream& out) {
+  fmt::print(out, "{} of seed {}\n{}\n\n", counted(f.wanted, "random program"), f.seed,
+             sides_text(f));
+  write_covered_rules(f, out);
+  if (const auto& found = f.counterexample) {
+    fmt::print(out, "program {}, shrunk to {}\n\n{}\n", found->number, found->findings.file,
+               found->program);
+    write_disagreement(found->findings, out);
+  }
+  fmt::print(out, "{} related within the bounds; {} of states compared\n",
+             counted(f.related, "program is", "programs are"), counted(f.pairs, "pair"));
+  if (f.discarded > 0)
+    fmt::print(out, "  {} compared only in part, and discarded (--max-work {} each)\n",
+               counted(f.discarded, "more was", "more were"), f.options.max_work.value_or(0));
+  for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
+  fmt::print(out, "{}\n", is_related(f.verdict) ? "no disagreement" : conclusion(f.verdict));
+}
+
+void write_json(const RandomDiffFindings& f, std::ostream& out) {
+  Json json = common_json(f);
+  json["options"]["max_work"] = f.options.max_work.value_or(0);
+  json.update({{"seed", f.seed},
+               {"programs", f.wanted},
+               {"related", f.related},
+               {"discarded", f.discarded},
+               {"rules", f.rules}});
+  if (const auto& found = f.counterexample)
+    json.update({{"number", found->number},
+                 {"program", found->program},
+                 {"file", found->findings.file},
+                 {"disagreement", json_of(*found->findings.disagreement)}});
+  write_indented(json, out);
 }
 
 }  // namespace heapsum::report

@@ -44,7 +44,7 @@ solver::ChainOptions exploring_options(const Task& task) {
 semantics::Bounds exploring_bounds(const Task& task) {
   constexpr std::uint32_t kSharesFrom = 4;
   semantics::Bounds bounds = task.bounds;
-  if (is_plain_summary(task)) bounds.shares_from = kSharesFrom;
+  if (is_plain_summary(task) && !bounds.has_published_rule) bounds.shares_from = kSharesFrom;
   return bounds;
 }
 

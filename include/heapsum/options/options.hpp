@@ -54,6 +54,7 @@ struct Lower {
 struct Diff {
   programs::Wanted what{};
   diff::Settings how{};
+  diff::Series series{};         // instead of `what`, if it has a count
   Format format = Format::text;  // or json
   std::string output{};
   std::vector<Report<Format>> reports{};
@@ -81,7 +82,7 @@ struct Contract {
   When progress = When::automatic;
 };
 
-enum class TableFormat : std::uint8_t { text, csv, json, html };
+enum class TableFormat : std::uint8_t { text, csv, json, html, markdown, latex };
 
 struct Compare {
   programs::Wanted what{};

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <ostream>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,15 @@ struct Figures {
   std::uint64_t aliasing_forks = 0;  // forks in which the program decides nothing
   std::vector<std::string> reasons;  // why not every input is covered
   explore::Stop stop = explore::Stop::finished;
+  double cpu_seconds = 0;
+  bool meets_heap_bound = false;  // --k or --scope kept an input object out
+  bool is_unsure = false;         // a path rests on an undecided query
+};
+
+/// The processor time of repeated runs, in seconds.
+struct RepeatedTime {
+  std::uint32_t runs = 0;
+  double median = 0, least = 0, most = 0;
 };
 
 struct ComparisonRow {
@@ -40,6 +50,8 @@ struct ComparisonRow {
   Status status = Status::finished;
   std::string note{};                // failed, skipped: why
   std::optional<Figures> figures{};  // none: failed, skipped
+  std::optional<RepeatedTime>
+      time{};  // with --repeat, if all runs finished; the figures are of the middle run
 };
 
 /// How many times what `summary` needed at the same bound. Of a row that was stopped: at least.
@@ -52,7 +64,11 @@ struct Comparison {
   std::string file, entry;
   Options options{};  // of all rows; their bounds are in the rows
   std::vector<ComparisonRow> rows{};
+  std::optional<std::uint32_t> repeat{};  // runs of each row, if the user gave a number
 };
+
+/// One comparison for each program and scope, with the same modes. Never empty.
+using Comparisons = std::span<const Comparison>;
 
 /// "finished", "timeout", …
 const char* word(ComparisonRow::Status status);
@@ -69,11 +85,24 @@ std::optional<Ratio> to_summary(const Comparison& comparison, const ComparisonRo
 /// Who answered questions, in any row: the keys of Stats::queries but "total", the cheapest first.
 std::vector<std::string> answerers(const Comparison& comparison);
 
+/// "Node=2 Tree=1"
+std::string scope_text(const Comparison& comparison);
+
+/// Returns a line for each k at which the modes found different numbers of flows, with the numbers and the reason.
+std::vector<std::string> flow_differences(const Comparison& comparison);
+
 void write_text(const Comparison& comparison, std::ostream& out);
 /// A heading, then one line a row; described in docs/formats.md.
 void write_csv(const Comparison& comparison, std::ostream& out);
 /// One object, schema: docs/comparison.schema.json.
 void write_json(const Comparison& comparison, std::ostream& out);
+/// For a single comparison, these three write the same as those above.
+void write_text(Comparisons all, std::ostream& out);
+void write_csv(Comparisons all, std::ostream& out);
+void write_json(Comparisons all, std::ostream& out);
+/// A line for each program and bound, with the modes side by side [ehs 2016, table 1]. So is the text of several comparisons.
+void write_markdown(Comparisons all, std::ostream& out);
+void write_latex(Comparisons all, std::ostream& out);
 /// Seconds and paths against k, logarithmic: gnuplot makes an SVG of it on its standard output.
 void write_plot(const Comparison& comparison, std::ostream& out);
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <ostream>
 #include <string>
@@ -22,10 +23,20 @@ struct Derivation {
   std::vector<std::string> events;
 };
 
+/// The verdicts. Within bounds: only bounds that the user accepts have cut paths.
+inline constexpr const char* kRelated = "related";
+inline constexpr const char* kRelatedWithinBounds = "related within bounds";
+inline constexpr const char* kDisagreement = "disagreement";
+inline constexpr const char* kNotAllCompared = "inconclusive";
+
+inline bool is_related(const std::string& verdict) {
+  return verdict == kRelated || verdict == kRelatedWithinBounds;
+}
+
 struct DiffFindings {
   std::string file, entry, left, right;
   Options options;
-  std::string verdict;  // related, disagreement, inconclusive
+  std::string verdict;
   std::vector<std::string> reasons;
   std::uint64_t pairs = 0, left_ended = 0, right_ended = 0, came_back = 0;
 
@@ -37,6 +48,28 @@ struct DiffFindings {
     std::optional<HeapLiteral> heap{};
   };
   std::optional<Disagreement> disagreement;
+  bool has_published_rule = false;
+};
+
+/// The result of `diff --random`.
+struct RandomDiffFindings {
+  std::string left, right;
+  Options options;  // max_work is that of one program
+  bool has_published_rule = false;
+  std::uint64_t seed = 0, wanted = 0;
+  std::string verdict;
+  std::vector<std::string> reasons;  // why it ended early
+  std::uint64_t related = 0;         // programs
+  std::uint64_t discarded = 0;  // programs that were compared only in part, without a disagreement
+  std::uint64_t pairs = 0;
+  std::map<std::string, std::uint64_t> rules;  // of the two policies, with how often each fired
+
+  struct Counterexample {
+    std::uint64_t number;  // in the series, from 1
+    std::string program;   // shrunk
+    DiffFindings findings;
+  };
+  std::optional<Counterexample> counterexample;
 };
 
 /// A side of the comparison: its name and the table of its formulas.
@@ -50,5 +83,7 @@ DiffFindings::Disagreement describe(const syntax::Program& program, const bisim:
 
 void write_text(const DiffFindings& findings, std::ostream& out);
 void write_json(const DiffFindings& findings, std::ostream& out);
+void write_text(const RandomDiffFindings& findings, std::ostream& out);
+void write_json(const RandomDiffFindings& findings, std::ostream& out);
 
 }  // namespace heapsum::report

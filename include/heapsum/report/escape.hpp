@@ -15,6 +15,9 @@ std::string dot_escaped(std::string_view text);
 std::string xml_escaped(std::string_view text);
 /// Returns a cell [RFC 4180]. One that a spreadsheet would evaluate gets a leading apostrophe.
 std::string csv_cell(std::string_view text);
+/// These two return the content of a table cell, on one line.
+std::string markdown_escaped(std::string_view text);
+std::string latex_escaped(std::string_view text);
 /// Returns a gnuplot string on one line, with its quotes.
 std::string gnuplot_string(std::string_view text);
 

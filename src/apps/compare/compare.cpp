@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/apps/compare/compare.hpp>
 
-#include <chrono>
+#include <algorithm>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -9,11 +9,9 @@
 #include <fmt/format.h>
 
 #include <heapsum/cluster/calls.hpp>
-#include <heapsum/task/exploration.hpp>
 #include <heapsum/task/methods.hpp>
 
-#include "own_process.hpp"
-#include "path_counts.hpp"
+#include "row.hpp"
 
 namespace heapsum::compare {
 
@@ -23,36 +21,47 @@ using report::Comparison;
 using report::ComparisonRow;
 using Status = ComparisonRow::Status;
 
-constexpr std::chrono::seconds kGrace{10};  // after the timeout, before a row is killed
+/// Returns the length of a chain through all objects of the scope, and on to one of a class that it does not bound.
+std::uint32_t k_of_scope(const syntax::Program& program, const task::Settings& how) {
+  const semantics::Bounds bounds = task::bounds_of(how, program).value();
+  std::uint64_t k = bounds.k == semantics::kUnbounded ? 0 : 1;
+  for (std::size_t i = 0; i < bounds.scope.size(); ++i)
+    if (program.classes[i].kind == syntax::Class::Kind::concrete &&
+        bounds.scope[i] != semantics::kUnbounded)
+      k += bounds.scope[i];
+  return static_cast<std::uint32_t>(std::min<std::uint64_t>(k, semantics::kUnbounded - 2));
+}
 
-/// Explores once.
-report::Figures figures(const task::Task& task, const OnProgress& on_progress) {
-  PathCounts counts;
-  task::Hooks hooks;
-  hooks.on_path = [&](const semantics::Config& ended, task::Desk&) { counts.add(ended); };
-  hooks.on_progress = on_progress;
-  const report::Tail found = task::explored(task, {}, hooks);
-  return {.stats = found.stats,
-          .flows = counts.flows(),
-          .aliasing_forks = counts.aliasing_forks(),
-          .reasons = found.reasons,
-          .stop = found.stop};
+Comparison without_rows(const programs::Target& target, const task::Settings& how) {
+  Comparison c{.tool_version = task::tool_version(),
+               .solver_version = task::solver_version(),
+               .file = target.file,
+               .entry = syntax::entry_name(target.program)};
+  c.options = task::shown_options(task::task_of(target, how).value());
+  c.options.mode.clear();  // the rows have mode, k and unwind
+  c.options.k.reset();
+  c.options.unwind = how.limits.unwind;
+  return c;
 }
 
 class Measurement {
  public:
-  Measurement(const programs::Target& target, const Settings& settings)
-      : target_(target), settings_(settings) {}
+  Measurement(std::span<const programs::Target> targets, const Settings& settings)
+      : settings_(settings) {
+    for (const programs::Target& target : targets) {
+      if (settings.scopes.empty()) plan(target, settings.how.limits.scope);
+      for (const Scope& scope : settings.scopes) plan(target, scope);
+    }
+  }
 
   /// A row may begin before an earlier one of its mode has stopped. It is skipped all the same, so that the table does not depend
   /// on the number of workers.
-  Comparison all(cluster::Job* job) {
+  std::vector<Comparison> all(cluster::Job* job) {
     cluster::Calls<std::size_t, Measured> measure(
-        job, settings_.how.jobs, [this](std::size_t at, task::Deadline) { return measured(at); });
-    Comparison all = subject();
-    std::vector<ComparisonRow>& rows = all.rows;
-    for (std::size_t at = 0; at < settings_.ks.size() * settings_.modes.size(); ++at)
-      rows.push_back(skipped(at, ""));
+        job, settings_.how.jobs,
+        [this](std::size_t at, task::Deadline) { return measured(plan_[at]); });
+    std::vector<ComparisonRow> rows;
+    for (std::size_t at = 0; at < plan_.size(); ++at) rows.push_back(skipped(at, ""));
     std::mutex mutex;
     task::each_in_its_share(rows.size(), measure.workers(), {},
                             [&](std::size_t at, task::Deadline) {
@@ -67,25 +76,34 @@ class Measurement {
     for (std::size_t at = 0; at < rows.size(); ++at)
       if (std::string why = obstacle(rows, at); !why.empty() && rows[at].note != "interrupted")
         rows[at] = skipped(at, std::move(why));
-    return all;
+    for (std::size_t at = 0; at < rows.size(); ++at)
+      tables_[plan_[at].table].rows.push_back(std::move(rows[at]));
+    return tables_;
   }
 
  private:
+  struct Planned {
+    const programs::Target* target;
+    task::Settings how;
+    std::size_t table;
+  };
   struct Measured {
     ComparisonRow row{};
     bool is_final = false;  // --timeout is the limit of a row, so a row that reaches it is a result
   };
 
-  Comparison subject() const {
-    Comparison c{.tool_version = task::tool_version(),
-                 .solver_version = task::solver_version(),
-                 .file = target_.file,
-                 .entry = syntax::entry_name(target_.program)};
-    c.options = task::shown_options(task::task_of(target_, settings_.how).value());
-    c.options.mode.clear();  // the rows have mode, k and unwind
-    c.options.k.reset();
-    c.options.unwind = settings_.how.limits.unwind;
-    return c;
+  void plan(const programs::Target& target, const Scope& scope) {
+    task::Settings how = settings_.how;
+    how.limits.scope = scope;
+    tables_.emplace_back(without_rows(target, how)).repeat = settings_.repeat;
+    std::vector<std::uint32_t> ks = settings_.ks;
+    if (ks.empty()) ks.push_back(k_of_scope(target.program, how));
+    for (const std::uint32_t k : ks)
+      for (const task::Mode& mode : settings_.modes) {
+        how.limits.k = k;
+        how.mode = mode;
+        plan_.push_back({&target, how, tables_.size() - 1});
+      }
   }
 
   bool is_cancelled() const {
@@ -93,39 +111,32 @@ class Measurement {
     return cancel != nullptr && *cancel;
   }
 
-  task::Task task_of(std::size_t at) const {
-    task::Settings how = settings_.how;
-    how.mode = settings_.modes[at % settings_.modes.size()];
-    how.limits.k = settings_.ks[at / settings_.modes.size()];
-    return task::task_of(target_, how).value();
-  }
-
   ComparisonRow skipped(std::size_t at, std::string why) const {
-    const task::Task task = task_of(at);
-    return {task.settings.mode.name, *task.settings.limits.k, task.bounds.unwind, Status::skipped,
-            std::move(why)};
+    ComparisonRow row = blank_row(*plan_[at].target, plan_[at].how);
+    row.note = std::move(why);
+    return row;
   }
 
-  /// Says how an earlier row of the mode has stopped; empty if none has.
+  /// True if both have one program, and no bound of `a` is larger.
+  static bool is_within(const Planned& a, const Planned& b) {
+    return a.target == b.target && a.how.limits.k <= b.how.limits.k &&
+           std::ranges::equal(a.how.limits.scope, b.how.limits.scope, std::less_equal{});
+  }
+
+  /// "k 3", or "Node=2, k 3" in a sweep.
+  std::string bounds_of(const Planned& row) const {
+    const bool is_sweep = settings_.scopes.size() > 1;
+    return fmt::format("{}k {}", is_sweep ? scope_text(tables_[row.table]) + ", " : "",
+                       *row.how.limits.k);
+  }
+
+  /// Says how a row of the mode with smaller bounds has stopped; empty if none has.
   std::string obstacle(const std::vector<ComparisonRow>& rows, std::size_t at) const {
     for (std::size_t i = at % settings_.modes.size(); i < at; i += settings_.modes.size())
-      if (rows[i].status != Status::finished && rows[i].status != Status::skipped)
-        return fmt::format("{} at k {}", why_stopped(rows[i].status), rows[i].k);
+      if (rows[i].status != Status::finished && rows[i].status != Status::skipped &&
+          is_within(plan_[i], plan_[at]))
+        return fmt::format("{} at {}", why_stopped(rows[i].status), bounds_of(plan_[i]));
     return {};
-  }
-
-  static Status status(explore::Stop stop) {
-    switch (stop) {
-      case explore::Stop::finished: return Status::finished;
-      case explore::Stop::interrupted: return Status::interrupted;
-      case explore::Stop::max_work: return Status::max_work;
-      case explore::Stop::memory:
-      case explore::Stop::out_of_memory: return Status::memory;
-      case explore::Stop::timeout:
-      case explore::Stop::max_paths:
-      case explore::Stop::max_steps: break;  // a comparison sets no such limits
-    }
-    return Status::timeout;
   }
 
   static const char* why_stopped(Status status) {
@@ -135,36 +146,30 @@ class Measurement {
     return status == Status::memory ? "out of memory" : "timed out";
   }
 
-  Measured measured(std::size_t at) const {
-    ComparisonRow row = skipped(at, "");
-    const task::Task task = task_of(at);
-    task::Deadline latest = task.deadline;
-    if (latest) *latest += kGrace;
-    const std::string name = fmt::format("{}, k {}", row.mode, row.k);
+  Measured measured(const Planned& planned) const {
+    std::string name = fmt::format("{}, {}", planned.how.mode.name, bounds_of(planned));
+    if (plan_.front().target != plan_.back().target)
+      name.insert(0, tables_[planned.table].entry + ", ");
     const OnProgress on_progress = settings_.progress ? settings_.progress(name) : OnProgress{};
-    const ProcessEnd end =
-        in_own_process([&] { return cluster::encoded(figures(task, on_progress)); },
-                       settings_.how.budget.cancel, latest);
-    if (!end.trouble.empty()) {
-      row.status = Status::failed;
-      row.note = end.trouble;
-      return {std::move(row)};
-    }
-    row.figures = cluster::decoded<report::Figures>(end.result);
-    row.figures->stats.peak_memory_bytes = end.peak_memory_bytes;
-    row.status = status(row.figures->stop);
-    const bool is_final = row.status != Status::interrupted;
+    ComparisonRow row = measured_row(*planned.target, planned.how, settings_.repeat, on_progress);
+    const bool is_final = row.status != Status::interrupted && row.status != Status::failed;
     return {std::move(row), is_final};
   }
 
-  const programs::Target& target_;
   const Settings& settings_;
+  std::vector<Comparison> tables_;
+  std::vector<Planned> plan_;
 };
 
 }  // namespace
 
+std::vector<Comparison> measured(std::span<const programs::Target> targets,
+                                 const Settings& settings, cluster::Job* job) {
+  return Measurement(targets, settings).all(job);
+}
+
 Comparison measured(const programs::Target& target, const Settings& settings, cluster::Job* job) {
-  return Measurement(target, settings).all(job);
+  return measured(std::span(&target, 1), settings, job).front();
 }
 
 }  // namespace heapsum::compare

@@ -31,13 +31,15 @@ void write_page(const Comparison& c, const programs::Target& target, std::ostrea
   page.end();
 }
 
-void write(const Comparison& c, const programs::Target& target, options::TableFormat format,
+void write(report::Comparisons c, const programs::Target& target, options::TableFormat format,
            std::ostream& out) {
   switch (format) {
     case options::TableFormat::text: return report::write_text(c, out);
     case options::TableFormat::csv: return report::write_csv(c, out);
     case options::TableFormat::json: return report::write_json(c, out);
-    case options::TableFormat::html: return write_page(c, target, out);
+    case options::TableFormat::html: return write_page(c.front(), target, out);
+    case options::TableFormat::markdown: return report::write_markdown(c, out);
+    case options::TableFormat::latex: return report::write_latex(c, out);
   }
 }
 
@@ -50,6 +52,12 @@ bool plot(const Comparison& c, const std::string& file) {
   Output out(file);
   out.stream() << picture.value();
   return out.finish();
+}
+
+std::vector<std::string> files_compared(const options::Compare& options) {
+  std::vector<std::string> all = options.what.more;
+  all.push_back(options.what.program);
+  return all;
 }
 
 /// What would be a pity to find out only after the measurement, ready to print.
@@ -69,22 +77,27 @@ compare::OnProgress progress_of(options::When when, const std::string& row) {
   return [line](const explore::Result& so_far) { line->show(so_far); };
 }
 
-int exit_code(const Comparison& c) {
+int exit_code(report::Comparisons all) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
-  const bool failed = std::ranges::any_of(
-      c.rows, [](const ComparisonRow& row) { return row.status == ComparisonRow::Status::failed; });
-  return failed ? kOurBug : kDone;
+  for (const Comparison& c : all)
+    if (std::ranges::count(c.rows, ComparisonRow::Status::failed, &ComparisonRow::status) > 0)
+      return kOurBug;
+  return kDone;
 }
 
 }  // namespace
 
 int run_compare(const options::Compare& options, cluster::Job* job) {
   catch_interrupts();
-  const auto target = programs::read(options.what, options.how.how.budget.timeout_seconds);
-  if (!target) return complain(target.error(), kBadInput);
-  if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
-    return complain(bounds.error(), kUsage);
-  const auto opened = open_reports(options, {options.what.program});
+  std::vector<programs::Target> targets;
+  for (const programs::Wanted& wanted : programs_of(options)) {
+    auto target = programs::read(wanted, options.how.how.budget.timeout_seconds);
+    if (!target) return complain(target.error(), kBadInput);
+    if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
+      return complain(bounds.error(), kUsage);
+    targets.push_back(std::move(target).value());
+  }
+  const auto opened = open_reports(options, files_compared(options));
   if (!opened) return complain(opened.error(), kUsage);
   if (const std::string why = obstacle(options); !why.empty()) return complain(why, kUsage);
 
@@ -93,13 +106,13 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
-  const Comparison comparison = compare::measured(target.value(), how, job);
+  const std::vector<Comparison> all = compare::measured(targets, how, job);
   for (const auto& to : opened.value())
     if (!options.quiet || !to.is_printed_text())
-      write(comparison, target.value(), to.kind, to.out->stream());
+      write(all, targets.front(), to.kind, to.out->stream());
   if (!finish_all(opened.value())) return kUsage;
-  if (!options.plot.empty() && !plot(comparison, options.plot)) return kUsage;
-  return exit_code(comparison);
+  if (!options.plot.empty() && !plot(all.front(), options.plot)) return kUsage;
+  return exit_code(all);
 }
 
 }  // namespace heapsum::cli

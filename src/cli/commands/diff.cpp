@@ -16,10 +16,57 @@ namespace heapsum::cli {
 
 namespace {
 
-int exit_code(const report::DiffFindings& f) {
+/// Writes the reports, and returns the exit code.
+int report_diff(const auto& findings, const options::Diff& options,
+                const OpenReports<options::Format>& reports) {
+  for (const auto& to : reports) {
+    if (to.kind == options::Format::json)
+      write_json(findings, to.out->stream());
+    else if (!options.quiet || !to.is_printed_text())
+      write_text(findings, to.out->stream());
+  }
+  const bool disagrees = findings.verdict == report::kDisagreement;
+  if (!finish_all(reports) && !disagrees) return kUsage;
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
-  if (f.disagreement) return kFound;
-  return f.verdict == "related" ? kDone : kInconclusive;
+  if (disagrees) return kFound;
+  return report::is_related(findings.verdict) ? kDone : kInconclusive;
+}
+
+int diff_program(const options::Diff& options, diff::Settings how) {
+  const auto target = programs::read(options.what, how.how.budget.timeout_seconds);
+  if (!target) return complain(target.error(), kBadInput);
+  if (const auto bounds = task::bounds_of(how.how, target.value().program); !bounds)
+    return complain(bounds.error(), kUsage);
+  const auto opened = open_reports(options, {options.what.program});
+  if (!opened) return complain(opened.error(), kUsage);
+  Progress progress(options.progress, task::Clock::now(), "");
+  if (progress.is_on()) how.on_progress = [&](std::uint64_t pairs) { progress.show_pairs(pairs); };
+  const report::DiffFindings findings = diff::compared(target.value(), how);
+  progress.erase();
+  return report_diff(findings, options, opened.value());
+}
+
+/// A failure is printed, and changes no exit code: the reports have the program too.
+void write_counterexample(const report::RandomDiffFindings::Counterexample& found) {
+  const auto file = open_output(found.findings.file, {});
+  if (!file) {
+    complain(file.error(), kFound);
+    return;
+  }
+  file.value()->stream() << found.program;
+  static_cast<void>(file.value()->finish());
+}
+
+int diff_series(const options::Diff& options, const diff::Settings& how) {
+  const auto opened = open_reports(options, {});
+  if (!opened) return complain(opened.error(), kUsage);
+  Progress progress(options.progress, task::Clock::now(), "");
+  diff::Series series = options.series;
+  series.on_progress = [&](const std::string& state) { progress.show_state(state); };
+  const report::RandomDiffFindings findings = diff::compared(series, how);
+  progress.erase();
+  if (findings.counterexample) write_counterexample(*findings.counterexample);
+  return report_diff(findings, options, opened.value());
 }
 
 }  // namespace
@@ -28,29 +75,11 @@ int run_diff(const options::Diff& options) {
   catch_interrupts();
   if (const std::string why = diff::complaint(options.how); !why.empty())
     return complain("heapsum: error: " + why, kUsage);
-  const auto target = programs::read(options.what, options.how.how.budget.timeout_seconds);
-  if (!target) return complain(target.error(), kBadInput);
-  if (const auto bounds = task::bounds_of(options.how.how, target.value().program); !bounds)
-    return complain(bounds.error(), kUsage);
-  const auto opened = open_reports(options, {options.what.program});
-  if (!opened) return complain(opened.error(), kUsage);
-
   diff::Settings how = options.how;
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
-  Progress progress(options.progress, task::Clock::now(), "");
-  if (progress.is_on()) how.on_progress = [&](std::uint64_t pairs) { progress.show_pairs(pairs); };
-  const report::DiffFindings findings = diff::compared(target.value(), how);
-  progress.erase();
-  for (const auto& to : opened.value()) {
-    if (to.kind == options::Format::json)
-      write_json(findings, to.out->stream());
-    else if (!options.quiet || !to.is_printed_text())
-      write_text(findings, to.out->stream());
-  }
-  const bool is_written = finish_all(opened.value());
-  return is_written || findings.disagreement ? exit_code(findings) : kUsage;
+  return options.series.count > 0 ? diff_series(options, how) : diff_program(options, how);
 }
 
 }  // namespace heapsum::cli

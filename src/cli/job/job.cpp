@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -26,6 +27,13 @@ std::string obstacle_to_job(const options::Command& command) {
   return check != nullptr && check->watch ? "--watch" : "";
 }
 
+std::vector<programs::Wanted> each_alone(programs::Wanted first) {
+  const std::vector<std::string> more = std::exchange(first.more, {});
+  std::vector<programs::Wanted> all{first};
+  for (const std::string& program : more) all.emplace_back(first).program = program;
+  return all;
+}
+
 void print_ranks(const std::vector<cluster::RankStats>& ranks) {
   const auto seconds = [](cluster::Clock::duration time) {
     return std::chrono::duration<double>(time).count();
@@ -45,7 +53,7 @@ void print_ranks(const std::vector<cluster::RankStats>& ranks) {
 std::vector<programs::Wanted> programs_of(const options::Command& command) {
   using All = std::vector<programs::Wanted>;
   return std::visit(match{[](const options::Run& o) { return All{o.what}; },
-                          [](const options::Compare& o) { return All{o.what}; },
+                          [](const options::Compare& o) { return each_alone(o.what); },
                           [](const options::Check& o) { return All{o.what}; },
                           [](const options::View& o) { return All{o.what}; },
                           [](const options::Scan& o) { return All{o.what}; },

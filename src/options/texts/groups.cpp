@@ -20,10 +20,8 @@ struct OptionList {
 constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"run",
      "--entry --assume-method --mode --k --unwind --timeout --path --quiet --format --output"},
-    {"diff",
-     "--entry --assume-method --left --right --k --unwind --scope --timeout --format --output"},
-    {"compare",
-     "--entry --assume-method --modes --k --unwind --scope --timeout --plot --format --output"},
+    {"diff", "--entry --left --right --k --unwind --accept --random --seed --timeout --format"},
+    {"compare", "--entry --modes --k --unwind --scope --repeat --timeout --plot --format --output"},
     {"check",
      "--entry --class --class-path --assume-method --k --unwind --accept --timeout --report "
      "--verbose"},

@@ -39,6 +39,9 @@ json json_of(const Comparison& c, const ComparisonRow& row) {
            {"status", word(row.status)},
            {"figures", row.figures ? json_of(*row.figures) : json(nullptr)}};
   if (!row.note.empty()) all["note"] = row.note;
+  if (const auto& t = row.time)
+    all["cpu_seconds"] = {
+        {"runs", t->runs}, {"median", t->median}, {"min", t->least}, {"max", t->most}};
   const std::optional<Ratio> ratio = to_summary(c, row);
   all["to_summary"] =
       ratio ? json{{"paths", or_null(ratio->paths)}, {"seconds", or_null(ratio->seconds)}}
@@ -61,18 +64,48 @@ json options_of(const Comparison& c) {
   return all;
 }
 
+json subject_json(const Comparison& c) { return {{"entry", c.entry}, {"file", c.file}}; }
+
+json shared_options(Comparisons all) {
+  json shared = options_of(all.front());
+  for (const Comparison& c : all) {
+    if (c.options.max_array_length) shared["max_array_length"] = *c.options.max_array_length;
+    for (const auto& [name, count] : c.options.scope)
+      if (count != all.front().options.scope.at(name)) shared["scope"].erase(name);
+  }
+  return shared;
+}
+
+json flow_differences_json(Comparisons all) {
+  json list = json::array();
+  for (const Comparison& c : all)
+    for (const std::string& text : flow_differences(c))
+      list.push_back({{"file", c.file}, {"scope", c.options.scope}, {"text", text}});
+  return list;
+}
+
 }  // namespace
 
-void write_json(const Comparison& c, std::ostream& out) {
-  out << fmt::format("{{\n\"options\": {},\n\"rows\": [", text_of(options_of(c)));
+void write_json(const Comparison& c, std::ostream& out) { write_json(Comparisons(&c, 1), out); }
+
+void write_json(Comparisons all, std::ostream& out) {
+  out << "{\n";
+  if (const json differences = flow_differences_json(all); !differences.empty())
+    out << fmt::format("\"flow_differences\": {},\n", text_of(differences));
+  out << fmt::format("\"options\": {},\n\"rows\": [", text_of(shared_options(all)));
   const char* separator = "\n";
-  for (const ComparisonRow& row : c.rows) {
-    out << separator << text_of(json_of(c, row));
-    separator = ",\n";
-  }
+  for (const Comparison& one : all)
+    for (const ComparisonRow& row : one.rows) {
+      json cells = json_of(one, row);
+      if (all.size() > 1)
+        cells.update({{"subject", subject_json(one)}, {"scope", one.options.scope}});
+      out << separator << text_of(cells);
+      separator = ",\n";
+    }
+  const Comparison& c = all.front();
   out << "\n],\n\"schema_version\": 1,\n"
       << fmt::format("\"solver\": {},\n", text_of(c.solver_version))
-      << fmt::format("\"subject\": {},\n", text_of({{"entry", c.entry}, {"file", c.file}}))
+      << fmt::format("\"subject\": {},\n", text_of(subject_json(c)))
       << fmt::format("\"tool\": {}\n", text_of({{"name", "heapsum"}, {"version", c.tool_version}}))
       << "}\n";
 }

@@ -11,6 +11,7 @@
 #include <heapsum/base/memory.hpp>
 #include <heapsum/report/comparison.hpp>
 
+#include "comparison/row_words.hpp"
 #include "text_layout.hpp"
 
 namespace heapsum::report {
@@ -43,20 +44,6 @@ std::string ratio_text(double ratio) {
 }
 
 bool was_stopped(const ComparisonRow& row) { return row.figures && row.status != Status::finished; }
-
-/// What is said in place of figures, or behind them.
-std::string remark(const ComparisonRow& row) {
-  switch (row.status) {
-    case Status::finished: return "";
-    case Status::timeout: return "timed out";
-    case Status::max_work: return "reached --max-work";
-    case Status::memory: return "out of memory";
-    case Status::interrupted: return "interrupted";
-    case Status::failed: return "failed: " + row.note;
-    case Status::skipped: return "skipped: " + row.note;
-  }
-  return "";
-}
 
 class ComparisonTable {
  public:
@@ -164,6 +151,9 @@ void write_costs(const Comparison& c, std::ostream& out) {
   table.add("in", "solvers", [](const ComparisonRow& row) {
     return seconds_text(row.figures->stats.solver_seconds);
   });
+  if (c.repeat)
+    table.add("processor seconds:", "median (min-max)",
+              [](const ComparisonRow& row) { return row.time ? spread_text(*row.time) : ""; });
   table.add("peak", "MB", [](const ComparisonRow& row) {
     return fmt::format("{:.1f}", static_cast<double>(row.figures->stats.peak_memory_bytes) / 1e6);
   });
@@ -214,19 +204,7 @@ std::string bounds_text(const Comparison& c) {
   std::vector<std::string> parts{ks_text(c)};
   for (const auto& [name, count] : c.options.scope)
     parts.push_back(fmt::format("at most {} {}", count, name));
-  if (c.options.max_array_length)
-    parts.push_back(fmt::format("arrays to {}", *c.options.max_array_length));
-  if (c.options.max_string_length)
-    parts.push_back(fmt::format("strings to {}", *c.options.max_string_length));
-  for (std::string& limit : path_limits(c.options)) parts.push_back(std::move(limit));
-  parts.push_back(c.options.unwind ? fmt::format("unwind {}", *c.options.unwind) : "unwind k+1");
-  std::ranges::move(assumptions(c.options), std::back_inserter(parts));
-  if (c.options.timeout_seconds)
-    parts.push_back(fmt::format("at most {} s a row", *c.options.timeout_seconds));
-  if (c.options.max_work)
-    parts.push_back(fmt::format("at most {} units of work a row", *c.options.max_work));
-  if (c.options.max_memory_bytes)
-    parts.push_back(fmt::format("at most {} a row", memory_text(*c.options.max_memory_bytes)));
+  parts.push_back(limits_of_rows(c));
   return fmt::format("{}", fmt::join(parts, ", "));
 }
 
@@ -244,22 +222,12 @@ std::map<std::uint32_t, std::vector<const ComparisonRow*>> finished_rows(const C
 
 /// Do the modes that finished agree on the number of flows? Where not: "k 2: 6 by lazier, …".
 void write_flows(const Comparison& c, std::ostream& out) {
-  bool compared = false;
-  std::vector<std::string> differences;
-  for (const auto& [k, rows] : finished_rows(c)) {
-    compared |= rows.size() > 1;
-    const std::uint64_t flows = rows[0]->figures->flows;
-    const bool same = std::all_of(rows.begin(), rows.end(), [&](const ComparisonRow* row) {
-      return row->figures->flows == flows;
-    });
-    if (same) continue;
-    std::vector<std::string> parts;
-    for (const ComparisonRow* row : rows)
-      parts.push_back(fmt::format("{} by {}", grouped(row->figures->flows), row->mode));
-    differences.push_back(fmt::format("  - k {}: {}\n", k, fmt::join(parts, ", ")));
-  }
-  if (!differences.empty()) {
-    out << fmt::format("not all modes found equally many flows:\n{}", fmt::join(differences, ""));
+  const bool compared =
+      std::ranges::any_of(finished_rows(c), [](const auto& at) { return at.second.size() > 1; });
+  if (const std::vector<std::string> differences = flow_differences(c); !differences.empty()) {
+    out << "not all modes found equally many flows:\n";
+    for (const std::string& line : differences)
+      out << fmt::format("  - {}\n", fmt::join(filled(line, kLineWidth - 4), "\n    "));
   } else if (compared) {
     out << "modes that finished at the same k found equally many flows\n";
   }

@@ -80,6 +80,38 @@ std::string csv_cell(std::string_view text) {
   return quoted + '"';
 }
 
+std::string markdown_escaped(std::string_view text) {
+  std::string result;
+  for (const char c : printable(text)) {
+    if (std::string_view("\\`*_[]<>|&~$").find(c) != std::string_view::npos) result += '\\';
+    result += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+  }
+  return result;
+}
+
+std::string latex_escaped(std::string_view text) {
+  std::string result;
+  for (const char c : printable(text)) {
+    switch (c) {
+      case '\\': result += "\\textbackslash{}"; break;
+      case '~': result += "\\textasciitilde{}"; break;
+      case '^': result += "\\textasciicircum{}"; break;
+      case '<':
+      case '>':
+      case '|': result += {'$', c, '$'}; break;
+      case '[':
+      case '*': result += {'{', c, '}'}; break;  // the end of the line before would read them
+      default:
+        if (std::string_view("#$%&_{}").find(c) != std::string_view::npos) result += '\\';
+        result += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+    }
+  }
+  constexpr std::string_view kAtLeast = "≥";
+  for (std::size_t at = 0; (at = result.find(kAtLeast, at)) != std::string::npos;)
+    result.replace(at, kAtLeast.size(), "$\\geq$");
+  return result;
+}
+
 std::string gnuplot_string(std::string_view text) {
   std::string quoted = "'";
   for (const char c : printable(text))

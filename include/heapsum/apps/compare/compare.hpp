@@ -7,6 +7,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -24,17 +27,27 @@ namespace heapsum::compare {
 
 using OnProgress = std::function<void(const explore::Result&)>;
 
+using Scope = std::map<std::string, std::uint32_t>;
+
 struct Settings {
   task::Settings how{};  // of each row, but for mode and k; so many rows at a time as it has jobs
   std::vector<task::Mode> modes{};
-  std::vector<std::uint32_t> ks{};  // the least first
+  std::vector<std::uint32_t>
+      ks{};  // the least first; empty: for each scope, a k that reaches all of its objects
   /// What a row tells of its progress, by the row's name: "lazy, k 3". Empty: nobody asks.
   std::function<OnProgress(const std::string& row)> progress{};
+  std::vector<Scope>
+      scopes{};  // of the same classes, none before a smaller one; empty: that of `how`
+  std::optional<std::uint32_t> repeat{};  // runs of each row, for its processor time
 };
 
 /// Its bounds fit the target (task::bounds_of).
 report::Comparison measured(const programs::Target& target, const Settings& settings,
                             cluster::Job* job = nullptr);
+
+/// Returns a comparison for each target and scope.
+std::vector<report::Comparison> measured(std::span<const programs::Target> targets,
+                                         const Settings& settings, cluster::Job* job = nullptr);
 
 /// Pictures are drawn by gnuplot, where it is installed.
 bool has_gnuplot();

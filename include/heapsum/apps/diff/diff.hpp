@@ -20,6 +20,9 @@ struct Settings {
   semantics::PolicyName left = semantics::PolicyName::lazy;
   semantics::PolicyName right = semantics::PolicyName::summary;
   std::function<void(std::uint64_t pairs)> on_progress{};  // so many are related so far
+  task::BoundKinds accepted{};  // paths that these cut leave the sides related within bounds
+  bool has_published_rule =
+      false;  // the summary initialises by the paper's wrong rule (docs/differs.md, D1)
 };
 
 /// Why these sides cannot be compared; empty: they can.
@@ -27,5 +30,16 @@ std::string complaint(const Settings& settings);
 
 /// `complaint` is empty, and the bounds fit the target (task::bounds_of).
 report::DiffFindings compared(const programs::Target& target, const Settings& settings);
+
+/// The generated programs to compare the sides on.
+struct Series {
+  std::uint64_t count = 0, seed = 0;
+  std::string file{};  // the name of a counterexample; empty: one with its seed and number
+  std::function<void(const std::string& state)> on_progress{};
+};
+
+/// Compares programs until `count` are related within the bounds, or one is not, which it shrinks. The limit on work is that of
+/// one program. It writes no file. Requires: `complaint` is empty, and the scope names no class.
+report::RandomDiffFindings compared(const Series& series, const Settings& settings);
 
 }  // namespace heapsum::diff

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lock_step.hpp"
+
+#include <numeric>
+
+#include <heapsum/report/describe.hpp>
+#include <heapsum/task/desk.hpp>
+
+namespace heapsum::diff {
+
+namespace {
+
+bisim::Side side(const task::Task& task, task::Desk& desk) {
+  return bisim::side_of(task.program(), desk.machine(), desk.terms(), desk.solver());
+}
+
+/// Each state is copied and compared, which costs many times the step that led to it.
+task::Work work_at(task::Desk& desk) {
+  constexpr std::uint64_t kStepsOfState = 128;
+  const semantics::RuleCounts& fired = desk.machine().fired();
+  return desk.work(kStepsOfState * std::accumulate(fired.begin(), fired.end(), std::uint64_t{0}));
+}
+
+}  // namespace
+
+Sides sides_of(const programs::Target& target, const Settings& settings) {
+  const task::Task both = task::task_of(target, settings.how).value();
+  Sides sides{both, both, std::string(word(settings.left)), std::string(word(settings.right))};
+  sides.left.settings.mode.policy = settings.left;
+  sides.right.settings.mode.policy = settings.right;
+  sides.right.bounds.has_published_rule = settings.has_published_rule;
+  if (settings.left == settings.right) {
+    sides.left_name += " (left)";
+    sides.right_name += " (right)";
+  }
+  return sides;
+}
+
+Walked walked(const Sides& sides, const OnPairs& on_progress, const bisim::Share& share) {
+  const syntax::Program& program = sides.left.program();
+  task::Desk left(sides.left), right(sides.right);
+  explore::Budget budget = sides.left.budget();
+  if (const auto most = sides.left.settings.budget.work())
+    budget.is_out_of_work = [&, most](std::uint64_t) {
+      return work_at(left) + work_at(right) >= *most;
+    };
+  std::function<void(const bisim::Result&)> tell;
+  if (on_progress) tell = [&](const bisim::Result& so_far) { on_progress(so_far.pairs); };
+  Walked walk{
+      bisim::check(program, side(sides.left, left), side(sides.right, right), budget, tell, share)};
+  for (std::size_t rule = 0; rule < walk.fired.size(); ++rule)
+    walk.fired[rule] = left.machine().fired()[rule] + right.machine().fired()[rule];
+  if (const auto d = std::exchange(walk.counts.disagreement, std::nullopt)) {
+    walk.disagreement = report::describe(program, *d, {sides.left_name, left.terms()},
+                                         {sides.right_name, right.terms()});
+    const auto heap = d->left ? left.input_of(*d->left) : right.input_of(*d->right);
+    if (heap) walk.disagreement->heap = report::describe(program, *heap);
+  }
+  return walk;
+}
+
+}  // namespace heapsum::diff

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Explains why policies found different numbers of flows. Lazy and summary must agree at every bound on the heap (design S11).
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/report/comparison.hpp>
+#include <heapsum/semantics/policy_name.hpp>
+
+#include "text/text_layout.hpp"
+
+namespace heapsum::report {
+
+namespace {
+
+using RowsAtBound = std::vector<const ComparisonRow*>;
+
+bool agree_on_flows(const RowsAtBound& rows) {
+  return std::ranges::all_of(rows, [&](const ComparisonRow* row) {
+    return row->figures->flows == rows[0]->figures->flows;
+  });
+}
+
+bool discovers_late(const ComparisonRow* row) {
+  const auto policy = semantics::policy_named(row->mode);
+  return policy == semantics::PolicyName::lazier || policy == semantics::PolicyName::lazier_sharp;
+}
+
+const char* why_flows_differ(const RowsAtBound& rows) {
+  const auto any = [&](auto test) {
+    return std::ranges::any_of(
+        rows, test, [](const ComparisonRow* row) -> const Figures& { return *row->figures; });
+  };
+  if (any(&Figures::is_unsure))
+    return "The solver left queries undecided, so some flows may be infeasible.";
+  RowsAtBound exact = rows;
+  std::erase_if(exact, discovers_late);
+  if (agree_on_flows(exact) && any(&Figures::meets_heap_bound))
+    return "Lazier and lazier# discover objects later, so the bound on the input heap admits other "
+           "heaps for them (D15 in docs/differs.md).";
+  if (any([](const Figures& f) { return f.stats.cut > 0; }))
+    return "A bound cut paths, and may count differently in each policy; heapsum diff compares "
+           "them step by step.";
+  return "No bound explains this; heapsum diff shows where the policies disagree.";
+}
+
+}  // namespace
+
+std::vector<std::string> flow_differences(const Comparison& comparison) {
+  std::map<std::uint32_t, RowsAtBound> by_k;
+  for (const ComparisonRow& row : comparison.rows)
+    if (row.status == ComparisonRow::Status::finished && row.figures) by_k[row.k].push_back(&row);
+  std::vector<std::string> lines;
+  std::string_view last_reason;
+  for (const auto& [k, rows] : by_k) {
+    if (agree_on_flows(rows)) continue;
+    std::vector<std::string> counts;
+    for (const ComparisonRow* row : rows)
+      counts.push_back(fmt::format("{} by {}", grouped(row->figures->flows), row->mode));
+    const std::string_view reason = why_flows_differ(rows);
+    lines.push_back(
+        fmt::format("k {}: {}. {}", k, fmt::join(counts, ", "),
+                    reason == last_reason ? "The reason is the same at this bound." : reason));
+    last_reason = reason;
+  }
+  return lines;
+}
+
+}  // namespace heapsum::report

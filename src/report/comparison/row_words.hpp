@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Phrases that the tables of a comparison share.
+#pragma once
+
+#include <string>
+
+#include <heapsum/report/comparison.hpp>
+
+namespace heapsum::report {
+
+/// Says why the row did not finish; empty if it did.
+std::string remark(const ComparisonRow& row);
+/// "0.0120 (0.0118-0.0131)"
+std::string spread_text(const RepeatedTime& time);
+/// Lists the bounds, assumptions and limits other than k and the scope.
+std::string limits_of_rows(const Comparison& c);
+
+}  // namespace heapsum::report
