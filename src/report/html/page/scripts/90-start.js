@@ -101,6 +101,7 @@ function showFacts() {
 
 async function lookAt(run, onMarked = () => {}) {
   view.run = run;
+  shown = [];
   view.path = null;
   Object.assign(filter, { line: null, step: null, end: null, outcome: "", text: "" });
   list.search.value = "";
