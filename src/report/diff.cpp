@@ -168,7 +168,7 @@ void write_text(const DiffFindings& f, std::ostream& out) {
                f.came_back == 1 ? "1 path goes on" : fmt::format("{} paths go on", f.came_back),
                f.came_back == 1 ? "it comes back" : "each comes back");
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
-  fmt::print(out, "{}\n", conclusion(f.verdict));
+  fmt::print(out, "{}\n", conclusion(f.disagreement ? kDisagreement : f.verdict));
 }
 
 void write_json(const DiffFindings& f, std::ostream& out) { write_indented(json_of(f), out); }
