@@ -11,6 +11,8 @@
 
 #include <fmt/format.h>
 
+#include "staged_file.hpp"
+
 namespace heapsum {
 
 namespace {
@@ -26,6 +28,16 @@ using File = std::unique_ptr<std::FILE, Close>;
 
 Failure<std::string> complaint(const std::string& name, const std::string& why) {
   return Failure{fmt::format("{}: error: {}\n", name, why)};
+}
+
+/// Returns why it fails, or nothing.
+std::string flush_standard_output() {
+  if (std::cout.flush() && std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return {};
+  // Why it failed may be forgotten by now: it fails once more.
+  std::cout.clear();
+  errno = 0;
+  std::cout << '\n' << std::flush;
+  return errno == 0 ? "not everything was written" : std::strerror(errno);
 }
 
 }  // namespace
@@ -48,23 +60,37 @@ Result<std::string, std::string> read_file(const std::string& name) {
   return text;
 }
 
-Output::Output(const std::string& file) : file_name_(file) {
-  if (!file.empty()) file_.open(file, std::ios::binary | std::ios::trunc);
+WriteFailure::WriteFailure(const std::string& file, const std::string& why)
+    : std::runtime_error(fmt::format("heapsum: error: cannot write to {}: {}\n", file, why)) {}
+
+void write_file(const std::string& file, std::string_view bytes) {
+  std::error_code failed;
+  if (const auto folder = std::filesystem::path(file).parent_path(); !folder.empty())
+    std::filesystem::create_directories(folder, failed);
+  if (failed) throw WriteFailure(file, failed.message());
+  StagedFile staged(file);
+  staged.sputn(bytes.data(), std::ssize(bytes));
+  if (!staged.commit()) throw WriteFailure(file, std::strerror(staged.error()));
 }
 
-std::ostream& Output::stream() { return file_name_.empty() ? std::cout : file_; }
+Output::Output(const std::string& file)
+    : file_name_(file.empty() ? "standard output" : file),
+      file_(file.empty() ? nullptr : std::make_unique<StagedFile>(file)),
+      stream_(file_.get()) {}
+
+Output::~Output() = default;
+
+std::string Output::failure() const {
+  return file_ && file_->error() != 0 ? std::strerror(file_->error()) : "";
+}
+
+std::ostream& Output::stream() { return file_ ? stream_ : std::cout; }
 
 bool Output::finish() {
-  stream().flush();
-  if (stream()) return true;
-  // Why it failed may be forgotten by now: it fails once more.
-  stream().clear();
-  errno = 0;
-  stream() << '\n' << std::flush;
-  fmt::print(stderr, "heapsum: error: cannot write to {}: {}\n",
-             file_name_.empty() ? "standard output" : file_name_,
-             errno == 0 ? "not everything was written" : std::strerror(errno));
-  return false;
+  if (file_ && file_->commit()) return true;
+  const std::string why = file_ ? failure() : flush_standard_output();
+  if (!why.empty()) std::fputs(WriteFailure(file_name_, why).what(), stderr);
+  return why.empty();
 }
 
 }  // namespace heapsum

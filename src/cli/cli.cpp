@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/base/match.hpp>
 
 #include <heapsum/options/options.hpp>
@@ -65,7 +66,10 @@ int run_command_line(int argc, char** argv, cluster::Link* link) {
   try {
     if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
     options::Invocation invocation = options::read(argc, argv);
-    return run_job(std::move(invocation), link, run_command);
+    const int code = run_job(std::move(invocation), link, run_command);
+    return code != kDone || Output("").finish() ? code : kUsage;
+  } catch (const WriteFailure& failure) {
+    return complain(failure.what(), kUsage);
   } catch (const cluster::Refusal& refusal) {
     return complain(refusal.what(), kBadInput);
   } catch (const std::bad_alloc&) {

@@ -9,7 +9,7 @@
 
 #include <unistd.h>
 
-#include <fmt/format.h>
+#include "exit_codes.hpp"
 
 namespace heapsum::cli {
 
@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 std::string cannot_write(const std::string& file, const std::string& why) {
-  return fmt::format("heapsum: error: cannot write to {}: {}\n", file, why);
+  return WriteFailure(file, why).what();
 }
 
 }  // namespace
@@ -30,10 +30,21 @@ Result<OutputPtr, std::string> open_output(const std::string& file,
     return !file.empty() && fs::is_regular_file(file, none) && fs::equivalent(file, input, none);
   });
   if (is_input) return Failure{cannot_write(file, "it is an input, and would be overwritten")};
-  errno = 0;
   auto output = std::make_unique<Output>(file);
-  if (!output->is_open()) return Failure{cannot_write(file, std::strerror(errno))};
+  if (const std::string why = output->failure(); !why.empty())
+    return Failure{cannot_write(file, why)};
   return output;
+}
+
+bool try_writing(const std::function<std::string()>& write) {
+  std::string wrong;
+  try {
+    wrong = write();
+  } catch (const WriteFailure& failure) {
+    wrong = failure.what();
+  }
+  if (!wrong.empty()) complain(wrong, kUsage);
+  return wrong.empty();
 }
 
 std::string obstacle_to_folder(const std::string& folder) {

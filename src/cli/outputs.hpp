@@ -3,6 +3,7 @@
 // result is made from.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -55,6 +56,9 @@ bool finish_all(const OpenReports<Kind>& reports) {
   for (const OpenReport<Kind>& report : reports) is_whole = report.out->finish() && is_whole;
   return is_whole;
 }
+
+/// Runs a step whose failure must not hide a finding. Prints its WriteFailure or the error that it returns, and then returns false.
+bool try_writing(const std::function<std::string()>& write);
 
 /// Makes the folder, or finds it. Empty: it can be written to; otherwise why not, ready to print.
 std::string obstacle_to_folder(const std::string& folder);

@@ -7,7 +7,7 @@
 #include <heapsum/apps/testgen/testgen.hpp>
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
-#include <heapsum/cage/scratch.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 
 namespace heapsum::cli {
 
@@ -22,15 +22,14 @@ std::vector<report::PageTest> tests_of_defects(const programs::Targets& targets,
   if (findings.defects.empty() || targets.methods.empty() ||
       how.how.invariant == task::Invariant::guard)
     return {};
-  const auto scratch = cage::Scratch::make();
-  if (!scratch) return {};
+  const cage::Scratch scratch = cage::temporary_folder();
   testgen::Settings tests{.how = how.how,
                           .cover = testgen::Cover::defects,
                           .running = testgen::Running::no,
                           .trust = how.trust};
   if (targets.java && targets.java->has_contracts()) tests.oracle = testgen::Oracle::contract;
   tests.on_progress = how.on_progress;
-  tests.folder = scratch.value().path();
+  tests.folder = scratch.path();
   tests.latest = task::deadline_of(how.how.budget.timeout_seconds, task::Clock::now());
   auto methods = testgen::tests_of(targets, tests);
   const auto written = testgen::written(targets, methods, tests);

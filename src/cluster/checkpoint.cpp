@@ -14,6 +14,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/cluster/codec.hpp>
 
 #include "hashes.hpp"
@@ -169,13 +170,11 @@ bool Checkpoint::append(const std::string& bytes) const {
 void Checkpoint::add(const Report& report) {
   const std::string record = record_of(encoded(report));
   const std::lock_guard lock(mutex_);
-  if (has_failed_) return;
+  if (has_failed_) throw WriteFailure(name_, "its last record is incomplete");
   has_failed_ = !append(record);
-  if (has_failed_)
-    fmt::print(stderr, "{}: warning: the checkpoint gets no further units: {}\n", name_,
-               std::strerror(errno));
+  if (has_failed_) throw WriteFailure(name_, std::strerror(errno));
   if (const auto now = std::chrono::steady_clock::now(); now >= sync_at_) {
-    fdatasync(file_);
+    if (fdatasync(file_) != 0 && errno != EINVAL) throw WriteFailure(name_, std::strerror(errno));
     sync_at_ = now + kBetweenSyncs;
   }
 }

@@ -165,7 +165,15 @@ std::size_t Coordinator::run(const Unit& root, const Pool::Observer& observer) {
     open = setup_.checkpoint->replay(root,
                                      [&](const std::string& data) { observer.on_report(0, data); });
   if (open.empty()) return 0;
-  Crew crew(setup_.threads, setup_.make, [this](Message answer) { hear(0, std::move(answer)); });
+  Crew crew(setup_.threads, setup_.make, [this](Message answer) {
+    try {
+      hear(0, std::move(answer));
+    } catch (...) {
+      const std::lock_guard lock(mutex_);
+      fail(std::current_exception());
+      dispatch();
+    }
+  });
   std::unique_lock lock(mutex_);
   crew_ = &crew;
   observer_ = &observer;

@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/cage/scratch.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 #include "cache/cache.hpp"
@@ -83,11 +84,9 @@ struct Variant {
 Result<Helper, std::string> built(const Variant& variant, const std::string& home,
                                   const std::optional<Cache>& cache,
                                   const cage::Patience& patience) {
-  const auto scratch = cage::Scratch::make();
-  if (!scratch) return Failure{scratch.error()};
-  const std::string& folder = scratch.value().path();
-  if (!write_bundle(variant.sources, folder))
-    return Failure{fmt::format("the replay helper cannot be written to {}", folder)};
+  const cage::Scratch scratch = cage::temporary_folder();
+  const std::string& folder = scratch.path();
+  write_bundle(variant.sources, folder);
   Compilation what{.home = home, .into = folder, .options = variant.javac_options()};
   for (const auto& [name, text] : variant.sources)
     what.sources.push_back(fmt::format("{}/{}", folder, name));

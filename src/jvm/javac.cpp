@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/jvm/java.hpp>
 
 #include "cache/cache.hpp"
@@ -40,7 +41,7 @@ std::optional<cage::RunEnd> restore(const Cache& cache, const std::string& key,
   if (!files) return {};
   cage::RunEnd end{.ending = cage::Ending::ended};
   if (auto notes = files->extract(kNotes)) end.output = std::move(notes.mapped());
-  if (!write_bundle(*files, what.into)) return {};
+  write_bundle(*files, what.into);
   return end;
 }
 
@@ -56,9 +57,23 @@ void remember(const Cache& cache, const std::string& key, const Compilation& wha
 /// Writes javac's archive into a folder, and returns the options that make the JVM use it.
 std::vector<std::string> unpack_archive(const Cache& cache, const Compilation& what) {
   const auto files = cache.load(jdk_key(what.home, kJavacArchive));
-  if (!files || files->empty() || !write_bundle(*files, what.into)) return {};
+  if (!files || files->empty()) return {};
+  try {
+    write_bundle(*files, what.into);
+  } catch (const WriteFailure&) {
+    return {};  // only the cache is lost
+  }
   // A JVM that cannot use the archive goes on without it, and its warning is no message of javac.
   return {fmt::format("-XX:SharedArchiveFile={}", kJavacArchive), "-Xshare:auto", "-Xlog:disable"};
+}
+
+/// javac reports a class file that it cannot write like a mistake in its source.
+void check_writes(const cage::RunEnd& end, const Compilation& what) {
+  constexpr std::string_view kFailed = ": error: error while writing ";
+  const std::size_t at = end.output.find(kFailed);
+  if (at == std::string::npos) return;
+  const std::size_t from = at + kFailed.size();
+  throw WriteFailure(what.into, end.output.substr(from, end.output.find('\n', from) - from));
 }
 
 }  // namespace
@@ -91,7 +106,10 @@ cage::RunEnd compile(const Compilation& what, const cage::Patience& patience) {
   cage::RunEnd end = cage::run_program(javac_command(what, for_jvm), patience);
   std::error_code missing;
   fs::remove(fs::path(what.into) / kJavacArchive, missing);
-  if (!end.is_success()) return end;
+  if (!end.is_success()) {
+    check_writes(end, what);
+    return end;
+  }
   if (what.notes == Notes::dropped) end.output.clear();
   if (cache && !key.empty()) remember(*cache, key, what, end.output);
   return end;

@@ -13,6 +13,7 @@
 #include <fmt/ranges.h>
 #include <sys/random.h>
 
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/jvm/java.hpp>
 #include <heapsum/jvm/replay.hpp>
@@ -155,16 +156,14 @@ class Machine::Session {
   }
 
   [[nodiscard]] Result<std::unique_ptr<Process>, std::string> launch(const Helper& helper) const {
-    auto scratch = cage::Scratch::make();
-    if (!scratch) return Failure{scratch.error()};
-    auto process = std::make_unique<Process>(std::move(scratch).value());
+    auto process = std::make_unique<Process>(cage::temporary_folder());
     const std::string work = process->path("work");
     const std::string classes = process->path("helper");
     const std::string copies = process->path("copies");
     std::error_code failed;
-    if (!fs::create_directory(work, failed) || !fs::create_directory(copies, failed) ||
-        !write_bundle(helper.classes, classes))
-      return Failure{fmt::format("the replay helper cannot be written to {}", classes)};
+    if (!fs::create_directory(work, failed) || !fs::create_directory(copies, failed))
+      throw WriteFailure(process->scratch.path(), failed.message());
+    write_bundle(helper.classes, classes);
     for (const std::string& part : parts_) process->readable.emplace(part, part);
     cage::Command java = tool(home_, "java", fmt::format("{}", fmt::join(parts_, ":")), work);
     java.readable.insert(java.readable.end(), {classes, copies});

@@ -22,8 +22,9 @@ constexpr const char* kScanExamples = R"(Examples:
 
 A bug is a failure that accessible constructors, factories and calls lead to without a null argument. scan proves nothing.
 
-Exit codes: 0 no new finding has a label of --fail-on, 10 one has, 5 no method could be run, 1 wrong usage, 2 the program
-or the baseline cannot be read, 6 a bug in heapsum, 128+n stopped by signal n.)";
+Exit codes: 0 the scan found no new bug, 10 the scan found a new bug or another finding that --fail-on selects, 5 no method
+could be called or a class is newer than the JDK, 1 wrong usage or a failed write, 2 the program or the baseline cannot be
+read, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, ScanFormat> kScanFormats{
     {"text", ScanFormat::text}, {"json", ScanFormat::json}, {"sarif", ScanFormat::sarif}};

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <chrono>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/cage/run.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/jvm/java.hpp>
@@ -36,9 +36,7 @@ std::string done(const std::string& home, const std::string& name, const std::st
 }
 
 std::string made(const std::string& home, const std::string& in) {
-  std::error_code failed;
-  fs::create_directories(fs::path(in) / "heapsum", failed);
-  std::ofstream(fs::path(in) / kSource) << library()[0].source;
+  write_file(fs::path(in) / kSource, library()[0].source);
   // For whatever Java the user's code is compiled for.
   std::string wrong = done(home, "javac", in,
                            {"--release", "8", "-Xlint:-options", "-proc:none", "-d", in,
@@ -60,10 +58,10 @@ Files write_any(const std::string& folder, const std::string& jdk) {
     const fs::path to = fs::path(folder) / file;
     std::error_code failed;
     fs::create_directories(to.parent_path(), failed);
-    if (!failed)
-      fs::copy_file(fs::path(scratch.value().path()) / file, to,
-                    fs::copy_options::overwrite_existing, failed);
     if (failed) return Failure{fmt::format("{}: {}", to.string(), failed.message())};
+    const auto bytes = read_file(fs::path(scratch.value().path()) / file);
+    if (!bytes) return Failure{bytes.error()};
+    write_file(to, bytes.value());
     files.push_back(to.string());
   }
   return files;

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <utility>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/classfile/class_path.hpp>
 
 namespace heapsum::programs {
@@ -71,9 +71,7 @@ std::vector<std::string> write_library_for(const std::string& text, const std::s
   for (const LibraryClass& c : wanted) {
     const std::filesystem::path file =
         std::filesystem::path(folder) / (std::string(c.name) + ".java");
-    std::error_code failed;
-    std::filesystem::create_directories(file.parent_path(), failed);
-    std::ofstream(file) << c.source;
+    write_file(file, c.source);
     files.push_back(file.string());
   }
   return files;

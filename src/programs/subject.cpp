@@ -141,7 +141,7 @@ Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::strin
     return std::vector{fs::absolute(file).string()};
   const std::string copy =
       fs::path(into) / "sources" / fs::path(file).filename().replace_extension(".java");
-  if (std::string wrong = write_bytes(copy, text); !wrong.empty()) return Failure{std::move(wrong)};
+  write_file(copy, text);
   return std::vector{copy};
 }
 

@@ -9,6 +9,7 @@
 
 #include <sys/resource.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/cluster/job.hpp>
 #include <heapsum/explore/workers.hpp>
 #include <heapsum/report/describe.hpp>
@@ -135,7 +136,7 @@ class Exploration {
     explore::Result result =
         explore::explore(std::move(workers), budget, hooks_.on_progress, {hooks_.job, on_gathered});
     if (writer_ != nullptr && !spool.write_to(*writer_))
-      tail_.reasons.emplace_back("a temporary file could not be written: paths are missing here");
+      throw WriteFailure("TMPDIR", "the paths of several workers need a temporary file");
     return result;
   }
 

@@ -26,6 +26,10 @@ class Archive {
   [[nodiscard]] Search find(std::string_view class_name) const;
   /// The internal names of all classes, in the order of the archive.
   [[nodiscard]] std::vector<std::string> classes() const;
+  /// The names of all entries, classes or not.
+  [[nodiscard]] std::vector<std::string> entries() const;
+  /// Unpacks an entry. It is a complaint if it has more than `most` bytes.
+  [[nodiscard]] Search read(const std::string& entry, std::size_t most) const;
   /// The URLs in the Class-Path attribute of the manifest.
   [[nodiscard]] std::vector<std::string> class_path() const;
 

@@ -39,7 +39,7 @@ class Checkpoint {
   Checkpoint& operator=(const Checkpoint&) = delete;
   ~Checkpoint();
 
-  /// After a failed write it warns once, and writes no more.
+  /// Throws a WriteFailure. The reports before it can still be resumed from.
   void add(const Report& report);
   /// Returns the data of a report that the file had when it was opened, and that finishes this unit alone.
   std::optional<std::string> find(const Unit& unit);

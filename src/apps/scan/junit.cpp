@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <map>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/programs/api.hpp>
 
@@ -58,6 +58,24 @@ std::string test_class(const std::string& name, const std::string& methods) {
       name.substr(name.rfind('/') + 1), methods);
 }
 
+constexpr std::string_view kSeal =
+    "// heapsum scan replaces this file unless it is edited. Checksum: ";
+
+/// Appends the FNV-1a hash of the text.
+std::string sealed(const std::string& text) {
+  std::uint64_t hash = 0xcbf29ce484222325;
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+  return fmt::format("{}{}{:016x}\n", text, kSeal, hash);
+}
+
+/// Writing `text` to the file loses nothing that a user wrote.
+bool is_replaceable(const fs::path& file, const std::string& text) {
+  if (std::error_code missing; !fs::is_regular_file(file, missing)) return true;
+  const auto old = read_file(file);
+  return old && (old.value() == text ||
+                 old.value() == sealed(old.value().substr(0, old.value().rfind(kSeal))));
+}
+
 }  // namespace
 
 std::string write_tests(const programs::Project& project, const report::ScanFindings& found,
@@ -66,20 +84,25 @@ std::string write_tests(const programs::Project& project, const report::ScanFind
   for (const report::ScanFinding& one : found.findings)
     if (!one.is_known && one.defect.label == report::Label::bug)
       methods[one.owner] += "\n" + test_method(one.defect, junit);
+  std::string refusals;
   for (const auto& [owner, text] : methods) {
     std::string name = owner + "BugTest";
     std::ranges::replace(name, '$', '_');
     const fs::path file = fs::path(folder) / (name + ".java");
-    std::error_code failed;
-    fs::create_directories(file.parent_path(), failed);
-    if (!(std::ofstream(file) << test_class(name, text) << std::flush))
-      return fmt::format("{}: error: cannot be written\n", file.string());
+    const std::string source = test_class(name, text);
+    if (is_replaceable(file, source))
+      write_file(file, sealed(source));
+    else
+      refusals += fmt::format(
+          "heapsum: error: {} is not overwritten: it was edited, or scan did not generate it\n"
+          "  hint: move it, or choose another folder with -o DIR\n",
+          file.string());
     const auto subject = project.subject(owner);
     if (!subject->has_contracts()) continue;
     if (const auto woven = subject->write_woven(fs::path(folder) / "woven"); !woven)
-      return woven.error();
+      return refusals + woven.error();
   }
-  return {};
+  return refusals;
 }
 
 }  // namespace heapsum::scan

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 #include "javalite.hpp"
@@ -100,7 +101,8 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   const fs::path subject(targets.file == "-" ? "stdin" : targets.file);
   const std::string file =
       (fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite")).string();
-  if (const std::string wrong = write_file(file, tests.text); !wrong.empty()) return Failure{wrong};
+  if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
+  write_file(file, tests.text);
   written.files.emplace_back(file, left);
   return written;
 }

@@ -15,7 +15,7 @@ namespace {
 constexpr std::string_view kMark = "Made by heapsum testgen";
 }
 
-std::string write_file(const std::string& file, const std::string& text) {
+std::string refusal_to_replace(const std::string& file) {
   std::error_code failed;
   if (fs::exists(file, failed)) {
     const auto old = read_file(file);
@@ -25,11 +25,7 @@ std::string write_file(const std::string& file, const std::string& text) {
           "folder with -o DIR\n",
           file);
   }
-  fs::create_directories(fs::path(file).parent_path(), failed);
-  Output out(file);
-  if (!out.is_open()) return fmt::format("heapsum: error: cannot write to {}\n", file);
-  out.stream() << text;
-  return out.finish() ? "" : "heapsum: error: not everything could be written\n";
+  return {};
 }
 
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,

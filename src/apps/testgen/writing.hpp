@@ -17,8 +17,8 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
                                                        std::vector<MethodTests>& methods,
                                                        const Settings& settings);
 
-/// What nobody else wrote may be written over. Empty: it is written; else why not, ready to print.
-std::string write_file(const std::string& file, const std::string& text);
+/// Only a file that testgen generated may be replaced. Returns an error that is ready to print, or nothing.
+std::string refusal_to_replace(const std::string& file);
 
 /// Takes out the tests of these names, as `name` says them of the test of a method.
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,

@@ -166,21 +166,24 @@ Result<Archive, Complaint> Archive::open(const std::string& file, unsigned relea
 }
 
 Search Archive::find(std::string_view class_name) const {
+  for (const std::string& folder : content_->folders)
+    if (Search found = read(fmt::format("{}{}{}", folder, class_name, kSuffix), kLargestClass);
+        !found || found.value())
+      return found;
+  return std::optional<FoundClass>();
+}
+
+Search Archive::read(const std::string& entry, std::size_t most) const {
   const Content& c = *content_;
-  std::string entry;
-  zip_int64_t index = -1;
-  for (auto folder = c.folders.begin(); index < 0 && folder != c.folders.end(); ++folder) {
-    entry = fmt::format("{}{}{}", *folder, class_name, kSuffix);
-    index = zip_name_locate(c.zip.get(), entry.c_str(), ZIP_FL_ENC_RAW);
-  }
+  const zip_int64_t index = zip_name_locate(c.zip.get(), entry.c_str(), ZIP_FL_ENC_RAW);
   if (index < 0) return std::optional<FoundClass>();
   zip_stat_t status{};
   const auto at = static_cast<zip_uint64_t>(index);
   if (zip_stat_index(c.zip.get(), at, 0, &status) != 0 || (status.valid & ZIP_STAT_SIZE) == 0)
     return c.complaint(entry, "expected an entry that says its size");
-  if (status.size > kLargestClass)
-    return c.complaint(entry, fmt::format("expected at most {} bytes, found a claim of {}",
-                                          kLargestClass, status.size));
+  if (status.size > most)
+    return c.complaint(
+        entry, fmt::format("expected at most {} bytes, found a claim of {}", most, status.size));
   auto bytes = unpack(c.zip.get(), at, static_cast<std::size_t>(status.size));
   if (!bytes) return c.complaint(entry, "expected an entry that can be unpacked, found damage");
   return std::optional(FoundClass{c.place(entry), std::move(*bytes)});
@@ -193,13 +196,20 @@ std::vector<std::string> Archive::class_path() const {
   return urls;
 }
 
-std::vector<std::string> Archive::classes() const {
+std::vector<std::string> Archive::entries() const {
   std::vector<std::string> names;
   const zip_int64_t count = zip_get_num_entries(content_->zip.get(), 0);
   for (zip_int64_t i = 0; i < count; ++i) {
     const char* raw =
         zip_get_name(content_->zip.get(), static_cast<zip_uint64_t>(i), ZIP_FL_ENC_RAW);
-    std::string_view name = raw != nullptr ? raw : "";
+    if (raw != nullptr) names.emplace_back(raw);
+  }
+  return names;
+}
+
+std::vector<std::string> Archive::classes() const {
+  std::vector<std::string> names;
+  for (std::string_view name : entries()) {
     if (!name.starts_with(content_->folders.back()) || !name.ends_with(kSuffix)) continue;
     name.remove_prefix(content_->folders.back().size());
     name.remove_suffix(kSuffix.size());

@@ -140,8 +140,11 @@ bool write_reports(const CheckFindings& f, const programs::Targets& targets,
                    const options::Check& options, const std::vector<OutputPtr>& outputs) {
   bool all = true;
   for (std::size_t i = 0; i < outputs.size(); ++i) {
-    write_report(f, targets, options, options.reports[i], outputs[i]->stream());
-    all &= outputs[i]->finish();
+    const auto write = [&] {
+      write_report(f, targets, options, options.reports[i], outputs[i]->stream());
+      return "";
+    };
+    all &= try_writing(write) && outputs[i]->finish();
   }
   return all;
 }

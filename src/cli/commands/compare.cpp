@@ -47,9 +47,11 @@ bool plot(const Comparison& c, const std::string& file) {
   report::write_plot(c, script);
   const auto picture = compare::drawn(script.str());
   if (!picture) return complain(fmt::format("heapsum: error: {}\n", picture.error()), 0) != 0;
-  Output out(file);
-  out.stream() << picture.value();
-  return out.finish();
+  // gnuplot does not notice a failed write.
+  if (picture.value().find("</svg>") == std::string::npos)
+    throw WriteFailure(file, "the output of gnuplot is incomplete");
+  write_file(file, picture.value());
+  return true;
 }
 
 /// What would be a pity to find out only after the measurement, ready to print.

@@ -67,7 +67,9 @@ void adapt_to_helper(options::Command& command, const cluster::Job& job) {
                    [&](options::Compare& o) { mute(o), move(o.what), o.plot.clear(); },
                    [&](options::Check& o) { mute(o), move(o.what), o.pictures.clear(); },
                    [&](options::View& o) { mute(o), move(o.what), o.pictures.clear(); },
-                   [&](options::Scan& o) { mute(o), move(o.what), o.baseline = o.tests = ""; },
+                   [&](options::Scan& o) {
+                     mute(o), move(o.what), o.baseline = o.new_baseline = o.tests = "";
+                   },
                    [&](options::Equiv& o) {
                      mute(o), move(o.what.before), o.tests.clear();
                      o.what.after = programs::in_copy(o.what.after, job.root());

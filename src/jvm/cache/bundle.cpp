@@ -5,6 +5,8 @@
 #include <fstream>
 #include <utility>
 
+#include <heapsum/base/files.hpp>
+
 namespace heapsum::jvm {
 
 namespace fs = std::filesystem;
@@ -34,16 +36,8 @@ std::optional<Bundle> class_files_below(const fs::path& folder, std::uintmax_t m
   return files;
 }
 
-bool write_bundle(const Bundle& files, const fs::path& folder) {
-  return std::ranges::all_of(files, [&](const auto& file) {
-    const fs::path path = folder / file.first;
-    std::error_code failed;
-    fs::create_directories(path.parent_path(), failed);
-    std::ofstream out(path, std::ios::binary);
-    out << file.second;
-    out.close();
-    return out.good();
-  });
+void write_bundle(const Bundle& files, const fs::path& folder) {
+  for (const auto& [name, bytes] : files) write_file(folder / name, bytes);
 }
 
 }  // namespace heapsum::jvm

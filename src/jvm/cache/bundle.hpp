@@ -19,7 +19,7 @@ std::optional<std::string> file_bytes(const std::filesystem::path& file, std::ui
 /// The class files below a folder. Fails if one cannot be read or is a link, or if they have more than `most` bytes.
 std::optional<Bundle> class_files_below(const std::filesystem::path& folder, std::uintmax_t most);
 
-/// Writes the files below a folder. Returns false if one could not be written.
-bool write_bundle(const Bundle& files, const std::filesystem::path& folder);
+/// Writes the files below a folder. Throws a WriteFailure.
+void write_bundle(const Bundle& files, const std::filesystem::path& folder);
 
 }  // namespace heapsum::jvm

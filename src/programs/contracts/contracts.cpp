@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 
 #include <fmt/format.h>
 
@@ -61,13 +60,6 @@ std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath&
   return {e.of, nullptr};
 }
 
-std::string write_bytes(const std::string& file, std::string_view bytes) {
-  std::error_code failed;
-  fs::create_directories(fs::path(file).parent_path(), failed);
-  std::ofstream out(file, std::ios::binary);
-  return out << bytes << std::flush ? "" : fmt::format("{}: error: cannot be written\n", file);
-}
-
 std::vector<std::string> class_files_in(const std::string& folder) {
   std::vector<std::string> all;
   std::error_code failed;
@@ -77,11 +69,11 @@ std::vector<std::string> class_files_in(const std::string& folder) {
   return all;
 }
 
-std::string write_sources(Contracted& source, const std::string& folder) {
+void write_sources(Contracted& source, const std::string& folder) {
   const fs::path name = fs::path(source.source.name()).filename().replace_extension(".java");
   source.files = {(folder / name).string(), (fs::path(folder) / jml::kRuntimeFile).string()};
-  return write_bytes(source.files[0], source.woven.text) +
-         write_bytes(source.files[1], jml::runtime_source());
+  write_file(source.files[0], source.woven.text);
+  write_file(source.files[1], jml::runtime_source());
 }
 
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
@@ -104,8 +96,7 @@ Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                    woven.value()[i],
                    {},
                    fs::path(sources[i].name()).filename().replace_extension(".java").string()};
-    if (std::string wrong = write_sources(one, folder + "/sources"); !wrong.empty())
-      return Failure{std::move(wrong)};
+    write_sources(one, folder + "/sources");
     if (!made) {
       made = std::move(one);
       continue;
@@ -133,9 +124,9 @@ void number_lines(Contracted& source, const std::string& folder) {
     if (!read || read.value().source_file != fs::path(source.files[0]).filename().string())
       continue;
     source.classes.emplace_back(read.value().name);
-    write_bytes(file, jml::renumbered(text.value(), [&](std::uint32_t line) {
-                  return line == 0 || line > lines.size() ? line : lines[line - 1];
-                }));
+    write_file(file, jml::renumbered(text.value(), [&](std::uint32_t line) {
+                 return line == 0 || line > lines.size() ? line : lines[line - 1];
+               }));
   }
 }
 

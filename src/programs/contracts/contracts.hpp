@@ -36,13 +36,11 @@ const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_v
 std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
                                                            const std::string& entry);
 
-/// Folders are made. Empty, or what is wrong.
-std::string write_bytes(const std::string& file, std::string_view bytes);
 /// Those below the folder, in order.
 std::vector<std::string> class_files_in(const std::string& folder);
 
-/// Writes its files into the folder. Empty, or what is wrong.
-std::string write_sources(Contracted& source, const std::string& folder);
+/// Writes its files into the folder.
+void write_sources(Contracted& source, const std::string& folder);
 
 /// Its files are written into the folder. Nothing: there are no contracts in the source, or nobody asks for them.
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,

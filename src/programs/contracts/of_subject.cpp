@@ -87,10 +87,7 @@ Result<std::size_t, std::string> JavaSubject::write_woven(const std::string& fol
       const jml::Clause* clause = of != nullptr ? of->woven.clause(line) : nullptr;
       return clause != nullptr ? clause->place.line : line;
     };
-    if (std::string wrong =
-            write_bytes((folder / name).string(), jml::renumbered(bytes.value(), as_written));
-        !wrong.empty())
-      return Failure{std::move(wrong)};
+    write_file(folder / name, jml::renumbered(bytes.value(), as_written));
   }
   return all.size();
 }

@@ -97,7 +97,8 @@ class Specification {
                                           {first, open(of_), !is_runtime_});
     if (!woven) return woven.error();
     made_.woven = std::move(woven).value();
-    return write_sources(made_, seen() + "/sources");
+    write_sources(made_, seen() + "/sources");
+    return {};
   }
 
   std::string compile(const Wanted& wanted, const std::string& class_path) {
@@ -136,9 +137,7 @@ class Specification {
                              ? jml::grafted(bytes_of(name), bytes.value())
                              : jml::with_grafted_names(bytes.value());
       if (!whole) return misfit(name, whole.error());
-      if (std::string wrong = write_bytes(fmt::format("{}/{}.class", folder, name), whole.value());
-          !wrong.empty())
-        return wrong;
+      write_file(fmt::format("{}/{}.class", folder, name), whole.value());
     }
     return {};
   }
@@ -157,7 +156,7 @@ class Specification {
 
   /// Writes the class and those in it for javac. Gives the most constants that one has.
   std::size_t open(const ClassFile& file) {
-    write_bytes(fmt::format("{}/{}.class", seen(), file.name), jml::opened(bytes_of(file.name)));
+    write_file(fmt::format("{}/{}.class", seen(), file.name), jml::opened(bytes_of(file.name)));
     std::size_t most = file.pool.size();
     for (const classfile::InnerClass& nested : file.inner_classes)
       if (nested.outer == file.name && nested.inner.size() > file.name.size())

@@ -3,7 +3,6 @@
 
 #include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -12,6 +11,8 @@
 #include <fmt/format.h>
 
 #include <heapsum/assumptions/facts.hpp>
+#include <heapsum/base/files.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jvm/javac.hpp>
 #include <heapsum/programs/java_home.hpp>
 
@@ -42,9 +43,10 @@ std::vector<std::string> write_sources(const std::vector<Driver>& drivers,
     const Driver& d = drivers[i];
     if (!d.obstacle.empty()) continue;
     files.push_back(fmt::format("{}/{}.java", folder, driver_class(i)));
-    std::ofstream out(files.back());
+    std::ostringstream out;
     if (!d.package.empty()) out << "package " << classfile::java_name(d.package) << "; ";
     for (const DriverLine& line : d.source) out << line.text << '\n';
+    write_file(files.back(), out.view());
   }
   return files;
 }
@@ -87,6 +89,7 @@ Result<std::string, std::string> compile_all(std::vector<Driver>& drivers, const
                                 .notes = jvm::Notes::dropped};
     std::error_code failed;
     std::filesystem::create_directory(what.into, failed);
+    if (failed) throw WriteFailure(what.into, failed.message());
     if (what.sources.empty()) return what.into;
     if (what.home.empty()) return Failure{std::string("there is no javac to compile the calls")};
     const cage::RunEnd end = jvm::compile(what, patience);
@@ -127,9 +130,7 @@ Result<std::unique_ptr<Drivers>, std::string> Drivers::make(Api& api, const Java
     }
     content->drivers.push_back(std::move(driver));
   }
-  auto scratch = cage::Scratch::make();
-  if (!scratch) return Failure{scratch.error()};
-  content->scratch.emplace(std::move(scratch).value());
+  content->scratch.emplace(cage::temporary_folder());
   const auto folder = compile_all(content->drivers, place, content->scratch->path(), patience);
   if (!folder) return Failure{folder.error()};
   content->place = {folder.value() + ":" + place.class_path, place.home};

@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,9 @@ struct Sources {
   std::string revision{};
   /// The method of the new version that is compared with the entry, if it has another name.
   std::string other_entry{};
+  /// The new version's further targets and class path, if they are not those of `before`.
+  std::vector<std::string> after_more{};
+  std::optional<std::string> after_class_path{};
 };
 
 /// result: the outcome and the result, with the new objects that it reaches.

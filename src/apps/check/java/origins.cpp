@@ -7,6 +7,7 @@
 #include <system_error>
 #include <vector>
 
+#include <heapsum/base/repository.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
 namespace heapsum::check {
@@ -21,12 +22,6 @@ constexpr std::array<std::string_view, 4> kSourceRoots{"", "src/main/java", "src
 bool is_file(const fs::path& path) {
   std::error_code ignored;
   return fs::is_regular_file(path, ignored);
-}
-
-fs::path absolute_path(const fs::path& path) {
-  std::error_code failed;
-  const fs::path whole = fs::weakly_canonical(fs::absolute(path, failed), failed);
-  return failed ? path : whole;
 }
 
 /// The classes of the targets that are not the JDK's, by internal name.
@@ -46,23 +41,8 @@ std::string archive_of(classfile::ClassPath& classes, const std::string& name) {
   return found.value()->place.substr(0, found.value()->place.rfind("!/"));
 }
 
-std::optional<fs::path> repository_around(fs::path folder) {
-  for (std::error_code ignored; !fs::exists(folder / ".git", ignored);
-       folder = folder.parent_path())
-    if (!folder.has_relative_path()) return {};
-  return folder;
-}
-
-bool is_inside(const fs::path& relative) { return !relative.empty() && *relative.begin() != ".."; }
-
-/// Outside of any repository, the working directory counts as the root.
 report::SourceFile source_file(const fs::path& path) {
-  const fs::path whole = absolute_path(path);
-  const fs::path own = repository_around(whole.parent_path()).value_or(absolute_path("."));
-  // A file of a submodule is named from the repository in which the check runs.
-  fs::path relative = whole.lexically_relative(repository_around(absolute_path(".")).value_or(own));
-  if (!is_inside(relative)) relative = whole.lexically_relative(own);
-  return {path.string(), (is_inside(relative) ? relative : whole).string()};
+  return {path.string(), path_in_repository(path)};
 }
 
 /// Looks beside the checked file, and then in the source roots of the folders above it.

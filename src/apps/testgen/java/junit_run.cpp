@@ -11,8 +11,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/cage/command.hpp>
 #include <heapsum/cage/scratch.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jvm/java.hpp>
 #include <heapsum/jvm/javac.hpp>
 
@@ -135,6 +137,7 @@ class JUnitRunner {
 
   Result<JUnitRun, std::string> run() {
     say("the tests are compiled");
+    for (const SourceFile& f : files_) write_file(source_of(f), f.text);
     const cage::RunEnd compiled = jvm::compile(compilation(), patience(kCompile));
     if (compiled.ending == cage::Ending::ended && compiled.code != 0)
       return Failure{"they do not compile:\n" + compiled.output};
@@ -162,6 +165,8 @@ class JUnitRunner {
     return settings_.trust == jvm::Trust::trusted ? cage::Walls::open : cage::Walls::closed;
   }
 
+  std::string source_of(const SourceFile& f) const { return folder_ + "/sources/" + f.name; }
+
   jvm::Compilation compilation() const {
     jvm::Compilation javac{.home = java_.home,
                            .class_path = path_,
@@ -169,8 +174,7 @@ class JUnitRunner {
                            .options = {"-nowarn", "-Xlint:none"},
                            .walls = walls(),
                            .notes = jvm::Notes::dropped};
-    const std::string sources = fs::absolute(settings_.folder).string();
-    for (const SourceFile& f : files_) javac.sources.push_back(sources + "/" + f.name);
+    for (const SourceFile& f : files_) javac.sources.push_back(source_of(f));
     return javac;
   }
 
@@ -245,9 +249,8 @@ Result<JUnitRun, std::string> run_junit(const programs::JavaPlace& java,
       settings.trust == jvm::Trust::caged && !lacks.empty())
     return Failure{fmt::format(
         "the sandbox is not available: {}; --replay trusted runs them without it\n", lacks)};
-  const auto folder = cage::Scratch::make();
-  if (!folder) return Failure{folder.error()};
-  return JUnitRunner(java, files, settings, jars_path.value(), folder.value().path()).run();
+  const cage::Scratch folder = cage::temporary_folder();
+  return JUnitRunner(java, files, settings, jars_path.value(), folder.path()).run();
 }
 
 }  // namespace heapsum::testgen

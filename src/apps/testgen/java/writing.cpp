@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
+
 #include "junit.hpp"
 #include "junit_run.hpp"
 
@@ -35,10 +37,10 @@ class JavaWriting {
       tests = write();
     }
     leave_out(tests.wrong);
+    for (const SourceFile& f : tests.files) written_.generated += f.tests.size();
+    if (settings_.running == Running::yes && !tests.files.empty())
+      tests.files = confirmed(std::move(tests.files));
     if (const std::string wrong = store(tests.files); !wrong.empty()) return Failure{wrong};
-    if (settings_.running == Running::yes && !tests.files.empty()) {
-      if (const std::string wrong = run_them(tests.files); !wrong.empty()) return Failure{wrong};
-    }
     if (settings_.oracle == Oracle::contract) {
       const std::string woven = (fs::path(settings_.folder) / "woven").string();
       if (const auto done = targets_.java->write_woven(woven); !done) return Failure{done.error()};
@@ -76,15 +78,12 @@ class JavaWriting {
   }
 
   std::string store(const std::vector<SourceFile>& files) {
-    written_.files.clear();
-    written_.generated = 0;
+    const fs::path folder(settings_.folder);
+    for (const SourceFile& f : files)
+      if (std::string wrong = refusal_to_replace(folder / f.name); !wrong.empty()) return wrong;
     for (const SourceFile& f : files) {
-      if (const std::string wrong =
-              write_file((fs::path(settings_.folder) / f.name).string(), f.text);
-          !wrong.empty())
-        return wrong;
-      written_.files.emplace_back((fs::path(settings_.folder) / f.name).string(), f.tests.size());
-      written_.generated += f.tests.size();
+      write_file(folder / f.name, f.text);
+      written_.files.emplace_back((folder / f.name).string(), f.tests.size());
     }
     return {};
   }
@@ -100,19 +99,9 @@ class JavaWriting {
     return all;
   }
 
-  /// Without the tests; the files hold the others then. Empty, or why they cannot be written.
-  std::string keep_others(std::vector<SourceFile>& files,
-                          const std::map<std::string, std::string>& tests) {
-    const std::size_t generated = written_.generated;
+  std::vector<SourceFile> files_without(const std::map<std::string, std::string>& tests) {
     leave_out(tests);
-    for (const SourceFile& f : files) {
-      std::error_code ignored;
-      fs::remove(fs::path(settings_.folder) / f.name, ignored);
-    }
-    files = write().files;
-    const std::string wrong = store(files);
-    written_.generated = generated;
-    return wrong;
+    return write().files;
   }
 
   /// Fields may say what no calls make, which only --raw-library asks for.
@@ -130,16 +119,16 @@ class JavaWriting {
   }
 
   /// What javac refuses takes no other test with it.
-  std::string run_them(std::vector<SourceFile> files) {
+  std::vector<SourceFile> confirmed(std::vector<SourceFile> files) {
     auto run = run_junit(targets_.java->place(), files, settings_);
     while (!run) {
       const auto refused = refused_by_javac(files, run.error());
       if (refused.empty()) {
         written_.trouble = run.error();
         written_.is_our_bug = run.error().starts_with("they do not compile");
-        return {};
+        return files;
       }
-      if (const std::string wrong = keep_others(files, refused); !wrong.empty()) return wrong;
+      files = files_without(refused);
       if (files.empty()) return {};
       run = run_junit(targets_.java->place(), files, settings_);
     }
@@ -147,12 +136,10 @@ class JavaWriting {
     const auto failed = unexpected(run.value());
     fall_back(failed, [this](std::size_t m) { return exactly(m); });
     if (!failed.empty() &&
-        !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text)) {
-      const std::string wrong = keep_others(files, {});
-      return wrong.empty() ? run_them(std::move(files)) : wrong;
-    }
+        !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text))
+      return confirmed(write().files);
     written_.passed = run.value().ran - failed.size();
-    return failed.empty() ? "" : keep_others(files, failed);
+    return failed.empty() ? files : files_without(failed);
   }
 
   const programs::Targets& targets_;

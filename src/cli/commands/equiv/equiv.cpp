@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/base/repository.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
@@ -85,6 +86,13 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
   return {};
 }
 
+report::EquivFindings with_repository_paths(report::EquivFindings f) {
+  for (report::MethodEquivalence& m : f.methods)
+    if (std::error_code missing; std::filesystem::exists(m.where.file, missing))
+      m.where.file = path_in_repository(m.where.file);
+  return f;
+}
+
 void write_findings(const report::EquivFindings& f, const options::Equiv& options,
                     const OpenReport<EquivFormat>& to) {
   std::ostream& out = to.out->stream();
@@ -94,7 +102,7 @@ void write_findings(const report::EquivFindings& f, const options::Equiv& option
       return write_text(f, {.color = in_color(options.color, to.file), .verbose = options.verbose},
                         out);
     case EquivFormat::json: return write_json(f, out);
-    case EquivFormat::sarif: return write_sarif(f, out);
+    case EquivFormat::sarif: return write_sarif(with_repository_paths(f), out);
     case EquivFormat::junit_xml: return write_junit_xml(f, out);
     case EquivFormat::dot: return write_dot(f, out);
     case EquivFormat::html: return write_html(f, out);
@@ -131,11 +139,11 @@ int run_equiv(const options::Equiv& options, cluster::Job* job) {
   equiv::Comparison found = std::move(compared).value();
   const bool has_page = std::ranges::any_of(
       reports.value(), [](const auto& to) { return to.kind == EquivFormat::html; });
-  if ((has_page || !options.tests.empty()) && interrupting_signal() == 0)
-    if (const std::string why = add_tests(found, options); !why.empty()) complain(why, kUsage);
+  const bool needs_tests = (has_page || !options.tests.empty()) && interrupting_signal() == 0;
+  const bool has_tests = !needs_tests || try_writing([&] { return add_tests(found, options); });
   for (const auto& to : reports.value()) write_findings(found.findings, options, to);
   const int code = code_of(found.findings.verdict);
-  return finish_all(reports.value()) || code == kFound ? code : kUsage;
+  return (finish_all(reports.value()) && has_tests) || code == kFound ? code : kUsage;
 }
 
 }  // namespace heapsum::cli

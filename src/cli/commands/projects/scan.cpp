@@ -48,27 +48,39 @@ void write_scan_report(const report::ScanFindings& found, const options::Scan& o
   }
 }
 
-/// An interrupted scan leaves the old baseline as it is.
-bool write_scan_files(const programs::Project& project, const report::ScanFindings& found,
-                      const options::Scan& options) {
-  if (!options.tests.empty())
-    if (const std::string why = scan::write_tests(project, found, options.tests, options.junit);
-        !why.empty())
-      return complain(why, kUsage) == kDone;
-  if (options.new_baseline.empty() || interrupting_signal() != 0) return true;
-  const auto out = open_output(options.new_baseline, {options.what.program});
-  if (!out) return complain(out.error(), kUsage) == kDone;
-  report::write_baseline(found, {options.shown}, out.value()->stream());
-  return out.value()->finish();
+/// javac and the JVM refuse a class that is newer than they are, so no call of it can be built.
+std::string class_beyond_jdk(const programs::Project& project) {
+  const auto release_of = [&](const std::string& name) {
+    constexpr int kBeforeJava1 = 44;
+    const auto found = project.class_path().find(name);
+    return found && found.value() != nullptr ? found.value()->major_version - kBeforeJava1 : 0;
+  };
+  const int jdk = release_of("java/lang/Object");
+  for (const std::string& name : project.classes())
+    if (jdk > 0 && release_of(name) > jdk)
+      return fmt::format(
+          "{} needs Java {}, and the JDK has version {}; name a newer one with --jdk",
+          classfile::java_name(name), release_of(name), jdk);
+  return {};
+}
+
+/// Only a scan that has succeeded replaces the baseline. Returns the exit code.
+int finish_baseline(const report::ScanFindings& found, const options::Scan& options, Output& out,
+                    int code) {
+  if (code != kDone)
+    return complain(fmt::format("heapsum: warning: the scan is incomplete, so {} is not written\n",
+                                options.new_baseline),
+                    code);
+  report::write_baseline(found, {options.shown}, out.stream());
+  return out.finish() ? kDone : kUsage;
 }
 
 int scan_exit_code(const report::ScanFindings& found, const options::Scan& options) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   const auto is_found = [&](report::Label label) { return found.count(label) > 0; };
   if (options.new_baseline.empty() && std::ranges::any_of(options.failing, is_found)) return kFound;
-  const bool is_any_run = std::ranges::any_of(found.methods, &report::ScannedMethod::is_complete);
-  const bool is_any_called = std::ranges::any_of(found.methods, &report::ScannedMethod::is_called);
-  return is_any_called || (is_any_run && found.trouble.empty()) ? kDone : kInconclusive;
+  return std::ranges::any_of(found.methods, &report::ScannedMethod::is_called) ? kDone
+                                                                               : kInconclusive;
 }
 
 }  // namespace
@@ -100,14 +112,27 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
       !why.empty())
     return complain(why, kUsage);
+  inputs.pop_back();  // a baseline may replace itself
+  const auto baseline = open_output(options.new_baseline, inputs);
+  if (!baseline) return complain(baseline.error(), kUsage);
   for (const programs::LeftOut& c : project.value()->unreadable())
     fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
-  const report::ScanFindings found =
+  report::ScanFindings found =
       scan_with_progress(*project.value(), how, options.progress, begin, job);
+  int code = scan_exit_code(found, options);
+  if (std::string why = class_beyond_jdk(*project.value()); !why.empty()) {
+    found.trouble = std::move(why);
+    code = std::max(code, kInconclusive);
+  }
   for (const OpenReport<ScanFormat>& to : reports.value()) write_scan_report(found, options, to);
-  const bool are_files_written = write_scan_files(*project.value(), found, options);
-  const int code = scan_exit_code(found, options);
-  return (finish_all(reports.value()) && are_files_written) || code == kFound ? code : kUsage;
+  const bool has_reports = finish_all(reports.value());
+  const auto write_tests = [&] {
+    return scan::write_tests(*project.value(), found, options.tests, options.junit);
+  };
+  const bool has_tests = options.tests.empty() || try_writing(write_tests);
+  if (code != kFound && !(has_reports && has_tests)) code = kUsage;
+  return options.new_baseline.empty() ? code
+                                      : finish_baseline(found, options, *baseline.value(), code);
 }
 
 }  // namespace heapsum::cli
