@@ -14,27 +14,13 @@
 #include <heapsum/programs/library.hpp>
 
 #include "javac.hpp"
+#include "sources/neighbours.hpp"
 
 namespace heapsum::programs {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-struct Compiled {
-  std::string name, source;  // its internal name; that of its file, or empty
-};
-
-/// Of a class file, if it can be read.
-std::optional<Compiled> class_in(const fs::path& file) {
-  const auto text = read_file(file.string());
-  if (!text) return {};
-  const std::vector<std::uint8_t> bytes(text.value().begin(), text.value().end());
-  const auto read = classfile::read_class(bytes, file.string());
-  if (!read) return {};
-  return Compiled{std::string(read.value().name),
-                  std::string(read.value().source_file.value_or(""))};
-}
 
 /// The classes of the files that `entries` goes through.
 std::vector<std::string> classes_among(auto entries) {
@@ -68,20 +54,31 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
   return said;
 }
 
+/// Without a class path javac looks in the working directory. That may hold another version of the program, so the source's own
+/// tree comes first. A folder without packages may hold unrelated programs, and counts only where such a clash exists.
+std::string lookup_path(const Wanted& wanted) {
+  const std::string others = wanted.class_path.empty() ? "." : wanted.class_path;
+  if (const std::string root = source_root(wanted); !root.empty()) return root + ":" + others;
+  const fs::path folder = fs::absolute(wanted.program).parent_path();
+  const bool clashes = wanted.class_path.empty() &&
+                       std::ranges::any_of(java_files_in(folder), [](const fs::path& file) {
+                         std::error_code missing;
+                         return fs::exists(file.filename(), missing);
+                       });
+  return clashes ? folder.string() + ":" + others : others;
+}
+
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {
   auto contracts = contracted(wanted, into);
   if (!contracts) return Failure{contracts.error()};
   std::optional<Contracted> woven = std::move(contracts).value();
   const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return Failure{text.error()};
-  const auto own = woven ? woven->files : as_javac_reads_it(wanted.program, text.value(), into);
-  if (!own) return Failure{own.error()};
-  std::vector<std::string> sources = own.value();
+  std::vector<std::string> sources =
+      woven ? woven->files : std::vector{as_javac_reads_it(wanted.program, text.value(), into)};
   std::ranges::move(write_library_for(text.value(), wanted.class_path, into),
                     std::back_inserter(sources));
-  // As javac itself: without a class path it looks for other classes in the working directory.
-  std::string class_path = wanted.class_path.empty() ? "." : wanted.class_path;
-  if (const std::string root = source_root(wanted); !root.empty()) class_path += ":" + root;
+  const std::string class_path = lookup_path(wanted);
   const auto ran = run_javac(wanted, {wanted.program, sources, class_path, into});
   if (!ran) return Failure{ran.error()};
   const cage::RunEnd& end = ran.value();
@@ -91,12 +88,14 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   if (!wanted.is_ours) fmt::print(stderr, "{}", as_given(end.output, sources[0], wanted.program));
   if (end.code != 0) return Failure{fmt::format("{}: error: javac refuses it\n", wanted.program)};
   if (woven) number_lines(*woven, into);
+  std::vector<LeftOut> left_out = compile_subtypes(wanted, {wanted.program}, class_path, into);
   std::error_code failed;
   Subject subject{fs::path(wanted.program).stem().string(), into,
                   classes_among(fs::recursive_directory_iterator(into, failed))};
   std::erase_if(subject.beside, comes_with_heapsum);
   subject.name = main_class(subject.name, subject.beside, into);
   subject.contracted = std::move(woven);
+  subject.left_out = std::move(left_out);
   return subject;
 }
 
@@ -134,20 +133,24 @@ bool comes_with_heapsum(const std::string& internal_name) {
   return internal_name.starts_with("heapsum/Jml") || is_of_library(internal_name);
 }
 
-Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
-                                                                const std::string& text,
-                                                                const std::string& into) {
+std::string as_javac_reads_it(const std::string& file, const std::string& text,
+                              const std::string& into) {
   if (const auto bytes = read_file(file); bytes && bytes.value() == text && file.ends_with(".java"))
-    return std::vector{fs::absolute(file).string()};
-  const std::string copy =
+    return fs::absolute(file);
+  std::string copy =
       fs::path(into) / "sources" / fs::path(file).filename().replace_extension(".java");
   write_file(copy, text);
-  return std::vector{copy};
+  return copy;
 }
 
-std::optional<std::string> class_name_in(const std::string& file) {
-  const auto read = class_in(file);
-  return read ? std::optional(read->name) : std::nullopt;
+std::optional<ClassHead> class_in(const std::string& file) {
+  const auto text = read_file(file);
+  if (!text) return {};
+  const std::vector<std::uint8_t> bytes(text.value().begin(), text.value().end());
+  const auto read = classfile::read_class(bytes, file);
+  if (!read) return {};
+  return ClassHead{std::string(read.value().name),
+                   std::string(read.value().source_file.value_or("")), read.value().flags};
 }
 
 Result<Subject, std::string> find_subject(const Wanted& wanted, const std::string& scratch) {

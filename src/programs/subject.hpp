@@ -8,7 +8,7 @@
 
 #include <heapsum/base/result.hpp>
 
-#include <heapsum/programs/wanted.hpp>
+#include <heapsum/programs/target.hpp>
 
 #include "contracts/contracts.hpp"
 
@@ -19,17 +19,22 @@ struct Subject {
   std::string root;                 // of its classes
   std::vector<std::string> beside;  // internal names
   std::optional<Contracted> contracted{};  // what was compiled, where there are contracts
+  std::vector<LeftOut> left_out{};         // sources with subtypes that cannot be compiled
+};
+
+struct ClassHead {
+  std::string name, source;  // its internal name; that of its file, or empty
+  classfile::AccessFlags flags;
 };
 
 /// Classes are compiled into `scratch`. Errors are ready to print.
 Result<Subject, std::string> find_subject(const Wanted& wanted, const std::string& scratch);
 
-/// Returns the internal name of the class in the file, or nothing if the file cannot be read.
-std::optional<std::string> class_name_in(const std::string& file);
+/// Returns nothing if the class file cannot be read.
+std::optional<ClassHead> class_in(const std::string& file);
 /// Returns the file itself if javac would read it as `text`, else a clean copy below `into`.
-Result<std::vector<std::string>, std::string> as_javac_reads_it(const std::string& file,
-                                                                const std::string& text,
-                                                                const std::string& into);
+std::string as_javac_reads_it(const std::string& file, const std::string& text,
+                              const std::string& into);
 bool comes_with_heapsum(const std::string& internal_name);
 
 }  // namespace heapsum::programs

@@ -99,7 +99,7 @@ TEST(Project, CompiledClassesAreFoundInFoldersJarsPackagesAndBuilds) {
   EXPECT_TRUE(ends(folder.run("heapsum check nothing -cp shop.jar"), 2, "no such file, package"));
   EXPECT_TRUE(ends(folder.run("touch -d tomorrow maven/app/src/main/java/shop/Price.java; "
                               "heapsum check maven --include none"),
-                   0, "Price.java: warning: it has changed since the last build"));
+                   5, "Price.java has changed since the last build"));
 
   // The class that cart.Util calls becomes a dependency.
   ASSERT_EQ(folder.run("rm gradle/build/classes/java/main/shop/Util.class").exit_code, 0);

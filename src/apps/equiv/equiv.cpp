@@ -9,8 +9,6 @@
 #include <fmt/format.h>
 
 #include <heapsum/assumptions/ground.hpp>
-#include <heapsum/cluster/job.hpp>
-#include <heapsum/programs/input_files.hpp>
 
 #include "revision.hpp"
 #include "rows.hpp"
@@ -82,27 +80,15 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   Comparison all;
   all.findings.before = sources.before.program;
   all.findings.after = sources.after.empty() ? sources.before.program : sources.after;
-  Sources files = sources;
-  std::shared_ptr<const Checkout> checkout;
-  if (!sources.revision.empty() && job != nullptr && job->is_helper()) {
-    files.before.program = job->root() + job->note("checkout");
-    files.after = sources.before.program;
-  } else if (!sources.revision.empty()) {
-    auto made = checked_out(sources.revision, sources.before.program);
-    if (!made) return Failure{Error{made.error()}};
-    checkout = std::move(made).value();
-    files.before.program = checkout->path;
-    files.after = sources.before.program;
+  const auto checkout =
+      sources.revision.empty() ? Checkout{nullptr, sources} : checked_out(sources, job);
+  if (!checkout) return Failure{Error{checkout.error()}};
+  if (!sources.revision.empty())
     all.findings.before = fmt::format("{}:{}", sources.revision, sources.before.program);
-    if (job != nullptr) {
-      job->share("checkout", checkout->path);
-      job->share(programs::input_files(files.before).files);
-    }
-  }
-  const auto versions = opened(files, settings.ignored);
+  const auto versions = opened(checkout.value().sources, settings.ignored);
   if (!versions) return Failure{versions.error()};
   all.versions = versions.value();
-  all.versions->sources = checkout;
+  all.versions->sources = checkout.value().scratch;
   for (const std::string& field : settings.ignored)
     if (!all.versions->has_field(field))
       return Failure{Error{
@@ -112,6 +98,12 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   all.counterexamples = std::move(counterexamples);
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
+  for (const programs::LeftOut& code : all.versions->unread) {
+    report::MethodEquivalence& open = rows.emplace_back().method;
+    open.entry = code.entry;
+    open.verdict = report::EquivVerdict::inconclusive;
+    open.reasons = {code.why};
+  }
   fill(all, std::move(rows), settings);
   all.findings.seconds = std::chrono::duration<double>(task::Clock::now() - begin).count();
   return all;

@@ -5,18 +5,18 @@
 #include <memory>
 #include <string>
 
+#include <heapsum/apps/equiv/equiv.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/scratch.hpp>
 
 namespace heapsum::equiv {
 
 struct Checkout {
-  cage::Scratch scratch;
-  std::string path{};  // of the copy
+  std::shared_ptr<const cage::Scratch> scratch{};  // has the old files
+  Sources sources{};  // the old version uses no source of the working tree
 };
 
-/// The error is ready to print.
-Result<std::shared_ptr<const Checkout>, std::string> checked_out(const std::string& revision,
-                                                                 const std::string& path);
+/// Resolves the revision of `given`. Rank 0 shares the files with the helpers of the job. The error is ready to print.
+Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* job);
 
 }  // namespace heapsum::equiv

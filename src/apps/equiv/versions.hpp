@@ -85,6 +85,7 @@ class Versions {
   std::vector<Subject> subjects{};
   std::vector<std::string> added{}, removed{}, notes{};
   std::optional<programs::JavaPlace> java_before{}, java_after{};
+  std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
   std::shared_ptr<const void>
       sources{};  // keeps the temporary files that the old version came from
 };

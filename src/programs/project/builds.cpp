@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Maven and Gradle projects with the standard folders. No build file is read, and no build tool is run.
+// Maven and Gradle projects: each source of each module has a current class, or is listed as a gap. No build tool is run.
+#include <heapsum/programs/build_sources.hpp>
+
 #include <algorithm>
-#include <array>
+#include <map>
 #include <optional>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/repository.hpp>
 #include <heapsum/base/text_file.hpp>
 
 #include "layout.hpp"
+#include "modules.hpp"
+#include "sources/sketch.hpp"
+#include "subject.hpp"
 
 namespace heapsum::programs {
 
@@ -16,115 +22,160 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct BuildTool {
-  std::string_view classes, class_path_file, compile, dependencies;
+struct ModuleSource {
+  fs::path file;
+  std::string name;  // of the class that its path suggests
 };
 
-constexpr BuildTool kMaven{
-    "target/classes", "target/classpath.txt", "mvn compile",
-    "mvn compile dependency:build-classpath -Dmdep.outputFile=target/classpath.txt writes a file "
-    "that heapsum finds"};
-constexpr BuildTool kGradle{
-    "build/classes/java/main", "build/classpath.txt", "gradle classes",
-    "add this to build.gradle and run gradle classpath, which writes a file that heapsum finds:\n"
-    "    tasks.register('classpath') { doLast { file('build/classpath.txt').text = "
-    "sourceSets.main.compileClasspath.asPath } }"};
-constexpr std::string_view kMainSources = "src/main/java";
-
-bool is_present(const fs::path& path) {
-  std::error_code missing;
-  return fs::exists(path, missing);
+std::vector<ModuleSource> sources_of(const Module& of) {
+  std::vector<ModuleSource> all;
+  for (const fs::path& root : of.source_folders)
+    for (const char* extension : {".java", ".kt", ".scala", ".groovy"})
+      for (const fs::path file : files_below(root, extension))
+        if (is_class_with_code(file.stem()))
+          all.push_back({file, file.lexically_relative(root).replace_extension()});
+  return all;
 }
 
-bool has_gradle_file(const fs::path& folder) {
-  return std::ranges::any_of(
-      std::array{"build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts"},
-      [&](const char* name) { return is_present(folder / name); });
+/// Returns a class file for each source that has one. A class that is not named after a source says which one it came from.
+std::map<fs::path, std::string> classes_by_source(const Module& of,
+                                                  const std::vector<ModuleSource>& sources) {
+  std::map<std::string, std::string> classes;
+  for (const fs::path& root : of.class_folders)
+    for (const std::string& file : files_below(root, ".class"))
+      classes.emplace(fs::path(file).lexically_relative(root).replace_extension(), file);
+  std::map<fs::path, std::string> found;
+  std::multimap<std::string, fs::path> others;
+  for (const auto& [file, name] : sources)
+    if (auto own = classes.extract(name))
+      found.emplace(file, std::move(own.mapped()));
+    else
+      others.emplace(file.filename(), file);
+  for (const auto& [name, file] : classes) {
+    const auto head = others.empty() ? std::nullopt : class_in(file);
+    if (!head) continue;
+    for (auto [at, end] = others.equal_range(head->source); at != end; ++at)
+      if (!found.contains(at->second) &&
+          (!has_extension(head->source, ".java") ||
+           sketch_of(at->second, "").package == fs::path(name).parent_path()))
+        found.emplace(at->second, file);
+  }
+  return found;
 }
 
-const BuildTool& tool_of(const fs::path& root) {
-  const bool is_maven = is_present(root / "pom.xml");
-  if (is_maven && has_gradle_file(root)) return is_present(root / "build") ? kGradle : kMaven;
-  return is_maven ? kMaven : kGradle;
-}
-
-/// A module of Gradle needs no build file of its own.
-std::vector<fs::path> modules_of(const fs::path& root, const BuildTool& tool) {
-  std::vector<fs::path> folders{root};
-  std::vector<fs::path> modules;
-  while (!folders.empty()) {
-    const fs::path folder = std::move(folders.back());
-    folders.pop_back();
-    if (is_present(folder / tool.classes) || is_present(folder / kMainSources))
-      modules.push_back(folder);
-    std::error_code failed;
-    for (fs::directory_iterator at(folder, failed), end; !failed && at != end;
-         at.increment(failed)) {
-      const std::string name = at->path().filename().string();
-      const bool is_skipped = name.starts_with('.') || name == "src" || name == "target" ||
-                              name == "build" || name == "buildSrc" || name == "node_modules";
-      std::error_code broken;
-      if (!is_skipped && at->is_directory(broken) && !at->is_symlink(broken))
-        folders.push_back(at->path());
+std::vector<Gap> gaps_of(const Module& of) {
+  const std::vector<ModuleSource> sources = sources_of(of);
+  const auto classes = classes_by_source(of, sources);
+  std::vector<Gap> all;
+  for (const auto& [file, name] : sources) {
+    std::error_code unknown;
+    if (!classes.contains(file)) {
+      if (sketch_of(file, "").has_code)
+        all.push_back(
+            {name, fmt::format("{} is not built; run {}", file.string(), of.tool->compile), file});
+    } else if (fs::last_write_time(file, unknown) >
+               fs::last_write_time(classes.at(file), unknown)) {
+      all.push_back({name, fmt::format("{} has changed since the last build; run {}", file.string(),
+                                       of.tool->recompile)});
     }
   }
-  std::ranges::sort(modules);
-  return modules;
+  return all;
 }
 
-/// Returns a source that has changed since its class was compiled, or that came later than all classes.
-std::optional<std::string> changed_source(const fs::path& sources, const fs::path& classes) {
-  std::error_code unknown;
-  auto newest = fs::file_time_type::min();
-  for (const std::string& file : files_below(classes, ".class"))
-    newest = std::max(newest, fs::last_write_time(file, unknown));
-  for (const std::string& file : files_below(sources, ".java"))
-    if (fs::last_write_time(file, unknown) > newest) return file;
-  return {};
-}
-
-/// Replayed code may read its class path, so a file that came with the project may add jars only.
-std::string add_dependencies(const fs::path& file, Layout& into) {
-  if (!is_present(file)) return {};
-  const auto parts = class_path_in(file.string());
-  if (!parts) return parts.error();
-  for (const std::string& part : parts.value()) {
+/// Replayed code may read its class path, so a file that came with the project may add only jars and the classes of modules.
+std::string add_dependencies(const std::vector<Module>& modules, Layout& into) {
+  std::set<fs::path> seen;  // modules, jars and class folders
+  for (const Module& own : modules)
+    for (const fs::path& classes : own.class_folders) seen.insert(absolute_path(classes));
+  for (const Module& own : modules) {
+    const fs::path file = own.folder / own.tool->class_path_file;
     std::error_code missing;
-    if (has_extension(part, ".jar") && fs::is_regular_file(part, missing))
-      into.dependencies.push_back(part);
+    if (!fs::exists(file, missing)) continue;
+    const auto parts = class_path_in(file);
+    if (!parts) return parts.error();
+    for (const std::string& part : parts.value()) {
+      if (!seen.insert(absolute_path(part)).second) continue;
+      const std::optional<Module> sibling = module_with_classes(part);
+      if (sibling || (has_extension(part, ".jar") && fs::is_regular_file(part, missing)))
+        into.dependencies.push_back(part);
+      else if (fs::is_directory(part, missing))
+        into.hint =
+            fmt::format("--class-path-file {} also adds the folder {}", file.string(), part);
+      if (!sibling || !seen.insert(sibling->folder).second) continue;
+      for (Gap& gap : gaps_of(*sibling))
+        if (gap.unbuilt_source.empty()) into.gaps.push_back(std::move(gap));
+    }
   }
   return {};
 }
 
 }  // namespace
 
-bool is_build_root(const fs::path& folder) {
-  return is_present(folder / "pom.xml") || has_gradle_file(folder);
-}
-
 std::string add_build(const std::string& root, Layout& into) {
   const BuildTool& tool = tool_of(root);
   into.hint = tool.dependencies;
   const std::size_t before = into.class_roots.size();
-  for (const fs::path& module : modules_of(fs::path(root).lexically_normal(), tool)) {
-    const fs::path classes = (module / tool.classes).lexically_normal();
-    const fs::path sources = (module / kMainSources).lexically_normal();
-    if (const auto changed = changed_source(sources, classes))
-      into.warnings += fmt::format(
-          "{}: warning: it has changed since the last build, and only the built classes are "
-          "read\n  hint: {}\n",
-          *changed, tool.compile);
-    if (!is_present(classes)) continue;
-    into.class_roots.push_back(classes.string());
-    into.source_roots.push_back(sources.string());
-    add_class_folder(classes.string(), "", into);
-    if (std::string wrong = add_dependencies(module / tool.class_path_file, into); !wrong.empty())
-      return wrong;
+  const std::vector<Module> modules = modules_of(root);
+  for (const Module& one : modules) {
+    into.modules.push_back(one.folder);
+    std::ranges::move(gaps_of(one), std::back_inserter(into.gaps));
+    if (one.class_folders.empty()) continue;
+    into.source_roots.insert(into.source_roots.end(), one.source_folders.begin(),
+                             one.source_folders.end());
+    for (const fs::path& classes : one.class_folders) {
+      into.class_roots.push_back(classes);
+      add_class_folder(classes, "", into);
+    }
   }
   if (into.class_roots.size() == before)
     return fmt::format("{}: error: the project is not built: it has no {}\n  hint: {}\n", root,
                        tool.classes, tool.compile);
-  return {};
+  return add_dependencies(modules, into);
+}
+
+Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
+  auto listed = with_class_path_file(wanted);
+  if (!listed || !is_build_root(wanted.program)) return listed;
+  Wanted whole = std::move(listed).value();
+  const auto refusal = [](const fs::path& of, std::string_view why) {
+    return Failure{fmt::format("{}: error: {}\n  hint: build both versions, and name their roots\n",
+                               of.string(), why)};
+  };
+  const std::vector<Module> modules = modules_of(wanted.program);
+  std::vector<std::string> folders;
+  for (const Module& one : modules) {
+    for (const ModuleSource& source : sources_of(one))
+      if (!has_extension(source.file.string(), ".java"))
+        return refusal(source.file, "only Java sources can be compiled");
+    const auto has_code = [](const std::string& file) {
+      return is_class_with_code(fs::path(file).stem());
+    };
+    for (const fs::path& classes : one.class_folders)
+      if (one.source_folders.empty() &&
+          std::ranges::any_of(files_below(classes, ".class"), has_code))
+        return refusal(one.folder, "the sources of its classes are not in src/main/java");
+    for (const fs::path& folder : one.source_folders)
+      if (std::ranges::any_of(files_below(folder, ".java"), has_code)) folders.push_back(folder);
+  }
+  if (folders.empty())
+    return refusal(wanted.program, "the project has no sources in src/main/java");
+  Layout layout;
+  if (std::string wrong = add_dependencies(modules, layout); !wrong.empty())
+    return Failure{std::move(wrong)};
+  // javac takes the source of a sibling module's class if that is newer.
+  if (!layout.gaps.empty())
+    for (const std::string& part : std::vector(layout.dependencies))
+      std::ranges::move(sources_behind(part), std::back_inserter(layout.dependencies));
+  whole.program = folders[0];
+  whole.more.insert(whole.more.end(), folders.begin() + 1, folders.end());
+  whole.class_path = joined_path({whole.class_path, joined_path(layout.dependencies)});
+  return whole;
+}
+
+std::vector<std::string> sources_behind(const std::string& class_folder) {
+  const std::optional<Module> found = module_with_classes(class_folder);
+  if (!found) return {};
+  return {found->source_folders.begin(), found->source_folders.end()};
 }
 
 }  // namespace heapsum::programs

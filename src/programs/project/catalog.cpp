@@ -12,8 +12,10 @@
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/library.hpp>
 
+#include "applications.hpp"
 #include "javac.hpp"
 #include "layout.hpp"
+#include "sources/neighbours.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -43,12 +45,14 @@ class SourceCompiler {
     std::vector<std::string> files = write_library_for(texts_, others, into_);
     for (const auto& [read, given] : given_) files.push_back(read);
     // javac finds further sources in the class path.
-    const std::string class_path = joined_path({others, joined_path(layout_.source_roots)});
+    const std::string class_path = joined_path({joined_path(layout_.source_roots), others});
     const auto end = run_javac(wanted_, {wanted_.program, files, class_path, into_});
     if (!end) return Failure{end.error()};
     if (!wanted_.is_ours) fmt::print(stderr, "{}", with_given_names(end.value().output));
     if (end.value().code != 0)
       return Failure{fmt::format("{}: error: javac refuses it\n", wanted_.program)};
+    for (const LeftOut& file : compile_subtypes(wanted_, layout_.sources, class_path, into_))
+      layout_.gaps.push_back({file.entry, file.why});
     add_class_folder(into_, "", layout_);
     std::erase_if(layout_.classes, comes_with_heapsum);
     layout_.class_roots.insert(layout_.class_roots.begin(), into_);
@@ -68,8 +72,7 @@ class SourceCompiler {
                                at->second);
     const auto read =
         as_javac_reads_it(file, text.value(), fmt::format("{}/.copies/{}", into_, named_.size()));
-    if (!read) return read.error();
-    given_.emplace(read.value()[0], file);
+    given_.emplace(read, file);
     texts_ += text.value();
     const std::string whole = fs::absolute(file).lexically_normal().string();
     if (!whole.ends_with("/" + at->first)) return {};
@@ -149,6 +152,28 @@ std::vector<LeftOut> take_unreadable(Layout& layout, classfile::ClassPath& class
   return all;
 }
 
+/// A class path has one class for each name, so it hides a different class of that name in a later module or jar.
+void add_hidden_classes(const Layout& layout, classfile::ClassPath& classes,
+                        std::vector<Gap>& into) {
+  for (const auto& [root, names] : layout.classes_by_root) {
+    if (root == layout.class_roots.front()) continue;
+    auto opened = classfile::ClassPath::open(root, "");
+    if (!opened) {
+      into.push_back({root, opened.error().message});
+      continue;
+    }
+    classfile::ClassPath alone = std::move(opened).value();
+    for (const std::string& name : names) {
+      const classfile::Search own = alone.bytes_of(name), used = classes.bytes_of(name);
+      if (!used || !used.value()) continue;  // it is listed as unreadable
+      if (!own || !own.value() || own.value()->bytes != used.value()->bytes)
+        into.push_back({name, fmt::format("another class of this name hides the one in {}; name "
+                                          "each module or jar in a run of its own",
+                                          root)});
+    }
+  }
+}
+
 void add_files(const Layout& layout, const NamedSources& named, const std::string& compiled,
                Catalog& into) {
   for (const std::string& name : layout.classes) {
@@ -173,10 +198,11 @@ Result<Catalog, std::string> catalog_of(const Wanted& wanted) {
   auto found = layout_of(wanted);
   if (!found) return Failure{found.error()};
   Layout layout = std::move(found).value();
-  fmt::print(stderr, "{}", layout.warnings);
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{fmt::format("heapsum: error: {}\n", scratch.error())};
   const std::string compiled = scratch.value().path();
+  if (std::string wrong = unpack_applications(compiled + "/.unpacked", layout); !wrong.empty())
+    return Failure{std::move(wrong)};
   Wanted whole = wanted;
   whole.class_path = joined_path({wanted.class_path, joined_path(layout.dependencies)});
   const auto named = SourceCompiler(whole, layout, compiled).run();
@@ -185,7 +211,9 @@ Result<Catalog, std::string> catalog_of(const Wanted& wanted) {
   auto opened = classfile::ClassPath::open(joined_path({own, whole.class_path}), "");
   if (!opened) return Failure{render(opened.error())};
   classfile::ClassPath classes = std::move(opened).value();
-  Catalog catalog{.root = layout.root, .unreadable = take_unreadable(layout, classes)};
+  Catalog catalog{
+      .root = layout.root, .unreadable = take_unreadable(layout, classes), .gaps = layout.gaps};
+  add_hidden_classes(layout, classes, catalog.gaps);
   if (layout.classes.empty())
     return Failure{catalog.unreadable.empty()
                        ? fmt::format("{}: error: has no classes\n", wanted.program)

@@ -9,6 +9,8 @@
 
 #include <heapsum/programs/target.hpp>
 
+#include "layout.hpp"
+
 namespace heapsum::programs {
 
 struct CatalogFile {
@@ -24,6 +26,7 @@ struct Catalog {
   std::string root{};
   std::map<std::string, CatalogFile> files{};  // by "p/C.java"
   std::vector<LeftOut> unreadable{};
+  std::vector<Gap> gaps{};
 };
 
 /// Compiles the sources and reads the classes. The error is ready to print.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <sstream>
 
@@ -16,6 +17,8 @@
 
 #include "javac.hpp"
 #include "layout.hpp"
+#include "sources/neighbours.hpp"
+#include "sources/sketch.hpp"
 
 namespace heapsum::programs {
 
@@ -48,12 +51,23 @@ class InputFinder {
   /// javac and the JVM look here without being told, and it may be a home directory. So only what some input names is taken.
   void add_lookup(const fs::path& root) { lookups_.insert(fs::absolute(root).lexically_normal()); }
 
+  /// These are taken if they may have a subtype of a type that some input names.
+  void add_neighbours(const fs::path& folder, const std::string& encoding) {
+    for (const fs::path& file : java_files_in(folder))
+      if (!neighbours_.contains(file)) neighbours_.emplace(file, sketch_of(file, encoding));
+  }
+
   std::vector<std::string> all() {
     std::set<std::string> read;
     while (!lookups_.empty() && read.size() < files_.size()) {
       for (const std::string& file : files_)
         if (read.insert(file).second && is_java_code(file)) add_words(file);
       for (const fs::path& root : lookups_) add_named(root);
+      const auto is_named = [&](const std::string& word) {
+        return word != "extends" && word != "implements" && words_.contains(word);
+      };
+      for (const auto& [file, sketch] : neighbours_)
+        if (sketch.has_lambda || std::ranges::any_of(sketch.extended, is_named)) add_file(file);
     }
     return {files_.begin(), files_.end()};
   }
@@ -92,6 +106,7 @@ class InputFinder {
 
   std::set<std::string> files_{}, words_{};
   std::set<fs::path> lookups_{};
+  std::map<fs::path, Sketch> neighbours_{};
   std::set<std::pair<fs::path, std::string_view>> walked_{};
 };
 
@@ -102,6 +117,7 @@ void add_surroundings(const std::string& target, Wanted wanted, InputFinder& fin
     const std::string root = source_root(wanted);
     finder.add_lookup(root.empty() ? folder : fs::path(root));
     finder.add_lookup(folder);
+    finder.add_neighbours(folder, wanted.encoding);
   }
   std::error_code failed;
   if (target.ends_with(".class"))
@@ -125,6 +141,7 @@ InputFiles input_files(const Wanted& wanted) {
   const std::string class_path = joined_path({whole.class_path, joined_path(layout.dependencies)});
   std::vector<std::string> targets = wanted.more;
   targets.push_back(wanted.program);
+  targets.insert(targets.end(), layout.modules.begin(), layout.modules.end());
   for (const std::string& target : targets) add_surroundings(target, wanted, finder);
   for (const std::string& source : layout.sources) finder.add_file(source);
   for (const std::string& root : layout.source_roots) finder.add_root(root);

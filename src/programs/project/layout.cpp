@@ -12,6 +12,7 @@
 #include <heapsum/classfile/class_path_entries.hpp>
 #include <heapsum/programs/project.hpp>
 
+#include "applications.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -31,7 +32,8 @@ bool is_javalite_name(const std::string& name) {
 
 /// A jar behind a start script may have any name.
 bool is_archive_file(const std::string& name) {
-  if (has_extension(name, ".jar") || has_extension(name, ".jmod") || has_extension(name, ".zip"))
+  if (has_extension(name, ".jar") || has_extension(name, ".war") || has_extension(name, ".jmod") ||
+      has_extension(name, ".zip"))
     return true;
   std::error_code missing;
   return !is_java(name) && !is_javalite_name(name) && fs::is_regular_file(name, missing) &&
@@ -56,35 +58,38 @@ void add_once(const std::string& path, std::vector<std::string>& into) {
   if (std::ranges::find(into, path) == into.end()) into.push_back(path);
 }
 
-bool is_class_with_code(const std::string& name) {
-  return !name.starts_with("META-INF/") && !name.ends_with("module-info") &&
-         !name.ends_with("package-info");
-}
-
 std::string add_archive(const std::string& file, const std::string& prefix, Layout& into) {
   const auto archive = classfile::Archive::open(file);
   if (!archive) return render(archive.error());
-  for (const std::string& name : archive.value().classes())
-    if (name.starts_with(prefix) && is_class_with_code(name)) into.classes.insert(name);
+  std::vector<std::string> names = archive.value().classes();
+  if (std::ranges::any_of(archive.value().entries(), is_of_application)) {
+    into.applications.push_back(file);
+    std::erase_if(names, [](const std::string& name) {
+      return is_of_application(name) || name.starts_with("org/springframework/boot/loader/");
+    });
+  }
+  for (const std::string& name : names)
+    if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, file);
   return {};
 }
 
 /// A class says its package, and so where its folder of packages is.
 std::string add_class_file(const std::string& file, Layout& into) {
-  const auto subject = class_name_in(file);
+  const auto subject = class_in(file);
   if (!subject) {
     Wanted alone;
     alone.program = file;
     const auto again = find_subject(alone, "");
     return again ? fmt::format("{}: error: cannot be read\n", file) : again.error();
   }
-  if (!is_class_with_code(*subject)) return {};
+  if (!is_class_with_code(subject->name)) return {};
   const std::string whole = fs::absolute(file).lexically_normal().string();
-  const std::string end = fmt::format("/{}.class", *subject);
+  const std::string end = fmt::format("/{}.class", subject->name);
   if (!whole.ends_with(end))
-    return fmt::format("{}: error: the class in it belongs in {}.class\n", file, *subject);
-  add_once(whole.substr(0, whole.size() - end.size() + 1), into.class_roots);
-  into.classes.insert(*subject);
+    return fmt::format("{}: error: the class in it belongs in {}.class\n", file, subject->name);
+  const std::string root = whole.substr(0, whole.size() - end.size() + 1);
+  add_once(root, into.class_roots);
+  into.add_class(subject->name, root);
   return {};
 }
 
@@ -157,6 +162,11 @@ std::string add_target(const std::string& target, const Wanted& wanted, Layout& 
 
 }  // namespace
 
+bool is_class_with_code(const std::string& name) {
+  return !name.starts_with("META-INF/") && !name.ends_with("module-info") &&
+         !name.ends_with("package-info");
+}
+
 bool may_be_java(const std::string& program) {
   return is_java(program) || is_folder(program) || is_archive_file(program) ||
          looks_like_package(program);
@@ -191,7 +201,7 @@ void add_class_folder(const std::string& folder, const std::string& prefix, Layo
   const fs::path root = fs::absolute(folder).lexically_normal();
   for (const std::string& file : files_below(root / fs::path(prefix).parent_path(), ".class")) {
     std::string name = fs::path(file).lexically_relative(root).replace_extension().string();
-    if (name.starts_with(prefix) && is_class_with_code(name)) into.classes.insert(std::move(name));
+    if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, folder);
   }
 }
 

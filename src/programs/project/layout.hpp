@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,6 +14,13 @@
 
 namespace heapsum::programs {
 
+/// Code of the target that is not analysed, or not as it is now. A verdict with a gap is inconclusive.
+struct Gap {
+  std::string of_class, why;
+  /// If there is one, no class stands in for the missing one. So the gap matters only if the user selects this source.
+  std::string unbuilt_source{};
+};
+
 struct Layout {
   std::string root{};                       // empty: the working directory
   std::vector<std::string> sources{};       // .java files that must be compiled
@@ -20,9 +28,20 @@ struct Layout {
   std::vector<std::string> class_roots{};   // the folders and archives that have these
   std::vector<std::string> source_roots{};  // folders of packages with sources
   std::vector<std::string> dependencies{};  // beside those that the user names
-  std::string warnings{};                   // ready to print
+  std::vector<std::string> modules{};       // the folders of a build
+  std::vector<std::string> applications{};  // archives that must be unpacked
+  std::map<std::string, std::set<std::string>> classes_by_root{};
+  std::vector<Gap> gaps{};
   std::string hint = "-cp or --class-path-file names them";  // for missing dependencies
+
+  void add_class(const std::string& name, const std::string& class_root) {
+    classes.insert(name);
+    classes_by_root[class_root].insert(name);
+  }
 };
+
+/// It is not the description of a package or module.
+bool is_class_with_code(const std::string& name);
 
 Result<Layout, std::string> layout_of(const Wanted& wanted);
 

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
@@ -18,6 +19,8 @@
 #include "entries.hpp"
 #include "layout.hpp"
 #include "selection.hpp"
+#include "sources/sketch.hpp"
+#include "subject.hpp"
 #include "subjects.hpp"
 
 namespace heapsum::programs {
@@ -91,7 +94,13 @@ struct Project::Content {
 
 std::string Project::Content::open_single(const std::string& of_class) {
   is_single = true;
-  auto opened = JavaSubject::open(wanted);
+  auto scratch = cage::Scratch::make();
+  if (!scratch) return fmt::format("heapsum: error: {}\n", scratch.error());
+  const auto found = find_subject(wanted, scratch.value().path());
+  if (!found) return found.error();
+  unreadable = found.value().left_out;
+  std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.may_have(c.entry, {}); });
+  auto opened = JavaSubject::open(wanted, found.value(), std::move(scratch).value());
   if (!opened) return opened.error();
   base = std::move(opened).value();
   is_one_class = !of_class.empty();
@@ -119,7 +128,14 @@ Result<const Unit*, std::string> Project::Content::unit_with_contracts(const Cat
   const Unit* none = nullptr;
   if (!wanted.jml || wanted.contracts == Contracts::ignored || file.source.empty()) return none;
   const auto text = read_text_file(file.source, TextKind::java, wanted.encoding);
-  if (!text || !jml::has_contracts(text.value())) return none;
+  if (!text) {
+    if (const auto bytes = read_file(file.source); !bytes || jml::has_contracts(bytes.value()))
+      unreadable.push_back({classfile::java_name(file.name),
+                            fmt::format("the JML of {} cannot be read{}", file.shown,
+                                        bytes ? "; name its encoding with --encoding" : "")});
+    return none;
+  }
+  if (!jml::has_contracts(text.value())) return none;
   Wanted alone = wanted;
   alone.program = file.source;
   alone.class_path = base->place().class_path;
@@ -138,6 +154,10 @@ std::string Project::Content::open_many(const std::string& of_class) {
   root = catalog.root;
   unreadable = std::move(catalog.unreadable);
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.has(c.entry, ""); });
+  for (const Gap& gap : catalog.gaps)
+    if (gap.unbuilt_source.empty() ||
+        selection.may_have(gap.of_class, sketch_of(gap.unbuilt_source, wanted.encoding).words))
+      unreadable.push_back({classfile::java_name(gap.of_class), gap.why});
   const bool is_small = base->beside().size() <= kMostBeside;
   std::map<std::string, Unit*> by_package;
   for (auto& [key, file] : catalog.files) {

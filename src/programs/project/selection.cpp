@@ -2,6 +2,7 @@
 #include "selection.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include <fnmatch.h>
 
@@ -50,6 +51,24 @@ bool Selection::has(const classfile::ClassFile& file) const {
   return is_all() || std::ranges::any_of(file.methods, [&](const classfile::Method& m) {
            return has(file.name, m.name);
          });
+}
+
+bool Selection::may_have(std::string_view internal_class,
+                         const std::set<std::string>& words) const {
+  std::string text = with_dots(fmt::format(".{}.", internal_class));
+  const auto matches = [&](const std::string& glob) {
+    return fnmatch(glob.c_str(), text.c_str(), 0) == 0;
+  };
+  if (std::ranges::any_of(exclude_, matches)) return false;
+  for (const std::string& word : words) text += with_dots(word) + ".";
+  text += "<init>.<clinit>.";
+  const auto has_all_parts = [&](const std::string& glob) {
+    std::istringstream parts(glob);
+    for (std::string part; std::getline(parts, part, '.');)
+      if (!matches("*." + part + ".*")) return false;
+    return true;
+  };
+  return include_.empty() || words.empty() || std::ranges::any_of(include_, has_all_parts);
 }
 
 }  // namespace heapsum::programs

@@ -2,6 +2,7 @@
 // --include and --exclude. A pattern matches consecutive parts of a name such as shop.cart.Cart.add, and * is any text.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,9 @@ class Selection {
   [[nodiscard]] bool has(std::string_view internal_class, std::string_view method) const;
   /// Some method of the class is selected.
   [[nodiscard]] bool has(const classfile::ClassFile& file) const;
+  /// Some method of a class that is not compiled may be selected, if its source has these words.
+  [[nodiscard]] bool may_have(std::string_view internal_class,
+                              const std::set<std::string>& words) const;
 
  private:
   std::vector<std::string> include_, exclude_;

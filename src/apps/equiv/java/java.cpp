@@ -27,6 +27,9 @@ class JavaVersions : public Versions {
       : scratch_(std::move(scratch)), files_(std::move(files)), given_(std::move(given)) {
     java_before = files_.before->place;
     java_after = files_.after->place;
+    for (const Side side : {Side::before, Side::after})
+      for (const programs::LeftOut& code : files_[side].project->unreadable())
+        unread.push_back(code);
   }
 
   std::optional<Error> prepare(const std::vector<std::string>& ignored) {
@@ -174,9 +177,6 @@ class JavaVersions : public Versions {
     };
     if (std::ranges::none_of(files_.before->selected, is_in_both))
       add_reason(given_.before.program, {}, "the versions have no class in common");
-    for (const Side side : {Side::before, Side::after})
-      for (const programs::LeftOut& file : files_[side].project->unreadable())
-        add_reason(file.entry, {}, file.why);
     for (const auto& [of, why] : merged_.changes.obstacles)
       add_reason(classfile::java_name(of), of, why);
     for (const MemberName& m : merged_.changes.withdrawn)

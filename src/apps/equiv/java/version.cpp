@@ -147,7 +147,11 @@ Result<ClassFiles, std::string> class_files(const Sources& sources, const std::s
   wanted.all_classes = true;
   std::shared_ptr<programs::Project> project;
   for (const Side side : {Side::before, Side::after}) {
-    if (side == Side::after) wanted.program = sources.after;
+    if (side == Side::after) {
+      wanted.program = sources.after;
+      wanted.more = sources.after_more;
+      wanted.class_path = sources.after_class_path.value_or(wanted.class_path);
+    }
     if (!wanted.program.empty()) {
       const auto opened = programs::Project::open(wanted);
       if (!opened) return Failure{opened.error()};

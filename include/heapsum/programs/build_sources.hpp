@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// A Maven or Gradle build by its sources, for a version that nobody has built.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <heapsum/base/result.hpp>
+#include <heapsum/programs/wanted.hpp>
+
+namespace heapsum::programs {
+
+/// Replaces the root of a build by the Java source folders of its modules, and a class path file by its entries. The
+/// dependencies of the build join the class path. The error is ready to print.
+Result<Wanted, std::string> with_build_sources(const Wanted& wanted);
+
+/// Returns the source folders of the module that has its classes in the folder, if there is one.
+std::vector<std::string> sources_behind(const std::string& class_folder);
+
+}  // namespace heapsum::programs

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// The modules of a Maven or Gradle build, found by their standard folders.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace heapsum::programs {
+
+struct BuildTool {
+  std::string_view classes, class_path_file, compile, recompile, dependencies;
+};
+
+struct Module {
+  std::filesystem::path folder;
+  const BuildTool* tool;
+  // Those that exist, one for each language.
+  std::vector<std::filesystem::path> class_folders{}, source_folders{};
+};
+
+const BuildTool& tool_of(const std::filesystem::path& root);
+/// Returns the folders with a build file, main sources or main classes, sorted.
+std::vector<Module> modules_of(const std::filesystem::path& root);
+/// Returns the module whose main classes are in the folder, after symbolic links are resolved.
+std::optional<Module> module_with_classes(const std::filesystem::path& folder);
+
+}  // namespace heapsum::programs
