@@ -117,7 +117,7 @@ TEST_F(Builds, ASpringBootJarOrAWarHasClassesAndLibraries) {
       "mv classes WEB-INF && $zip ../app.war WEB-INF && mv WEB-INF BOOT-INF && $zip ../app.jar "
       "BOOT-INF");
   expect("heapsum check app.war", 10, "q/Use.java:2: error: division by zero");
-  expect("heapsum scan app.jar", 10, "Use.of(4)");
+  expect("heapsum scan app.jar --fail-on all", 10, "calls build: 1 of 1");
 }
 
 TEST_F(Builds, TheOldVersionOfAFileHasItsOldCallees) {

@@ -26,22 +26,22 @@ class Writes : public ::testing::Test, public InputFolder {
           "class Pos {\n  //@ ensures \\result > 0;\n  static int one() { return 1; } }");
   }
 
-  /// strace makes each of these system calls of the main thread fail in turn. The command writes below out/, where each old file
-  /// has a last line that a new one lacks.
+  /// strace makes each of these system calls of the main thread fail in turn. The command writes below .out, where each old file
+  /// has a last line that a new one lacks. The folders are hidden from javac, so that its results come from the cache.
   void fail_each(const std::vector<std::string>& calls, const std::string& command) const {
     SCOPED_TRACE(command);
     const std::string heapsum = fmt::format(" heapsum {} > printed", command);
-    ASSERT_TRUE(ends(run("rm -rf out old; mkdir out;" + heapsum + " && cp -r out old && " +
-                         R"(find old -type f ! -name '*BugTest.java' -exec sed -i '$aOLD' {} +)"),
+    ASSERT_TRUE(ends(run("rm -rf .out .old; mkdir .out;" + heapsum + " && cp -r .out .old && " +
+                         R"(find .old -type f ! -name '*BugTest.java' -exec sed -i '$aOLD' {} +)"),
                      0, ""));
     int failures = 0;
     for (const std::string& call : calls) {
       const std::string strace =
-          "rm -r out; cp -r old out; ASAN_OPTIONS=detect_leaks=0 strace -qq -y -s0 -o log -e "
+          "rm -r .out; cp -r .old .out; ASAN_OPTIONS=detect_leaks=0 strace -qq -y -s0 -o log -e "
           "signal=none -e trace=" +
           call;
       const auto log = lines_of(
-          run(fmt::format("{}{}; rm -rf new; cp -r out new; cat log", strace, heapsum)).out);
+          run(fmt::format("{}{}; rm -rf .new; cp -r .out .new; cat log", strace, heapsum)).out);
       for (std::size_t n = 0; n < log.size(); ++n) {
         if (!is_needed(log[n])) continue;
         SCOPED_TRACE(log[n]);
@@ -66,9 +66,9 @@ class Writes : public ::testing::Test, public InputFolder {
 
   /// Each file is the old one, or a new one with all its lines. Its times may differ, as do all bytes of a jar.
   [[nodiscard]] std::string damaged_files() const {
-    return run(R"sh(for f in $(find old out -type f -printf '%P\n'); do cmp -s old/$f out/$f ||
-      { test -s out/$f && test -e new/$f && test $(wc -l < out/$f) = $(wc -l < new/$f); } ||
-      python3 -m zipfile -t out/$f > /dev/null || echo $f; done)sh")
+    return run(R"sh(for f in $(find .old .out -type f -printf '%P\n'); do cmp -s .old/$f .out/$f ||
+      { test -s .out/$f && test -e .new/$f && test $(wc -l < .out/$f) = $(wc -l < .new/$f); } ||
+      python3 -m zipfile -t .out/$f > /dev/null || echo $f; done)sh")
         .out;
   }
 };
@@ -78,13 +78,14 @@ using EachWrite = Writes;
 TEST_F(EachWrite, OfAJavaliteCommandFailsInTurn) {
   if (run("strace -o log true").exit_code != 0) GTEST_SKIP() << "strace cannot run";
   for (const char* command :
-       {"run p.javalite -j 1 -o out/r --report html=out/h", "run p.javalite -j 2 -o out/r",
-        "diff p.javalite -o out/r", "compare p.javalite --k 1 -o out/r",
-        "check p.javalite -j 1 --report sarif=out/s --report json=out/j",
-        "view list.javalite --k 1 -j 1 -o out/h --dot out", "equiv p.javalite p.javalite -o out/r",
-        "testgen p.javalite -o out", "enumerate p.javalite --k 1 -o out/r",
-        "sample p.javalite --k 1 -o out/r", "prob p.javalite --k 1 -o out/r",
-        "effects p.javalite -o out/r", "completion bash -o out/r", "man -o out/r", "help run"})
+       {"run p.javalite -j 1 -o .out/r --report html=.out/h", "run p.javalite -j 2 -o .out/r",
+        "diff p.javalite -o .out/r", "compare p.javalite --k 1 -o .out/r",
+        "check p.javalite -j 1 --report sarif=.out/s --report json=.out/j",
+        "view list.javalite --k 1 -j 1 -o .out/h --dot .out",
+        "equiv p.javalite p.javalite -o .out/r", "testgen p.javalite -o .out",
+        "enumerate p.javalite --assume-method N.ok --scope N=2 -o .out/r",
+        "sample p.javalite --scope N=2 -o .out/r", "prob p.javalite --scope N=2 -o .out/r",
+        "effects p.javalite -o .out/r", "completion bash -o .out/r", "man -o .out/r", "help run"})
     fail_each({"write", "linkat", "/^rename"}, command);
 }
 
@@ -92,11 +93,11 @@ TEST_F(EachWrite, OfAJavaCommandFailsInTurn) {
   HS_NEEDS_JDK();
   if (run("strace -o log true").exit_code != 0) GTEST_SKIP() << "strace cannot run";
   for (const char* command :
-       {"scan Div.java -j 1 --max-work 1000000 -o out --write-baseline out/b",
-        "check Pos.java -j 1 --timeout 0 -o out/r", "equiv a b -j 1 --timeout 0 -o out/r",
-        "testgen a/Id.java --timeout 0 -o out", "contract a/Id.java -o out/r",
-        "lower a/Id.java --entry of -o out/r", "show java.lang.Void -o out/r",
-        "weave Pos.java -o out", "java-library out"})
+       {"scan Div.java -j 1 --max-work 1000000 -o .out --write-baseline .out/b",
+        "check Pos.java -j 1 --timeout 0 -o .out/r", "equiv a b -j 1 --timeout 0 -o .out/r",
+        "testgen a/Id.java --timeout 0 -o .out", "contract a/Id.java -o .out/r",
+        "lower a/Id.java --entry of -o .out/r", "show java.lang.Void -o .out/r",
+        "weave Pos.java -o .out", "java-library .out"})
     fail_each({"write"}, command);
 }
 
@@ -148,7 +149,8 @@ TEST_F(Writes, AScanWithoutACallIsInconclusiveAndKeepsTheBaseline) {
   write("known", "old");
   write("Shut.java", "public class Shut { private Shut() {} public int one() { return 1; } }");
   const std::string scan = "heapsum scan --write-baseline known --max-work ";
-  EXPECT_TRUE(ends(run(scan + "1 Div.java"), 5, "known is not written"));
+  write("Slow.java", "class Slow { static void spin() { for (int i = 0; i < 9999; i++) {} } }");
+  EXPECT_TRUE(ends(run(scan + "1 Slow.java"), 5, "known is not written"));
   EXPECT_TRUE(ends(run(scan + "1000000 Shut.java"), 5, "calls build: 0 of 1"));
   EXPECT_TRUE(
       ends(run(jdk_tool("javac") +
