@@ -88,14 +88,14 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   if (!wanted.is_ours) fmt::print(stderr, "{}", as_given(end.output, sources[0], wanted.program));
   if (end.code != 0) return Failure{fmt::format("{}: error: javac refuses it\n", wanted.program)};
   if (woven) number_lines(*woven, into);
-  std::vector<LeftOut> left_out = compile_subtypes(wanted, {wanted.program}, class_path, into);
+  Subtypes subtypes = compile_subtypes(wanted, {wanted.program}, class_path, into);
   std::error_code failed;
   Subject subject{fs::path(wanted.program).stem().string(), into,
                   classes_among(fs::recursive_directory_iterator(into, failed))};
   std::erase_if(subject.beside, comes_with_heapsum);
   subject.name = main_class(subject.name, subject.beside, into);
   subject.contracted = std::move(woven);
-  subject.left_out = std::move(left_out);
+  subject.subtypes = std::move(subtypes);
   return subject;
 }
 

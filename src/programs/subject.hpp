@@ -11,6 +11,7 @@
 #include <heapsum/programs/target.hpp>
 
 #include "contracts/contracts.hpp"
+#include "sources/neighbours.hpp"
 
 namespace heapsum::programs {
 
@@ -19,7 +20,7 @@ struct Subject {
   std::string root;                 // of its classes
   std::vector<std::string> beside;  // internal names
   std::optional<Contracted> contracted{};  // what was compiled, where there are contracts
-  std::vector<LeftOut> left_out{};         // sources with subtypes that cannot be compiled
+  Subtypes subtypes{};
 };
 
 struct ClassHead {

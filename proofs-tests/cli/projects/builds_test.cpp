@@ -161,5 +161,17 @@ TEST_F(Builds, AnInputMayHaveASubclassFromTheFolderOfASource) {
   expect("heapsum check p/Box.java", 5, "Maker.java");
 }
 
+TEST_F(Builds, ASubclassInTheFolderOwesTheContractsThatItInherits) {
+  write("p/A.java", "package p; class A {\n//@ ensures \\result > 0;\nint f() { return 1; } }");
+  write("p/B.java",
+        "package p; class B extends A {\n//@ also ensures \\result > 1;\nint f() { return 2; } }");
+  expect("heapsum check p", 0, "safe");
+  write("p/B.java", "package p; class B extends A { int f() { return 0; } }");
+  for (const std::string target : {"p", "p/A.java"}) {
+    const ToolRun checked = run("heapsum check --replay off --timeout 0 " + target);
+    EXPECT_TRUE(checked.exit_code == 5 || checked.exit_code == 10) << checked.out << checked.err;
+  }
+}
+
 }  // namespace
 }  // namespace heapsum::testing::builds_test

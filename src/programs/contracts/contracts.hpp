@@ -24,6 +24,8 @@ struct Contracted {
   std::string file_name;               // "List.java", as class files say it
   std::vector<std::string> classes{};  // by internal name, once they are compiled
   std::vector<Contracted> related{};   // the sources that are woven and compiled with it
+  /// Subtypes from other sources of a project, whose own check covers the contracts that they inherit.
+  std::vector<std::string> checked_elsewhere{};
 
   [[nodiscard]] bool is_specification() const { return has_extension(source.name(), ".jml"); }
   /// The class of the source as `woven` names it, "Outer$Inner"; empty: it is another's.

@@ -44,6 +44,7 @@ std::string JavaSubject::read_contracts() {
       file.woven.not_checked.push_back({{}, {}, std::move(one)});
   }
   if (contracted_.empty() || !wanted_.supposed.empty()) return {};
+  for (const std::string& name : contracted_[0].checked_elsewhere) std::erase(own, name);
   std::ranges::move(unchecked_obligations(contracted_, own, classes_),
                     std::back_inserter(contracted_[0].woven.not_checked));
   return {};

@@ -51,7 +51,8 @@ class SourceCompiler {
     if (!wanted_.is_ours) fmt::print(stderr, "{}", with_given_names(end.value().output));
     if (end.value().code != 0)
       return Failure{fmt::format("{}: error: javac refuses it\n", wanted_.program)};
-    for (const LeftOut& file : compile_subtypes(wanted_, layout_.sources, class_path, into_))
+    for (const LeftOut& file :
+         compile_subtypes(wanted_, layout_.sources, class_path, into_).refused)
       layout_.gaps.push_back({file.entry, file.why});
     add_class_folder(into_, "", layout_);
     std::erase_if(layout_.classes, comes_with_heapsum);

@@ -11,6 +11,7 @@
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
 
@@ -61,6 +62,12 @@ struct Project::Content {
     const auto at = homes_by_class.find(name);
     return at == homes_by_class.end() ? nullptr : at->second;
   }
+  [[nodiscard]] bool has_own_contracts(const std::string& name) const {
+    const Home* home = home_of(name);
+    if (home == nullptr || !home->file.is_named) return false;
+    const auto text = read_text_file(home->file.source, TextKind::java, wanted.encoding);
+    return text && jml::has_contracts(text.value());
+  }
   [[nodiscard]] const Unit& unit_of(const std::string& name) const {
     const Home* home = home_of(name);
     return home != nullptr ? *home->unit : units.front();
@@ -98,7 +105,7 @@ std::string Project::Content::open_single(const std::string& of_class) {
   if (!scratch) return fmt::format("heapsum: error: {}\n", scratch.error());
   const auto found = find_subject(wanted, scratch.value().path());
   if (!found) return found.error();
-  unreadable = found.value().left_out;
+  unreadable = found.value().subtypes.refused;
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.may_have(c.entry, {}); });
   auto opened = JavaSubject::open(wanted, found.value(), std::move(scratch).value());
   if (!opened) return opened.error();
@@ -139,7 +146,15 @@ Result<const Unit*, std::string> Project::Content::unit_with_contracts(const Cat
   Wanted alone = wanted;
   alone.program = file.source;
   alone.class_path = base->place().class_path;
-  auto opened = JavaSubject::open(alone);
+  cage::Scratch scratch = cage::temporary_folder();
+  auto found = find_subject(alone, scratch.path());
+  if (!found) return Failure{found.error()};
+  Subject subject = std::move(found).value();
+  std::ranges::copy(subject.subtypes.refused, std::back_inserter(unreadable));
+  for (const std::string& name : subject.subtypes.classes)
+    if (subject.contracted && has_own_contracts(name))
+      subject.contracted->checked_elsewhere.push_back(name);
+  auto opened = JavaSubject::open(alone, subject, std::move(scratch));
   if (!opened) return Failure{opened.error()};
   const std::shared_ptr<JavaSubject> woven = std::move(opened).value();
   const Unit* unit = &units.emplace_back(Unit{woven, woven->name(), woven->beside()});
@@ -160,6 +175,7 @@ std::string Project::Content::open_many(const std::string& of_class) {
       unreadable.push_back({classfile::java_name(gap.of_class), gap.why});
   const bool is_small = base->beside().size() <= kMostBeside;
   std::map<std::string, Unit*> by_package;
+  std::vector<Home*> chosen;
   for (auto& [key, file] : catalog.files) {
     const std::filesystem::path path(key);
     Unit*& unit = by_package[is_small ? "" : path.parent_path().string()];
@@ -173,11 +189,13 @@ std::string Project::Content::open_many(const std::string& of_class) {
       if (home.file.is_named && selection.has(*file_of(base->classes(), name)))
         classes.push_back(name);
     }
-    if (classes.size() == before) continue;
-    files.push_back(home.file.name);
-    const auto own = unit_with_contracts(home.file);
+    if (classes.size() > before) chosen.push_back(&home);
+  }
+  for (Home* home : chosen) {
+    files.push_back(home->file.name);
+    const auto own = unit_with_contracts(home->file);
     if (!own) return own.error();
-    if (own.value() != nullptr) home.unit = own.value();
+    if (own.value() != nullptr) home->unit = own.value();
   }
   std::ranges::sort(classes);
   std::ranges::sort(files);

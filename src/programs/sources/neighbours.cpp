@@ -38,18 +38,18 @@ class Neighbours {
   Neighbours(const Wanted& wanted, const std::string& class_path, const std::string& into)
       : wanted_(wanted), class_path_(joined_path({into, class_path})), into_(into) {}
 
-  std::vector<LeftOut> compile_beside(const std::vector<std::string>& named) {
+  Subtypes compile_beside(const std::vector<std::string>& named) {
     find(named);
-    std::vector<LeftOut> refused;
     for (auto files = take_subtypes(); !files.empty(); files = take_subtypes()) {
       if (files.size() > 1 && compile(files).empty()) continue;
       for (const std::string& file : files)
         if (const std::string why = compile({file}); !why.empty())
-          refused.push_back({fs::path(file).filename(),
-                             "an input may have one of its classes, but it cannot be compiled: " +
-                                 why.substr(0, why.find('\n'))});
+          found_.refused.push_back(
+              {fs::path(file).filename(),
+               "an input may have one of its classes, but it cannot be compiled: " +
+                   why.substr(0, why.find('\n'))});
     }
-    return refused;
+    return found_;
   }
 
  private:
@@ -122,7 +122,10 @@ class Neighbours {
         return fmt::format("{} has a class {} too", old->source, classfile::java_name(old->name));
       if (!old) added.emplace(to, bytes.value());
     }
-    for (const auto& [file, bytes] : added) write_file(file, bytes);
+    for (const auto& [file, bytes] : added) {
+      write_file(file, bytes);
+      found_.classes.push_back(fs::path(file).lexically_relative(into_).replace_extension());
+    }
     return {};
   }
 
@@ -130,6 +133,7 @@ class Neighbours {
   std::string class_path_;
   fs::path into_;
   std::map<fs::path, Sketch> waiting_{};
+  Subtypes found_{};
 };
 
 }  // namespace
@@ -147,8 +151,8 @@ std::vector<fs::path> java_files_in(const fs::path& folder) {
   return all;
 }
 
-std::vector<LeftOut> compile_subtypes(const Wanted& wanted, const std::vector<std::string>& named,
-                                      const std::string& class_path, const std::string& into) {
+Subtypes compile_subtypes(const Wanted& wanted, const std::vector<std::string>& named,
+                          const std::string& class_path, const std::string& into) {
   return Neighbours(wanted, class_path, into).compile_beside(named);
 }
 

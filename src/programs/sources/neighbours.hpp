@@ -13,9 +13,14 @@ namespace heapsum::programs {
 /// Returns the .java files of the folder itself, sorted.
 std::vector<std::filesystem::path> java_files_in(const std::filesystem::path& folder);
 
+struct Subtypes {
+  std::vector<std::string> classes{};  // that were added, by internal name
+  std::vector<LeftOut> refused{};      // sources that cannot be compiled
+};
+
 /// Compiles the neighbours of the `named` sources that have subtypes of the classes below `into`, and adds their classes
-/// there. Returns those that cannot be compiled.
-std::vector<LeftOut> compile_subtypes(const Wanted& wanted, const std::vector<std::string>& named,
-                                      const std::string& class_path, const std::string& into);
+/// there.
+Subtypes compile_subtypes(const Wanted& wanted, const std::vector<std::string>& named,
+                          const std::string& class_path, const std::string& into);
 
 }  // namespace heapsum::programs
