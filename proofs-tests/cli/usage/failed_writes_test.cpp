@@ -121,8 +121,8 @@ TEST_F(Writes, ARefusedFailedOrKilledRunLeavesOnlyTheOldFile) {
 
 TEST_F(Writes, GoThroughLinksPipesAndDescriptorsAndKeepTheMode) {
   write("out/r", "old");
-  for (const char* line : {"chmod 640 out/r; ln -s r out/l; to out/l && test -L out/l -a $(stat -c "
-                           "%a out/r) = 640 && cat out/r",
+  ASSERT_EQ(run("chmod 640 out/r && ln -s r out/l").exit_code, 0);
+  for (const char* line : {"to out/l && test -L out/l -a $(stat -c %a out/r) = 640 && cat out/r",
                            "ln -s later dangling; to dangling && cat later",
                            "mkfifo f; to f & cat f; wait $! && test -p f", "to /dev/stdout | cat",
                            "echo first > log; to /dev/stdout >> log && grep -A99 first log"})
