@@ -24,6 +24,8 @@ struct Contracted {
   std::string file_name;               // "List.java", as class files say it
   std::vector<std::string> classes{};  // by internal name, once they are compiled
   std::vector<Contracted> related{};   // the sources that are woven and compiled with it
+  /// Subtypes from other sources of a project, whose own check covers the contracts that they inherit.
+  std::vector<std::string> checked_elsewhere{};
 
   [[nodiscard]] bool is_specification() const { return has_extension(source.name(), ".jml"); }
   /// The class of the source as `woven` names it, "Outer$Inner"; empty: it is another's.
@@ -36,13 +38,11 @@ const classfile::ClassFile* file_of(classfile::ClassPath& classes, std::string_v
 std::pair<std::string, const classfile::Method*> method_of(classfile::ClassPath& classes,
                                                            const std::string& entry);
 
-/// Folders are made. Empty, or what is wrong.
-std::string write_bytes(const std::string& file, std::string_view bytes);
 /// Those below the folder, in order.
 std::vector<std::string> class_files_in(const std::string& folder);
 
-/// Writes its files into the folder. Empty, or what is wrong.
-std::string write_sources(Contracted& source, const std::string& folder);
+/// Writes its files into the folder.
+void write_sources(Contracted& source, const std::string& folder);
 
 /// Its files are written into the folder. Nothing: there are no contracts in the source, or nobody asks for them.
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,

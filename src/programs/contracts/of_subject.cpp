@@ -44,6 +44,7 @@ std::string JavaSubject::read_contracts() {
       file.woven.not_checked.push_back({{}, {}, std::move(one)});
   }
   if (contracted_.empty() || !wanted_.supposed.empty()) return {};
+  for (const std::string& name : contracted_[0].checked_elsewhere) std::erase(own, name);
   std::ranges::move(unchecked_obligations(contracted_, own, classes_),
                     std::back_inserter(contracted_[0].woven.not_checked));
   return {};
@@ -87,10 +88,7 @@ Result<std::size_t, std::string> JavaSubject::write_woven(const std::string& fol
       const jml::Clause* clause = of != nullptr ? of->woven.clause(line) : nullptr;
       return clause != nullptr ? clause->place.line : line;
     };
-    if (std::string wrong =
-            write_bytes((folder / name).string(), jml::renumbered(bytes.value(), as_written));
-        !wrong.empty())
-      return Failure{std::move(wrong)};
+    write_file(folder / name, jml::renumbered(bytes.value(), as_written));
   }
   return all.size();
 }

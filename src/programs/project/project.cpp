@@ -9,7 +9,9 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
 
@@ -18,6 +20,8 @@
 #include "entries.hpp"
 #include "layout.hpp"
 #include "selection.hpp"
+#include "sources/sketch.hpp"
+#include "subject.hpp"
 #include "subjects.hpp"
 
 namespace heapsum::programs {
@@ -58,6 +62,12 @@ struct Project::Content {
     const auto at = homes_by_class.find(name);
     return at == homes_by_class.end() ? nullptr : at->second;
   }
+  [[nodiscard]] bool has_own_contracts(const std::string& name) const {
+    const Home* home = home_of(name);
+    if (home == nullptr || !home->file.is_named) return false;
+    const auto text = read_text_file(home->file.source, TextKind::java, wanted.encoding);
+    return text && jml::has_contracts(text.value());
+  }
   [[nodiscard]] const Unit& unit_of(const std::string& name) const {
     const Home* home = home_of(name);
     return home != nullptr ? *home->unit : units.front();
@@ -91,7 +101,13 @@ struct Project::Content {
 
 std::string Project::Content::open_single(const std::string& of_class) {
   is_single = true;
-  auto opened = JavaSubject::open(wanted);
+  auto scratch = cage::Scratch::make();
+  if (!scratch) return fmt::format("heapsum: error: {}\n", scratch.error());
+  const auto found = find_subject(wanted, scratch.value().path());
+  if (!found) return found.error();
+  unreadable = found.value().subtypes.refused;
+  std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.may_have(c.entry, {}); });
+  auto opened = JavaSubject::open(wanted, found.value(), std::move(scratch).value());
   if (!opened) return opened.error();
   base = std::move(opened).value();
   is_one_class = !of_class.empty();
@@ -119,11 +135,26 @@ Result<const Unit*, std::string> Project::Content::unit_with_contracts(const Cat
   const Unit* none = nullptr;
   if (!wanted.jml || wanted.contracts == Contracts::ignored || file.source.empty()) return none;
   const auto text = read_text_file(file.source, TextKind::java, wanted.encoding);
-  if (!text || !jml::has_contracts(text.value())) return none;
+  if (!text) {
+    if (const auto bytes = read_file(file.source); !bytes || jml::has_contracts(bytes.value()))
+      unreadable.push_back({classfile::java_name(file.name),
+                            fmt::format("the JML of {} cannot be read{}", file.shown,
+                                        bytes ? "; name its encoding with --encoding" : "")});
+    return none;
+  }
+  if (!jml::has_contracts(text.value())) return none;
   Wanted alone = wanted;
   alone.program = file.source;
   alone.class_path = base->place().class_path;
-  auto opened = JavaSubject::open(alone);
+  cage::Scratch scratch = cage::temporary_folder();
+  auto found = find_subject(alone, scratch.path());
+  if (!found) return Failure{found.error()};
+  Subject subject = std::move(found).value();
+  std::ranges::copy(subject.subtypes.refused, std::back_inserter(unreadable));
+  for (const std::string& name : subject.subtypes.classes)
+    if (subject.contracted && has_own_contracts(name))
+      subject.contracted->checked_elsewhere.push_back(name);
+  auto opened = JavaSubject::open(alone, subject, std::move(scratch));
   if (!opened) return Failure{opened.error()};
   const std::shared_ptr<JavaSubject> woven = std::move(opened).value();
   const Unit* unit = &units.emplace_back(Unit{woven, woven->name(), woven->beside()});
@@ -138,8 +169,13 @@ std::string Project::Content::open_many(const std::string& of_class) {
   root = catalog.root;
   unreadable = std::move(catalog.unreadable);
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.has(c.entry, ""); });
+  for (const Gap& gap : catalog.gaps)
+    if (gap.unbuilt_source.empty() ||
+        selection.may_have(gap.of_class, sketch_of(gap.unbuilt_source, wanted.encoding).words))
+      unreadable.push_back({classfile::java_name(gap.of_class), gap.why});
   const bool is_small = base->beside().size() <= kMostBeside;
   std::map<std::string, Unit*> by_package;
+  std::vector<Home*> chosen;
   for (auto& [key, file] : catalog.files) {
     const std::filesystem::path path(key);
     Unit*& unit = by_package[is_small ? "" : path.parent_path().string()];
@@ -153,11 +189,13 @@ std::string Project::Content::open_many(const std::string& of_class) {
       if (home.file.is_named && selection.has(*file_of(base->classes(), name)))
         classes.push_back(name);
     }
-    if (classes.size() == before) continue;
-    files.push_back(home.file.name);
-    const auto own = unit_with_contracts(home.file);
+    if (classes.size() > before) chosen.push_back(&home);
+  }
+  for (Home* home : chosen) {
+    files.push_back(home->file.name);
+    const auto own = unit_with_contracts(home->file);
     if (!own) return own.error();
-    if (own.value() != nullptr) home.unit = own.value();
+    if (own.value() != nullptr) home->unit = own.value();
   }
   std::ranges::sort(classes);
   std::ranges::sort(files);
