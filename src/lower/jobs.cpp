@@ -91,6 +91,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
   while (const auto job = world.next()) {
     if (world.is_late()) return {};
     const classfile::Method& m = *job->place.method;
+    if (wish.on_job) wish.on_job(*job);
     if (wish.bodies == Bodies::left_out)
       end_at(world, *job, java_name(job->place) + ", for which --timeout left no time");
     else if (const auto answer = world.answers.text(job->place))

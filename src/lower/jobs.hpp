@@ -18,6 +18,7 @@ struct Wish {
   bool keeps_output;
   Bodies bodies;
   std::function<bool(const Job&)> is_deferred{};  // asked before any bytecode is lowered
+  std::function<void(const Job&)> on_job{};
 };
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.

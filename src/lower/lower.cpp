@@ -7,10 +7,12 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/lower/origins.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 #include "attributes.hpp"
+#include "body/flow.hpp"
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
 #include "jobs.hpp"
@@ -133,7 +135,7 @@ bool begins_between_calls(const Start& start, const classfile::Method& entry) {
 /// With the bodies that methods have, until the deadline, or with none.
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
-                                                     Bodies bodies) {
+                                                     Wish wish) {
   World world(classes, *start.facts, start.makes_stubs, !start.is_main,
               is_main(parts(start.entry)));
   world.answers.also(start.unknown);
@@ -142,7 +144,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.makes_stubs) world.fields.pass_over();
   if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
-  if (bodies == Bodies::own) world.deadline = demand.deadline;
+  if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
   world.by_contract = start.by_contract;
   const auto entry = find_entry(world, start.entry);
   if (!entry) return Failure{entry.error()};
@@ -161,7 +163,6 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
   Deferral deferral(demand, world.program);
-  Wish wish{start.keeps_output, bodies};
   wish.is_deferred = [&](const Job& job) { return deferral.is_deferred(job); };
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
@@ -212,8 +213,9 @@ Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Sta
   const auto facts =
       start.facts == nullptr ? facts_for(classes, start, [] { return false; }) : nullptr;
   if (facts) start.facts = facts.get();
-  auto whole = lowered(classes, start, demand, Bodies::own);
-  return whole ? *std::move(whole) : *lowered(classes, start, demand, Bodies::left_out);
+  auto whole = lowered(classes, start, demand, {start.keeps_output, Bodies::own});
+  return whole ? *std::move(whole)
+               : *lowered(classes, start, demand, {start.keeps_output, Bodies::left_out});
 }
 
 Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
@@ -221,5 +223,21 @@ Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& s
   if (!whole) return Failure{whole.error()};
   return std::move(whole).value().lowered;
 }
+
+Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classes,
+                                                    const Start& start) {
+  std::map<syntax::MethodId, MethodOrigin> origins;
+  Wish wish{start.keeps_output, Bodies::own};
+  wish.on_job = [&](const Job& job) {
+    const classfile::Method& m = *job.place.method;
+    origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};
+  };
+  auto whole = lowered(classes, start, {.deadline = start.deadline}, std::move(wish));
+  if (!whole) return Failure{std::string("heapsum: error: --timeout left no time to lower it\n")};
+  if (!*whole) return Failure{whole->error()};
+  return WithOrigins{std::move(*whole).value().lowered, std::move(origins)};
+}
+
+std::string block_label(classfile::Pc pc) { return label(pc); }
 
 }  // namespace heapsum::lower

@@ -36,8 +36,6 @@ class Exploration {
         after_(programs_[Side::after], kPolicy, task.bounds, terms_, desk_.solver()) {}
 
   Attempt run() && {
-    for (semantics::Machine* machine : {&before_, &after_})
-      machine->remember([](const semantics::Event&) { return false; });
     LeftOut left;
     do {
       starts_over_ = false;
@@ -45,7 +43,8 @@ class Exploration {
       doubts_.clear();
       Runs runs(programs_, before_, after_, desk_.budget());
       runs.on_progress = context_.reporter.exploring(places_.entry());
-      left = runs.symbolic([this](const RunEnd& a, const RunEnd& b) { return compare(a, b); });
+      left = runs.symbolic([this](const RunEnd& a, const RunEnd& b) { return compare(a, b); },
+                           context_.settings.accepted);
     } while (starts_over_);
     found_.method.options = task::shown_options(task_);
     found_.work = task::kWorkOfSetup + desk_.work(left.steps);
@@ -70,13 +69,17 @@ class Exploration {
         context_.settings.compared == Compared::all && programs_.force_initialisers(a, b);
     if (starts_over_) return false;
     ++found_.method.pairs;
+    note_probes(b);
     SharedInput input(pair_.after, terms_, after_.start_again(b));
     const MayHold may_hold = [&](Formula f) {
       return !f.is_false() && desk_.solver().ask(b.path, f).may_hold();
     };
-    const Candidate candidate{b, input, same_calls(first, second, input)};
+    const Candidate candidate{b, input, same_calls(first.calls, second.calls, input)};
     if (may_hold(!candidate.comparable))
       doubts_.insert("the versions call unknown methods in another order or with other arguments");
+    if (context_.settings.compared == Compared::all &&
+        may_hold(!same_calls(first.observed, second.observed, input)))
+      doubts_.insert("the versions may make other calls on a stream or hook of the caller");
     if (!have_same_outcome(pair_, a.outcome(), b.outcome())) {
       const bool is_fix = b.outcome().kind == semantics::OutcomeKind::returned;
       if (!is_fix || found_.inputs.empty()) examine(candidate, {{guard::yes()}});
@@ -92,6 +95,14 @@ class Exploration {
     return !has_regression();
   }
 
+  void note_probes(const semantics::Config& ended) {
+    if (!pair_.java) return;
+    for (const semantics::Event& e : ended.history.events_after(ended.history.shared_with(noted_)))
+      if (const auto probe = pair_.java->probes.find(e.where); probe != pair_.java->probes.end())
+        found_.compared.insert(probe->second);
+    noted_ = ended.history;
+  }
+
   bool has_containers(const semantics::Config& a, const semantics::Config& b) {
     const auto is_jdks = [&](ClassId of) { return schema_[of].shape != Shape::fields; };
     for (std::size_t i = 0; i < b.heap.input_count(); ++i)
@@ -103,17 +114,18 @@ class Exploration {
   }
 
   /// The n-th call of an unknown method returns the same in both runs. That is justified only if the calls are the same.
-  Formula same_calls(const RunEnd& first, const RunEnd& second, SharedInput& input) {
-    if (!std::ranges::equal(first.calls, second.calls, {}, &UnknownCall::method,
-                            &UnknownCall::method))
+  Formula same_calls(const std::vector<RecordedCall>& first,
+                     const std::vector<RecordedCall>& second, SharedInput& input) {
+    if (!std::ranges::equal(first, second, {}, &RecordedCall::method, &RecordedCall::method))
       return guard::no();
-    const HeapView before(input, first.state.heap), after(input, second.state.heap);
-    Equality equality(schema_, before, after);
     Formula all = guard::yes();
-    for (std::size_t n = 0; n < first.calls.size(); ++n)
-      for (std::size_t i = 0; i < first.calls[n].arguments.size(); ++i)
-        all = terms_.both(all, equality.same(held_of(first.calls[n].arguments[i]),
-                                             held_of(second.calls[n].arguments[i])));
+    for (std::size_t n = 0; n < first.size(); ++n) {
+      const HeapView before(input, first[n].heap), after(input, second[n].heap);
+      Equality equality(schema_, before, after);
+      for (std::size_t i = 0; i < first[n].arguments.size(); ++i)
+        all = terms_.both(all, equality.same_argument(held_of(first[n].arguments[i]),
+                                                      held_of(second[n].arguments[i])));
+    }
     return all;
   }
 
@@ -201,6 +213,12 @@ class Exploration {
     all.cuts.insert(after.cuts.begin(), after.cuts.end());
     found_.left_out_by = task::left_out_by(all);
     doubts_.merge(left.others);
+    for (const Initialiser& one : programs_.forced())
+      if (!is_self_contained(pair_, one))
+        doubts_.insert(
+            fmt::format("only one version initializes {}, which prints or uses the static state of "
+                        "another class",
+                        classfile::java_name(one.of)));
     for (const auto& [side, at] : left.unsupported)
       doubts_.insert(fmt::format("{} version: {}: {}", side == Side::before ? "old" : "new",
                                  report::shown(places_[at]), places_[at].text));
@@ -235,6 +253,7 @@ class Exploration {
   Schema schema_;
   semantics::Machine before_, after_;
   Attempt found_{};
+  semantics::History noted_{};  // its probes are in found_
   std::set<std::string> doubts_{};
   std::size_t failed_replays_ = 0;
   bool starts_over_ = false;  // further initializers have to run

@@ -16,6 +16,7 @@ struct Attempt {
   task::BoundKinds left_out_by{};
   bool is_stopped = false;  // by a limit on time, work or memory
   task::Work work = 0;
+  std::set<ChangedBlock> compared{};  // on a pair of complete paths
 };
 
 struct Context {

@@ -65,6 +65,8 @@ class Replay {
     Runs(at_.programs, before, after, {.max_steps = most_steps})
         .concrete(input_, [&](const RunEnd& first, const RunEnd& second) {
           ends_ = {{Side::before, first.state}, {Side::after, second.state}};
+          for (const RecordedCall& call : first.calls)
+            is_invented_ |= pair_.java->inexact.contains(call.method);
           return true;
         });
     if (ends_.empty())
@@ -78,7 +80,7 @@ class Replay {
       if (!jvm) return Failure{jvm.error()};
       replayed_on += jvm.value();
     }
-    if (first->kind == Mismatch::Kind::opaque)
+    if (first->kind == Mismatch::Kind::opaque || is_invented_)
       return Failure{
           fmt::format("only a JVM can tell whether it shows in {}, and none ran", first->place)};
     return described(*first, std::move(replayed_on));
@@ -147,7 +149,7 @@ class Replay {
   }
 
   /// Returns what to add to `replayed_on`. A mismatch inside an object of the JDK becomes the one that the JVM shows.
-  Result<std::string, std::string> on_jvm(Mismatch& first) const {
+  Result<std::string, std::string> on_jvm(Mismatch& first) {
     using End = jvm::Ending::Kind;
     std::map<Side, jvm::Ending> ended;
     for (const Side side : {Side::before, Side::after}) {
@@ -168,6 +170,7 @@ class Replay {
       first = {first.when, Mismatch::Kind::certain, with_names(a->first), with_names(a->second),
                with_names(b->second)};
     }
+    is_invented_ = false;
     return std::string(" and a Java virtual machine");
   }
 
@@ -204,6 +207,8 @@ class Replay {
   guard::Terms& terms_;
   Config start_{};
   std::map<Side, Config> ends_{};
+  bool is_invented_ =
+      false;  // the input chose a result of Math, and no JVM has confirmed the difference
 };
 
 }  // namespace

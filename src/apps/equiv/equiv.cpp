@@ -12,6 +12,7 @@
 #include <heapsum/cluster/job.hpp>
 #include <heapsum/programs/input_files.hpp>
 
+#include "ledger/ledger.hpp"
 #include "revision.hpp"
 #include "rows.hpp"
 
@@ -66,10 +67,8 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
     f.notes.emplace_back("Only outcomes and results are compared.");
   for (const std::string& field : settings.ignored)
     f.notes.push_back(fmt::format("The field {} is not compared.", field));
-  for (Row& row : rows) {
-    f.verdict = std::max(f.verdict, row.method.verdict);
-    f.methods.push_back(std::move(row.method));
-  }
+  f.verdict = settle(*all.versions, rows);
+  for (Row& row : rows) f.methods.push_back(std::move(row.method));
   all.before = all.versions->java_before.value_or(programs::JavaPlace{});
   all.after = all.versions->java_after.value_or(programs::JavaPlace{});
 }

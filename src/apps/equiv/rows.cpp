@@ -36,7 +36,8 @@ class Comparer {
     std::set<std::string> classes;
     for (std::size_t n = 0; n < all.rows.size(); ++n)
       if (all.rows[n].needs_calls)
-        classes.insert(versions_.subjects[n].receiver);
+        classes.insert(versions_.subjects[n].receivers.begin(),
+                       versions_.subjects[n].receivers.end());
       else
         add_counterexamples(versions_.subjects[n], all.rows[n], all.counterexamples);
     std::erase_if(all.rows, [](const Row& row) { return row.needs_calls; });
@@ -122,7 +123,7 @@ class Comparer {
     how.budget.divide_work(subject.cases.size());
     for (const PairMaker& make : subject.cases) {
       if (has_to_stop(how.budget, &make == subject.cases.data() ? std::nullopt : deadline)) {
-        add_reason(row, "--timeout or an interrupt came before all cases were compared");
+        row.add_reason("--timeout or an interrupt came before all cases were compared");
         break;
       }
       auto pair = make(deadline);
@@ -132,7 +133,7 @@ class Comparer {
       else if (pair.error().is_usage)
         row.error = pair.error();
       else
-        add_reason(row, pair.error().message);
+        row.add_reason(pair.error().message);
       const auto& differences = row.method.differences;
       if (row.error || row.needs_calls) return row;
       if (!std::ranges::all_of(differences, &report::VersionDifference::is_likely_fix)) {
@@ -140,11 +141,11 @@ class Comparer {
         return row;
       }
     }
-    for (const std::string& reason : subject.reasons) add_reason(row, reason);
+    for (const std::string& reason : subject.reasons) row.add_reason(reason);
     if (!subject.bound.empty())
-      add_reason(row, subject.bound,
-                 context.settings.are_calls_accepted ? EquivVerdict::within_bounds
-                                                     : EquivVerdict::inconclusive);
+      row.add_reason(subject.bound, context.settings.are_calls_accepted
+                                        ? EquivVerdict::within_bounds
+                                        : EquivVerdict::inconclusive);
     return row;
   }
 
@@ -153,19 +154,13 @@ class Comparer {
            (deadline && task::Clock::now() >= *deadline);
   }
 
-  static void add_reason(Row& row, const std::string& reason,
-                         report::EquivVerdict verdict = report::EquivVerdict::inconclusive) {
-    row.method.verdict = std::max(row.method.verdict, verdict);
-    if (std::ranges::count(row.method.reasons, reason) == 0) row.method.reasons.push_back(reason);
-  }
-
   void add_case(Row& row, const Subject& subject, const PairMaker& make,
                 const std::shared_ptr<const Pair>& pair,
                 const std::function<Result<Attempt, std::string>(const Pair&)>& compare) {
     if (pair->java && !pair->java->reaches_change) return;
     if (pair->java && pair->java->has_input_of_reshaped_class) {
-      row.needs_calls = !subject.receiver.empty();
-      return add_reason(row, "it uses fields that only one version has, so no input fits both");
+      row.needs_calls = !subject.receivers.empty();
+      return row.add_reason("it uses fields that only one version has, so no input fits both");
     }
     const auto attempt = compare(*pair);
     if (!attempt) {
@@ -177,7 +172,7 @@ class Comparer {
     if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
     all.verdict = std::max(all.verdict, found.verdict);
     all.pairs += found.pairs;
-    for (const std::string& reason : found.reasons) add_reason(row, reason, found.verdict);
+    for (const std::string& reason : found.reasons) row.add_reason(reason, found.verdict);
     for (std::size_t n = 0; n < found.differences.size(); ++n) {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
@@ -188,7 +183,10 @@ class Comparer {
       const std::lock_guard lock(mutex_);
       differing_[&make] = pair;
     }
-    if (pair->java) add_grounds(row, *pair->before.java);
+    if (!pair->java) return;
+    add_grounds(row, *pair->before.java);
+    for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
+    row.compared.insert(attempt.value().compared.begin(), attempt.value().compared.end());
   }
 
   static void add_grounds(Row& row, const lower::JavaNames& java) {
@@ -211,6 +209,11 @@ class Comparer {
 };
 
 }  // namespace
+
+void Row::add_reason(const std::string& reason, report::EquivVerdict verdict) {
+  method.verdict = std::max(method.verdict, verdict);
+  if (std::ranges::count(method.reasons, reason) == 0) method.reasons.push_back(reason);
+}
 
 Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
   return Comparer(versions, settings, job).all();

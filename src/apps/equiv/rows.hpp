@@ -28,7 +28,12 @@ struct Row {
   bool is_late = false;      // it ran out of its share of the time
   bool needs_calls = false;  // the call sequences of its class stand in for it
   std::optional<Error> error{};
-  bool is_final = false;  // as cluster::Calls means it
+  bool is_final = false;               // as cluster::Calls means it
+  std::set<ChangedBlock> reachable{};  // in its programs
+  std::set<ChangedBlock> compared{};   // on a pair of complete paths
+
+  void add_reason(const std::string& reason,
+                  report::EquivVerdict verdict = report::EquivVerdict::inconclusive);
 };
 
 struct Rows {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include <heapsum/programs/library.hpp>
 
 namespace heapsum::equiv {
@@ -13,25 +15,26 @@ using semantics::OutcomeKind;
 
 namespace {
 
-/// Lowering starts the initializer of class C with (if (Initialised $ is-C) true else …).
-std::vector<Initialiser> initialisers_of(const Pair& pair) {
-  const syntax::Program& program = pair.after;
-  std::map<syntax::FieldSlot, syntax::ExprId> starts;
-  for (std::size_t i = 0; pair.java && i < program.exprs.size(); ++i) {
-    const auto* test = std::get_if<syntax::If>(&program.exprs[i].node);
-    if (test == nullptr) continue;
-    const auto* flag = std::get_if<syntax::ReadField>(&program[test->condition].node);
-    if (flag == nullptr || !flag->of_class || !flag->field.starts_with("is-")) continue;
-    const auto of = pair.java->after.classes.find(flag->field.substr(3));
-    if (of == pair.java->after.classes.end()) continue;
-    const auto next = pair.java->statics.lower_bound({of->second, ""});
-    if (next != pair.java->statics.end() && next->first == of->second)
-      starts.try_emplace(flag->slot, i);
-  }
-  std::vector<Initialiser> all;
-  all.reserve(starts.size());
-  for (const auto& [flag, start] : starts) all.push_back({flag, start});
-  return all;
+constexpr std::size_t kMostObservedCalls = 200;  // of one run
+
+/// They suffice for a loop over the bits of a long, and for the first capacity of a collection.
+semantics::Bounds far_bounds(semantics::Bounds bounds) {
+  constexpr std::uint32_t kMoreIterations = 64, kLength = 16;
+  bounds.unwind += std::min(kMoreIterations, semantics::kUnbounded - bounds.unwind);
+  bounds.array_length = std::max(bounds.array_length, kLength);
+  return bounds;
+}
+
+/// Returns where a call of an unknown method is recorded. A function of Math is unknown only where its model takes a result
+/// from the input, which it finds in the variable `call`.
+std::vector<syntax::ExprId> unknown_parts(const Pair& pair, syntax::MethodId m) {
+  if (!pair.java->inexact.contains(m)) return {pair.after[m].body};
+  std::vector<syntax::ExprId> all = expressions_in(pair.after, pair.after[m].body);
+  std::erase_if(all, [&](syntax::ExprId at) {
+    const auto* let = std::get_if<syntax::Let>(&pair.after[at].node);
+    return let == nullptr || let->variable != "call";
+  });
+  return all.empty() ? std::vector{pair.after[m].body} : all;
 }
 
 std::vector<Config> only(Config c) {
@@ -43,16 +46,18 @@ std::vector<Config> only(Config c) {
 }  // namespace
 
 Programs::Programs(const Pair& pair) : pair_(pair), unforced_(initialisers_of(pair)) {
-  if (!pair.java || pair.java->unknown.empty()) return;
+  if (!pair.java) return;
+  for (const syntax::MethodId m : pair.java->observed)
+    traps_[pair.after[m].body] = {m, pair.after[m].body};
+  if (pair.java->unknown.empty()) return;
   for (const Side side : {Side::before, Side::after}) {
     syntax::Program& program = trapped_[side] = pair.program(side);
-    for (const syntax::MethodId m : pair.java->unknown) {
-      syntax::Expr trap = program[program[m].body];
-      trap.node = syntax::Unsupported{"\"a call of an unknown method\""};
-      program.methods[m.index()].body = syntax::ExprId(program.exprs.size());
-      traps_[program[m].body] = m;
-      program.exprs.push_back(std::move(trap));
-    }
+    for (const syntax::MethodId m : pair.java->unknown)
+      for (const syntax::ExprId at : unknown_parts(pair, m)) {
+        traps_[at] = {m, syntax::ExprId(program.exprs.size())};
+        program.exprs.push_back(pair.program(side)[at]);
+        program.exprs[at.index()].node = syntax::Unsupported{"\"a call of an unknown method\""};
+      }
   }
 }
 
@@ -60,7 +65,22 @@ const syntax::Program& Programs::operator[](Side side) const {
   return trapped_.empty() ? pair_.program(side) : trapped_.at(side);
 }
 
-std::optional<syntax::MethodId> Programs::unknown_at(syntax::ExprId at) const {
+semantics::Limits Programs::observing() const {
+  semantics::Limits limits;
+  if (!pair_.java || pair_.java->observed.empty()) return limits;
+  limits.after_step = [this](Config& c, std::size_t) {
+    const auto* next = std::get_if<semantics::Eval>(&c.control);
+    const auto trap = next == nullptr ? std::nullopt : trap_at(next->expr);
+    if (!trap || trap->next != next->expr) return;
+    const semantics::LocationSet receiver =
+        std::get<semantics::Reference>(c.env[syntax::LocalSlot(0)]).set();
+    for (const auto& [when, l] : receiver)
+      if (l.is_input()) return c.ends({.kind = OutcomeKind::unsupported, .where = trap->next});
+  };
+  return limits;
+}
+
+std::optional<Programs::Trap> Programs::trap_at(syntax::ExprId at) const {
   const auto found = traps_.find(at);
   return found == traps_.end() ? std::nullopt : std::optional(found->second);
 }
@@ -93,28 +113,78 @@ bool Programs::is_users_assumption(const Config& excluded) const {
 
 struct Runs::Sofar {
   Side side;
-  std::vector<UnknownCall> calls{};
+  bool is_far = false;
+  std::vector<RecordedCall> calls{}, observed{};
   std::optional<semantics::Outcome> outcome{};  // of the entry, once initializers run after it
   std::size_t initialised = 0;
 };
 
-LeftOut Runs::symbolic(const OnPair& on_pair) {
-  explore(before_.start(), {Side::before}, [&](const RunEnd& first) {
-    Config again = after_.start_again(first.state);
-    again.history = first.state.history;
-    again.unsure = first.state.unsure;
-    again.steps = first.state.steps;
-    explore(only(std::move(again)), {Side::after},
-            [&](const RunEnd& second) { is_enough_ = is_enough_ || !on_pair(first, second); });
-  });
+LeftOut Runs::symbolic(const OnPair& on_pair, task::BoundKinds accepted) {
+  accepted_ = accepted;
+  const auto follows = [&](const Config& known) { follow(known, on_pair); };
+  const auto after_end = [&](const RunEnd& first) {
+    run_again(first.state, {Side::after},
+              {[&](const RunEnd& second) { is_enough_ = is_enough_ || !on_pair(first, second); },
+               follows});
+  };
+  const auto after_cut = [&](const Config& cut) {
+    run_again(cut, {Side::after}, {[&](const RunEnd& second) { follows(second.state); }});
+  };
+  for (const Side side : {Side::before, Side::after}) {
+    semantics::Machine& near = side == Side::before ? before_ : after_;
+    near.limit(programs_.observing());
+    semantics::Machine& far =
+        far_.try_emplace(side, near.program(), near.policy_name(), far_bounds(near.bounds()),
+                         near.terms(), near.oracle())
+            .first->second;
+    far.limit(programs_.observing());
+    for (semantics::Machine* machine : {&near, &far})
+      machine->remember([&java = programs_.pair().java](const semantics::Event& e) {
+        return java && java->probes.contains(e.where);
+      });
+  }
+  explore(before_.start(), {Side::before}, {after_end, after_cut});
   return std::move(left_);
 }
 
+void Runs::run_again(const Config& known, const Sofar& so_far, const OnEnd& on_end) {
+  Config again = after_.start_again(known);
+  again.history = known.history;
+  again.unsure = known.unsure;
+  again.steps = known.steps;
+  explore(only(std::move(again)), so_far, on_end);
+}
+
+/// On the inputs of the state's path, one version ends and the other is cut.
+void Runs::follow(const Config& known, const OnPair& on_pair) {
+  const auto stays_cut = [this](const char* version) {
+    return [this, version](const Config&) {
+      has_open_cut_ = true;
+      left_.others.insert(fmt::format(
+          "on some inputs only the {} version does not end, even within larger bounds", version));
+    };
+  };
+  const auto after_end = [&](const RunEnd& first) {
+    run_again(first.state, {.side = Side::after, .is_far = true},
+              {[&](const RunEnd& second) { is_enough_ = is_enough_ || !on_pair(first, second); },
+               stays_cut("new")});
+  };
+  run_again(known, {.side = Side::before, .is_far = true}, {after_end, stays_cut("old")});
+}
+
+bool Runs::is_accepted(semantics::Bound bound) const {
+  using semantics::Bound;
+  return bound == Bound::lengths
+             ? accepted_.arrays
+             : accepted_.rounds && (bound == Bound::calls || bound == Bound::iterations);
+}
+
 LeftOut Runs::concrete(const semantics::InputHeap& input, const OnPair& on_pair) {
-  explore(only(before_.start(input)), {Side::before}, [&](const RunEnd& first) {
+  const auto after_end = [&](const RunEnd& first) {
     explore(only(after_.start(input)), {Side::after},
-            [&](const RunEnd& second) { on_pair(first, second); });
-  });
+            {[&](const RunEnd& second) { on_pair(first, second); }});
+  };
+  explore(only(before_.start(input)), {Side::before}, {after_end});
   return std::move(left_);
 }
 
@@ -122,32 +192,44 @@ void Runs::explore(std::vector<Config> start, const Sofar& so_far, const OnEnd& 
   explore::Hooks hooks;
   hooks.on_path = [&](std::uint64_t, const Config& c) { ended(c, so_far, on_end); };
   hooks.is_enough = [&](const explore::Result&) {
-    return is_enough_ || left_.stop != explore::Stop::finished;
+    return is_enough_ || (so_far.is_far && has_open_cut_) || left_.stop != explore::Stop::finished;
   };
-  if (so_far.side == Side::before) hooks.on_progress = on_progress;
+  if (so_far.side == Side::before && !so_far.is_far) hooks.on_progress = on_progress;
   explore::Budget budget = budget_;
   if (budget_.is_out_of_work)
     budget.is_out_of_work = [&](std::uint64_t steps) {
       return budget_.is_out_of_work(left_.steps + steps);
     };
-  semantics::Machine& machine = so_far.side == Side::before ? before_ : after_;
-  add(so_far.side, explore::explore(machine, std::move(start), budget, hooks));
+  semantics::Machine& near = so_far.side == Side::before ? before_ : after_;
+  explore::Result result = explore::explore(so_far.is_far ? far_.at(so_far.side) : near,
+                                            std::move(start), budget, hooks);
+  if (so_far.is_far && has_open_cut_)
+    result = {
+        .ended = {}, .cuts = {}, .steps = result.steps};  // the search for a difference goes on
+  add(so_far.side, result);
+}
+
+void Runs::record_call(const Config& c, Sofar so_far, const OnEnd& on_end) {
+  const auto trap = programs_.trap_at(c.outcome().where);
+  if (!trap) return void(left_.unsupported.emplace(so_far.side, c.outcome().where));
+  const syntax::Method& called = programs_.pair().after[trap->method];
+  RecordedCall call{trap->method, {}, c.heap};
+  const std::size_t first = called.kind == syntax::Method::Kind::of_class ? 1 : 0;
+  for (std::size_t i = first; i <= called.parameters.size(); ++i)
+    call.arguments.push_back(c.env[syntax::LocalSlot(i)]);
+  (trap->next == c.outcome().where ? so_far.observed : so_far.calls).push_back(std::move(call));
+  if (so_far.observed.size() > kMostObservedCalls)
+    return void(left_.others.insert(fmt::format(
+        "a path makes more than {} calls on objects of the caller", kMostObservedCalls)));
+  Config resumed = c;
+  resumed.eval(trap->next);
+  explore(only(std::move(resumed)), so_far, on_end);
 }
 
 void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   const semantics::Outcome& outcome = c.outcome();
-  if (outcome.kind == OutcomeKind::unsupported) {
-    const auto method = programs_.unknown_at(outcome.where);
-    if (!method) return void(left_.unsupported.emplace(so_far.side, outcome.where));
-    const syntax::Method& called = programs_.pair().after[*method];
-    UnknownCall& call = so_far.calls.emplace_back(UnknownCall{*method, {}});
-    const std::size_t first = called.kind == syntax::Method::Kind::of_class ? 1 : 0;
-    for (std::size_t i = first; i <= called.parameters.size(); ++i)
-      call.arguments.push_back(c.env[syntax::LocalSlot(i)]);
-    Config resumed = c;
-    resumed.eval(called.body);
-    return explore(only(std::move(resumed)), so_far, on_end);
-  }
+  if (outcome.kind == OutcomeKind::unsupported) return record_call(c, std::move(so_far), on_end);
+  if (is_accepted(outcome.bound) && on_end.cut && !has_open_cut_) return on_end.cut(c);
   if (outcome.kind == OutcomeKind::excluded && so_far.side == Side::after &&
       programs_.is_users_assumption(c))
     left_.others.insert("the new version assumes away inputs that the old one accepts");
@@ -158,7 +240,7 @@ void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   Config next = c;
   if (so_far.initialised == programs_.forced().size()) {
     next.ends(*so_far.outcome);
-    return on_end({std::move(next), std::move(so_far.calls)});
+    return on_end.complete({std::move(next), std::move(so_far.calls), std::move(so_far.observed)});
   }
   next.kont = {};
   std::ranges::fill(next.activations, 0U);

@@ -12,15 +12,9 @@
 
 #include <heapsum/explore/engine.hpp>
 
-#include "versions.hpp"
+#include "ledger/initialisers.hpp"
 
 namespace heapsum::equiv {
-
-/// The initializer of a Java class: the static flag that says that it has run, and the code that runs it unless it has.
-struct Initialiser {
-  syntax::FieldSlot flag;
-  syntax::ExprId start;
-};
 
 /// A pair, prepared for running.
 class Programs {
@@ -30,8 +24,14 @@ class Programs {
   [[nodiscard]] const Pair& pair() const { return pair_; }
   /// A call of an unknown method ends the path there, so that its arguments can be recorded.
   [[nodiscard]] const syntax::Program& operator[](Side side) const;
-  /// Returns the unknown method whose call has ended a path at this expression.
-  [[nodiscard]] std::optional<syntax::MethodId> unknown_at(syntax::ExprId at) const;
+  struct Trap {
+    syntax::MethodId method;
+    syntax::ExprId next;  // where the path goes on
+  };
+  /// Returns the call of an unknown or observed method that has ended a path at this expression.
+  [[nodiscard]] std::optional<Trap> trap_at(syntax::ExprId at) const;
+  /// Returns the limits that end a path where it calls an observed method on an input object.
+  [[nodiscard]] semantics::Limits observing() const;
   /// The initializers that are run after both calls, because whoever reads a static field would run them.
   [[nodiscard]] const std::vector<Initialiser>& forced() const { return forced_; }
   /// Forces the initializers that only one of the states has run. Returns whether there are any.
@@ -42,19 +42,21 @@ class Programs {
  private:
   const Pair& pair_;
   std::map<Side, syntax::Program> trapped_{};
-  std::map<syntax::ExprId, syntax::MethodId> traps_{};
+  std::map<syntax::ExprId, Trap> traps_{};
   std::vector<Initialiser> unforced_{}, forced_{};
 };
 
-struct UnknownCall {
+struct RecordedCall {
   syntax::MethodId method;
   std::vector<semantics::Value> arguments;  // the receiver first
+  semantics::Heap heap;                     // at the call
 };
 
 /// A run that has returned or failed.
 struct RunEnd {
   semantics::Config state;
-  std::vector<UnknownCall> calls{};
+  std::vector<RecordedCall> calls{};     // of unknown methods
+  std::vector<RecordedCall> observed{};  // on objects of the caller
 };
 
 /// The paths that have no complete pair.
@@ -78,13 +80,21 @@ class Runs {
 
   std::function<void(const explore::Result&)> on_progress{};
 
-  /// Explores all inputs within the bounds of the machines.
-  LeftOut symbolic(const OnPair& on_pair);
+  /// Explores all inputs within the bounds of the machines. Where an accepted bound cuts only one version, both are run again
+  /// with larger bounds. A cut that remains then is among `others`.
+  LeftOut symbolic(const OnPair& on_pair, task::BoundKinds accepted);
   LeftOut concrete(const semantics::InputHeap& input, const OnPair& on_pair);
 
  private:
   struct Sofar;
-  using OnEnd = std::function<void(const RunEnd&)>;
+  struct OnEnd {
+    std::function<void(const RunEnd&)> complete;
+    std::function<void(const semantics::Config&)> cut{};  // by an accepted bound
+  };
+  void run_again(const semantics::Config& known, const Sofar& so_far, const OnEnd& on_end);
+  void follow(const semantics::Config& known, const OnPair& on_pair);
+  void record_call(const semantics::Config& c, Sofar so_far, const OnEnd& on_end);
+  [[nodiscard]] bool is_accepted(semantics::Bound bound) const;
   void explore(std::vector<semantics::Config> start, const Sofar& so_far, const OnEnd& on_end);
   void ended(const semantics::Config& c, Sofar so_far, const OnEnd& on_end);
   void add(Side side, const explore::Result& result);
@@ -93,7 +103,9 @@ class Runs {
   semantics::Machine &before_, &after_;
   explore::Budget budget_;
   LeftOut left_{};
-  bool is_enough_ = false;
+  task::BoundKinds accepted_{};
+  std::map<Side, semantics::Machine> far_{};  // with larger bounds
+  bool is_enough_ = false, has_open_cut_ = false;
 };
 
 }  // namespace heapsum::equiv

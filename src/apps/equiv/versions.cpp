@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <heapsum/syntax/each_child.hpp>
+
 namespace heapsum::equiv {
 
 namespace {
@@ -39,6 +41,14 @@ bool names_field(const std::string& given, const FieldName& field) {
 bool is_among(const std::vector<std::string>& given, const FieldName& field) {
   return std::ranges::any_of(given,
                              [&](const std::string& one) { return names_field(one, field); });
+}
+
+std::vector<syntax::ExprId> expressions_in(const syntax::Program& program, syntax::ExprId whole) {
+  std::vector<syntax::ExprId> all{whole};
+  for (std::size_t done = 0; done < all.size();)
+    syntax::each_child(program[all[done++]].node,
+                       [&](syntax::ExprId part) { all.push_back(part); });
+  return all;
 }
 
 Pair split(programs::Target both, const std::vector<syntax::ExprId>& switches) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -24,6 +25,16 @@ using FieldName = std::pair<std::string, std::string>;
 /// In the name of a lambda's class, it follows the name of the class that has the lambda.
 inline constexpr std::string_view kLambdaMark = "$$Lambda$";
 
+/// The static field in which a call sequence leaves its object.
+inline constexpr std::string_view kDrivenObject = "object";
+
+/// A basic block of Java code that only one version has, or that such code branches to.
+struct ChangedBlock {
+  std::string method{};
+  std::uint32_t pc = 0, line = 0;  // in the merged method
+  auto operator<=>(const ChangedBlock&) const = default;
+};
+
 /// The facts about the Java code of a pair that its program does not show.
 struct JavaPair {
   lower::JavaNames after{};                  // the names by which a JVM starts the new version
@@ -36,6 +47,13 @@ struct JavaPair {
   std::shared_ptr<const void> owner{};       // of the class files that the names point into
   bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
   bool reaches_change = true;                // false: both programs are the same
+
+  std::map<syntax::ExprId, ChangedBlock> probes{};
+  std::set<FieldName> variables{};  // the program's static fields whose value or object may change
+  std::set<syntax::MethodId> observed{};  // a caller sees their calls on an input object
+  std::set<syntax::MethodId> inexact{};   // the unknown methods that are functions of Math
+  std::optional<FieldName> driven{};      // kDrivenObject, in a call sequence
+  std::set<FieldName> hidden{};           // the private references of that object
 
   /// The class is that of a lambda whose code may have changed.
   [[nodiscard]] bool has_changed_lambda(const std::string& name) const {
@@ -65,9 +83,9 @@ struct Subject {
   std::string name;
   report::PlaceInSource where{};
   std::vector<PairMaker> cases{};
-  std::vector<std::string> reasons{};  // for what the cases do not cover
-  std::string receiver{};              // the class whose call sequences can stand in for it
-  std::string bound{};                 // a reason that --accept calls accepts
+  std::vector<std::string> reasons{};    // for what the cases do not cover
+  std::vector<std::string> receivers{};  // the classes whose call sequences can stand in for it
+  std::string bound{};                   // a reason that --accept calls accepts
 };
 
 class Versions {
@@ -83,6 +101,7 @@ class Versions {
   [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
 
   std::vector<Subject> subjects{};
+  std::map<std::string, report::PlaceInSource> changed{};  // methods that some subject has to reach
   std::vector<std::string> added{}, removed{}, notes{};
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::shared_ptr<const void>
@@ -99,6 +118,9 @@ bool names_class(const std::string& given, std::string name);
 /// "C.f" or "f" names the field.
 bool names_field(const std::string& given, const FieldName& field);
 bool is_among(const std::vector<std::string>& given, const FieldName& field);
+
+/// Returns the expression and all its parts, outer ones first.
+std::vector<syntax::ExprId> expressions_in(const syntax::Program& program, syntax::ExprId whole);
 
 /// Returns the pair of a program in which the expressions are true in the new version and false in the old one.
 Pair split(programs::Target both, const std::vector<syntax::ExprId>& switches);

@@ -173,9 +173,21 @@ final class State {
       value(path + ".getValue()", entry.getValue());
     } else if (o instanceof java.util.concurrent.locks.ReentrantLock lock) {
       fact(path + ".getHoldCount()", lock.getHoldCount());
+      fact(path + ".isFair()", lock.isFair());
+    } else if (o instanceof java.io.OutputStreamWriter writer) {
+      fact(path + ".getEncoding()", writer.getEncoding());
+    } else if (o instanceof java.io.InputStreamReader reader) {
+      fact(path + ".getEncoding()", reader.getEncoding());
+    } else if (o instanceof java.util.logging.Logger logger) {
+      fact(path + ".getName()", logger.getName());
+    } else if (o instanceof java.lang.ref.Reference<?> reference) {
+      value(path + ".get()", reference.get());
+    } else if (o instanceof ThreadLocal<?> local) {
+      value(path + ".get()", local.get());
     } else if (o instanceof Throwable thrown) {
       value(path + ".getMessage()", thrown.getMessage());
     } else if (o instanceof CharSequence || o instanceof Number || o instanceof java.util.BitSet
+        || o instanceof java.util.Locale || o instanceof java.nio.charset.Charset
         || o instanceof java.util.concurrent.atomic.AtomicBoolean) {
       fact(path, o instanceof CharSequence ? "\"" + o + "\"" : o);
     }

@@ -5,6 +5,8 @@
 #include <map>
 #include <string>
 
+#include <heapsum/lower/origins.hpp>
+
 #include "braces.hpp"
 
 namespace heapsum::lower {
@@ -49,11 +51,26 @@ ModelTexts read() {
   return all;
 }
 
+const ModelTexts& model_texts() {
+  static const ModelTexts all = read();
+  return all;
+}
+
 }  // namespace
+
+bool model_loses_state(std::string_view internal_name) {
+  const std::string name(internal_name);
+  const std::string constructor = name + " <init> ", allocation = "(new {" + name + "})";
+  return !model_texts().contains(name + " keeps-state") &&
+         std::ranges::any_of(model_texts(), [&](const auto& one) {
+           return one.first.starts_with(constructor) ||
+                  one.second.find(allocation) != std::string::npos;
+         });
+}
 
 std::optional<std::string_view> model(std::string_view owner, std::string_view name,
                                       std::string_view descriptor) {
-  static const auto all = read();
+  const ModelTexts& all = model_texts();
   const auto found = all.find(key(owner, name, descriptor));
   return found == all.end() ? std::nullopt : std::optional<std::string_view>(found->second);
 }

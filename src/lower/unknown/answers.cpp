@@ -64,8 +64,13 @@ bool Answers::is_unknown(const MethodPlace& place) const {
 std::optional<std::string> Answers::text(const MethodPlace& place) {
   const std::string& owner = place.owner->name;
   const classfile::Method& m = *place.method;
-  const auto native =
-      m.code ? std::nullopt : model(owner, fmt::format("native-{}", m.name), m.descriptor);
+  const auto strict = owner == "java/lang/Math" && has_input_
+                          ? hierarchy_.method("java/lang/StrictMath", m.name, m.descriptor)
+                          : std::nullopt;
+  const auto native = !m.code ? model(owner, fmt::format("native-{}", m.name), m.descriptor)
+                      : strict && strict->method->code
+                          ? model(owner, fmt::format("inexact-{}", m.name), m.descriptor)
+                          : std::nullopt;
   const auto more = native && !is_unknown(place) ? native : model(owner, m.name, m.descriptor);
   if (more && more->find(kAnswer) != std::string_view::npos)
     return replaced(std::string(*more), kAnswer, next(place));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Class files as bytes [jvms, 4.1]. They have what classfile::read_class reads, and no stack maps: a JVM accepts only code
-// without branches.
+// without branches, or a class of Java 5.
 //
 // The code in these functions has its constants in a Pool, and its pcs are only labels.
 #pragma once
@@ -66,6 +66,9 @@ class StraightCode {
   void give_back(const std::optional<classfile::FieldType>& type);
   /// Names the next local variable. The texts outlive the code.
   void name_next(std::string_view name, std::string_view descriptor);
+  [[nodiscard]] classfile::Pc next_label() const {
+    return static_cast<classfile::Pc>(code_.length);
+  }
   [[nodiscard]] classfile::Code code() const;
 
  private:

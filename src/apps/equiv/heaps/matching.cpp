@@ -61,6 +61,7 @@ class Matching {
     if (ends_.before.outcome().kind == semantics::OutcomeKind::exception)
       add_exception(ends_.before.outcome().of);
     schema_.compared() == Compared::all ? add_inputs() : add_hashes();
+    find_driven();
     for (std::size_t n = 1; n < nodes_.size(); ++n) expand(n);
     const std::vector<Formula> reach = reachable(terms_, nodes_.size(), edges_);
     std::vector<Mismatch> found;
@@ -117,6 +118,16 @@ class Matching {
       if (f.is_hash)
         compare({0, guard::yes(), f.step, true}, before_.at(statics, f.slot),
                 after_.at(statics, f.slot));
+  }
+
+  /// The object of a call sequence needs no doubt: the calls compare what its fields cannot.
+  void find_driven() {
+    const syntax::Program& program = schema_.program();
+    if (!program.statics) return;
+    for (const ComparedField& f : schema_[*program.statics].fields)
+      if (f.is_driven)
+        driven_ = {before_.reference(Location::input(0), f.slot)[0].value,
+                   after_.reference(Location::input(0), f.slot)[0].value};
   }
 
   /// A caller may hold any input object, also one that the call has unlinked. It cannot hold the parts of a collection.
@@ -201,9 +212,11 @@ class Matching {
 
   void expand(std::size_t node) {
     const Location a = nodes_[node].before, b = nodes_[node].after;
+    const bool is_driven = is_new(a) && driven_ == std::pair(a, b);
     for (const auto& [when, of] : before_.classes(a)) {
       const ClassSchema& schema = schema_[of];
-      if (is_new(a) && !schema.doubt.empty()) doubt({node, when}, guard::yes(), schema.doubt);
+      if (is_new(a) && !is_driven && !schema.doubt.empty())
+        doubt({node, when}, guard::yes(), schema.doubt);
       if (syntax::is_array(schema_.program(), of)) {
         elements({node, when}, a, b);
       } else if (by_contents_ && is_container(schema.shape)) {
@@ -211,7 +224,8 @@ class Matching {
       } else if (schema.shape != Shape::string) {
         for (const ComparedField& f : schema.fields)
           // The hash of an input object is an input already.
-          if (is_written(a, f.slot) && (!f.is_hash || is_new(a) || of == schema_.program().statics))
+          if (is_written(a, f.slot) && !(is_driven && f.is_hidden) &&
+              (!f.is_hash || is_new(a) || of == schema_.program().statics))
             compare({node, when, f.step, f.is_opaque}, before_.at(a, f.slot), after_.at(b, f.slot));
       }
     }
@@ -331,6 +345,7 @@ class Matching {
   bool by_contents_;
   HeapView start_, before_, after_;
   Equality equality_;
+  std::pair<Location, Location> driven_{};
   std::vector<Partners> nodes_ = std::vector<Partners>(1);
   std::map<std::pair<Location, Location>, std::size_t> numbers_{};
   std::vector<GuardedEdge> edges_{};

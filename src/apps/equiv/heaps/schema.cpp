@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/lower/origins.hpp>
 
 namespace heapsum::equiv {
 
@@ -53,7 +54,7 @@ const ClassSchema& Schema::operator[](ClassId of) {
   if (java_ != nullptr) {
     const std::string name(java_->internal_name(of));
     schema.shape = shape_of(of);
-    schema.doubt = doubt_of(name);
+    schema.doubt = doubt_of(of);
     schema.is_lambda = name.find(kLambdaMark) != std::string::npos;
   }
   for (std::size_t f = 0; f < program()[of].fields.size(); ++f) {
@@ -90,13 +91,20 @@ Shape Schema::shape_of(ClassId of) const {
   return name.empty() || classfile::is_of_the_runtime(name) ? Shape::opaque : Shape::fields;
 }
 
-std::string Schema::doubt_of(const std::string& name) const {
+std::string Schema::doubt_of(ClassId of) const {
+  const std::string name(java_->internal_name(of));
   if (pair_.java->has_changed_lambda(name))
     return fmt::format("a lambda of {} outlives the call, and its code may have changed",
                        classfile::java_name(name.substr(0, name.find(kLambdaMark))));
   if (pair_.java->reshaped.contains(name))
     return fmt::format("a new {} outlives the call, and the fields of that class differ",
                        classfile::java_name(name));
+  // Values, collections and exceptions are not compared by the fields of the JDK.
+  if (shape_of(of) > Shape::opaque || java_->extends(of, "java/lang/Throwable")) return {};
+  for (const ClassId above : program()[of].is_a)
+    if (const std::string_view model = java_->internal_name(above); lower::model_loses_state(model))
+      return fmt::format("a new {} outlives the call, and its model does not keep all of its state",
+                         classfile::java_name(model));
   return {};
 }
 
@@ -128,6 +136,8 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
       return ComparedField{slot, "the identity hashes", true, true};
     if (field.role != Role::declared || !pair_.java->statics.contains(name) || is_ignored(name))
       return {};
+    if (name == pair_.java->driven)
+      return ComparedField{.slot = slot, .step = "this", .is_driven = true};
     return ComparedField{slot, field.text};
   }
   if (std::ranges::count(kBookkeeping, lowered.name) > 0) return {};
@@ -136,7 +146,10 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
     return ComparedField{slot, "." + lowered.name, true};
   if (field.role != Role::declared || pair_.java->uncompared.contains(name) || is_ignored(name))
     return {};
-  return ComparedField{slot, "." + field.text, classfile::is_of_the_runtime(field.owner)};
+  return ComparedField{.slot = slot,
+                       .step = "." + field.text,
+                       .is_opaque = classfile::is_of_the_runtime(field.owner),
+                       .is_hidden = pair_.java->hidden.contains(name)};
 }
 
 }  // namespace heapsum::equiv

@@ -40,6 +40,8 @@ struct ComparedField {
   std::string step;        // ".next"; the whole name of a static field
   bool is_opaque = false;  // the JDK or a model of it declares the field
   bool is_hash = false;    // it tells which new or plain objects got their identity hashes first
+  bool is_driven = false;  // it holds the object of a call sequence
+  bool is_hidden = false;  // in that object, only the calls show what it holds
 };
 
 struct ClassSchema {
@@ -69,7 +71,7 @@ class Schema {
 
  private:
   [[nodiscard]] Shape shape_of(syntax::ClassId of) const;
-  [[nodiscard]] std::string doubt_of(const std::string& name) const;
+  [[nodiscard]] std::string doubt_of(syntax::ClassId of) const;
   [[nodiscard]] bool is_ignored(const FieldName& field) const;
   [[nodiscard]] std::optional<ComparedField> of_javalite(syntax::ClassId of,
                                                          syntax::FieldSlot slot) const;

@@ -12,6 +12,20 @@ Formula Equality::same(const Held& a, const Held& b) {
   return terms_.same(std::get<NumberTerm>(a), std::get<NumberTerm>(b));
 }
 
+Formula Equality::same_argument(const Held& a, const Held& b) {
+  const auto *was = std::get_if<LocationSet>(&a), *now = std::get_if<LocationSet>(&b);
+  if (was == nullptr) return same(a, b);
+  std::set<ClassId> classes;
+  for (const auto& [set, heap] : {std::pair(was, &before_), std::pair(now, &after_)})
+    for (const auto& [when, l] : *set)
+      if (l.is_object()) classes.insert(heap->object(l).of);
+  if (classes.size() != 1 || !syntax::is_array(schema_.program(), *classes.begin()))
+    return same(a, b);
+  return terms_.either(
+      terms_.both(was->guard_of(Location::null()), now->guard_of(Location::null())),
+      same_bytes(*was, *now, {}));
+}
+
 bool Equality::may_be_value(const HeapView& heap, Location l) {
   return l.is_object() && std::ranges::any_of(heap.classes(l), [&](const auto& c) {
            return is_value(schema_[c.value].shape);

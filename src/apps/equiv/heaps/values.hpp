@@ -16,6 +16,8 @@ class Equality {
   /// Both are the same number or boolean, null, the same input object or token, or strings, boxes or enum constants with
   /// the same content.
   Formula same(const Held& a, const Held& b);
+  /// The same, but arrays are compared by their elements.
+  Formula same_argument(const Held& a, const Held& b);
   /// Two StringBuilders have the same characters.
   Formula same_characters(Location a, Location b, ClassId of);
 

@@ -102,6 +102,7 @@ class CallerIndex {
       for (const Call& call : calls->second) {
         if (m.name == "<init>" ? m.owner != call.owner : !meet(m.owner, std::string(call.owner)))
           continue;
+        found_.called.insert(m);
         reach(methods_[call.caller]);
         if (call.is_lambda) found_.with_lambdas.insert(methods_[call.caller].owner);
       }

@@ -11,6 +11,7 @@ namespace heapsum::equiv {
 
 struct Affected {
   std::set<MemberName> methods{};
+  std::set<MemberName> called{};  // those of them that some instruction may call
   std::set<std::string>
       with_lambdas{};  // classes with a lambda or method reference that runs one of them
 };

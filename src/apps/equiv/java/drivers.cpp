@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "bytecode/writer.hpp"
+#include "versions.hpp"
 
 namespace heapsum::equiv {
 
@@ -32,6 +33,14 @@ std::string class_with(const MemberName& method, const classfile::Code& code, Po
   return bytes_of(c, pool).value_or("");
 }
 
+/// Ends a statement that began at `start` with a handler that drops whatever it throws.
+classfile::ExceptionHandler dropping_exceptions(StraightCode& code, classfile::Pc start) {
+  const classfile::Pc end = code.next_label();
+  code.add(Opcode::goto_, classfile::Branch{static_cast<classfile::Pc>(end + 2)});
+  code.add(Opcode::pop);
+  return {start, end, static_cast<classfile::Pc>(end + 1), {}};
+}
+
 }  // namespace
 
 std::string short_name(const std::string& internal_name) {
@@ -48,12 +57,19 @@ Driver sequence_driver(const std::vector<MemberName>& calls) {
   std::vector<std::string> shown;
   std::string result = "V";
   const std::string& of = calls.front().owner;
+  const MemberName kept{of + "$$Calls", std::string(kDrivenObject), "L" + of + ";"};
+  classfile::Local object{0};  // it follows the parameters
+  for (const MemberName& call : calls)
+    object.index = static_cast<std::uint16_t>(
+        object.index + classfile::parse_method_descriptor(call.descriptor)->parameter_slots());
+  std::vector<classfile::ExceptionHandler> handlers;
   code.add(Opcode::new_, pool.class_named(of));
   for (const MemberName& call : calls) {
     const bool is_constructor = &call == &calls.front(), is_last = &call == &calls.back();
     const auto type = classfile::parse_method_descriptor(call.descriptor);
     const std::size_t first = names.size();
-    if (!is_last) code.add(Opcode::dup);
+    const classfile::Pc start = code.next_label();
+    is_constructor ? code.add(Opcode::dup) : code.add(Opcode::aload, object);
     for (const std::string& parameter : parameters_of(call.descriptor)) {
       names.push_back(fmt::format("x{}", names.size() + 1));
       code.name_next(names.back(), types.emplace_back(parameter));
@@ -63,17 +79,42 @@ Driver sequence_driver(const std::vector<MemberName>& calls) {
     shown.push_back(fmt::format(
         "{}({})", is_constructor ? "new " + short_name(of) : call.name,
         fmt::join(names.begin() + static_cast<std::ptrdiff_t>(first), names.end(), ", ")));
+    if (is_constructor) {
+      code.add(Opcode::astore, object);
+      code.add(Opcode::aload, object);
+      code.add(Opcode::putstatic, pool.field(kept));
+    }
     if (is_last) {
       code.give_back(type->returns);
       result = call.descriptor.substr(call.descriptor.rfind(')') + 1);
-    } else {
+    } else if (!is_constructor) {
       code.drop(type->returns);
+      handlers.push_back(dropping_exceptions(code, start));
     }
   }
-  const MemberName entry{of + "$$Calls", "calls",
-                         fmt::format("({}){}", fmt::join(types, ""), result)};
-  const std::string bytes = class_with(entry, code.code(), pool);
+  const MemberName entry{kept.owner, "calls", fmt::format("({}){}", fmt::join(types, ""), result)};
+  classfile::Code all = code.code();
+  ++all.max_locals;
+  all.handlers = std::move(handlers);
+  constexpr std::uint16_t kJava5 = 49;  // its branches need no stack maps
+  WrittenClass c = plain_class(entry.owner, kPublic | kAbstract);
+  c.head.major_version = kJava5;
+  c.fields.push_back({kPrivate | kStatic, kept.name, kept.descriptor});
+  c.methods.push_back({kPublic | kStatic, entry.name, entry.descriptor, std::move(all)});
+  const std::string bytes = bytes_of(c, pool).value_or("");
   return {entry, bytes, bytes, fmt::format("{}", fmt::join(shown, "; "))};
+}
+
+Driver subclass_driver(const MemberName& constructor) {
+  const MemberName entry{constructor.owner + "$$Subclass", constructor.name,
+                         constructor.descriptor};
+  Pool pool;
+  WrittenClass c = plain_class(entry.owner, kPublic);
+  c.head.super_name = constructor.owner;
+  c.methods.push_back({kPublic, entry.name, entry.descriptor,
+                       forwarding(constructor, Opcode::invokespecial, pool.method(constructor))});
+  const std::string bytes = bytes_of(c, pool).value_or("");
+  return {entry, bytes, bytes, "the constructor of " + short_name(constructor.owner)};
 }
 
 Driver initialising_driver(const std::string& of_class) {

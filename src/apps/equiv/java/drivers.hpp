@@ -18,7 +18,10 @@ struct Driver {
 };
 
 /// Calls the constructor and then each method on its object, and returns the last result. All arguments are parameters.
+/// An earlier method may throw. The object stays in the static field kDrivenObject.
 Driver sequence_driver(const std::vector<MemberName>& calls);
+/// The constructor of a subclass, which only calls that of the abstract class.
+Driver subclass_driver(const MemberName& constructor);
 /// A `main` that initializes the class.
 Driver initialising_driver(const std::string& of_class);
 /// An invariant that fits no entry, and that reads the fields.

@@ -11,8 +11,6 @@
 
 namespace heapsum::equiv {
 
-namespace {
-
 bool is_nameable(const classfile::ClassFile& file) {
   return std::ranges::all_of(file.inner_classes, [&](const classfile::InnerClass& nested) {
     const bool is_around =
@@ -20,8 +18,6 @@ bool is_nameable(const classfile::ClassFile& file) {
     return !is_around || (nested.outer && nested.name && !nested.flags.is_private());
   });
 }
-
-}  // namespace
 
 bool is_callable(JavaVersion& version, const MemberName& method) {
   const classfile::Method* m = version.declared(method);

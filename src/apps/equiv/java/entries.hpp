@@ -9,6 +9,8 @@
 
 namespace heapsum::equiv {
 
+/// Neither the class nor one around it is private, local or anonymous.
+bool is_nameable(const classfile::ClassFile& file);
 /// The version declares the method, and code outside its file can call it.
 bool is_callable(JavaVersion& version, const MemberName& method);
 /// The version declares or inherits it, with a body.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Two versions of a Java program: what there is to compare in them, and what cannot be compared.
 #include <algorithm>
+#include <array>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -9,6 +10,8 @@
 #include <heapsum/cage/scratch.hpp>
 
 #include "entries.hpp"
+#include "ledger/declarations.hpp"
+#include "ledger/scope.hpp"
 #include "pairs.hpp"
 
 namespace heapsum::equiv {
@@ -16,6 +19,8 @@ namespace heapsum::equiv {
 namespace {
 
 constexpr std::size_t kMostSequences = 500;
+constexpr auto kCalledBySerialization = std::to_array<std::string_view>(
+    {"readObject", "readObjectNoData", "readResolve", "writeObject", "writeReplace"});
 
 Error usage_error(const std::string& message) {
   return {fmt::format("heapsum: error: {}\n", message), true};
@@ -47,10 +52,14 @@ class JavaVersions : public Versions {
     for (const std::string& name : files_.names)
       if (files_.before->file(name) == nullptr || files_.after->file(name) == nullptr)
         merged_.one_sided.insert(name);
+    for (const MemberName& m : merged_.changes.methods)
+      merged_.changed[m] = shown_method(files_, m);
     add_notes();
     for (const MemberName& entry : entries_) add_subject(entry);
     if (entries_.empty()) {
+      scope_ = compared_classes(files_);
       add_uncomparable();
+      list_changed(affected);
       for (const MemberName& method : affected.methods) consider(method);
     }
     return {};
@@ -179,20 +188,50 @@ class JavaVersions : public Versions {
         add_reason(file.entry, {}, file.why);
     for (const auto& [of, why] : merged_.changes.obstacles)
       add_reason(classfile::java_name(of), of, why);
-    for (const MemberName& m : merged_.changes.withdrawn)
-      add_reason(
-          shown_method(files_, m), m.owner,
-          "it became less accessible or abstract, so its callers outside the version may fail");
+    for (const std::string& of : scope_.objects)
+      if (!merged_.changes.obstacles.contains(of) &&
+          (scope_.whole.contains(of) || !merged_.one_sided.contains(of)))
+        for (OpenDeclaration& open : open_declarations(files_, of))
+          if (std::ranges::none_of(merged_.ignored, [&](const std::string& field) {
+                return names_class(field, open.name);
+              }))
+            add_reason(open.name, of, std::move(open.reason));
     for (const auto& [of, name] : merged_.changes.constants)
       add_reason(fmt::format("{}.{}", classfile::java_name(of), name), of,
                  "the constant changed, which affects code that is compiled against it");
   }
 
+  bool counts(const MemberName& method) {
+    if (merged_.changes.obstacles.contains(method.owner)) return false;
+    if (scope_.whole.contains(method.owner)) return true;
+    const classfile::Method* m = files_.before->declared(method);
+    if (m == nullptr) m = files_.after->declared(method);
+    return scope_.objects.contains(method.owner) && !merged_.one_sided.contains(method.owner) &&
+           m != nullptr && !m->flags.is_static() && method.name != "<init>";
+  }
+
+  /// A method that nothing can call is decided. One that only one version has is decided with its callers, or is listed as
+  /// added or removed. A lambda that no call runs is a doubt where it outlives the call.
+  void list_changed(const Affected& affected) {
+    for (const auto& [method, name] : merged_.changed) {
+      if (!scope_.whole.contains(method.owner) || !counts(method) ||
+          merged_.one_sided.contains(method.owner))
+        continue;
+      const classfile::Method *was = files_.before->declared(method),
+                              *now = files_.after->declared(method);
+      const bool is_in_both =
+          was != nullptr && now != nullptr && was->code && now->code && !now->flags.is_synthetic();
+      if ((is_in_both &&
+           (affected.called.contains(method) || is_callable(*files_.after, method))) ||
+          (std::ranges::count(kCalledBySerialization, method.name) > 0 &&
+           files_.after->hierarchy.is_below(method.owner, "java/io/Serializable")))
+        changed[name] = place_of(method);
+    }
+  }
+
   void consider(const MemberName& method) {
     const std::string& of = method.owner;
-    const bool is_selected =
-        files_.before->selected.contains(of) || files_.after->selected.contains(of);
-    if (!is_selected || merged_.changes.obstacles.contains(of)) return;
+    if (!counts(method)) return;
     if (method.name == "<clinit>") {
       if (!merged_.one_sided.contains(of) && !files_.after->file(of)->flags.is_synthetic())
         add_subject(method);
@@ -256,22 +295,25 @@ class JavaVersions : public Versions {
       subject.reasons.emplace_back("it is static in one version only, so it was not compared");
     } else if (was->is_static()) {
       add({started, two_});
+    } else if (method.name == "<init>" && files_.before->file(method.owner)->flags.is_abstract()) {
+      for (const std::string& of : files_.subtypes(method.owner))
+        if (!merged_.one_sided.contains(of) && !files_.before->file(of)->flags.is_abstract())
+          subject.receivers.push_back(of);
+      add({method, {}, subclass_driver(method)});
     } else {
-      subject.receiver = method.owner;
-      for (const std::string& of : receivers(method))
+      subject.receivers = receivers(method);
+      for (const std::string& of : subject.receivers)
         add({{of, started.name, started.descriptor}, two_});
       if (subject.cases.empty()) return;
     }
     subjects.push_back(std::move(subject));
   }
 
-  /// An abstract class without subclasses gets a stub. Its constructors run as part of their subclasses'.
+  /// An abstract class without subclasses gets a stub.
   std::vector<std::string> receivers(const MemberName& method) {
-    const bool is_constructor = method.name == "<init>";
     std::vector<std::string> all = receivers_of(files_, method);
     if (all.empty() &&
-        (two_ || (has_body(*files_.before, method) && has_body(*files_.after, method))) &&
-        (!is_constructor || files_.subtypes(method.owner).empty()))
+        (two_ || (has_body(*files_.before, method) && has_body(*files_.after, method))))
       all.push_back(method.owner);
     return all;
   }
@@ -317,6 +359,7 @@ class JavaVersions : public Versions {
   ClassFiles files_;
   Sources given_;
   MergedClasses merged_{};
+  ComparedClasses scope_{};
   std::vector<MemberName> entries_{};  // of --entry
   std::optional<TwoEntries> two_{};
 };

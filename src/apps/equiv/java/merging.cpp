@@ -198,16 +198,14 @@ class ClassMerger {
     if (was.flags.is_private() != now.flags.is_private() ||
         is_inherited_anywhere(was.flags) != is_inherited_anywhere(now.flags))
       if (!was.flags.is_static() && name.name != "<init>") refuse_if_redeclared(name);
-    if (is_inherited_anywhere(was.flags) && !was.flags.is_synthetic() &&
-        (!is_inherited_anywhere(now.flags) || (was.flags.is_public() && !now.flags.is_public()) ||
-         (was.code && now.flags.is_abstract())))
-      changes_.withdrawn.insert(name);
     if (was.flags.is_native() != now.flags.is_native())
       return refuse(fmt::format("{} is native in one version only", name.name));
     if (!now.code && !was.code) return;
     std::optional<classfile::Code> after;
     if (now.code) after = imported(*now.code, origin(Side::after), pool_);
-    if (after && method.code && is_same_code(*method.code, *after, pool_)) return;
+    if (after && method.code && was.flags.is_synchronized() == now.flags.is_synchronized() &&
+        is_same_code(*method.code, *after, pool_))
+      return;
     changes_.methods.insert(name);
     // No call selects an abstract method, so its version needs no body.
     if (after && method.code)

@@ -28,8 +28,6 @@ struct Changes {
   std::set<FieldName> one_sided{};   // fields, by their names in the merged classes
   std::set<std::string> reshaped{};  // classes with such instance fields
   std::set<FieldName> constants{};   // non-private ones whose value differs
-  std::set<MemberName>
-      withdrawn{};  // public or protected methods that became less accessible or abstract
   std::map<std::string, std::string> obstacles{};  // why, by class
 };
 

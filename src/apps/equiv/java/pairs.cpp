@@ -7,9 +7,10 @@
 
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/lower/lower.hpp>
+#include <heapsum/lower/origins.hpp>
 
 #include "bytecode/writer.hpp"
+#include "ledger/probes.hpp"
 
 namespace heapsum::equiv {
 
@@ -37,6 +38,7 @@ struct Lowering {
                                  [](std::string_view) { return std::optional<std::string>(); }};
   std::optional<assumptions::Facts> facts{};
   std::optional<lower::Lowered> lowered{};
+  std::map<syntax::MethodId, lower::MethodOrigin> origins{};
 
   explicit Lowering(classfile::ClassPath path) : classes(std::move(path)) {}
 };
@@ -68,6 +70,7 @@ class PairBuilder {
     JavaPair java = described();
     if (!find_unknown(java))
       return Failure{Error{"the calls of an unknown method cannot be recorded"}};
+    describe_methods(java);
     return paired(std::move(java));
   }
 
@@ -126,9 +129,10 @@ class PairBuilder {
     start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name,
                                        [&] { return has_given_up = has_to_stop(); });
     if (has_given_up) return Error{"--timeout or an interrupt stopped the analysis of the classes"};
-    auto lowered = lower::lower(now_->classes, start);
+    auto lowered = lower::lower_with_origins(now_->classes, start);
     if (!lowered) return as_error(lowered.error());
-    now_->lowered = std::move(lowered).value();
+    now_->origins = lowered.value().origins;
+    now_->lowered = std::move(lowered).value().lowered;
     return {};
   }
 
@@ -152,6 +156,38 @@ class PairBuilder {
     return all;
   }
 
+  [[nodiscard]] bool is_sequence() const { return entry_.driver && entry_.method.name.empty(); }
+
+  [[nodiscard]] bool calls_of_object(std::string_view method) const {
+    return std::ranges::any_of(now_->origins, [&](const auto& one) {
+      return one.second.owner == "java/lang/Object" && one.second.name == method;
+    });
+  }
+
+  /// Returns the instance fields that the program declares in the class and its superclasses.
+  [[nodiscard]] std::vector<assumptions::FieldName> own_fields(const std::string& of) const {
+    std::vector<assumptions::FieldName> all;
+    for (const classfile::Klass* above : now_->hierarchy.above_of(of))
+      if (above->file != nullptr && !classfile::is_of_the_runtime(above->name))
+        for (const classfile::Field& f : above->file->fields)
+          if (!f.flags.is_static()) all.push_back({above->name, &f});
+    return all;
+  }
+
+  /// Returns the fields that matter although no instruction may name them: `clone` copies all, and an Object of the input may
+  /// be a value with an `equals` of its own, for which Integer stands.
+  [[nodiscard]] std::set<MemberName> implied_fields() const {
+    std::set<MemberName> all;
+    if ((calls_of_object("equals") || calls_of_object("hashCode")) && !takes_only_values())
+      all.insert({"java/lang/Integer", "value", "I"});
+    if (!calls_of_object("clone")) return all;
+    for (const auto& [lowered, name] : names().classes)
+      if (now_->hierarchy.is_below(name, "java/lang/Cloneable"))
+        for (const assumptions::FieldName& f : own_fields(name))
+          all.insert({f.owner, std::string(f.field->name), std::string(f.field->descriptor)});
+    return all;
+  }
+
   /// Lowering takes static state that nothing reads to be as its initializer left it. Then a version that resets it would
   /// seem to be like one that does not.
   [[nodiscard]] std::optional<Driver> unread_state() const {
@@ -159,10 +195,12 @@ class PairBuilder {
     const auto name_of = [](const assumptions::FieldName& f) {
       return MemberName{f.owner, std::string(f.field->name), std::string(f.field->descriptor)};
     };
-    std::set<MemberName> statics, of_objects;
+    std::set<MemberName> statics, of_objects = implied_fields();
     const auto roots = accessed(Opcode::getstatic), read = accessed(Opcode::getfield);
     for (const assumptions::FieldName& f : accessed(Opcode::putstatic))
-      if (!roots.contains(f) && !now_->facts->state_of(f).cells.empty()) statics.insert(name_of(f));
+      if (!roots.contains(f) && !(is_sequence() && f.owner == entry_.driver->entry.owner) &&
+          !now_->facts->state_of(f).cells.empty())
+        statics.insert(name_of(f));
     for (const assumptions::FieldName& f : accessed(Opcode::putfield)) {
       const auto changes_it = [&](const assumptions::FieldName& root) {
         const assumptions::StaticState& state = now_->facts->state_of(root);
@@ -187,6 +225,17 @@ class PairBuilder {
     });
   }
 
+  [[nodiscard]] bool is_variable(const FieldName& name) const {
+    const classfile::ClassFile* file = now_->hierarchy.find(name.first).file;
+    if (file == nullptr || classfile::is_of_the_runtime(name.first)) return false;
+    return std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+      const bool is_value =
+          !f.type.is_reference() || f.descriptor == "Ljava/lang/String;" || f.flags.is_enum();
+      return f.name == name.second && f.flags.is_static() && !f.flags.is_synthetic() &&
+             !(f.flags.is_final() && is_value);
+    });
+  }
+
   /// The arguments can hold no object of the program.
   [[nodiscard]] bool takes_only_values() const {
     const auto type = classfile::parse_method_descriptor(names().entry_descriptor);
@@ -203,6 +252,7 @@ class PairBuilder {
                   .owner = now_};
     for (const auto& [lowered, field] : names().fields) {
       const FieldName name{field.owner, field.name};
+      if (is_variable(name)) java.variables.insert(name);
       if (!java.uncompared.contains(name)) {
         if (is_compared_static(name)) java.statics.insert(name);
       } else if (!is_compared_static(name) && !is_among(merged_.ignored, name)) {
@@ -212,8 +262,49 @@ class PairBuilder {
       }
     }
     java.has_input_of_reshaped_class =
-        !java.reshaped.empty() && !entry_.driver && !takes_only_values();
+        !java.reshaped.empty() && !is_sequence() && !takes_only_values();
+    if (!is_sequence()) return java;
+    java.driven = {entry_.driver->entry.owner, std::string(kDrivenObject)};
+    for (const assumptions::FieldName& f : own_fields(entry_.method.owner))
+      if (f.field->flags.is_private() && f.field->type.is_reference())
+        java.hidden.emplace(f.owner, f.field->name);
     return java;
+  }
+
+  /// The caller's own subclass of a stream, or its override of an empty hook, would see the call. A stream turns other
+  /// objects into text, and passes that on to a method that is observed.
+  static bool is_observed(const classfile::ClassFile& file, const classfile::Method& m) {
+    if (!m.code || m.flags.is_static() || m.name == "<init>" ||
+        !(m.flags.is_public() || m.flags.is_protected()))
+      return false;
+    if (file.name.starts_with("java/io/"))
+      return std::ranges::all_of(m.type->parameters, [](const classfile::FieldType& p) {
+        return p.class_name.empty() || p.class_name == classfile::kString;
+      });
+    return m.code->instructions.size() == 1 && !classfile::is_of_the_runtime(file.name) &&
+           (!file.interfaces.empty() || (!m.flags.is_final() && !file.flags.is_final()));
+  }
+
+  void describe_methods(JavaPair& java) const {
+    for (const auto& [id, origin] : now_->origins) {
+      const auto place = now_->hierarchy.method(origin.owner, origin.name, origin.descriptor);
+      if (!place || place->owner->file == nullptr) continue;
+      if (std::ranges::count(java.unknown, id) > 0) {
+        if (origin.owner.starts_with("java/lang/") && origin.owner.ends_with("Math"))
+          java.inexact.insert(id);
+        continue;
+      }
+      MemberName name{origin.owner, origin.name, origin.descriptor};
+      if (name.name.ends_with("$old") || name.name.ends_with("$new"))
+        name.name.resize(name.name.rfind('$'));
+      if (const auto changed = merged_.changed.find(name);
+          changed != merged_.changed.end() && place->method->code)
+        java.probes.merge(add_probes(now_->lowered->program,
+                                     {changed->second, *place->owner->file, *place->method, id}));
+      else if (is_observed(*place->owner->file, *place->method) &&
+               !std::holds_alternative<syntax::Unsupported>(program()[program()[id].body].node))
+        java.observed.insert(id);
+    }
   }
 
   /// A method's lowered name begins with its Java name. Recording a few more methods does no harm.

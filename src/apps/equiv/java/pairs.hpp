@@ -23,6 +23,8 @@ struct MergedClasses {
   std::set<std::string> one_sided{};   // classes
   std::map<std::string, std::set<std::string>> subtypes{};
   Changes changes{};
+  std::map<MemberName, std::string>
+      changed{};  // the methods of `changes`, with their names for people
   std::set<std::string> with_changed_lambdas{};
   mutable std::atomic<std::size_t> folders = 0;  // that pairs have taken below `scratch`
 };

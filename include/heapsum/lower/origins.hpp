@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// The Java methods behind those of a lowered program, and the classes whose models lose state.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include <heapsum/lower/lower.hpp>
+
+namespace heapsum::lower {
+
+/// A Java method. Its lowered body is its bytecode or a model.
+struct MethodOrigin {
+  std::string owner, name, descriptor;
+};
+
+struct WithOrigins {
+  Lowered lowered;
+  std::map<syntax::MethodId, MethodOrigin> origins;
+};
+
+/// Does what `lower` does. Requires `start.facts`.
+Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classes,
+                                                    const Start& start);
+
+/// Returns the label of the lowered block that begins at the instruction.
+std::string block_label(classfile::Pc pc);
+
+/// A model constructs objects of the class, and does not declare that it keeps their state. Two of them may have equal
+/// fields and still differ on a JVM.
+bool model_loses_state(std::string_view internal_name);
+
+}  // namespace heapsum::lower

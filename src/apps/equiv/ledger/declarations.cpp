@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "declarations.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "bytecode/writer.hpp"
+#include "java/entries.hpp"
+
+namespace heapsum::equiv {
+
+namespace {
+
+using classfile::AccessFlags;
+
+// The flags that need no reason here [jvms, 4.1, 4.5, 4.6]. One thread cannot observe `volatile`.
+constexpr unsigned kSuper = 0x20, kVolatile = 0x40, kBridge = 0x40, kVarargs = 0x80,
+                   kNative = 0x100;
+constexpr unsigned kSynchronized = 0x20, kInterface = 0x200, kStrict = 0x800;
+constexpr unsigned kOfAll = kPublic | kProtected | kPrivate | kFinal | kSynthetic;
+constexpr unsigned kOfClass = kOfAll | kSuper | kInterface | kAbstract,
+                   kOfField = kOfAll | kVolatile | kStatic;
+constexpr unsigned kOfMethod =
+    kOfAll | kStatic | kSynchronized | kBridge | kVarargs | kNative | kAbstract | kStrict;
+
+bool is_exported(AccessFlags flags) {
+  return (flags.is_public() || flags.is_protected()) && !flags.is_synthetic();
+}
+
+bool is_withdrawn(AccessFlags was, AccessFlags now) {
+  return is_exported(was) && !now.is_public() && (was.is_public() || !now.is_protected());
+}
+
+bool is_extensible(const classfile::ClassFile& file) {
+  return file.flags.is_public() && !file.flags.is_final() && file.permitted_subclasses.empty() &&
+         (file.flags.is_interface() ||
+          std::ranges::any_of(file.methods, [](const classfile::Method& m) {
+            return m.name == "<init>" && is_exported(m.flags);
+          }));
+}
+
+std::string_view unknown_flags(AccessFlags was, AccessFlags now, unsigned known) {
+  return (was.bits | known) == (now.bits | known) ? "" : "its modifiers differ";
+}
+
+std::string_view class_reason(const classfile::ClassFile& was, const classfile::ClassFile* now) {
+  if (now == nullptr)
+    return was.flags.is_public() ? "it was removed, so its users outside the version fail" : "";
+  if (is_withdrawn(was.flags, now->flags))
+    return "it became less accessible, so its users outside the version may fail";
+  if (is_extensible(was) && (now->flags.is_final() || !now->permitted_subclasses.empty()))
+    return "it became final or sealed, so its subclasses outside the version fail";
+  return unknown_flags(was.flags, now->flags, kOfClass);
+}
+
+std::string_view field_reason(const classfile::Field& was, const classfile::ClassFile& in) {
+  const auto now = std::ranges::find(in.fields, was.name, &classfile::Field::name);
+  if (now == in.fields.end())
+    return is_exported(was.flags) ? "it was removed, so its users outside the version fail" : "";
+  if (!was.flags.is_private() && !was.flags.is_synthetic() &&
+      (was.descriptor != now->descriptor || was.flags.is_static() != now->flags.is_static()))
+    return "it has another type or is static in one version only, so it was not compared";
+  if (is_withdrawn(was.flags, now->flags) ||
+      (is_exported(was.flags) && !was.flags.is_final() && now->flags.is_final()))
+    return "it became less accessible or final, so its users outside the version may fail";
+  return unknown_flags(was.flags, now->flags, kOfField);
+}
+
+std::string_view method_reason(AccessFlags was, AccessFlags now, const classfile::ClassFile& in) {
+  if (is_withdrawn(was, now) || (is_exported(was) && !was.is_abstract() && now.is_abstract()))
+    return "it became less accessible or abstract, so its callers outside the version may fail";
+  if (is_exported(was) && !was.is_final() && now.is_final() && !now.is_static() &&
+      is_extensible(in))
+    return "it became final, so its overrides outside the version fail";
+  return unknown_flags(was, now, kOfMethod);
+}
+
+}  // namespace
+
+std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const std::string& of) {
+  std::vector<OpenDeclaration> all;
+  const classfile::ClassFile *was = files.before->file(of), *now = files.after->file(of);
+  if (was == nullptr) return all;
+  const std::string name = classfile::java_name(of);
+  if (const std::string_view why = class_reason(*was, now); !why.empty())
+    all.push_back({name, std::string(why)});
+  if (now == nullptr) return all;
+  for (const classfile::Field& f : was->fields)
+    if (const std::string_view why = field_reason(f, *now); !why.empty() && is_nameable(*was))
+      all.push_back({fmt::format("{}.{}", name, f.name), std::string(why)});
+  for (const classfile::Method& m : was->methods) {
+    const MemberName method{of, std::string(m.name), std::string(m.descriptor)};
+    if (const classfile::Method* other = files.after->declared(method))
+      if (const std::string_view why = method_reason(m.flags, other->flags, *was); !why.empty())
+        all.push_back({shown_method(files, method), std::string(why)});
+  }
+  return all;
+}
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The differences between two declarations of a class that no run decides, because they affect code outside the versions.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "java/version.hpp"
+
+namespace heapsum::equiv {
+
+struct OpenDeclaration {
+  std::string name;  // of the class or its member, for people
+  std::string reason;
+};
+
+/// A flag that differs is open unless it is known to be harmless, or merging the classes accounts for it.
+std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const std::string& of);
+
+}  // namespace heapsum::equiv

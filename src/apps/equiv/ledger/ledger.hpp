@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// The account of changed code. Each changed method and block is open until a row decides it.
+#pragma once
+
+#include <vector>
+
+#include "rows.hpp"
+
+namespace heapsum::equiv {
+
+/// Makes a row inconclusive if its bounds may have kept a changed block from running, and adds an inconclusive row for each
+/// changed method that no row reaches. Returns the verdict on the versions.
+report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows);
+
+}  // namespace heapsum::equiv
