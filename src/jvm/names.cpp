@@ -73,6 +73,8 @@ std::vector<semantics::InputValue> answers_of(const syntax::Program& program,
   using semantics::InputValue;
   std::vector<InputValue> all;
   if (!program.statics || of.list.empty()) return all;
+  // The input chose only the last bit of such a result, and a JVM makes its own choice.
+  if (of.owner == "java/lang/Math" && of.method != "random") return all;
   const auto is_call = [&](const InputValue& v) {
     const auto* i = std::get_if<semantics::ObjectIndex>(&v);
     return i != nullptr && class_name(program, names, input.objects[i->index()].of) == of.list;

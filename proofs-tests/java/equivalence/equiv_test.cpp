@@ -112,6 +112,65 @@ TEST(Equiv, ADifferenceIsFoundWhereverItHidesOrTheMethodIsInconclusive) {
     EXPECT_TRUE(found[name] == "inconclusive" || found[name] == "different") << name;
 }
 
+/// Compares a file of the folder `ledger` with the flags of the manual's CI job. Its comments have the verdicts.
+void expect_as_labelled(const std::string& name) {
+  const std::string after = kHere + "ledger/new/" + name, text = content(root() / after);
+  const std::regex labelled(R"(// (.*): (\w+))");
+  Verdicts labels;
+  for (std::sregex_iterator m(text.begin(), text.end(), labelled), end; m != end; ++m)
+    labels[m->str(1)] = m->str(2);
+  EXPECT_EQ(verdicts(compared(kHere + "ledger/old/" + name, after,
+                              {"--accept", "k,unwind,arrays,calls"})),
+            labels);
+}
+
+TEST(EquivLedger, NoAcceptedBoundHidesChangedCodeOrARunThatDoesNotEnd) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Bounds.java");
+}
+
+TEST(EquivLedger, CallSequencesCompareFieldsOutliveExceptionsAndConstructSubclasses) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Sequences.java");
+}
+
+TEST(EquivLedger, EachMemberAndFlagThatDiffersIsDecidedOrOpen) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Members.java");
+}
+
+TEST(EquivLedger, TheObjectsOfACallerHaveTheirOwnEqualsAndSeeCalls) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Callers.java");
+}
+
+TEST(EquivLedger, AModelKeepsItsStateOrIsNotCompared) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Models.java");
+}
+
+TEST(EquivLedger, AMethodOfAnotherFileCountsIfItIsInheritedOrItsObjectIsReturned) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  for (const std::string n : {"1", "2"}) {
+    folder.write(n + "/Car.java",
+                 "class Car extends Vehicle { Wheel spare() { return new Wheel(); } }");
+    folder.write(n + "/Vehicle.java", "class Vehicle { int seats() { return " + n + "; } }");
+    folder.write(n + "/Wheel.java", "class Wheel { int size() { return " + n + "; } }");
+  }
+  EXPECT_EQ(verdicts(compared(folder.path("1/Car.java"), folder.path("2/Car.java"))),
+            (Verdicts{{"Vehicle.seats", "different"}, {"Wheel.size", "different"}}));
+}
+
+TEST(EquivLedger, AnInventedResultOfMathIsNoDifferenceWithoutAJvm) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("Wave.java", R"(class Wave {
+      static boolean tested() { return Math.exp(0.5) == StrictMath.exp(0.5); }
+      static boolean known() { Math.exp(0.5); return true; } })");
+  EXPECT_EQ(heapsum({"equiv", file, "--entry", "tested=known", "--replay", "off"}).exit_code, 5);
+}
+
 TEST(Equiv, EachSeededFaultDiffersFromItsOriginal) {
   HS_NEEDS_JDK();
   for (const auto& [original, fault, method] :

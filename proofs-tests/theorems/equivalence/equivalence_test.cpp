@@ -24,6 +24,7 @@ using semantics::InputValue;
 using syntax::Program;
 
 constexpr std::uint32_t kScope = 2, kUnwind = 2;
+constexpr std::uint32_t kFarUnwind = kUnwind + 64;  // where only one version is cut
 constexpr std::size_t kMostHeaps = 3000;
 
 /// Every heap with at most kScope objects of each class that the entry can reach, once up to isomorphism.
@@ -93,10 +94,10 @@ Slot slot_of(const semantics::Value& v) {
 
 /// The outcome, and the heap as seen from every input object and the result. Nothing if the run is cut.
 std::optional<std::string> observed(const Program& program, const InputHeap& heap,
-                                    guard::Terms& terms) {
+                                    guard::Terms& terms, std::uint32_t unwind = kUnwind) {
   NoSolver solver;
   semantics::Machine machine(program, semantics::PolicyName::concrete,
-                             {.unwind = kUnwind, .scope = {}}, terms, solver);
+                             {.unwind = unwind, .scope = {}}, terms, solver);
   semantics::Config c = machine.start(heap);
   for (std::vector<semantics::Config> forks; !c.ended();) machine.step(c, forks);
   const semantics::Outcome& end = c.outcome();
@@ -165,19 +166,29 @@ Program wrapped(Program program) {
 std::optional<std::string> violation(const Program& before, const Program& after,
                                      const std::vector<InputHeap>& heaps, Tally& tally) {
   guard::Terms terms;
-  bool is_any_complete = false;
+  bool is_any_complete = false, is_one_cut = false, differs_later = false;
   const auto differing = std::ranges::find_if(heaps, [&](const InputHeap& heap) {
-    const auto a = observed(before, heap, terms), b = observed(after, heap, terms);
+    auto a = observed(before, heap, terms), b = observed(after, heap, terms);
     ++tally["heaps"];
+    if (a && b && a != b) return true;
+    if (a.has_value() != b.has_value()) {
+      a = observed(before, heap, terms, kFarUnwind);
+      b = observed(after, heap, terms, kFarUnwind);
+      is_one_cut = is_one_cut || !a || !b;
+      differs_later = differs_later || (a && b && a != b);
+    }
     is_any_complete = is_any_complete || (a && b);
-    return a && b && a != b;
+    return false;
   });
   const bool differs = differing != heaps.end();
   const report::MethodEquivalence found = comparison(before, wrapped(after));
   ++tally[report::word(found.verdict)];
-  const bool is_right = differs           ? found.verdict == EquivVerdict::different
-                        : is_any_complete ? found.verdict <= EquivVerdict::within_bounds
-                                          : found.verdict == EquivVerdict::inconclusive;
+  // After a cut that remains, no further path is followed.
+  const bool is_right =
+      differs || (differs_later && !is_one_cut) ? found.verdict == EquivVerdict::different
+      : differs_later                           ? found.verdict >= EquivVerdict::inconclusive
+      : is_any_complete && !is_one_cut          ? found.verdict <= EquivVerdict::within_bounds
+                                                : found.verdict == EquivVerdict::inconclusive;
   if (is_right) return {};
   return fmt::format(
       "equiv says {} ({}), but {}\nnew version:\n{}", report::word(found.verdict),

@@ -24,6 +24,8 @@ class Stubs : Part {
   void may_be_given(const std::string& type);
   /// Objects of this type are stubs; what the runtime has below it does not count.
   [[nodiscard]] bool is_stubbed(const Klass& k) { return is_on_ && is_answering(k); }
+  /// The program is lowered for a verdict.
+  [[nodiscard]] bool is_on() const { return is_on_; }
   /// What may_be_given was told.
   [[nodiscard]] const std::set<std::string>& asked_types() const { return asked_types_; }
   /// The types of unknowns that have and get no stub, so that they stand for the program's classes.

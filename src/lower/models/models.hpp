@@ -19,7 +19,7 @@
 // A descriptor with ? stands for nine, one for each type of elements: ? is Z, B, C, S, I, J, F, D or Ljava/lang/Object; there and in
 // the body. A model "C instead-of-m D" is what the code of C and of its nested classes calls in the place of a method m of any class;
 // D has the receiver first, which may be null. A model "C native-m D" stands for m only in a JDK in which m is native.
-// A model "java/lang/Math inexact-m D" stands for m only in a JDK in which StrictMath.m is not native.
+// A model "C open-m D" has all the results that a JVM may choose. It stands for m in a program that gets a verdict.
 // A line "C keeps-state" declares that the fields of a new object of C determine all that a caller can observe of it.
 #pragma once
 

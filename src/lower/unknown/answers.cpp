@@ -61,16 +61,23 @@ bool Answers::is_unknown(const MethodPlace& place) const {
   return is_named(patterns_, place.owner->name, name) && name != "<init>" && name != "<clinit>";
 }
 
+/// Returns the model "open-m" or "native-m" that applies. A function of Math is open already if StrictMath's is native.
+std::optional<std::string_view> Answers::special_model(const MethodPlace& place) {
+  const classfile::Method& m = *place.method;
+  const auto with = [&](std::string_view prefix) {
+    return model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor);
+  };
+  if (const auto open = has_input_ && stubs_.is_on() ? with("open") : std::nullopt) {
+    const auto strict = hierarchy_.method("java/lang/StrictMath", m.name, m.descriptor);
+    if (!strict || strict->method->code) return open;
+  }
+  return m.code ? std::nullopt : with("native");
+}
+
 std::optional<std::string> Answers::text(const MethodPlace& place) {
   const std::string& owner = place.owner->name;
   const classfile::Method& m = *place.method;
-  const auto strict = owner == "java/lang/Math" && has_input_
-                          ? hierarchy_.method("java/lang/StrictMath", m.name, m.descriptor)
-                          : std::nullopt;
-  const auto native = !m.code ? model(owner, fmt::format("native-{}", m.name), m.descriptor)
-                      : strict && strict->method->code
-                          ? model(owner, fmt::format("inexact-{}", m.name), m.descriptor)
-                          : std::nullopt;
+  const auto native = special_model(place);
   const auto more = native && !is_unknown(place) ? native : model(owner, m.name, m.descriptor);
   if (more && more->find(kAnswer) != std::string_view::npos)
     return replaced(std::string(*more), kAnswer, next(place));

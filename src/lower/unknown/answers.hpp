@@ -27,6 +27,7 @@ class Answers : Part {
   [[nodiscard]] const std::vector<JavaNames::Unknown>& asked() const { return asked_; }
 
  private:
+  std::optional<std::string_view> special_model(const MethodPlace& place);
   std::string next(const MethodPlace& place);
   const std::string& list_of(const MethodPlace& place);
 
