@@ -153,13 +153,15 @@ TEST(EquivLedger, AMethodOfAnotherFileCountsIfItIsInheritedOrItsObjectIsReturned
   HS_NEEDS_JDK();
   const ScratchFolder folder;
   for (const std::string n : {"1", "2"}) {
-    folder.write(n + "/Car.java",
-                 "class Car extends Vehicle { Wheel spare() { return new Wheel(); } }");
-    folder.write(n + "/Vehicle.java", "class Vehicle { int seats() { return " + n + "; } }");
-    folder.write(n + "/Wheel.java", "class Wheel { int size() { return " + n + "; } }");
+    folder.write(n + "/p/Car.java",
+                 "package p; class Car extends Vehicle { Wheel spare() { return new Wheel(); } }");
+    folder.write(n + "/p/Vehicle.java",
+                 "package p; class Vehicle { int seats() { return " + n + "; } }");
+    folder.write(n + "/p/Wheel.java",
+                 "package p; class Wheel { int size() { return " + n + "; } }");
   }
-  EXPECT_EQ(verdicts(compared(folder.path("1/Car.java"), folder.path("2/Car.java"))),
-            (Verdicts{{"Vehicle.seats", "different"}, {"Wheel.size", "different"}}));
+  EXPECT_EQ(verdicts(compared(folder.path("1/p/Car.java"), folder.path("2/p/Car.java"))),
+            (Verdicts{{"p.Vehicle.seats", "different"}, {"p.Wheel.size", "different"}}));
 }
 
 TEST(EquivLedger, AnInventedResultOfMathIsNoDifferenceWithoutAJvm) {
