@@ -110,7 +110,7 @@ std::set<Pc> changed_instructions(const classfile::ClassFile& file, const classf
 
 void make_probe(syntax::Program& program, syntax::ExprId at) {
   const syntax::ExprId moved(program.exprs.size()), yes(program.exprs.size() + 1);
-  program.exprs.push_back(syntax::Expr(program[at]));
+  program.exprs.push_back(program[at]);
   program.exprs.push_back(
       {syntax::Boolean{true}, program[at].where, {syntax::Type::Kind::boolean}});
   program.exprs[at.index()].node = syntax::If{yes, moved, moved};
