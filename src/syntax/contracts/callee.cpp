@@ -100,13 +100,7 @@ class Callee {
     std::vector<ExprId> all;
     switch (part.part) {
       case HeapPart::field: all.push_back(any_field(part, part.field)); break;
-      case HeapPart::fields:
-        for (const Field& f : checked_[class_of(part)].fields)
-          if (!f.is_gap()) {
-            all.push_back(any_field(part, f.name));
-            answers_.fields.back().is_ghost = f.is_ghost;  // it starts afresh, as in an input
-          }
-        break;
+      case HeapPart::fields: all = any_fields(part); break;
       case HeapPart::element: all.push_back(any_element(part)); break;
       case HeapPart::elements: all.push_back(any_elements(part)); break;
     }
@@ -129,6 +123,44 @@ class Callee {
     build_.at(part.where);
     const ExprId value = unknown(type_of_field(part, field), field);
     return build_.add(WriteField{part.object, part.where, field, value, {}, {}, part.where});
+  }
+
+  /// The object may be of a subclass, and then has that one's fields too.
+  std::vector<ExprId> any_fields(const Exempt& part) {
+    build_.at(part.where);
+    const ClassId declared = class_of(part);
+    std::vector<ExprId> all = any_fields_from(part, checked_[declared], 0);
+    for (std::size_t n = 0; n < checked_.classes.size(); ++n) {
+      const Class& other = checked_.classes[n];
+      const auto has_its_fields = [&](ClassId c) { return is_subclass(checked_, c, ClassId(n)); };
+      if (other.is_made() || is_subclass(checked_, declared, ClassId(n)) ||
+          std::ranges::none_of(checked_[declared].concrete, has_its_fields))
+        continue;
+      Exempt narrowed = part;
+      narrowed.object = weaver_.copies().fresh_name("object");
+      std::vector<ExprId> writes = any_fields_from(narrowed, other, other.inherited);
+      if (writes.empty()) continue;
+      writes.push_back(build_.null());
+      const ExprId fits = build_.add(InstanceOf{build_.variable(part.object), other.name});
+      const ExprId cast = build_.add(Cast{other.name, build_.variable(part.object)});
+      const ExprId then =
+          build_.let(other.name, narrowed.object, cast, build_.sequence(std::move(writes)));
+      all.push_back(build_.add(If{fits, then, build_.null()}));
+    }
+    return all;
+  }
+
+  std::vector<ExprId> any_fields_from(const Exempt& part, const Class& of, std::size_t first) {
+    std::vector<ExprId> all;
+    for (std::size_t slot = first; slot < of.fields.size(); ++slot) {
+      const Field& f = of.fields[slot];
+      if (f.is_gap()) continue;
+      const ExprId value = unknown(f.type.name, f.name);
+      answers_.fields.back().is_ghost = f.is_ghost;  // it starts afresh, as in an input
+      all.push_back(
+          build_.add(WriteField{part.object, part.where, f.name, value, {}, {}, part.where}));
+    }
+    return all;
   }
 
   [[nodiscard]] std::string type_of_field(const Exempt& part, const std::string& field) const {
