@@ -14,6 +14,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include "java/failures.hpp"
 #include "java/parting.hpp"
 #include "labels/cause.hpp"
 #include "labels/endless.hpp"
@@ -108,11 +109,18 @@ class Confirmer {
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
           "the clause at {} is not checked, and may forbid this counterexample", dropped);
-    if (!d.unconfirmed.empty() || java_.machine == nullptr) return d;
-    const jvm::Ending end =
-        replay_in_java(d, site, *input,
-                       jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
-    if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
+    if (d.unconfirmed.empty() && java_.machine != nullptr) {
+      const jvm::Ending end = replay_in_java(
+          d, site, *input,
+          jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
+      if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
+    }
+    if (!d.unconfirmed.empty() || d.is_on_jvm) return d;
+    if (const std::string function =
+            invented_function(task_.target, *input, path.steps + kMoreSteps);
+        !function.empty())
+      d.unconfirmed =
+          fmt::format("it assumes a result of {}, which only a JVM can confirm", function);
     return d;
   }
 

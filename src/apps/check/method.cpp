@@ -13,6 +13,7 @@
 
 #include "bounds/any_length.hpp"
 #include "defects.hpp"
+#include "java/failures.hpp"
 #include "ledger.hpp"
 
 namespace heapsum::check {
@@ -64,7 +65,8 @@ class MethodRun {
   explore::Result explored() {
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
-      if (beyond_.ignored.contains(c.outcome().kind)) return ledger_.look_at(c.history);
+      if (is_left_out(task_.target, c.outcome(), beyond_.ignored))
+        return ledger_.look_at(c.history);
       ledger_.see(c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();

@@ -150,18 +150,31 @@ void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values) 
   constructed(b, on, std::move(object));
 }
 
-/// The pattern is: getstatic $assertionsDisabled, ifne L, …, new, …, athrow, L:
+/// An `assert` allocates an AssertionError in code that no run reaches while assertions are disabled.
 bool is_assert(const MethodCode& method, classfile::Pc made_at) {
-  const auto& all = method.code().instructions;
-  std::size_t end = method.code().index_of(made_at);
-  while (end < all.size() && all[end].opcode != Opcode::athrow && targets(all[end]).empty()) ++end;
-  if (end + 1 >= all.size() || all[end].opcode != Opcode::athrow) return false;
-  for (std::size_t i = 0; i + 1 < method.code().index_of(made_at); ++i) {
-    if (all[i].opcode != Opcode::getstatic || all[i + 1].opcode != Opcode::ifne) continue;
-    const auto& field = field_of(method.file(), all[i]);
-    if (field.name == kAssertionsOff && targets(all[i + 1])[0] == all[end + 1].pc) return true;
+  const classfile::Code& code = method.code();
+  const auto& all = code.instructions;
+  const std::size_t made = code.index_of(made_at);
+  if (all[made].opcode != Opcode::new_ ||
+      method.named<classfile::ClassConstant>(all[made]).name != "java/lang/AssertionError")
+    return false;
+  std::vector<bool> is_reached(all.size());
+  for (std::vector<std::size_t> waiting{0}; !waiting.empty();) {
+    const std::size_t at = waiting.back();
+    waiting.pop_back();
+    if (at >= all.size() || is_reached[at]) continue;
+    is_reached[at] = true;
+    const bool is_disabled = at > 0 && all[at - 1].opcode == Opcode::getstatic &&
+                             field_of(method.file(), all[at - 1]).name == kAssertionsOff;
+    if (goes_on(all[at]) && !(is_disabled && all[at].opcode == Opcode::ifne))
+      waiting.push_back(at + 1);
+    if (!(is_disabled && all[at].opcode == Opcode::ifeq))
+      for (const classfile::Pc target : targets(all[at])) waiting.push_back(code.index_of(target));
+    for (const auto& h : code.handlers)
+      if (h.start_pc <= all[at].pc && all[at].pc < h.end_pc)
+        waiting.push_back(code.index_of(h.handler_pc));
   }
-  return false;
+  return !is_reached[made];
 }
 
 }  // namespace heapsum::lower

@@ -20,7 +20,7 @@ using classfile::FieldType;
 
 // Of these methods models/texts/unknown.txt has those that promise more.
 constexpr auto kKnown = std::to_array<std::string_view>({
-    "heapsum.Any.any*", "org.sosy_lab.sv_benchmarks.Verifier.nondet*",
+    "heapsum.Any.any*", "org.sosy_lab.sv_benchmarks.Verifier.nondet[BCDFILS]*",
     "gov.nasa.jpf.symbc.Debug.makeSymbolic*", "gov.nasa.jpf.vm.Verify.getBoolean",
     "org.cprover.CProver.nondet[BCDFILS]*",  // the others answer what the caller casts to
 });

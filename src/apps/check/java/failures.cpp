@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "failures.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include <heapsum/explore/concrete.hpp>
+#include <heapsum/jvm/thrown.hpp>
+
+namespace heapsum::check {
+
+bool is_left_out(const programs::Target& target, const semantics::Outcome& outcome,
+                 const std::set<semantics::OutcomeKind>& ignored) {
+  using enum semantics::OutcomeKind;
+  if (!ignored.contains(outcome.kind)) return false;
+  if (outcome.kind != exception || !target.java) return true;
+  const syntax::Program& program = target.program;
+  const auto class_of = [&](semantics::OutcomeKind kind) {
+    return jvm::thrown_by(kind, program, *target.java, outcome.of);
+  };
+  const auto is_wanted_as = [&](semantics::OutcomeKind kind) {
+    return !ignored.contains(kind) && class_of(kind) == class_of(exception);
+  };
+  const auto* thrown = std::get_if<syntax::Throw>(&program[outcome.where].node);
+  const bool is_new =
+      thrown != nullptr && std::holds_alternative<syntax::Invoke>(program[thrown->value].node);
+  constexpr std::array kErrors{null_dereference, class_cast,          division_by_zero,
+                               negative_size,    index_out_of_bounds, array_store};
+  return !is_wanted_as(assertion_failure) &&
+         (is_new || std::ranges::none_of(kErrors, is_wanted_as));
+}
+
+std::string invented_function(const programs::Target& target, const semantics::InputHeap& input,
+                              std::uint64_t most_steps) {
+  if (!target.java) return {};
+  std::map<std::string, std::string> functions;  // by the class of their results' list
+  for (const auto& unknown : target.java->unknown)
+    if ((unknown.owner == "java/lang/StrictMath" || unknown.owner == "java/lang/Math") &&
+        unknown.method != "random")
+      functions.emplace(unknown.list, "Math." + unknown.method);
+  if (functions.empty()) return {};
+  for (const syntax::ExprId at : explore::evaluated(target.program, input, most_steps)) {
+    const syntax::Expr& e = target.program[at];
+    if (e.type.kind != syntax::Type::Kind::object ||
+        !std::holds_alternative<syntax::ReadField>(e.node))
+      continue;
+    const auto name = target.java->classes.find(target.program[e.type.of].name);
+    if (name != target.java->classes.end() && functions.contains(name->second))
+      return functions.at(name->second);
+  }
+  return {};
+}
+
+}  // namespace heapsum::check
