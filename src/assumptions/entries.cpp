@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ways into the program beside its non-private methods on objects of their own class.
+#include <fmt/format.h>
+
 #include <heapsum/classfile/overriding.hpp>
 
 #include "parts.hpp"
@@ -8,26 +10,21 @@ namespace heapsum::assumptions {
 
 namespace {
 
-/// The instruction may tell an object of class `sub` from one of its superclass `of`.
-bool tells_apart(OwnCode& code, const At& at, const std::string& sub, const std::string& of) {
-  using classfile::Opcode;
-  Hierarchy& hierarchy = code.hierarchy();
-  if (at.op() == Opcode:: instanceof) {
-    const std::string type(
-        classfile::constant_of<classfile::ClassConstant>(at.in->file(), at.instruction()).name);
-    return hierarchy.is_below(sub, type) && !hierarchy.is_below(of, type);
-  }
-  if (at.op() != Opcode::invokevirtual && at.op() != Opcode::invokeinterface) return false;
-  const classfile::MethodRef& ref = at.called();
-  const std::string owner(ref.owner.name);
-  if (ref.name == "getClass") return at.is_on_this();
-  const auto resolved = hierarchy.is_below(of, owner)
-                            ? hierarchy.method(owner, ref.name, ref.descriptor)
-                            : std::nullopt;
-  const auto usual = resolved ? selected_method(hierarchy, of, *resolved) : std::nullopt;
-  const auto other = usual ? selected_method(hierarchy, sub, *resolved) : std::nullopt;
-  // An abstract method gets a stub, and the verdict says so.
-  return other && usual->method->code && other->method != usual->method;
+/// Returns the objects that the method returns, and those in them whose type its result type names.
+std::set<SiteId> results_of(Escape& escape, const OwnMethod& m) {
+  const std::string_view signature = m.place.method->signature.value_or(m.place.method->descriptor);
+  const std::string_view result = signature.substr(signature.rfind(')') + 1);
+  Sites returned;
+  for (At at{&m, 0}; at.index < m.code().size(); ++at.index)
+    if (at.op() == classfile::Opcode::areturn)
+      std::ranges::copy(escape.operand(at, 0), std::back_inserter(returned));
+  std::set<SiteId> all = escape.with_contents(returned);
+  const std::string type = returned.empty() ? "" : name_of(*m.place.method->type->returns);
+  std::erase_if(all, [&](SiteId id) {
+    return (type == kObject || std::ranges::count(returned, id) == 0) &&
+           result.find(escape.site(id).type) == std::string_view::npos;
+  });
+  return all;
 }
 
 /// A caller who cannot name the method's class can still call it.
@@ -55,15 +52,30 @@ std::vector<std::string> Facts::other_receivers(const std::string& of,
     const bool inherits =
         selected && (selected->method == &method ||
                      is_visibility_bridge(*selected->owner->file, *selected->method));
-    if (sub->name == of || sub->is_abstract() || !inherits) continue;
-    const auto differs = [&](const OwnMethod* m) {
-      for (std::size_t n = 0; n < m->code().size(); ++n)
-        if (tells_apart(code, {m, n}, sub->name, of)) return true;
-      return false;
-    };
-    if (std::ranges::any_of(code.reached_from({entry}), differs)) all.push_back(sub->name);
+    if (sub->name != of && !sub->is_abstract() && inherits) all.push_back(sub->name);
   }
   return all;
+}
+
+std::set<std::string> Facts::open_obligations(const classfile::Method& entry) {
+  OwnCode& code = parts_->code;
+  const OwnMethod* m = code.method(&entry);
+  std::set<std::string> all;
+  if (m == nullptr) return all;
+  if (!parts_->audits) parts_->audits = invariant_audits(code, parts_->escape);
+  for (InvariantAudit& audit : *parts_->audits) all.merge(audit.open_writes(*m));
+  for (const SiteId id : results_of(parts_->escape, *m))
+    if (const OwnLambda* lambda = parts_->lambda(id);
+        lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty())
+      all.insert(fmt::format("not checked: calls of the returned method reference {}::{}",
+                             classfile::java_name(lambda->target->owner.type),
+                             lambda->target->name == "<init>" ? "new" : lambda->target->name));
+  return all;
+}
+
+bool Facts::runs_in_initialiser(const classfile::Method& method) {
+  const OwnMethod* m = parts_->code.method(&method);
+  return m != nullptr && !m->initialisers.empty();
 }
 
 std::vector<HiddenEntry> Facts::hidden_entries() {

@@ -2,6 +2,7 @@
 // The analyses behind Facts, and the results that it remembers.
 #pragma once
 
+#include "contracts/invariant_audit.hpp"
 #include "held/nest.hpp"
 #include "statics.hpp"
 
@@ -30,6 +31,7 @@ struct Facts::Parts {
   std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};
+  std::optional<std::vector<InvariantAudit>> audits{};
 };
 
 }  // namespace heapsum::assumptions

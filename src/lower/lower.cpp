@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/overriding.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -64,6 +65,10 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
     for (const classfile::Method* m : world.hierarchy.path().methods_named(*c->file, name.method))
       if ((name.descriptor.empty() || m->descriptor == name.descriptor) && m->code)
         found.push_back({c, m});
+  if (found.empty())  // a default method
+    if (const auto declared = world.hierarchy.method(name.of, name.method, name.descriptor))
+      if (const auto m = selected_method(world.hierarchy, name.of, *declared); m && m->method->code)
+        return *m;
   if (found.size() == 1) return found[0];
   const std::string problem = found.empty() ? "no method with a body" : "several methods";
   if (found.empty())
@@ -154,6 +159,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     return Failure{without_object(named)};
   for (const std::string& name : start.beside) world.classes.may_be_input(name);
   world.entry.enter(world.program, entry.value(), of);
+  if (start.makes_stubs)
+    world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));
   std::vector<std::string> assumed;
   for (const std::string& invariant : start.assumed) {
     const auto place = find_entry(world, invariant);

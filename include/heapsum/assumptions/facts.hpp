@@ -77,7 +77,7 @@ struct Fact {
 struct FieldFacts {
   std::vector<Fact> facts{};
   std::set<std::string> classes{};  // of the objects that the program itself stores there
-  bool is_unmodelled = false;       // it may hold a JDK collection that no input can be
+  bool is_unmodelled = false;       // it may hold a JDK object that no input can be
 };
 
 /// A static field, and the instance fields that lead on from it.
@@ -156,8 +156,13 @@ class Facts {
   std::vector<HiddenEntry> hidden_entries();
   /// Returns the fields of a class that code may assign outside a non-private method of the same object.
   std::set<std::string> assigned_from_outside(const std::string& of);
-  /// Returns the subclasses of `of` that inherit the method, and on whose objects it may behave differently.
+  /// Returns the subclasses of `of` that inherit the method.
   std::vector<std::string> other_receivers(const std::string& of, const classfile::Method& method);
+  /// Returns a sentence for each obligation that exploring the entry does not decide: a JML invariant that it may break
+  /// without asserting it, or a returned reference to a method outside the program.
+  std::set<std::string> open_obligations(const classfile::Method& entry);
+  /// A class initializer may call the method, at a time when the facts about static fields do not hold yet.
+  bool runs_in_initialiser(const classfile::Method& method);
   bool is_recursive(const classfile::Method& method);
 
  private:

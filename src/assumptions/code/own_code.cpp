@@ -37,6 +37,17 @@ Opcode opcode_of(classfile::ReferenceKind kind) {
   return is_virtual ? Opcode::invokevirtual : Opcode::invokespecial;
 }
 
+/// A constructor of this JDK exception may run an override of the program.
+bool calls_back(OwnCode& code, const std::string& owner) {
+  const auto is_called = [](const classfile::Method& m) {
+    return m.name == "fillInStackTrace" || m.name == "initCause";
+  };
+  return code.hierarchy().is_below(owner, std::string(classfile::kThrowable)) &&
+         std::ranges::any_of(code.subtypes(owner), [&](const Klass* sub) {
+           return std::ranges::any_of(sub->file->methods, is_called);
+         });
+}
+
 }  // namespace
 
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
@@ -139,6 +150,7 @@ const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
   if (!is_own(owner) && !owner.starts_with('[')) all.library = owner;
   if (resolved->owner->name == kObject) all.library = kObject;
   add(*resolved);
+  all.is_unknown |= ref.name == "<init>" && !is_own(owner) && calls_back(*this, owner);
   if (op == Opcode::invokestatic || op == Opcode::invokespecial ||
       resolved->method->flags.is_private())
     return all;

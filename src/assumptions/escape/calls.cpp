@@ -93,6 +93,9 @@ void Constraints::unknown_call(const At& at, std::size_t first,
   const std::vector<std::string> types = word_types(at, type);
   for (std::size_t n = first; n < types.size(); ++n)
     if (!types[n].empty()) let_out(at, n);
+  for (std::size_t n = 1; n < types.size(); ++n)
+    if (types[n] == kObject && types[0] != kObject && is_input_class(types[0]))
+      into(node_of(at, n), node_of(at, 0));
   const std::string result = result_type(type);
   if (result.empty()) return;
   graph.flow(from_library_, result_of(at));
@@ -130,6 +133,7 @@ void Constraints::container_call(const At& at, Use use) {
       const Node others = graph.node();
       each(argument, &Site::contents, others);
       graph.flow(others, given);
+      if (types[n] == "[Ljava/util/Map$Entry;") each(others, &Site::contents, given);
       if (has_subject) comparisons.push_back({at, elements, others, true});
       graph.flow(argument, seen_);
     } else if (types[n] == kObject || !has_subject) {
@@ -139,7 +143,7 @@ void Constraints::container_call(const At& at, Use use) {
       // A function or an array gets the elements, and may give others.
       let_out(at, n);
       graph.flow(elements, escaped);
-      if (types[n] != "java/util/Comparator") graph.flow(from_library_, given);
+      if (types[n] != "java/util/Comparator") function_results(argument, given);
     }
   }
 
@@ -149,6 +153,16 @@ void Constraints::container_call(const At& at, Use use) {
   }
   graph.flow(given, elements);
   container_result(at, use, elements);
+}
+
+void Constraints::function_results(Node function, Node to) {
+  graph.flow(from_library_, to);
+  graph.watch(function, [this, to](SiteId id) {
+    if (graph[id].kind != Site::Kind::lambda) return;
+    const OwnLambda& made = *code_.lambda(graph[id].at);
+    for (const OwnMethod* body : code_.callees(*made.target, made.call).own)
+      graph.flow(returned_by(*body), to);
+  });
 }
 
 void Constraints::container_result(const At& at, Use use, Node elements) {
@@ -175,7 +189,13 @@ void Constraints::container_result(const At& at, Use use, Node elements) {
   graph.flow(elements, made.contents);
   if (keeps_class || is_view) graph.flow(node_of(at, 0), made.source);
   if (is_view && !made.is_frozen) into(made.added, made.source);
-  if (ref.name == "entrySet") graph.add(made.contents, id);  // an entry is a view too
+  if (ref.name == "entrySet") {  // an entry is a view too
+    const SiteId entry = graph.site({Site::Kind::view, "java/util/Map$Entry", at});
+    graph.add(made.contents, entry);
+    graph.add(graph[entry].source, id);
+    graph.flow(elements, graph[entry].contents);
+    graph.flow(graph[entry].added, made.added);
+  }
   if (ref.name == "toArray" && at.operands().size() > 1) graph.flow(node_of(at, 1), result_of(at));
 }
 

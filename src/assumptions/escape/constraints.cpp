@@ -46,7 +46,9 @@ Constraints::Constraints(OwnCode& code, const IsOver& is_over)
     for (const classfile::Field& f : k->file->fields) {
       if (!f.type.is_reference()) continue;
       const bool is_open = !f.flags.is_private() && !f.flags.is_synthetic() && code.is_nameable(*k);
-      if (is_open || f.flags.is_enum()) graph.flow(node_of(&f), visible);
+      // `direct-writes` is trusted of static state only.
+      const bool is_static = f.flags.is_static() || k->file->flags.is_enum();
+      if (is_open || f.flags.is_enum()) graph.flow(node_of(&f), is_static ? visible : escaped);
       if (is_open && !f.flags.is_final()) graph.flow(caller_, node_of(&f));
     }
   for (const OwnLambda& one : code.lambdas()) lambda(one);
@@ -155,10 +157,6 @@ bool Constraints::is_fresh(const At& at, const Word& word, unsigned depth) {
   return depth > 0 && std::ranges::all_of(word.defs, [&](Def def) {
            if (def < 0) return false;
            const At from = at.def(def);
-           if (from.op() == Opcode::aaload)
-             return is_fresh(from, from.operands()[0], depth - 1) &&
-                    std::ranges::none_of(at.in->code(),
-                                         [](const auto& i) { return i.opcode == Opcode::aastore; });
            if (from.op() == Opcode::invokestatic) {
              const Callees& callees = code_.callees(from);
              return callees.own.size() == 1 && returns_fresh(*callees.own[0], depth - 1);

@@ -64,6 +64,7 @@ class Constraints {
   void let_out(const At& at, std::size_t word);
   void looking_call(const At& at, const classfile::MethodDescriptor& type);
   void container_call(const At& at, Use use);
+  void function_results(Node function, Node to);
   void container_result(const At& at, Use use, Node elements);
 
   OwnCode& code_;

@@ -113,6 +113,17 @@ std::set<SiteId> Escape::compared_at(const At& at) const {
   return found == compared_at_.end() ? std::set<SiteId>() : found->second;
 }
 
+std::set<SiteId> Escape::with_contents(Sites objects) const {
+  std::set<SiteId> all;
+  while (!objects.empty()) {
+    const SiteId id = objects.back();
+    objects.pop_back();
+    if (all.insert(id).second && id != kOutside && !is_own(id))
+      std::ranges::copy(sites(site(id).contents), std::back_inserter(objects));
+  }
+  return all;
+}
+
 std::optional<std::set<std::string>> Escape::classes_of(const Sites& sites) const {
   std::set<std::string> all;
   std::set<SiteId> seen;

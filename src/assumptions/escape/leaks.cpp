@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "code/library.hpp"
+#include "code/woven.hpp"
 
 namespace heapsum::assumptions {
 
@@ -64,13 +65,17 @@ class Taint {
     const Callees& callees = code_.callees(at);
     for (const OwnMethod* callee : callees.own) {
       if (callee == &constructor_) return true;
+      // A contract is proved for finished objects, and may replace this call.
+      if (ref.name != "<init>" && driver_of(code_, *callee->place.owner, *callee) != nullptr)
+        return true;
       for (std::size_t n = 0; n < at.operands().size(); ++n)
         if (is_tainted(at, at.operands()[n])) taint(*callee, parameter(n));
       if (returning_.contains(callee)) taint(*at.in, static_cast<Def>(at.index));
       if (ref.name == "<init>" && tainted_[callee].contains(parameter(0)))
         for (const Def def : at.operands()[0].defs) taint(*at.in, def);
     }
-    if (callees.library.empty() || ref.name == "getClass" || is_null_check(ref))
+    if (callees.is_unknown || callees.library.empty() || ref.name == "getClass" ||
+        is_null_check(ref))
       return callees.is_unknown;
     // Other constructors of the JDK may call methods that the program overrides.
     const Use use =

@@ -59,6 +59,17 @@ const OwnLambda* only_lambda(OwnCode& code, const FieldPlace& field) {
   return found != nullptr && found->site->type->returns == field.field->type ? found : nullptr;
 }
 
+/// A cast tells the type of a generic method's result.
+std::string known_type(const Site& site) {
+  if (site.type != kObject || site.at.in == nullptr ||
+      site.at.index + 1 >= site.at.in->code().size())
+    return site.type;
+  const At next{site.at.in, site.at.index + 1};
+  if (next.op() != Opcode::checkcast) return site.type;
+  return std::string(
+      classfile::constant_of<classfile::ClassConstant>(next.in->file(), next.instruction()).name);
+}
+
 bool is_closed(const classfile::Field& f) { return f.flags.is_private() || f.flags.is_final(); }
 
 class Finder {
@@ -95,18 +106,38 @@ class Finder {
                           std::move(java)});
   }
 
+  /// An input must be able to have each object that the program stores in the field, or in a container there.
   void find_classes() {
     const std::string type = name_of(field_.field->type);
-    const bool is_collection = !type.starts_with('[') && classfile::is_of_the_runtime(type) &&
-                               code_.hierarchy().find(type).is_abstract() &&
-                               is_container(code_.hierarchy(), type);
-    for (const SiteId id : escape_.held_by(field_.field)) {
+    const Sites& held = escape_.held_by(field_.field);
+    Sites roots = held;
+    if (std::ranges::count(held, kOutside) > 0 && is_container(code_.hierarchy(), type) &&
+        !field_.field->type.class_name.empty())
+      std::ranges::copy(escape_.sites(escape_.site(kOutside).contents), std::back_inserter(roots));
+    for (const SiteId id : escape_.with_contents(std::move(roots))) {
       const Site& site = escape_.site(id);
-      if (site.kind == Site::Kind::allocated && (code_.is_own(type) || is_collection))
+      const bool is_direct = std::ranges::count(held, id) > 0;
+      if (site.kind == Site::Kind::allocated && is_direct &&
+          (code_.is_own(type) || is_abstract_container(type)))
         all_.classes.insert(site.type);
-      all_.is_unmodelled |=
-          is_collection && (site.kind == Site::Kind::view || site.kind == Site::Kind::library);
+      else if (id != kOutside && !escape_.is_own(id))
+        add_library_class(site, is_direct && is_abstract_container(type) ? type : known_type(site));
     }
+  }
+
+  bool is_abstract_container(const std::string& type) {
+    return classfile::is_of_the_runtime(type) && code_.hierarchy().find(type).is_abstract() &&
+           is_container(code_.hierarchy(), type);
+  }
+
+  void add_library_class(const Site& site, const std::string& type) {
+    // String and Integer are usual implementations of their supertypes.
+    if (!classfile::is_of_the_runtime(type) || is_in(type, "java/lang/", "Object String Integer"))
+      return;
+    if (!code_.hierarchy().find(type).is_abstract())
+      all_.classes.insert(type);
+    else if (site.kind != Site::Kind::copy && is_abstract_container(type))
+      all_.is_unmodelled = true;
   }
 
   std::set<std::string> exact_classes(const classfile::Field& f) {

@@ -341,7 +341,7 @@ final class Replay {
     for (Class<?> c = of; c != null; c = c.getSuperclass())
       for (Method m : c.getDeclaredMethods())
         if (m.getName().equals(name) && java.util.Arrays.equals(m.getParameterTypes(), types)) return m;
-    throw new NoSuchMethodException(name);
+    return of.getMethod(name, types);  // a default method
   }
 
   private String ended(String[] call, Executable method) throws Throwable {

@@ -77,7 +77,10 @@ const CalleeContract* contract_of(const World& world, const MethodPlace& place) 
     return c.owner == place.owner->name && c.method == place.method->name &&
            c.descriptor == place.method->descriptor;
   });
-  return at == world.by_contract.end() ? nullptr : &*at;
+  // A contract is proved for initialized classes.
+  if (at == world.by_contract.end() || world.assumed.runs_in_initialiser(*place.method))
+    return nullptr;
+  return &*at;
 }
 
 syntax::Contract attached(World& world, const MethodPlace& place, const CalleeContract& contract) {

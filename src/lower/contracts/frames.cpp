@@ -34,6 +34,8 @@ std::string variable_of(const Value& v) { return std::get<syntax::Variable>(v.no
 
 bool Frames::instruction(const classfile::Instruction& i, const classfile::MethodRef& ref) {
   if (ref.owner.name == "heapsum/Jml" && ref.name == "asserted") return asserted(), true;
+  if (ref.owner.name == "heapsum/Jml" && ref.name == "passOn")
+    return stack_.drop(stack_.pop()), true;
   const bool asks = ref.owner.name == "heapsum/Jml" && ref.name == "unchanged";
   if (!asks && !makes_part(ref)) return false;
   if (!asks) return part(ref, i.opcode != classfile::Opcode::invokestatic), true;

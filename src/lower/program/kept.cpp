@@ -33,6 +33,7 @@ bool is_part(const FieldPlace& field) {
 
 /// The collection gives it to nobody.
 bool is_sole(const FieldPlace& field) {
+  if (field.owner->name == "java/io/ByteArrayInputStream") return false;  // the caller's array
   return is_part(field) || (field.field->type.is_array() && kept_model(field));
 }
 
