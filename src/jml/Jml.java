@@ -148,6 +148,19 @@ public final class Jml {
       throw sneaky(t);
     }
   }
+  /** A clause that throws is false. */
+  public static boolean isTrue(ToBoolean clause) {
+    try {
+      return clause.get();
+    } catch (Throwable t) {
+      passOn(t);
+      return false;
+    }
+  }
+  /** These end a path of the lowered program, so that no handler sees them there. */
+  public static void passOn(Throwable t) {
+    if (t instanceof Unassumed || t instanceof AssertionError) throw sneaky(t);
+  }
   public static RuntimeException sneaky(Throwable t) { return Jml.<RuntimeException>unchecked(t); }
   @SuppressWarnings("unchecked")
   private static <E extends Throwable> E unchecked(Throwable t) throws E { throw (E) t; }

@@ -243,7 +243,7 @@ TEST(Weave, StatementsInABodyStandWhereTheyStood) {
       "j && j < n; j < i);\n  f = i;\n} }");
   ASSERT_TRUE(made);
   EXPECT_TRUE(
-      has(made->text, "{ final var i$ = i; assert heapsum.Jml.asserted(heapsum.Jml.range("));
+      has(made->text, "{ final var i$ = i; try { assert heapsum.Jml.asserted(heapsum.Jml.range("));
   EXPECT_LT(made->text.find("assert heapsum"), made->text.find("f = i;"));
 }
 

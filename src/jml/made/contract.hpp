@@ -57,6 +57,8 @@ std::string after_type(const std::string& result);
 std::string initial_value(std::string_view type);
 /// A statement that checks the condition. It is a property whether it fails or not.
 Text assertion(const Text& condition);
+/// The statement, with a failed assertion in place of any exception, so that no handler of the program sees it.
+Text unhandled(const Text& statement);
 
 struct Driver {
   const TypeOutline& of;
@@ -77,6 +79,7 @@ struct Driver {
   Exits exits = Exits::in_turn;
   bool in_companion = false;
   std::vector<ClauseMethod> constraints{};  // of the receiver; they take no arguments
+  std::vector<ClauseMethod> of_result{};    // the invariants of an object that it allocates
 };
 
 /// The exceptions that the contract knows, each once.

@@ -254,6 +254,8 @@ class Writer {
       }
     }
     invariants();
+    for (const ClauseMethod& i : what_.of_result)
+      asserts(fmt::format("result$.{}()", i.name), i.line);
     frames();
   }
 
@@ -294,6 +296,11 @@ std::string initial_value(std::string_view type) {
 
 Text assertion(const Text& condition) {
   return joined("assert heapsum.Jml.asserted(", condition, ");");
+}
+
+Text unhandled(const Text& statement) {
+  return joined("try { ", statement,
+                " } catch (Throwable t$) { heapsum.Jml.passOn(t$); assert false; }");
 }
 
 std::vector<std::string> exceptions_of(const Contract& contract) {

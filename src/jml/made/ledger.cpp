@@ -65,6 +65,23 @@ void Ledger::report(const Specification& s, const Owner& owner) {
   for (const Skipped& one : s.not_checked) not_checked(one, owner);
 }
 
+void Ledger::ghost_gets(std::string_view name, const Tokens& value) {
+  const bool is_new = value[0].is("new") || (value.size() == 1 && value[0].is("null"));
+  if (!is_new) aliasing_ghosts_.emplace(name);
+}
+
+void Ledger::report_ghost_writes() {
+  for (const auto& [ghost, owner] : ghost_writes_) {
+    turn_to(owner.type->file);
+    if (aliasing_ghosts_.contains(std::string(ghost.text)))
+      not_checked(
+          {ghost.where,
+           fmt::format("that this set changes no object of the program through '{}'", ghost.text),
+           Lost::assumption},
+          owner);
+  }
+}
+
 void Ledger::inherit(const MethodOutline& from, const Owner& heir) {
   const auto gaps = of_method_.find(&from);
   if (gaps == of_method_.end()) return;

@@ -39,6 +39,21 @@ bool can_be_driven(const TypeOutline& type) {
   return type.is_static && type.kind != TypeOutline::Kind::enumeration && !type.is_abstract;
 }
 
+/// Each `return` gives one variable, whose only assignment is an allocation.
+bool returns_allocated(const Tokens& all, Stretch code) {
+  std::set<std::string_view> returned;
+  for (std::size_t i = code.begin; i + 2 < code.end; ++i)
+    if (all[i].is("return")) returned.insert(all[i + 2].is(";") ? all[i + 1].text : "");
+  std::vector<Stretch> assigned = assigned_in(all, code);
+  std::erase_if(assigned, [&](Stretch left) {
+    return left.end != left.begin + 1 || !returned.contains(all[left.begin].text);
+  });
+  if (returned.size() != 1 || assigned.size() != 1) return false;
+  const Token& before = all[assigned[0].begin - 1];
+  const bool is_declared = (before.is_word() && !before.is("else")) || before.is(">");
+  return is_declared && all[assigned[0].end + 1].is("new");
+}
+
 class Maker {
  public:
   Maker(const Types& types, Exits exits, Ledger& ledger)
@@ -51,6 +66,7 @@ class Maker {
 
   std::vector<Members> make() {
     for_each_type([&](const TypeOutline& type) { clauses(type); });
+    ledger_.report_ghost_writes();
     for_each_type([&](const TypeOutline& type) {
       for (const Obligation& o : obligations_of(type, types_)) discharge(type, o);
       Made& lines = lines_[&type];
@@ -151,6 +167,16 @@ class Maker {
     }
   }
 
+  void add_result(Driver& what) {
+    const MethodOutline& m = what.method;
+    const TypeOutline* of = m.result.ends_with("]") ? nullptr : types_.named(m.result, what.of);
+    if (of == nullptr || m.is_helper || m.is_private || exits_ != Exits::in_turn ||
+        ledger_.is_specification() ||
+        !returns_allocated(types_.files()[what.of.file].tokens, m.code))
+      return;
+    what.of_result = inherited(*of, &TypeClauses::invariants, Which::of_objects);
+  }
+
   void add_object(const std::string& name, const TypeOutline& type, Driver& what) {
     if (auto all = inherited(type, &TypeClauses::invariants, Which::of_objects); !all.empty())
       what.of_parameters.push_back({name, type.name, std::move(all)});
@@ -184,6 +210,12 @@ class Maker {
     if (m.is_pure) what.pure = ledger_.add(m.where, "pure");
   }
 
+  bool has_written_invariant(const TypeOutline& type) {
+    return std::ranges::any_of(types_.lineage(type), [&](const Ancestor& a) {
+      return of_types_[a.type].has_written_invariant;
+    });
+  }
+
   Declared row_of(const Obligation& o, const Driver& what) {
     const MethodOutline& m = o.method;
     Declared row{what.of.name, m.name, m.parameters.size(), m.is_pure};
@@ -192,9 +224,7 @@ class Maker {
     row.promises =
         std::ranges::any_of(o.specified_by, [](const auto* one) { return makes_promises(*one); }) ||
         (m.is_pure && o.specified_by.size() > 1) ||
-        (!m.is_private && std::ranges::any_of(types_.lineage(what.of), [&](const Ancestor& a) {
-          return of_types_[a.type].has_written_invariant;
-        }));
+        (!m.is_private && has_written_invariant(what.of));
     const auto& cases = what.contract.cases;
     const auto is_open = [](const ContractCase& c) { return !c.returns_only && !c.only_line; };
     for (const std::string& type : m.throws)
@@ -213,13 +243,14 @@ class Maker {
                 {},   {}, exits_,   ledger_.is_specification()};
     add_clauses_of_types(what);
     add_promises(what);
+    if (!o.is_inherited && !m.is_constructor()) add_result(what);
     Members& file = made_[type.file];
     Made& lines = lines_[&type];
     const bool has_gaps = ledger_.has_gaps(*o.specified_by.back());
     const bool has_obligation = !contract.cases.empty() || !what.invariants.empty() ||
                                 !what.of_parameters.empty() || !what.non_null.empty() ||
                                 !what.constraints.empty() || what.non_null_result || what.pure ||
-                                has_gaps;
+                                !what.of_result.empty() || o.is_inherited || has_gaps;
     file.methods.push_back(row_of(o, what));
     if (!has_obligation) file.methods.back().admits.clear();
     if (m.is_abstract) {
@@ -227,11 +258,17 @@ class Maker {
         append(lines, mock(what, preconditions(what, ledger_, writer_, lines)));
       return;
     }
+    if (m.is_constructor() && m.is_helper && has_written_invariant(type))
+      ledger_.not_checked(
+          {m.where, "the invariants of an object from a helper constructor", Lost::check},
+          {&type, &m});
     const bool has_code =
         o.is_inherited || m.is_implicit || m.has_body != ledger_.is_specification();
     if (!has_obligation || !has_code) return;
     if (!o.is_inherited) guard_calls(what);
     if (m.is_constructor() && !can_be_driven(type)) return in_constructor(what, has_gaps);
+    if (m.is_constructor() && m.is_private && type.is_private && has_written_invariant(type))
+      assert_in_place(what);
     if (!m.is_constructor() && !o.is_inherited) file.callees.push_back(callee(what));
     append(lines, driver(what));
   }
@@ -256,13 +293,20 @@ class Maker {
   void in_constructor(const Driver& what, bool has_gaps) {
     const TypeOutline& type = what.of;
     const MethodOutline& m = what.method;
-    const auto lacks = [&](const char* text) {
-      ledger_.not_checked({m.where, text}, {&type, nullptr});
-    };
     if (has_gaps || std::ranges::any_of(what.contract.cases, [&](const ContractCase& c) {
           return !c.ensures.empty() || !c.signals.empty() || c.frame || !type.is_static;
         }))
-      lacks("the contract of a constructor of an inner class, an abstract class or an enum");
+      ledger_.not_checked(
+          {m.where,
+           "the contract of a constructor of an inner class, an abstract class or an enum"},
+          {&type, nullptr});
+    assert_in_place(what);
+  }
+
+  /// A constructor that is not an entry asserts the invariants at its end.
+  void assert_in_place(const Driver& what) {
+    const TypeOutline& type = what.of;
+    const MethodOutline& m = what.method;
     std::vector<ClauseMethod> own = what.invariants;
     std::erase_if(own, [](const ClauseMethod& c) { return c.is_static; });
     if (type.is_abstract || own.empty() || exits_ != Exits::in_turn) return;
@@ -271,7 +315,9 @@ class Maker {
     const bool is_closed = type.is_static || type.is_private || m.is_private || m.is_implicit;
     const bool returns = std::ranges::count(code, "return", &Token::text) > 0;
     if (returns || (!is_closed && of_types_[&type].has_written_invariant))
-      lacks("that each call of this constructor establishes the invariants");
+      ledger_.not_checked(
+          {m.where, "that each call of this constructor establishes the invariants"},
+          {&type, nullptr});
     Made asserted = asserted_in_place(own);
     if (m.is_implicit) {
       lines_[&type].push_back({"{", what.line});

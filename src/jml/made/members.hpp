@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,12 @@ class Ledger {
   void report(const Specification& s, const Owner& owner);
   /// What is not checked of a method is not checked of one that inherits its contract either.
   void inherit(const MethodOutline& from, const Owner& heir);
+  /// A ghost variable may get an object of the program. A `set` that changes its object then changes the program.
+  void ghost_gets(std::string_view name, const Tokens& value);
+  void writes_through(const Token& ghost, const Owner& owner) {
+    ghost_writes_.emplace_back(ghost, owner);
+  }
+  void report_ghost_writes();
   [[nodiscard]] bool has_gaps(const MethodOutline& m) const { return of_method_.contains(&m); }
 
   [[nodiscard]] const std::string& messages() const { return wrong_; }
@@ -70,6 +77,8 @@ class Ledger {
   std::vector<std::vector<NotChecked>> not_checked_;  // by file
   std::map<const MethodOutline*, std::vector<NotChecked>> of_method_{};
   std::string wrong_{};
+  std::set<std::string> aliasing_ghosts_{};
+  std::vector<std::pair<Token, Owner>> ghost_writes_{};
 };
 
 /// What one source gets.

@@ -52,7 +52,7 @@ class Preconditions {
     const MethodOutline& m = what_.method;
     const std::string name = writer_.name("needs");
     const Shape shape{what_.of, &m, {}, m.is_static || m.is_constructor()};
-    into_.push_back({Text(fmt::format("{}boolean {}({}) {{ return heapsum.Jml.holds(() -> {}); }}",
+    into_.push_back({Text(fmt::format("{}boolean {}({}) {{ return heapsum.Jml.isTrue(() -> {}); }}",
                                       head_of(shape), name, m.parameter_list(), condition)),
                      line});
     return fmt::format("{}({})", name, m.argument_list());

@@ -29,7 +29,6 @@ class TypeWriter {
     for (const ModelMethod& m : type_.model_methods) model_method(m);
     for (const Said& s : type_.clauses.of_type) clause(s);
     static_initializer();
-    writes_to_other_objects();
     return std::move(made_);
   }
 
@@ -47,18 +46,24 @@ class TypeWriter {
                      .line = ledger_.add(f.where, "non_null " + f.name),
                      .is_static = f.is_static};
     into_.push_back({Text(fmt::format("{}boolean {}() {{ return {} != null; }}", head(f.is_static),
-                                      one.name, f.name)),
+                                      one.name, types_.java_name(f))),
                      one.line});
     made_.invariants.push_back(std::move(one));
   }
 
   void ghost_field(const Variable& f) {
-    Text text =
-        fmt::format("public {}{} {}", f.is_static ? "static " : "", java_type(f.type), f.name);
+    const std::string name = types_.java_name(f), modifier = f.is_static ? "static " : "";
+    Text text = fmt::format("public {}{} {}", modifier, java_type(f.type), name);
     const Said said{ClauseKind::ghost, f.where, f.initial};
     if (!f.initial.empty())
-      if (const auto t = writer_.java(said, f.initial, {types_, type_, nullptr, said.kind}))
-        text.add(joined(" = ", stored(t->value, f.type)));
+      if (const auto t = writer_.java(said, f.initial, {types_, type_, nullptr, said.kind})) {
+        const Text value = joined(" = ", stored(t->value, f.type));
+        const bool cannot_throw = f.initial.size() == 1 || f.initial[0].is("{");
+        text.add(cannot_throw
+                     ? value
+                     : joined("; " + modifier + "{ ", unhandled(joined(name, value, ";")), " }"));
+        ledger_.ghost_gets(f.name, f.initial);
+      }
     into_.push_back({joined(text, ";"), ledger_.add(f.where, "ghost " + f.name)});
   }
 
@@ -91,6 +96,7 @@ class TypeWriter {
     if (types_.is_without_value(m.head)) return;
     MethodOutline heading = m.head;
     heading.defaults = type_.defaults;
+    heading.name += types_.ghost_suffix(m.head.name + "(");
     definition({ClauseKind::represents, m.head.where, m.value}, m.value, heading,
                ledger_.add(m.head.where, "model " + m.head.name));
   }
@@ -138,36 +144,6 @@ class TypeWriter {
     into_.push_back({"}", line});
   }
 
-  /// A method asserts the invariants of its receiver and its arguments only.
-  void writes_to_other_objects() {
-    const Tokens& all = types_.files()[type_.file].tokens;
-    const auto is_constrained = [&](std::string_view name) {
-      const Variable* f = types_.field(type_, name).field;
-      return f != nullptr && !f->is_static &&
-             std::ranges::any_of(type_.clauses.of_type, [&](const Said& s) {
-               return s.kind == ClauseKind::invariant &&
-                      std::ranges::count(s.words, name, &Token::text) > 0;
-             });
-    };
-    for (const MethodOutline& m : type_.methods)
-      for (const Stretch left : assigned_in(all, m.code)) {
-        if (left.end < left.begin + 3 || !all[left.end - 2].is(".") ||
-            !is_constrained(all[left.end - 1].text))
-          continue;
-        const Token& object = all[left.begin];
-        const bool is_asserted =
-            all[left.end - 3].is("this") ||
-            (left.end == left.begin + 3 && !m.is_private &&
-             std::ranges::count(m.parameters, object.text, &Variable::name) > 0);
-        if (!is_asserted)
-          ledger_.not_checked({object.where,
-                               fmt::format("the invariant of another object after the write to {}",
-                                           written(all, left.begin, left.end)),
-                               Lost::check},
-                              {&type_, &m});
-      }
-  }
-
   const TypeOutline& type_;
   const Types& types_;
   ClauseWriter& writer_;
@@ -186,7 +162,7 @@ TypeClauses type_clauses(const TypeOutline& type, const Types& types, ClauseWrit
 Made asserted_in_place(const std::vector<ClauseMethod>& clauses) {
   Made all;
   for (const ClauseMethod& c : clauses)
-    all.push_back({assertion(fmt::format("heapsum.Jml.holds(() -> {}())", c.name)), c.line});
+    all.push_back({assertion(fmt::format("heapsum.Jml.isTrue(() -> {}())", c.name)), c.line});
   return all;
 }
 

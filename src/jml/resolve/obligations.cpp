@@ -76,13 +76,6 @@ Obligation obligation(const Declaration& code, const std::vector<Declaration>& a
   return o;
 }
 
-bool has_clauses_for_objects(const TypeOutline& type) {
-  const auto is_non_null = [&](const Variable& f) {
-    return !f.is_static && nullness_of(f, type.defaults) == Nullness::non_null;
-  };
-  return !type.clauses.of_type.empty() || std::ranges::any_of(type.fields, is_non_null);
-}
-
 class ObligationFinder {
  public:
   ObligationFinder(const TypeOutline& type, const Types& types)
@@ -110,7 +103,7 @@ class ObligationFinder {
     if (type_.kind == TypeOutline::Kind::interface) return found;
     for (const auto& [signature, declarations] : overriding_) {
       const Declaration* code = implementation(declarations);
-      if (code == nullptr || code->in->type == &type_ || !adds_to(*code, declarations)) continue;
+      if (code == nullptr || code->in->type == &type_) continue;
       Obligation& o = found.emplace_back(obligation(*code, declarations));
       o.is_inherited = true;
       o.method.where = type_.where;
@@ -153,21 +146,6 @@ class ObligationFinder {
     for (const Declaration& d : all)
       if (d.in->type->kind != TypeOutline::Kind::interface) code = &d;
     return code->method->is_abstract ? nullptr : code;
-  }
-
-  [[nodiscard]] bool adds_to(const Declaration& code, const std::vector<Declaration>& all) const {
-    const std::vector<Ancestor>& known = types_.lineage(*code.in->type);
-    const auto is_new = [&](const Ancestor& a) {
-      return std::ranges::find(known, a.type, &Ancestor::type) == known.end();
-    };
-    // A supertype without objects of its own is checked through its subtypes.
-    const bool is_only_here =
-        code.in->type->is_abstract || code.in->type->kind == TypeOutline::Kind::interface;
-    return is_only_here ||
-           std::ranges::any_of(all, [&](const Declaration& d) { return is_new(*d.in); }) ||
-           std::ranges::any_of(lineage_, [&](const Ancestor& a) {
-             return is_new(a) && has_clauses_for_objects(*a.type);
-           });
   }
 
   const TypeOutline& type_;

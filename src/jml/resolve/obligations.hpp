@@ -17,7 +17,7 @@ struct Obligation {
   bool assumes_non_null = false;                   // of a parameter that does not say so
 };
 
-/// An inherited method is listed if the type adds an invariant or a contract to those of the type that has the code.
+/// Each inherited method is listed too, since it may behave differently on objects of the type.
 /// A method that unrelated interfaces declare is listed once more, as abstract, with all their contracts.
 std::vector<Obligation> obligations_of(const TypeOutline& type, const Types& types);
 

@@ -133,6 +133,40 @@ bool Types::is_without_value(const MethodOutline& method) const {
   return false;
 }
 
+Types::Types(const std::vector<Outline>& files) : files_(files) {
+  for (const Outline& file : files) {
+    const Tokens& all = file.tokens;
+    for (std::size_t i = 1; i + 1 < all.size(); ++i)
+      if (all[i].is_word())
+        java_words_.insert(std::string(all[i].text) +
+                           (all[i + 1].is("(") || all[i - 1].is("::") ? "(" : ""));
+  }
+}
+
+bool Types::is_model(const MethodOutline& method) const {
+  for (const Outline& file : files_)
+    for (const TypeOutline& type : file.types)
+      for (const ModelMethod& m : type.model_methods)
+        if (&m.head == &method) return true;
+  return false;
+}
+
+std::string Types::ghost_suffix(std::string_view name) const {
+  return java_words_.contains(name) ? "$ghost" : "";
+}
+
+std::string Types::java_name(const Variable& field) const {
+  return field.name + (field.kind == Variable::Kind::ghost ? ghost_suffix(field.name) : "");
+}
+
+bool Types::is_renamed(std::string_view field) const {
+  for (const Outline& file : files_)
+    for (const TypeOutline& type : file.types)
+      for (const Variable& f : type.fields)
+        if (f.name == field && java_name(f) != field) return true;
+  return false;
+}
+
 std::string substituted(std::string_view type, const TypeArguments& arguments) {
   std::string text;
   for (std::size_t at = 0; at < type.size();) {

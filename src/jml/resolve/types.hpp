@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,7 +29,7 @@ struct FoundField {
 
 class Types {
  public:
-  explicit Types(const std::vector<Outline>& files) : files_(files) {}
+  explicit Types(const std::vector<Outline>& files);
 
   [[nodiscard]] const std::vector<Outline>& files() const { return files_; }
   /// Returns the type that "p.C<T>" means inside `from`; null if no source declares it.
@@ -47,12 +48,19 @@ class Types {
   /// A model field has a value if a represents clause gives it one; a model method, if it returns an expression.
   [[nodiscard]] bool is_represented(const Variable& model) const;
   [[nodiscard]] bool is_without_value(const MethodOutline& method) const;
+  [[nodiscard]] bool is_model(const MethodOutline& method) const;
+  /// Returns what a ghost variable "x" or a model method "m(" gets behind its name, so that no Java code can mean it.
+  [[nodiscard]] std::string ghost_suffix(std::string_view name) const;
+  [[nodiscard]] std::string java_name(const Variable& field) const;
+  /// Some ghost field of that name has a suffix.
+  [[nodiscard]] bool is_renamed(std::string_view field) const;
 
  private:
   void add_lineage(const Ancestor& of, std::vector<const TypeOutline*>& seen,
                    std::vector<Ancestor>& into) const;
 
   const std::vector<Outline>& files_;
+  std::set<std::string, std::less<>> java_words_{};  // a called one with its "("
   mutable std::map<const TypeOutline*, std::vector<Ancestor>> lineages_{};
 };
 

@@ -41,6 +41,14 @@ Text Translator::copied(Stretch in) const {
   return text;
 }
 
+Text Translator::verbatim(Stretch in) {
+  for (const Token& t : part_of(words_, in))
+    if (t.is_word() && !context_.types.ghost_suffix(t.text).empty() &&
+        (context_.ghosts.contains(t.text) || context_.types.is_renamed(t.text)))
+      not_checked(t.where, fmt::format("'{}' here, which is a name of both JML and Java", t.text));
+  return copied(in);
+}
+
 const Variable* Translator::parameter(std::string_view name) const {
   if (context_.method == nullptr) return nullptr;
   const auto at = std::ranges::find(context_.method->parameters, name, &Variable::name);
@@ -82,7 +90,7 @@ Java Translator::value(const Tree& t) {
 
 Java Translator::literal(const Tree& t) {
   const Token& last = words_[t.words.end - 1];
-  const Text text = copied(t.words);
+  const Text text = verbatim(t.words);
   if (last.kind == Token::Kind::number)
     return literal_number(t.op.empty() ? text : joined("(", text, ")"), std::string(last.text));
   if (last.kind == Token::Kind::text) return typed(text, last.text[0] == '"' ? "String" : "char");
@@ -95,14 +103,18 @@ Java Translator::name(const Tree& t) {
     if (word.is(v->name)) return typed(v->java, v->type);
   const bool has_self = !context_.self.empty() && time_ != Time::entry;
   if (word.is("this")) return {has_self ? Text(context_.self) : joined(word), context_.type.simple};
-  if (const Variable* p = parameter(word.text)) return variable(word, p->type);
+  const bool is_ghost = context_.ghosts.contains(word.text);
+  if (const Variable* p = is_ghost ? nullptr : parameter(word.text)) return variable(word, p->type);
   const FoundField found = context_.types.visible_field(context_.type, word.text);
   if (const auto local = context_.locals.find(std::string(word.text));
       local != context_.locals.end()) {
     const std::string& type = local->second.type;
     if (!type.empty() && java_type(type).empty())
       return not_checked(word.where, fmt::format("the ghost variable '{}'", word.text));
-    return variable(word, found.owner == nullptr || found.type == type ? type : "");
+    // The scopes of Java's locals are not known.
+    if (!is_ghost && found.owner != nullptr && found.field->kind == Variable::Kind::ghost)
+      verbatim(t.words);
+    return variable(word, is_ghost || found.owner == nullptr || found.type == type ? type : "");
   }
   if (found.owner != nullptr)
     return field(has_self && !found.field->is_static ? context_.self + "." : "", word, found);
@@ -113,12 +125,16 @@ Java Translator::name(const Tree& t) {
 
 Java Translator::variable(const Token& name, const std::string& type) {
   std::string suffix;
+  if (context_.ghosts.contains(name.text)) {
+    done_.ghosts.insert(name.where.begin);
+    suffix = context_.types.ghost_suffix(name.text);
+  }
   if (context_.in_body && time_ == Time::entry && parameter(name.text) != nullptr) {
     done_.at_entry.emplace(name.text);
     suffix = "$pre";
   } else if (context_.in_body && time_ != Time::entry && !lambdas_.empty()) {
-    done_.captured.emplace(name.text);
-    suffix = "$";
+    done_.captured.insert(std::string(name.text) + suffix);
+    suffix += "$";
   }
   if (!lambdas_.empty() && type.find('<') != std::string::npos && !type.ends_with("...")) {
     lambdas_.back().generic.emplace(std::string(name.text) + suffix, type);
@@ -128,6 +144,10 @@ Java Translator::variable(const Token& name, const std::string& type) {
 }
 
 Java Translator::field(const Text& on, const Token& name, const FoundField& found) {
+  if (found.field->kind == Variable::Kind::ghost) {
+    done_.ghosts.insert(name.where.begin);
+    return typed(joined(on, name, context_.types.ghost_suffix(name.text)), found.type);
+  }
   if (found.field->kind != Variable::Kind::model) return typed(joined(on, name), found.type);
   if (!context_.types.is_represented(*found.field))
     return not_checked(
@@ -150,6 +170,7 @@ Java Translator::select(const Tree& t) {
   if (const TypeOutline* type = context_.types.named(of, context_.type))
     if (const FoundField found = context_.types.field(*type, t.token.text); found.owner != nullptr)
       return field(on, t.token, found);
+  if (context_.types.is_renamed(t.token.text)) verbatim({t.words.end - 1, t.words.end});
   return {joined(on, t.token)};
 }
 
@@ -205,7 +226,19 @@ Java Translator::call(const Tree& t) {
     if (m->result != type) type.clear();
     done_.may_throw = done_.may_throw || !m->throws.empty();
   }
-  return typed(joined(on, word, arguments(t, 1)), type);
+  return typed(joined(on, method_name(t, std::move(found)), arguments(t, 1)), type);
+}
+
+Text Translator::method_name(const Tree& call, std::vector<const MethodOutline*> found) {
+  const Token& word = call.parts[0].token;
+  const auto is_model = [&](const MethodOutline* m) { return context_.types.is_model(*m); };
+  std::erase_if(
+      found, [&](const MethodOutline* m) { return m->parameters.size() + 1 != call.parts.size(); });
+  if (std::ranges::none_of(found, is_model)) return joined(word);
+  if (!std::ranges::all_of(found, is_model))
+    not_checked(word.where,
+                fmt::format("a call of '{}', which is both a model and a Java method", word.text));
+  return joined(word, context_.types.ghost_suffix(fmt::format("{}(", word.text)));
 }
 
 Java Translator::element(const Java& array, const Tree& index) {

@@ -26,6 +26,8 @@ struct Context {
   std::string self{};                             // the name of the object where it is not `this`
   std::string counter{};                          // the variable behind \count
   std::string suffix{};                           // makes the names of old values unique
+  std::map<std::string, std::size_t, std::less<>>
+      ghosts{};  // the ghost locals in scope, with its end
 };
 
 struct Translated {
@@ -36,6 +38,7 @@ struct Translated {
   std::set<std::string> at_entry{};  // in a body: the parameter x is x$pre in old values
   bool asks_fresh = false;           // it asks whether objects were allocated since entry
   bool may_throw = false;            // javac may see a checked exception in it
+  std::set<std::uint32_t> ghosts{};  // the offsets of the names that are ghost variables
   std::vector<Skipped> not_checked{};
   std::vector<Diagnostic> wrong{};
 

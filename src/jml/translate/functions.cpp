@@ -202,7 +202,7 @@ Java Translator::reach(const Tree& t) {
   Text text =
       joined("heapsum.Jml.reach(", value(t.parts[0]).text, ", " + node + " -> new Object[] {");
   for (std::size_t i = first; i < t.parts.size(); ++i)
-    text.add(joined(i > first ? ", " : "", node + ".", copied(t.parts[i].words)));
+    text.add(joined(i > first ? ", " : "", node + ".", verbatim(t.parts[i].words)));
   return {joined(text, "})")};
 }
 

@@ -96,7 +96,7 @@ class LocationReader {
       return {
           {}, {}, fmt::format("assignable of the data group '{}', which a subtype extends", name)};
     if (field == nullptr) return unknown(name);
-    location_.field = name;
+    location_.field = types_.java_name(*field);
     location_.type = of_.simple;
     if (!field->is_static) location_.object = "this";
     return found();
@@ -140,7 +140,7 @@ class LocationReader {
     const std::string on = f->is_static ? in->simple : location_.object;
     if (f->is_static) location_.steps.clear();
     if (!f->is_static && on != "this") location_.steps.push_back(on);
-    location_.object = fmt::format("{}.{}", on, name);
+    location_.object = fmt::format("{}.{}", on, types_.java_name(*f));
     type = f->type;
     return true;
   }
@@ -154,6 +154,7 @@ class LocationReader {
     if (location_.part == Part::fields) return !location_.object.empty();
     const Variable* f = field_of(*in, location_.field);
     if (f == nullptr) return false;
+    location_.field = types_.java_name(*f);
     if (f->is_static)
       location_.object.clear(), location_.steps.clear(), location_.type = in->simple;
     return f->is_static || !location_.object.empty();

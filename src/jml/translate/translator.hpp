@@ -39,6 +39,7 @@ class Translator {
   Java select(const Tree& t);
   Java field(const Text& on, const Token& name, const FoundField& found);
   Java call(const Tree& t);
+  Text method_name(const Tree& call, std::vector<const MethodOutline*> found);
   Text arguments(const Tree& t, std::size_t first);
   Java element(const Java& array, const Tree& index);
   Java unary(const Tree& t);
@@ -48,6 +49,8 @@ class Translator {
   /// "parameters -> { …; return body; }"
   Text lambda(const std::string& parameters, const std::function<Text()>& body);
   Text close_lambda();
+  /// Copies Java that is not parsed, and so cannot have a renamed ghost variable.
+  Text verbatim(Stretch in);
   [[nodiscard]] Text copied(Stretch in) const;
   [[nodiscard]] const Variable* parameter(std::string_view name) const;
   Java not_checked(Span where, std::string what);

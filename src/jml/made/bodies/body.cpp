@@ -33,17 +33,17 @@ class BodyWriter {
         writer_(writer),
         ledger_(ledger),
         context_{types, *owner.type, owner.method, ClauseKind::assert_that, true},
-        statements_(context_, writer) {}
+        statements_(context_, writer, ledger) {}
 
   std::vector<Insertion> write() {
     const MethodOutline& m = *owner_.method;
     const std::vector<BodySite> sites = body_sites(all_, m.code);
     if (sites.empty() || m.code.end >= all_.size()) return {};
-    context_.locals = locals_in(all_, m.code);
+    context_.locals = java_locals_ = locals_in(all_, m.code);
     std::vector<Specification> read;
     for (const BodySite& site : sites) {
       read.push_back(read_specification(ledger_.source().text(), site.comments, Where::in_body));
-      note_declarations(read.back());
+      note_counter(read.back());
     }
     for (std::size_t i = 0; i < sites.size(); ++i) weave(sites[i], read[i]);
     // Of the insertions at one offset, those that end a statement come first, the innermost foremost.
@@ -55,14 +55,31 @@ class BodyWriter {
   }
 
  private:
-  void note_declarations(const Specification& s) {
+  void note_counter(const Specification& s) {
     for (const Said& one : s.in_body) {
-      if (one.kind == ClauseKind::ghost)
-        for (const Variable& v : declarators(one.words, {0, one.words.size()}))
-          context_.locals[v.name] = {v.type};
       is_counted_ = is_counted_ || std::ranges::any_of(one.words, [](const Token& t) {
                       return t.is("\\count") || t.is("\\index");
                     });
+    }
+  }
+
+  /// A ghost variable is in scope up to the end of its block.
+  void declare_ghosts(const Said& s, const BodySite& site) {
+    const std::size_t last = owner_.method->code.end;
+    std::size_t end = site.statement.begin;
+    while (end < last && !all_[end].closes())
+      end = all_[end].opens() ? closing(all_, end, last) + 1 : end + 1;
+    for (const Variable& v : declarators(s.words, {0, s.words.size()})) {
+      context_.locals[v.name] = {v.type};
+      context_.ghosts[v.name] = end;
+    }
+  }
+  void end_scopes_before(std::size_t token) {
+    for (const auto& [name, end] : std::map(context_.ghosts)) {
+      if (end >= token) continue;
+      context_.ghosts.erase(name);
+      context_.locals.erase(name);
+      if (java_locals_.contains(name)) context_.locals[name] = java_locals_[name];
     }
   }
 
@@ -90,9 +107,11 @@ class BodyWriter {
     while (!counters_.empty() && counters_.back().first <= site.statement.begin)
       counters_.pop_back();
     context_.counter = counters_.empty() ? "" : counters_.back().second;
+    end_scopes_before(site.statement.begin);
     Made before;
     std::vector<const Said*> of_loop;
     for (const Said& one : s.in_body) {
+      if (one.kind == ClauseKind::ghost) declare_ghosts(one, site);
       if (site.position == BodySite::Position::no_statement)
         left_out(one.where, fmt::format("{} where Java allows no statement", word_of(one.kind)),
                  one.kind == ClauseKind::assume ? Lost::assumption : Lost::check);
@@ -233,6 +252,7 @@ class BodyWriter {
   Ledger& ledger_;
   Context context_;
   StatementWriter statements_;
+  std::map<std::string, LocalVariable> java_locals_{};
   std::vector<Insertion> opening_{}, closing_{};
   bool is_counted_ = false;                                      // a clause has \count
   std::vector<std::pair<std::size_t, std::string>> counters_{};  // of open loops, with their ends

@@ -44,6 +44,10 @@ bool is_pure_call(std::string_view name, const Types& types) {
 }
 
 bool has_value(const std::string& name, const Context& context) {
+  // The text of the loop does not tell a ghost variable from Java's of the same name.
+  if (context.types.is_renamed(name) ||
+      (context.ghosts.contains(name) && !context.types.ghost_suffix(name).empty()))
+    return false;
   if (const auto local = context.locals.find(name); local != context.locals.end())
     return local->second.is_initialised;
   return std::ranges::count(context.method->parameters, name, &Variable::name) > 0 ||

@@ -14,7 +14,7 @@ Text StatementWriter::block(const Translated& t, const Text& statement, std::uin
   context_.suffix = writer_.name("");
   Text text = "{ ";
   for (const std::string& name : t.captured) text.add(fmt::format("final var {0}$ = {0}; ", name));
-  return joined(text, statement, " }");
+  return joined(text, unhandled(statement), " }");
 }
 
 Made StatementWriter::at_entry(std::uint32_t line) {
@@ -67,18 +67,45 @@ void StatementWriter::declaration(const Said& s, Made& into) {
   for (const Variable& v : declarators(s.words, {0, s.words.size()})) {
     const std::string type = java_type(v.type);
     if (type.empty()) continue;  // each use of it is not checked
-    into.push_back({fmt::format("{} {} = {};", type, v.name, initial_value(type)),
+    into.push_back({fmt::format("{} {} = {};", type, v.name + context_.types.ghost_suffix(v.name),
+                                initial_value(type)),
                     writer_.line(s, {0, s.words.size()})});
     if (!v.initial.empty())
       assignment(s, {{Token::Kind::word, v.where, v.spelling}}, v.initial, into);
   }
 }
 
+std::optional<Translated> StatementWriter::ghost_target(const Said& s, const Tokens& words) {
+  const std::optional<Tree> tree = writer_.parsed(s, words, context_);
+  if (!tree) return {};
+  auto t = writer_.java(s, words, *tree, context_, Placed::inline_code);
+  if (!t) return {};
+  const Tree& whole = tree->ungrouped();
+  const Tree* variable = &whole;
+  if (whole.kind == Tree::Kind::index) variable = &whole.parts[0].ungrouped();
+  if (whole.kind == Tree::Kind::call && whole.parts[0].kind == Tree::Kind::select)
+    variable = &whole.parts[0].parts[0].ungrouped();
+  const Owner owner{&context_.type, context_.method};
+  const bool is_variable =
+      variable->kind == Tree::Kind::name || variable->kind == Tree::Kind::select;
+  if (!is_variable || !t->ghosts.contains(variable->token.where.begin)) {
+    ledger_.not_checked({s.where,
+                         fmt::format("set of '{}', which is not known to be ghost state",
+                                     written(words, 0, words.size())),
+                         Lost::assumption},
+                        owner);
+    return {};
+  }
+  if (variable != &whole) ledger_.writes_through(variable->token, owner);
+  return t;
+}
+
 void StatementWriter::assignment(const Said& s, const Tokens& left, const Tokens& right,
                                  Made& into) {
-  const auto target = writer_.java(s, left, context_);
+  const auto target = ghost_target(s, left);
   const auto t = target ? writer_.java(s, right, context_) : std::nullopt;
   if (!target || !t) return;
+  ledger_.ghost_gets(left.back().text, right);
   const std::uint32_t line = writer_.line(s, {0, s.words.size()});
   into.push_back(
       {block(*t, joined(target->value.text, " = ", stored(t->value, target->value.type), ";"),
@@ -94,8 +121,11 @@ void StatementWriter::set(const Said& s, Made& into) {
            (t.text.size() == 2 && t.text[1] == '=' && t.text.find_first_of("+-*/%&|^") == 0);
   });
   const auto at = static_cast<std::size_t>(op - words.begin());
-  if (op == words.end())
-    return add_with_value(s, "", ";", writer_.line(s, {0, words.size()}), into);
+  if (op == words.end()) {
+    if (ghost_target(s, words))
+      add_with_value(s, "", ";", writer_.line(s, {0, words.size()}), into);
+    return;
+  }
   const Tokens left = at == 0 ? part_of(words, {1, words.size()}) : part_of(words, {0, at});
   Tokens right = part_of(words, {at + 1, words.size()});
   if (op->is("++") || op->is("--")) right = {{Token::Kind::number, op->where, "1"}};

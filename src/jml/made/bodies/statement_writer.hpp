@@ -11,7 +11,8 @@ namespace heapsum::jml {
 
 class StatementWriter {
  public:
-  StatementWriter(Context& context, ClauseWriter& writer) : context_(context), writer_(writer) {}
+  StatementWriter(Context& context, ClauseWriter& writer, Ledger& ledger)
+      : context_(context), writer_(writer), ledger_(ledger) {}
 
   /// An assertion or a loop invariant, conjunct by conjunct; an assumption; ghost code.
   void add(const Said& s, Made& into);
@@ -26,11 +27,14 @@ class StatementWriter {
   void declaration(const Said& s, Made& into);
   void assignment(const Said& s, const Tokens& left, const Tokens& right, Made& into);
   void set(const Said& s, Made& into);
+  /// Translates the left side of a `set`, or its call. Nothing: it may change more than ghost state.
+  std::optional<Translated> ghost_target(const Said& s, const Tokens& words);
   /// A block with the copies of the variables that lambdas capture.
   Text block(const Translated& t, const Text& statement, std::uint32_t line);
 
   Context& context_;
   ClauseWriter& writer_;
+  Ledger& ledger_;
   Made olds_{};
   std::set<std::string> old_parameters_{};
 };
