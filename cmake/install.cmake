@@ -16,6 +16,9 @@ set_target_properties(heapsum_library PROPERTIES
 target_compile_features(heapsum_library INTERFACE cxx_std_20)
 target_include_directories(heapsum_library INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_libraries(heapsum_library PRIVATE fmt::fmt z3 zip z seccomp crypto Threads::Threads)
+if(ICONV)
+  target_link_libraries(heapsum_library PRIVATE iconv)
+endif()
 
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/heapsum)
 install(TARGETS heapsum RUNTIME COMPONENT tool)

@@ -6,6 +6,7 @@ import argparse
 import json
 import pathlib
 import subprocess
+import re
 import sys
 import tempfile
 import unittest
@@ -375,7 +376,8 @@ class PageTest(unittest.TestCase):
         saved = json.loads(b.run("window.saved"))
         for path in saved["paths"]:
             path.pop("witness")
-        self.assertEqual(saved["paths"], found["paths"])
+        paths = json.dumps([{key: value for key, value in path.items() if key != "graph"} for path in found["paths"]])
+        self.assertEqual(saved["paths"], json.loads(re.sub(r"#\d+( (and|or) #\d+)*", "...", paths)))
         self.assertEqual(saved["reasons"], found["reasons"])
 
     def test_on_a_phone(self):

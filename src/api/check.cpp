@@ -66,7 +66,7 @@ std::string contradiction(const Request& request) {
 
 }  // namespace
 
-std::variant<Judgement, Error> check(const Request& request) {
+std::variant<Judgement, Error> check(const Request& request) try {
   if (std::string why = contradiction(request); !why.empty())
     return Error{Error::Kind::request, std::move(why)};
   auto how = settings(request);
@@ -81,9 +81,12 @@ std::variant<Judgement, Error> check(const Request& request) {
   limited.how = std::move(how).value();
   const MemoryLimit memory(task::memory_of(limited.how.budget));
   limited.how.budget.memory = &memory;
+  limited.how.shares_choices = true;
   if (std::string why = check::complaint(targets.value(), limited); !why.empty())
     return Error{Error::Kind::request, std::move(why)};
   return judgement_of(check::judged(targets.value(), limited));
+} catch (const WriteFailure& failure) {
+  return Error{Error::Kind::program, failure.what()};
 }
 
 }  // namespace heapsum::api

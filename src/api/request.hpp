@@ -5,6 +5,7 @@
 #include <string>
 
 #include <heapsum/api.hpp>
+#include <heapsum/base/files.hpp>
 #include <heapsum/base/memory.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/programs/text.hpp>
@@ -20,7 +21,7 @@ Result<task::Settings, Error> settings(const Request& request);
 
 /// Reads the program for an exploration, and returns what `answer` makes of the task.
 template <typename Answer>
-std::variant<Answer, Error> with_task(const Request& request, const auto& answer) {
+std::variant<Answer, Error> with_task(const Request& request, const auto& answer) try {
   auto how = settings(request);
   if (!how) return how.error();
   const programs::Wanted what = wanted(request, programs::Purpose::run);
@@ -34,6 +35,8 @@ std::variant<Answer, Error> with_task(const Request& request, const auto& answer
   const auto task = task::task_of(target.value(), limited);
   if (!task) return Error{Error::Kind::request, task.error()};
   return answer(task.value());
+} catch (const WriteFailure& failure) {
+  return Error{Error::Kind::program, failure.what()};
 }
 
 /// `program`: the file that it is in where it says none.

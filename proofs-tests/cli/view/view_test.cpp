@@ -2,6 +2,7 @@
 // Pages: they hold what the other formats say, by their schemas, in a file that needs nothing else.
 // proofs-tests/browser looks at them with a browser.
 #include <fstream>
+#include <regex>
 #include <set>
 #include <sstream>
 #include <string>
@@ -26,6 +27,14 @@ json without_costs(json found) {
   return found;
 }
 
+/// A page is for people, so it has no graph, and `...` in place of the graph's nodes.
+json without_graphs(json report) {
+  for (json& path : report["paths"]) path.erase("graph");
+  const std::regex nodes(R"(#\d+( (and|or) #\d+)*)"), bracketed(R"(\(\.\.\.\))");
+  return json::parse(std::regex_replace(
+      std::regex_replace(without_costs(report).dump(), nodes, "..."), bracketed, "..."));
+}
+
 TEST(Page, HasTheFindingsOfJson) {
   JsonSchema schema("findings.schema.json");
   for (const Words& more :
@@ -39,7 +48,7 @@ TEST(Page, HasTheFindingsOfJson) {
     EXPECT_EQ(schema.complaint(found), "");
     Words same = more;
     same.emplace_back("--witness");
-    EXPECT_EQ(without_costs(found), without_costs(findings(kContains, same)))
+    EXPECT_EQ(without_costs(found), without_graphs(findings(kContains, same)))
         << (more.empty() ? "" : more[0]);
   }
 }
@@ -159,7 +168,7 @@ TEST(Page, HasTheVerdictsOfCheck) {
 TEST(Page, ViewHasPathsAndVerdicts) {
   const std::string page = page_of({"view", kContains});
   const PageParts parts(page);
-  EXPECT_EQ(without_costs(parts.findings()), without_costs(findings(kContains, {"--witness"})));
+  EXPECT_EQ(without_costs(parts.findings()), without_graphs(findings(kContains, {"--witness"})));
   EXPECT_EQ(parts.one("check")["verdict"], "violation");
   EXPECT_EQ(parts.one("sources")[0]["name"], kContains);
   std::ostringstream text;

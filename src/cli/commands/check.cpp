@@ -196,6 +196,7 @@ int checked(const options::Check& options, cluster::Job* job) {
   const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
+  how.how.shares_choices = true;
   const auto found = is_at_once ? findings_of(targets.value(), options, how, "", job)
                                 : findings_in_turn(list.value(), options, how, job);
   if (!found) return unreadable(found.error());

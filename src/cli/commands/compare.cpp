@@ -107,6 +107,7 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
+  how.how.shares_choices = true;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
   const std::vector<Comparison> all = compare::measured(targets, how, job);
   for (const auto& to : opened.value())

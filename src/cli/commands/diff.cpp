@@ -79,6 +79,7 @@ int run_diff(const options::Diff& options) {
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
+  how.how.shares_choices = true;
   return options.series.count > 0 ? diff_series(options, how) : diff_program(options, how);
 }
 

@@ -97,6 +97,7 @@ int viewed(const options::View& options, cluster::Job* job) {
   const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
+  how.how.shares_choices = true;
   // Rank 0 explores the paths of the page by itself.
   if (job != nullptr && job->is_helper()) findings_of(targets.value(), options, how, "", job);
   if (!write_views(targets.value(), options, how, outputs.value(), job)) return kUsage;
