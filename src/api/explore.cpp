@@ -42,7 +42,7 @@ Graph graph_of(const report::PathGraph& found) {
 }
 
 /// The JSON has the paths that are wished for.
-Exploration explored(const task::Task& task, const task::Wish& wish, const task::Hooks& hooks) {
+Exploration totals(const task::Task& task, const task::Wish& wish, const task::Hooks& hooks) {
   std::ostringstream json;
   const auto writer = report::make_json_writer(json);
   const report::Tail tail = task::explored(task, wish, hooks, writer.get());
@@ -65,7 +65,7 @@ std::variant<Exploration, Error> explore(const Request& request) {
         .on_path = [](const semantics::Config&, task::Desk&) {},
         .on_described =
             [&](report::PathFinding& path) { paths.push_back(path_of(path, task.target.file)); }};
-    Exploration all = explored(task, {.witness = request.with_inputs}, in_order);
+    Exploration all = totals(task, {.witness = request.with_inputs}, in_order);
     all.paths = std::move(paths);
     return all;
   });
@@ -82,13 +82,13 @@ std::variant<Exploration, Error> for_each_path(
         path.witness = report::describe(task.program(), *input);
       on_path(path_of(path, task.target.file), graph_of(*path.graph));
     };
-    return explored(task, {.first = 0}, {.on_path = pass_on});
+    return totals(task, {.first = 0}, {.on_path = pass_on});
   });
 }
 
 std::variant<Exploration, Error> count_paths(const Request& request) {
   return with_task<Exploration>(
-      request, [](const task::Task& task) { return explored(task, {.first = 0}, {}); });
+      request, [](const task::Task& task) { return totals(task, {.first = 0}, {}); });
 }
 
 }  // namespace heapsum::api

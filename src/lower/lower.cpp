@@ -7,10 +7,8 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/lower/origins.hpp>
-== == == =
 #include <heapsum/classfile/overriding.hpp>
-             >>>>>>> check
+#include <heapsum/lower/origins.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -21,235 +19,232 @@
 #include "jobs.hpp"
 #include "world/world.hpp"
 
-             namespace heapsum::lower {
+namespace heapsum::lower {
 
-  namespace {
+namespace {
 
-  struct EntryName {
-    std::string of, method, descriptor;
-  };
+struct EntryName {
+  std::string of, method, descriptor;
+};
 
-  EntryName parts(const std::string& entry) {
-    const std::size_t bracket = std::min(entry.find('('), entry.size());
-    const std::size_t dot = entry.rfind('.', bracket);
-    EntryName e;
-    e.of = dot == std::string::npos ? "" : entry.substr(0, dot);
-    std::ranges::replace(e.of, '.', '/');
-    const std::size_t from = dot == std::string::npos ? 0 : dot + 1;
-    e.method = entry.substr(from, bracket - from);
-    e.descriptor = entry.substr(bracket);
-    return e;
-  }
+EntryName parts(const std::string& entry) {
+  const std::size_t bracket = std::min(entry.find('('), entry.size());
+  const std::size_t dot = entry.rfind('.', bracket);
+  EntryName e;
+  e.of = dot == std::string::npos ? "" : entry.substr(0, dot);
+  std::ranges::replace(e.of, '.', '/');
+  const std::size_t from = dot == std::string::npos ? 0 : dot + 1;
+  e.method = entry.substr(from, bracket - from);
+  e.descriptor = entry.substr(bracket);
+  return e;
+}
 
-  /// Where a program begins.
-  bool is_main(const EntryName& entry) {
-    return entry.method == "main" &&
-           (entry.descriptor.empty() || entry.descriptor == "([Ljava/lang/String;)V");
-  }
+/// Where a program begins.
+bool is_main(const EntryName& entry) {
+  return entry.method == "main" &&
+         (entry.descriptor.empty() || entry.descriptor == "([Ljava/lang/String;)V");
+}
 
-  std::string listed(const std::vector<MethodPlace>& methods) {
-    std::string all;
-    for (const auto& [owner, m] : methods)
-      all += fmt::format("{}{}{}", all.empty() ? "" : ", ", m->name, m->descriptor);
-    return all.empty() ? "it has no methods" : "it has " + all;
-  }
+std::string listed(const std::vector<MethodPlace>& methods) {
+  std::string all;
+  for (const auto& [owner, m] : methods)
+    all += fmt::format("{}{}{}", all.empty() ? "" : ", ", m->name, m->descriptor);
+  return all.empty() ? "it has no methods" : "it has " + all;
+}
 
-  Result<MethodPlace, std::string> find_entry(World& world, const std::string& entry) {
-    const EntryName name = parts(entry);
-    const Klass& k = world.hierarchy.find(name.of);
-    if (k.file == nullptr) {
-      if (!world.hierarchy.trouble().empty()) return Failure{world.hierarchy.trouble()};
-      return Failure{fmt::format(
-          "heapsum: error: no class {} to start in\n  hint: -cp says where classes are\n",
-          classfile::java_name(name.of))};
-    }
-    std::vector<MethodPlace> found;
-    for (const Klass* c = &k; c->file != nullptr && found.empty();
-         c = &world.hierarchy.find(c->super))
-      for (const classfile::Method* m : world.hierarchy.path().methods_named(*c->file, name.method))
-        if ((name.descriptor.empty() || m->descriptor == name.descriptor) && m->code)
-          found.push_back({c, m});
-    if (found.empty())  // a default method
-      if (const auto declared = world.hierarchy.method(name.of, name.method, name.descriptor))
-        if (const auto m = selected_method(world.hierarchy, name.of, *declared);
-            m && m->method->code)
-          return *m;
-    if (found.size() == 1) return found[0];
-    const std::string problem = found.empty() ? "no method with a body" : "several methods";
-    if (found.empty())
-      for (const classfile::Method& m : k.file->methods)
-        if (!m.flags.is_synthetic() && !m.name.starts_with('<')) found.push_back({&k, &m});
-    return Failure{fmt::format("heapsum: error: {} {} in class {}\n  hint: {}\n", problem,
-                               name.method, classfile::java_name(name.of), listed(found))};
-  }
-
-  std::string refused(const syntax::Refusal& wrong) {
-    const std::string hint = wrong.hint.empty() ? "" : fmt::format("  hint: {}\n", wrong.hint);
-    return fmt::format("heapsum: error: --assume-method: {}\n{}", wrong.message, hint);
-  }
-
-  JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of) {
-    JavaNames names = world.java_names();
-    names.entry_owner = of;
-    const auto inherited = is_visibility_bridge(*entry.owner->file, *entry.method)
-                               ? world.hierarchy.method(entry.owner->super, entry.method->name,
-                                                        entry.method->descriptor)
-                               : std::nullopt;
-    names.entry_declared_in = inherited.value_or(entry).owner->name;
-    names.entry_method = entry.method->name;
-    names.entry_descriptor = entry.method->descriptor;
-    names.entry_is_static = entry.method->flags.is_static() || entry.method->name == "<init>";
-    return names;
-  }
-
-  std::string without_object(const std::string& of) {
-    return fmt::format(
-        "heapsum: error: {} is abstract: there is no object to start with\n  hint: name a class "
-        "below it\n",
-        classfile::java_name(of));
-  }
-
-  std::string no_javalite(const syntax::Diagnostics& wrong, const Source& source) {
-    std::string message;
-    for (const Diagnostic& d : wrong)
-      message +=
-          fmt::format("{}:{}: error: the lowered program is not valid Javalite: {}\n",
-                      source.file_at(d.where.begin), source.place(d.where.begin).line, d.message);
-    return message;
-  }
-
-  /// The types of all expressions. What clauses call is pure, which was looked at in the bytecode.
-  Result<syntax::Program, syntax::Diagnostics> with_types(syntax::Program program) {
-    for (syntax::Method& m : program.methods)
-      if (m.contract.empty()) m.contract.pure = true;
-    return syntax::check_types(std::move(program));
-  }
-
-  /// What is wrong, or nothing.
-  std::optional<std::string> apply(syntax::Program& program) {
-    const auto checked = with_types(program);
-    if (!checked) return no_javalite(checked.error(), program.source);
-    const auto wrong = syntax::apply_contracts(program, checked.value(), {{}, true});
-    if (!wrong) return {};
-    return fmt::format("heapsum: error: {}\n", wrong->message);
-  }
-
-  /// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
-  bool begins_between_calls(const Start& start, const classfile::Method& entry) {
-    return start.makes_stubs && !start.is_main && start.unknown.empty() &&
-           start.by_contract.empty() && (!entry.flags.is_private() || entry.flags.is_synthetic());
-  }
-
-  /// With the bodies that methods have, until the deadline, or with none.
-  std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
-                                                       const Start& start, const Demand& demand,
-                                                       Wish wish) {
-    World world(classes, *start.facts, start.makes_stubs, !start.is_main,
-                is_main(parts(start.entry)));
-    world.answers.also(start.unknown);
-    if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
-      return Failure{std::move(wrong)};
-    if (start.makes_stubs) world.fields.pass_over();
-    if (start.makes_stubs) world.kept.take_collections_as_built();
-    if (start.is_library_raw) world.kept.leave_library_raw();
-    if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
-    world.by_contract = start.by_contract;
-    const auto entry = find_entry(world, start.entry);
-    if (!entry) return Failure{entry.error()};
-    if (begins_between_calls(start, *entry.value().method)) world.first_values.use();
-    const std::string named = parts(start.entry).of;
-    const bool needs_object = !entry.value().method->flags.is_static();
-    const std::string of = needs_object ? world.stubs.with_objects(named) : named;
-    if (of.empty() || (of != named && entry.value().method->name == "<init>"))
-      return Failure{without_object(named)};
-    for (const std::string& name : start.beside) world.classes.may_be_input(name);
-    world.entry.enter(world.program, entry.value(), of);
-    if (start.makes_stubs)
-      world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));
-    std::vector<std::string> assumed;
-    for (const std::string& invariant : start.assumed) {
-      const auto place = find_entry(world, invariant);
-      if (!place) return Failure{place.error()};
-      assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
-    }
-    Deferral deferral(demand, world.program);
-    wish.is_deferred = [&](const Job& job) { return deferral.is_deferred(job); };
-    if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
-    if (world.is_late()) return {};
-    world.keys.add_answers();
-    world.instantiations.add_methods();
-    world.fitting.add_comparable();
-    world.earlier_calls.add_bodies();
-    JavaNames names = names_of(world, entry.value(), named);
-    const auto printing = world.printing();
-    world.finish();
+Result<MethodPlace, std::string> find_entry(World& world, const std::string& entry) {
+  const EntryName name = parts(entry);
+  const Klass& k = world.hierarchy.find(name.of);
+  if (k.file == nullptr) {
     if (!world.hierarchy.trouble().empty()) return Failure{world.hierarchy.trouble()};
-    syntax::Program program = std::move(world.program);
-    program.source = Source(start.entry, world.places.take_lines());
-    except_initialised(world, names, program);
-    if (!start.by_contract.empty())
-      if (auto wrong = apply(program)) return Failure{*std::move(wrong)};
-    world.entry.start_with_new(program);
-    if (const auto wrong = syntax::assume_all(program, assumed, start.unfit))
-      return Failure{refused(*wrong)};
-    world.entry.start_fresh(program);
-    program.entry_called = parts(start.entry).method;
-    const Source source = program.source;
-    auto checked = syntax::check_types(std::move(program));
-    if (!checked) return Failure{no_javalite(checked.error(), source)};
-    return OnDemand{{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
-                     printing, std::move(names)},
-                    deferral.take()};
+    return Failure{
+        fmt::format("heapsum: error: no class {} to start in\n  hint: -cp says where classes are\n",
+                    classfile::java_name(name.of))};
   }
+  std::vector<MethodPlace> found;
+  for (const Klass* c = &k; c->file != nullptr && found.empty();
+       c = &world.hierarchy.find(c->super))
+    for (const classfile::Method* m : world.hierarchy.path().methods_named(*c->file, name.method))
+      if ((name.descriptor.empty() || m->descriptor == name.descriptor) && m->code)
+        found.push_back({c, m});
+  if (found.empty())  // a default method
+    if (const auto declared = world.hierarchy.method(name.of, name.method, name.descriptor))
+      if (const auto m = selected_method(world.hierarchy, name.of, *declared); m && m->method->code)
+        return *m;
+  if (found.size() == 1) return found[0];
+  const std::string problem = found.empty() ? "no method with a body" : "several methods";
+  if (found.empty())
+    for (const classfile::Method& m : k.file->methods)
+      if (!m.flags.is_synthetic() && !m.name.starts_with('<')) found.push_back({&k, &m});
+  return Failure{fmt::format("heapsum: error: {} {} in class {}\n  hint: {}\n", problem,
+                             name.method, classfile::java_name(name.of), listed(found))};
+}
 
-  }  // namespace
+std::string refused(const syntax::Refusal& wrong) {
+  const std::string hint = wrong.hint.empty() ? "" : fmt::format("  hint: {}\n", wrong.hint);
+  return fmt::format("heapsum: error: --assume-method: {}\n{}", wrong.message, hint);
+}
 
-  bool has_objects(classfile::ClassPath & classes, const std::string& internal_name,
-                   bool makes_stubs) {
-    assumptions::Facts none(classes, {}, {});
-    return !World(classes, none, makes_stubs, true, false)
-                .stubs.with_objects(internal_name)
-                .empty();
+JavaNames names_of(World& world, const MethodPlace& entry, const std::string& of) {
+  JavaNames names = world.java_names();
+  names.entry_owner = of;
+  const auto inherited =
+      is_visibility_bridge(*entry.owner->file, *entry.method)
+          ? world.hierarchy.method(entry.owner->super, entry.method->name, entry.method->descriptor)
+          : std::nullopt;
+  names.entry_declared_in = inherited.value_or(entry).owner->name;
+  names.entry_method = entry.method->name;
+  names.entry_descriptor = entry.method->descriptor;
+  names.entry_is_static = entry.method->flags.is_static() || entry.method->name == "<init>";
+  return names;
+}
+
+std::string without_object(const std::string& of) {
+  return fmt::format(
+      "heapsum: error: {} is abstract: there is no object to start with\n  hint: name a class "
+      "below it\n",
+      classfile::java_name(of));
+}
+
+std::string no_javalite(const syntax::Diagnostics& wrong, const Source& source) {
+  std::string message;
+  for (const Diagnostic& d : wrong)
+    message +=
+        fmt::format("{}:{}: error: the lowered program is not valid Javalite: {}\n",
+                    source.file_at(d.where.begin), source.place(d.where.begin).line, d.message);
+  return message;
+}
+
+/// The types of all expressions. What clauses call is pure, which was looked at in the bytecode.
+Result<syntax::Program, syntax::Diagnostics> with_types(syntax::Program program) {
+  for (syntax::Method& m : program.methods)
+    if (m.contract.empty()) m.contract.pure = true;
+  return syntax::check_types(std::move(program));
+}
+
+/// What is wrong, or nothing.
+std::optional<std::string> apply(syntax::Program& program) {
+  const auto checked = with_types(program);
+  if (!checked) return no_javalite(checked.error(), program.source);
+  const auto wrong = syntax::apply_contracts(program, checked.value(), {{}, true});
+  if (!wrong) return {};
+  return fmt::format("heapsum: error: {}\n", wrong->message);
+}
+
+/// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
+bool begins_between_calls(const Start& start, const classfile::Method& entry) {
+  return start.makes_stubs && !start.is_main && start.unknown.empty() &&
+         start.by_contract.empty() && (!entry.flags.is_private() || entry.flags.is_synthetic());
+}
+
+/// With the bodies that methods have, until the deadline, or with none.
+std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
+                                                     const Start& start, const Demand& demand,
+                                                     Wish wish) {
+  World world(classes, *start.facts, start.makes_stubs, !start.is_main,
+              is_main(parts(start.entry)));
+  world.answers.also(start.unknown);
+  if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
+    return Failure{std::move(wrong)};
+  if (start.makes_stubs) world.fields.pass_over();
+  if (start.makes_stubs) world.kept.take_collections_as_built();
+  if (start.is_library_raw) world.kept.leave_library_raw();
+  if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
+  world.by_contract = start.by_contract;
+  const auto entry = find_entry(world, start.entry);
+  if (!entry) return Failure{entry.error()};
+  if (begins_between_calls(start, *entry.value().method)) world.first_values.use();
+  const std::string named = parts(start.entry).of;
+  const bool needs_object = !entry.value().method->flags.is_static();
+  const std::string of = needs_object ? world.stubs.with_objects(named) : named;
+  if (of.empty() || (of != named && entry.value().method->name == "<init>"))
+    return Failure{without_object(named)};
+  for (const std::string& name : start.beside) world.classes.may_be_input(name);
+  world.entry.enter(world.program, entry.value(), of);
+  if (start.makes_stubs)
+    world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));
+  std::vector<std::string> assumed;
+  for (const std::string& invariant : start.assumed) {
+    const auto place = find_entry(world, invariant);
+    if (!place) return Failure{place.error()};
+    assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
+  Deferral deferral(demand, world.program);
+  wish.is_deferred = [&](const Job& job) { return deferral.is_deferred(job); };
+  if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
+  if (world.is_late()) return {};
+  world.keys.add_answers();
+  world.instantiations.add_methods();
+  world.fitting.add_comparable();
+  world.earlier_calls.add_bodies();
+  JavaNames names = names_of(world, entry.value(), named);
+  const auto printing = world.printing();
+  world.finish();
+  if (!world.hierarchy.trouble().empty()) return Failure{world.hierarchy.trouble()};
+  syntax::Program program = std::move(world.program);
+  program.source = Source(start.entry, world.places.take_lines());
+  except_initialised(world, names, program);
+  if (!start.by_contract.empty())
+    if (auto wrong = apply(program)) return Failure{*std::move(wrong)};
+  world.entry.start_with_new(program);
+  if (const auto wrong = syntax::assume_all(program, assumed, start.unfit))
+    return Failure{refused(*wrong)};
+  world.entry.start_fresh(program);
+  program.entry_called = parts(start.entry).method;
+  const Source source = program.source;
+  auto checked = syntax::check_types(std::move(program));
+  if (!checked) return Failure{no_javalite(checked.error(), source)};
+  return OnDemand{{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
+                   printing, std::move(names)},
+                  deferral.take()};
+}
 
-  std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath & classes, const Start& start,
-                                                const assumptions::IsOver& is_over) {
-    std::vector<std::string> seeds{parts(start.entry).of};
-    for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
-    seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
-    return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method, is_over);
-  }
+}  // namespace
 
-  Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath & classes, Start start,
-                                                const Demand& demand) {
-    const auto facts =
-        start.facts == nullptr ? facts_for(classes, start, [] { return false; }) : nullptr;
-    if (facts) start.facts = facts.get();
-    auto whole = lowered(classes, start, demand, {start.keeps_output, Bodies::own});
-    return whole ? *std::move(whole)
-                 : *lowered(classes, start, demand, {start.keeps_output, Bodies::left_out});
-  }
+bool has_objects(classfile::ClassPath& classes, const std::string& internal_name,
+                 bool makes_stubs) {
+  assumptions::Facts none(classes, {}, {});
+  return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
+}
 
-  Result<Lowered, std::string> lower(classfile::ClassPath & classes, const Start& start) {
-    auto whole = lower_on_demand(classes, start, {.deadline = start.deadline});
-    if (!whole) return Failure{whole.error()};
-    return std::move(whole).value().lowered;
-  }
+std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,
+                                              const assumptions::IsOver& is_over) {
+  std::vector<std::string> seeds{parts(start.entry).of};
+  for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
+  seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
+  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method, is_over);
+}
 
-  Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath & classes,
-                                                      const Start& start) {
-    std::map<syntax::MethodId, MethodOrigin> origins;
-    Wish wish{start.keeps_output, Bodies::own};
-    wish.on_job = [&](const Job& job) {
-      const classfile::Method& m = *job.place.method;
-      origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};
-    };
-    auto whole = lowered(classes, start, {.deadline = start.deadline}, std::move(wish));
-    if (!whole) return Failure{std::string("heapsum: error: --timeout left no time to lower it\n")};
-    if (!*whole) return Failure{whole->error()};
-    return WithOrigins{std::move(*whole).value().lowered, std::move(origins)};
-  }
+Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Start start,
+                                              const Demand& demand) {
+  const auto facts =
+      start.facts == nullptr ? facts_for(classes, start, [] { return false; }) : nullptr;
+  if (facts) start.facts = facts.get();
+  auto whole = lowered(classes, start, demand, {start.keeps_output, Bodies::own});
+  return whole ? *std::move(whole)
+               : *lowered(classes, start, demand, {start.keeps_output, Bodies::left_out});
+}
 
-  std::string block_label(classfile::Pc pc) { return label(pc); }
+Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
+  auto whole = lower_on_demand(classes, start, {.deadline = start.deadline});
+  if (!whole) return Failure{whole.error()};
+  return std::move(whole).value().lowered;
+}
+
+Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classes,
+                                                    const Start& start) {
+  std::map<syntax::MethodId, MethodOrigin> origins;
+  Wish wish{start.keeps_output, Bodies::own};
+  wish.on_job = [&](const Job& job) {
+    const classfile::Method& m = *job.place.method;
+    origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};
+  };
+  auto whole = lowered(classes, start, {.deadline = start.deadline}, std::move(wish));
+  if (!whole) return Failure{std::string("heapsum: error: --timeout left no time to lower it\n")};
+  if (!*whole) return Failure{whole->error()};
+  return WithOrigins{std::move(*whole).value().lowered, std::move(origins)};
+}
+
+std::string block_label(classfile::Pc pc) { return label(pc); }
 
 }  // namespace heapsum::lower
