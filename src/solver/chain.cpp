@@ -224,7 +224,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
   ModelPool* const pool = models.get();
   if (models) chain->add(std::move(models), &Stats::model);
-  if (o.sat) chain->add(propagation_layer(terms), &Stats::sat, &Stats::sat_seconds);
+  if (o.sat) chain->add(propagation_layer(terms, o), &Stats::sat, &Stats::sat_seconds);
   if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
   chain->add(limits_layer(o.limits));

@@ -17,7 +17,7 @@ class ModelPool;
 using LayerPtr = std::unique_ptr<Layer>;
 
 LayerPtr syntactic_layer(const guard::Terms& terms, Trail& trail);
-LayerPtr propagation_layer(const guard::Terms& terms);
+LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options);
 LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);

@@ -27,6 +27,7 @@ class Credit {
     wait_ *= 2;
     return true;
   }
+  void fill() { left_ = kMost; }
   void spent(std::uint64_t work) { left_ -= std::min(left_, work); }
   void rewarded(std::uint64_t work) {
     left_ = std::min(left_ + kTimes * work + kPerRefuted, kMost);
@@ -39,7 +40,10 @@ class Credit {
 
 class Propagation : public Layer {
  public:
-  explicit Propagation(const guard::Terms& terms) : propagator_(terms) {}
+  Propagation(const guard::Terms& terms, const ChainOptions& options) : propagator_(terms) {
+    // A case table answers the easy queries that would earn the credit.
+    if (options.table_rows > 0) credit_.fill();
+  }
 
   std::optional<guard::Verdict> answer(Question& q) override {
     if (propagator_.ahead(q.conjuncts) > kFarAhead || !credit_.is_left()) return std::nullopt;
@@ -80,8 +84,8 @@ class Propagation : public Layer {
 
 }  // namespace
 
-LayerPtr propagation_layer(const guard::Terms& terms) {
-  return std::make_unique<Propagation>(terms);
+LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options) {
+  return std::make_unique<Propagation>(terms, options);
 }
 
 }  // namespace heapsum::solver

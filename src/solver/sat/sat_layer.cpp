@@ -43,7 +43,7 @@ class SatLayer : public Layer {
  private:
   /// The work counter has a flat rate for each search, which covers the short ones.
   void count(const Found& found) {
-    constexpr std::uint64_t kAssignmentsOfUnit = 20, kCovered = 4000;
+    constexpr std::uint64_t kAssignmentsOfUnit = 50, kCovered = 4000;
     *counted_work_ += (std::max(found.assignments, kCovered) - kCovered) / kAssignmentsOfUnit;
   }
 
