@@ -103,11 +103,13 @@ TEST(CaseTables, KeepASummaryExactWhereTheyPruneLargeSets) {
   }
 }
 
-TEST(SharedChoices, AddOneObjectForEachRead) {
+TEST(SharedChoices, AddOneObjectOfEachClassForEachRead) {
   const Explored e = explored(benchmark("aliasing/shelf"), PolicyName::summary,
                               {.k = 20, .unwind = 5, .scope = {}, .shares_from = 2});
   ASSERT_GT(e.result.complete(), 10U);
-  for (const semantics::Config& ended : e.ended) EXPECT_LE(ended.heap.input_count(), 3 + 2 * 6U);
+  // `this`, and at the start and in each of five rounds an Object of three classes and a node.
+  for (const semantics::Config& ended : e.ended)
+    EXPECT_LE(ended.heap.input_count(), 1 + 6 * (3 + 1U));
 }
 
 TEST(CaseTables, HaveTheAnswersOfZ3BeforeAndAfterAnOverflow) {
