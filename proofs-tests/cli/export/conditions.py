@@ -35,7 +35,8 @@ def hops(name):
 def parsed(text):
     """Nested lists. The printer brackets every compound operand, except around comparisons and the parts of an `if`."""
     stack = [[]]
-    for token in re.findall(rf"{NAME} is (?:not )?(?:fresh|(?:a|the) fresh {OBJECT})|(?:and|or|not|if|then|else)\b|{OBJECT}|[#-]?\d+|[()]|\S+", text):
+    for token in re.findall(rf"{NAME} is (?:not )?(?:fresh|(?:a|the) fresh {OBJECT})"
+                            rf"|(?:and|or|not|if|then|else)\b|{OBJECT}|[#-]?\d+|[()]|\S+", text):
         if token == "(":
             stack.append([])
         else:
@@ -70,7 +71,8 @@ class Input:
             if op in ("parameter", "field", "element"):
                 value = self.content(args[0] if args else None, f"[{label}]" if op == "element" else label)
             else:
-                value = int(label) if op == "literal" else 0 if op == "object" else self.class_of(args[0]) == label if op == "class" \
+                value = int(label) if op == "literal" else 0 if op == "object" \
+                    else self.class_of(args[0]) == label if op == "class" \
                     else apply(op, args)
             self.nodes.append(value)
         self.roots.update({o["name"]: self.nodes[o["reference"]] for o in graph["objects"] if "@" in o["name"]})

@@ -17,7 +17,8 @@ class SolverProcess {
   explicit SolverProcess(const std::string& command) {
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends_.data()) != 0)
       throw std::runtime_error("no socket pair");
-    if ((child_ = fork()) == 0) {
+    child_ = fork();
+    if (child_ == 0) {
       for (const int stream : {STDIN_FILENO, STDOUT_FILENO}) dup2(ends_[1], stream);
       execlp("sh", "sh", "-c", command.c_str(), nullptr);
       _exit(1);
@@ -42,7 +43,7 @@ class SolverProcess {
     std::string response;
     int depth = 0;
     for (char c = 0; read(ends_[0], &c, 1) == 1 && (c != '\n' || depth > 0); response += c)
-      depth += int{c == '('} - int{c == ')'};
+      depth += nesting(c);
     if (response.empty() || response.starts_with("(error"))
       throw std::runtime_error("the solver failed: " + response);
     return response;
@@ -54,11 +55,13 @@ class SolverProcess {
     pair.resize(pair.size() - 2);
     std::size_t at = pair.size();
     for (int depth = 0; depth > 0 || std::isspace(pair[at - 1]) == 0; --at)
-      depth += int{pair[at - 1] == ')'} - int{pair[at - 1] == '('};
+      depth -= nesting(pair[at - 1]);
     return pair.substr(at);
   }
 
  private:
+  static int nesting(char c) { return static_cast<int>(c == '(') - static_cast<int>(c == ')'); }
+
   std::array<int, 2> ends_{};
   pid_t child_ = 0;
 };

@@ -14,6 +14,7 @@ namespace heapsum::assumptions {
 struct Link {
   const classfile::Field* field = nullptr;
   bool is_element = false;
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the comparison that the compiler writes
   auto operator<=>(const Link&) const = default;
 };
 
@@ -30,6 +31,7 @@ struct Origin {
   Link last{};
 
   [[nodiscard]] Origin start() const { return {root, method, def, outer}; }
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the comparison that the compiler writes
   auto operator<=>(const Origin&) const = default;
 };
 using Origins = std::set<Origin>;

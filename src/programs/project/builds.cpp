@@ -112,7 +112,7 @@ std::string add_dependencies(const std::vector<Module>& modules, Layout& into) {
 }  // namespace
 
 std::string add_build(const std::string& root, Layout& into) {
-  const BuildTool& tool = tool_of(root);
+  const BuildTool tool = tool_of(root);
   into.hint = tool.dependencies;
   const std::size_t before = into.class_roots.size();
   const std::vector<Module> modules = modules_of(root);

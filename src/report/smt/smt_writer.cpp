@@ -105,6 +105,7 @@ class PathPrinter {
 
   [[nodiscard]] Result<std::string, std::string> term_of(const PathGraph::Node& n) const {
     std::vector<std::string> operands;
+    operands.reserve(n.operands.size());
     for (const auto operand : n.operands) operands.push_back(terms_[operand]);
     const auto call = [&](std::string_view f) {
       return fmt::format("({} {})", f, fmt::join(operands, " "));

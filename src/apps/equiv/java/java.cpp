@@ -201,7 +201,7 @@ class JavaVersions : public Versions {
                  "the constant changed, which affects code that is compiled against it");
   }
 
-  bool counts(const MemberName& method) {
+  [[nodiscard]] bool counts(const MemberName& method) const {
     if (merged_.changes.obstacles.contains(method.owner)) return false;
     if (scope_.whole.contains(method.owner)) return true;
     const classfile::Method* m = files_.before->declared(method);

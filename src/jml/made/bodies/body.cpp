@@ -65,13 +65,13 @@ class BodyWriter {
 
   /// A ghost variable is in scope up to the end of its block.
   void declare_ghosts(const Said& s, const BodySite& site) {
-    const std::size_t last = owner_.method->code.end;
-    std::size_t end = site.statement.begin;
-    while (end < last && !all_[end].closes())
-      end = all_[end].opens() ? closing(all_, end, last) + 1 : end + 1;
+    const std::size_t end = owner_.method->code.end;
+    std::size_t at = site.statement.begin;
+    while (at < end && !all_[at].closes())
+      at = all_[at].opens() ? closing(all_, at, end) + 1 : at + 1;
     for (const Variable& v : declarators(s.words, {0, s.words.size()})) {
       context_.locals[v.name] = {v.type};
-      context_.ghosts[v.name] = end;
+      context_.ghosts[v.name] = at;
     }
   }
   void end_scopes_before(std::size_t token) {
