@@ -35,7 +35,7 @@ bool is_plain_summary(const Task& task) {
 }
 
 solver::ChainOptions exploring_options(const Task& task) {
-  constexpr std::size_t kTableRows = 16384;
+  constexpr std::size_t kTableRows = 131072;
   solver::ChainOptions options = chain_options(task);
   if (is_plain_summary(task)) options.table_rows = kTableRows;
   return options;

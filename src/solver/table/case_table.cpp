@@ -9,11 +9,13 @@ namespace heapsum::solver::table {
 using guard::Answer;
 using guard::Formula;
 
+constexpr std::size_t kWordsPerRow = 4;
+
 CaseTable::CaseTable(const guard::Terms& terms, const Limits& limits, std::size_t most_rows)
     : terms_(terms),
       most_rows_(most_rows),
       constraints_(limits),
-      truths_(terms, rows_, constraints_) {}
+      truths_(terms, rows_, constraints_, kWordsPerRow * most_rows) {}
 
 CaseTable::Mark CaseTable::mark() { return {rows_.mark(), truths_.mark(), constraints_.size()}; }
 
@@ -64,8 +66,18 @@ bool CaseTable::assume(std::size_t level, Formula f) {
   return true;
 }
 
+/// Rows that multiply at every level are independent choices, which the SAT core handles well, so they overflow early. Rows
+/// that grow slowly are the cycles of a walk, which it refutes only by a long search.
+std::size_t CaseTable::row_limit() const {
+  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 8;
+  const std::size_t earlier =
+      levels_.size() > kLevels ? levels_[levels_.size() - 1 - kLevels].before.rows.rows : 0;
+  return std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
+}
+
 bool CaseTable::split_until_decided(Formula f) {
   constexpr std::size_t kRowsPerLiveRow = 16;  // dead rows take room too
+  const std::size_t most = row_limit();
   // Rows with one constraint share its extensions, which are then solved once.
   std::unordered_map<std::uint64_t, ConstraintId> extended;
   for (std::size_t live = rows_.live_count();;) {
@@ -80,7 +92,7 @@ bool CaseTable::split_until_decided(Formula f) {
       const Split split =
           is_atom ? split_on(terms_.node(obstacle.formula), row) : Split{.parent = row};
       live += split.count - 1;
-      if (live > most_rows_ || rows_.size() > kRowsPerLiveRow * most_rows_) return false;
+      if (live > most || rows_.size() > kRowsPerLiveRow * most) return false;
       const Row first = rows_.split(split);
       if (is_atom) continue;
       const ConstraintId before = rows_.constraint(row);

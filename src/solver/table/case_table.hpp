@@ -34,7 +34,7 @@ class CaseTable {
  private:
   struct Mark {
     Rows::Mark rows;
-    Truths::Mark truths;
+    Truths::Mark truths = 0;
     std::size_t constraints = 0;
   };
   /// The rows are first split until the formula is decided in each. Both sides of a decision share that work.
@@ -51,6 +51,7 @@ class CaseTable {
   bool assume_all(std::span<const guard::Formula> conjuncts);
   bool assume(std::size_t level, guard::Formula f);
   void truncate(std::size_t levels);
+  [[nodiscard]] std::size_t row_limit() const;
   bool split_until_decided(guard::Formula f);
   [[nodiscard]] Split split_on(const guard::FormulaNode& atom, Row row) const;
   std::optional<guard::Verdict> find_model(const Truth& among);

@@ -56,7 +56,7 @@ class Rows {
   /// The words of the bit vector of live rows; those before the first are 0.
   [[nodiscard]] std::uint32_t first_word() const { return first_word_; }
   [[nodiscard]] std::uint32_t end_word() const { return static_cast<std::uint32_t>(live_.size()); }
-  [[nodiscard]] Word live(std::uint32_t word) const { return live_[word]; }
+  [[nodiscard]] Word live(std::size_t word) const { return live_[word]; }
   [[nodiscard]] std::size_t live_count() const;
   /// Visits the live rows whose bit is set in `chosen(word)`.
   void for_each(const auto& chosen, const auto& visit) const {

@@ -14,36 +14,44 @@ Unknown unknown_of(const FormulaNode& atom) {
 }
 
 Truth Truths::evaluate(Formula f) {
-  constexpr std::size_t kMostWords = std::size_t{1} << 21U;
-  if (words_.size() > kMostWords) {
-    undo({.generation = generation_});
-    ++generation_;
-  }
+  if (words_.size() > word_limit_) collect();
+  ++evaluation_;
+  begun_ = now_;
   if (is_ready(f)) return truth(f);
   value_.resize(rows_.end_word());
   while (!tasks_.empty()) {
     const Task task{tasks_.back().node, std::exchange(tasks_.back().is_begun, true)};
+    words_.reserve(rows_.end_word() - rows_.first_word());
     if (try_node(task)) tasks_.pop_back();
   }
+  want(f.node());
   return truth(f);
 }
 
 bool Truths::is_current(const Entry& e) const {
   return e.kind == Entry::Kind::holds || e.kind == Entry::Kind::fails ||
-         (e.kind != Entry::Kind::none && e.splits == rows_.splits().size());
+         (e.kind != Entry::Kind::none && !e.is_stale && e.splits == rows_.splits().size());
 }
 
 Truth Truths::truth(Formula f) const {
   const Entry e = entries_.get(f.node());
   if (e.first_word == e.end_word) return {.negated = f.negated() != (e.kind == Entry::Kind::fails)};
-  return {&words_[e.at], e.first_word, f.negated()};
+  return {words_.at(e.at), e.first_word, f.negated()};
 }
 
 /// Schedules the formula if its value is not at hand.
 bool Truths::is_ready(Formula f) {
-  if (f.is_constant() || is_current(entries_.get(f.node()))) return true;
-  tasks_.push_back({f.node()});
-  return false;
+  if (f.is_constant()) return true;
+  const Entry e = entries_.get(f.node());
+  if (!is_current(e)) return tasks_.push_back({f.node()}), false;
+  if (!e.is_wanted && e.evaluation != evaluation_) want(f.node());
+  return true;
+}
+
+void Truths::want(std::uint32_t node) {
+  Entry e = entries_.get(node);
+  e.is_wanted = true;
+  entries_.set(node, e);
 }
 
 /// Returns false if it has scheduled an operand.
@@ -56,7 +64,7 @@ bool Truths::try_node(Task task) {
   const bool is_atom = n.kind == FormulaKind::pick || n.kind == FormulaKind::symbol;
   if (is_atom || (!task.is_begun && old.kind != Entry::Kind::none)) {
     inherit(old, n);
-    if (is_atom || is_decided()) return store(task.node), true;
+    if (is_atom || old.kind == Entry::Kind::decided || is_decided()) return store(task.node), true;
   }
   return compares(n.kind) ? try_comparison(task.node, n) : try_conjunction(task.node, n);
 }
@@ -67,9 +75,13 @@ bool Truths::try_conjunction(std::uint32_t node, const FormulaNode& n) {
   if (left.words == nullptr && left.negated) return put(node, {.kind = Entry::Kind::fails}), true;
   if (!is_ready(n.right_child())) return false;
   const Truth right = truth(n.right_child());
-  for (std::uint32_t w = rows_.first_word(), end = rows_.end_word(); w < end; ++w)
-    value_[w] = {left[w].holds & right[w].holds, left[w].fails | right[w].fails};
-  store(node);
+  if (right.words == nullptr && right.negated) return put(node, {.kind = Entry::Kind::fails}), true;
+  store_words(node, Entry::Kind::open, [left, right](std::size_t w) {
+    return Bits{left[w].holds & right[w].holds, left[w].fails | right[w].fails};
+  });
+  if (entries_.get(node).kind != Entry::Kind::open) return true;
+  for (const Formula operand : {n.left_child(), n.right_child()})
+    if (entries_.get(operand.node()).kind != Entry::Kind::open) want(operand.node());
   return true;
 }
 
@@ -78,8 +90,7 @@ void Truths::inherit(const Entry& from, const FormulaNode& n) {
   const bool is_atom = n.kind == FormulaKind::pick || n.kind == FormulaKind::symbol;
   const std::size_t since =
       from.kind == Entry::Kind::none ? rows_.first_split(unknown_of(n)) : from.splits;
-  std::copy_n(words_.begin() + from.at, from.end_word - from.first_word,
-              value_.begin() + from.first_word);
+  std::copy_n(words_.at(from.at), from.words(), value_.begin() + from.first_word);
   std::fill(value_.begin() + from.end_word, value_.end(), Bits{});
   for (const Split& split : rows_.splits().subspan(since)) {
     const Bits& parent = value_[split.parent / kWordBits];
@@ -118,34 +129,80 @@ bool Truths::is_decided() const {
   return true;
 }
 
+void Truths::store(std::uint32_t node, Entry::Kind open) {
+  store_words(node, open, [value = value_.data()](std::size_t w) { return value[w]; });
+}
+
 /// A value that all live rows share needs no words, and holds for their descendants too.
-void Truths::store(std::uint32_t node, Entry::Kind mixed) {
-  const std::uint32_t first = rows_.first_word(), end = rows_.end_word();
-  Word not_true = 0, not_false = 0;
-  for (std::uint32_t w = first; w < end; ++w) {
+void Truths::store_words(std::uint32_t node, Entry::Kind open, const auto& value_of) {
+  const std::size_t first = rows_.first_word(), end = rows_.end_word();
+  Bits* out = words_.top();
+  Word not_true = 0, not_false = 0, undecided = 0;
+  for (std::size_t w = first; w < end; ++w) {
     // Rows that are yet to be created must inherit nothing from here.
-    not_true |= rows_.live(w) ^ (value_[w].holds &= rows_.live(w));
-    not_false |= rows_.live(w) ^ (value_[w].fails &= rows_.live(w));
+    const Word live = rows_.live(w);
+    const Bits bits = value_of(w);
+    *out++ = {bits.holds & live, bits.fails & live};
+    undecided |= live & bits.open();
+    not_true |= live & ~bits.holds;
+    not_false |= live & ~bits.fails;
   }
   steps_ += end - first;
   if (not_false == 0) return put(node, {.kind = Entry::Kind::fails});
   if (not_true == 0) return put(node, {.kind = Entry::Kind::holds});
-  put(node,
-      {static_cast<std::uint32_t>(words_.size()), static_cast<std::uint32_t>(rows_.splits().size()),
-       static_cast<std::uint16_t>(first), static_cast<std::uint16_t>(end), mixed});
-  words_.insert(words_.end(), value_.begin() + first, value_.end());
+  put(node, {words_.size(), static_cast<std::uint32_t>(rows_.splits().size()),
+             static_cast<std::uint16_t>(first), static_cast<std::uint16_t>(end),
+             undecided == 0 ? Entry::Kind::decided : open});
 }
 
-void Truths::put(std::uint32_t node, const Entry& e) {
-  changes_.emplace_back(node, entries_.get(node));
+void Truths::put(std::uint32_t node, Entry e) {
+  const Entry before = entries_.get(node);
+  changes_.push_back({now_++, node, words_.size(), before});
+  e.is_wanted = before.kind != Entry::Kind::none;
+  e.evaluation = evaluation_;
   entries_.set(node, e);
+  words_.resize(words_.size() + e.words());
 }
 
-void Truths::undo(const Mark& to) {
-  const Mark kept = to.generation == generation_ ? to : Mark{};
-  for (; changes_.size() > kept.changes; changes_.pop_back())
-    entries_.set(changes_.back().first, changes_.back().second);
-  words_.resize(kept.words);
+void Truths::undo(Mark to) {
+  for (; !changes_.empty() && changes_.back().time >= to; changes_.pop_back()) {
+    entries_.set(changes_.back().node, changes_.back().before);
+    words_.resize(changes_.back().used_words);
+  }
+  now_ = to;
+}
+
+/// A new guard is built from wanted nodes, so with their newest entries it is not evaluated from its atoms again. Their first
+/// decided entries serve after backtracking. The last evaluation stays whole, since no other has had the chance to want its nodes.
+/// Picks are many, and follow from the splits alone.
+void Truths::collect() {
+  std::vector<Change> kept;
+  std::vector<bool> has_newer(terms_.size());
+  for (; !changes_.empty(); changes_.pop_back()) {
+    const Change& change = changes_.back();
+    Entry e = entries_.get(change.node);
+    const bool is_first_decided = e.kind == Entry::Kind::decided && change.before.kind != e.kind;
+    e.is_wanted = e.is_wanted || has_newer[change.node];
+    const bool is_useful =
+        has_newer[change.node] ? is_first_decided : e.is_wanted || change.time >= begun_;
+    if (is_useful && terms_.node(change.node).kind != FormulaKind::pick)
+      kept.push_back({change.time, change.node, 0, e});
+    has_newer[change.node] = true;
+    entries_.set(change.node, change.before);
+  }
+  words_.resize(0);
+  for (; !kept.empty(); kept.pop_back()) {
+    Entry e = kept.back().before;
+    changes_.push_back(
+        {kept.back().time, kept.back().node, words_.size(), entries_.get(kept.back().node)});
+    words_.reserve(e.words());
+    if (e.at != words_.size()) std::copy_n(words_.at(e.at), e.words(), words_.top());
+    e.at = words_.size();
+    e.is_stale = e.kind != Entry::Kind::decided;
+    entries_.set(kept.back().node, e);
+    words_.resize(words_.size() + e.words());
+  }
+  word_limit_ = least_limit_ + 2 * (words_.size() + changes_.size());
 }
 
 /// The left operand is the older one, so the way to an object is decided before its fields are.

@@ -12,15 +12,9 @@
 #include <heapsum/guard/formula.hpp>
 
 #include "table/constraints.hpp"
-#include "table/rows.hpp"
+#include "table/word_stack.hpp"
 
 namespace heapsum::solver::table {
-
-/// A formula's value in 64 rows. The bits of dead rows mean nothing.
-struct Bits {
-  Word holds = 0, fails = 0;
-  [[nodiscard]] Word open() const { return ~(holds | fails); }
-};
 
 /// The value of a formula, by word. It is valid until the next evaluation.
 struct Truth {
@@ -28,7 +22,7 @@ struct Truth {
   std::uint32_t first_word = 0;
   bool negated = false;
 
-  Bits operator[](std::uint32_t word) const {
+  Bits operator[](std::size_t word) const {
     const Bits bits = words != nullptr ? words[word - first_word] : Bits{~Word{0}, 0};
     return negated ? Bits{bits.fails, bits.holds} : bits;
   }
@@ -53,12 +47,15 @@ struct Obstacle {
 
 class Truths {
  public:
-  struct Mark {
-    std::size_t changes = 0, words = 0, generation = 0;
-  };
+  using Mark = std::uint32_t;
 
-  Truths(const guard::Terms& terms, const Rows& rows, Constraints& constraints)
-      : terms_(terms), rows_(rows), constraints_(constraints) {}
+  /// Values of subformulas are forgotten when more than `words` words are in use.
+  Truths(const guard::Terms& terms, const Rows& rows, Constraints& constraints, std::size_t words)
+      : terms_(terms),
+        rows_(rows),
+        constraints_(constraints),
+        least_limit_(words),
+        word_limit_(words) {}
 
   Truth evaluate(guard::Formula f);
   /// Requires that f was evaluated last, and is open in the row.
@@ -66,16 +63,25 @@ class Truths {
   /// Elementary steps so far.
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
 
-  [[nodiscard]] Mark mark() const { return {changes_.size(), words_.size(), generation_}; }
-  void undo(const Mark& to);
+  [[nodiscard]] Mark mark() const { return now_; }
+  void undo(Mark to);
 
  private:
   struct Entry {
-    enum class Kind : std::uint8_t { none, holds, fails, mixed, large_term };
+    enum class Kind : std::uint8_t { none, holds, fails, decided, open, large_term };
     std::uint32_t at = 0;      // in words_
     std::uint32_t splits = 0;  // when it was evaluated
     std::uint16_t first_word = 0, end_word = 0;
     Kind kind = Kind::none;
+    bool is_wanted = false;  // by a caller, or by a later evaluation than its own
+    bool is_stale = false;   // its operands may have no entries
+    std::uint8_t evaluation = 0;
+    [[nodiscard]] std::uint32_t words() const { return std::uint32_t{end_word} - first_word; }
+  };
+  struct Change {
+    Mark time = 0;
+    std::uint32_t node = 0, used_words = 0;
+    Entry before;
   };
   struct Task {
     std::uint32_t node = 0;
@@ -93,8 +99,11 @@ class Truths {
   void fill(Word Bits::*side, Row first, std::uint32_t count);
   void decide(const Split& split, std::uint32_t value);
   [[nodiscard]] bool is_decided() const;
-  void store(std::uint32_t node, Entry::Kind mixed = Entry::Kind::mixed);
-  void put(std::uint32_t node, const Entry& e);
+  void store(std::uint32_t node, Entry::Kind open = Entry::Kind::open);
+  void store_words(std::uint32_t node, Entry::Kind open, const auto& value_of);
+  void put(std::uint32_t node, Entry e);
+  void want(std::uint32_t node);
+  void collect();
 
   // In comparisons.cpp.
   bool try_comparison(std::uint32_t node, const guard::FormulaNode& n);
@@ -107,10 +116,12 @@ class Truths {
   const Rows& rows_;
   Constraints& constraints_;
   SparseTable<Entry> entries_;
-  std::vector<std::pair<std::uint32_t, Entry>> changes_;  // a node and its entry before
-  std::vector<Bits> words_;
-  std::size_t generation_ = 0;  // how often all entries were dropped
-  std::vector<Bits> value_;     // of the node at hand, by word
+  std::vector<Change> changes_;
+  Mark now_ = 0, begun_ = 0;  // the last evaluation began at the second
+  WordStack words_;
+  std::size_t least_limit_, word_limit_;
+  std::uint8_t evaluation_ = 0;
+  std::vector<Bits> value_;  // of the node at hand, by word
   std::vector<Task> tasks_;
   std::uint64_t steps_ = 0;
 
