@@ -32,6 +32,16 @@ TEST(Jobs, ManyPathsAreTheSameInTheSameOrder) {
   }
 }
 
+TEST(Jobs, TheSideBranchesOfALongChainAreEachExploredOnce) {
+  const auto with = [](const char* jobs) {
+    return heapsum(
+        {"run", "proofs-tests/bench/acyclic-contains.javalite", "--k", "26", "-j", jobs});
+  };
+  const ToolRun one = with("1");
+  ASSERT_EQ(one.exit_code, 0) << one.err;
+  EXPECT_TRUE(with("16").out == one.out);
+}
+
 TEST(Jobs, MergedPathsAreTheSameInTheSameOrder) {
   const std::vector<std::vector<std::string>> runs{
       {"examples/trees/search-tree.javalite", "--assume-method", "Tree.rep-ok", "--k", "4"},

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/explore/pace.hpp>
 
 namespace heapsum::explore {
 
@@ -20,14 +21,17 @@ std::uint64_t after(std::uint64_t steps) {
   return (steps / kStepsBetweenLooks + 1) * kStepsBetweenLooks;
 }
 
+bool is_on_way(const Waiting& w, const Way& way) {
+  const std::vector<Turn> turns = w.at.way().turns;
+  const auto [mine, next] = std::ranges::mismatch(turns, way.turns);
+  return mine == turns.end() && (next == way.turns.end() || next->after >= w.at.passed);
+}
+
 /// The deepest state from which the way goes on, or at which it ends.
 Waiting on_way(const std::vector<Waiting>& states, const Way& way) {
   const Waiting* found = nullptr;
   for (const Waiting& w : states) {
-    if (found != nullptr && found->at.passed >= w.at.passed) continue;
-    const std::vector<Turn> turns = w.at.way().turns;
-    const auto [mine, next] = std::ranges::mismatch(turns, way.turns);
-    if (mine == turns.end() && (next == way.turns.end() || next->after >= w.at.passed)) found = &w;
+    if ((found == nullptr || found->at.passed < w.at.passed) && is_on_way(w, way)) found = &w;
   }
   HS_CHECK(found != nullptr);
   return *found;
@@ -191,12 +195,33 @@ std::optional<Waiting> Search::give_away() {
   return last;
 }
 
-std::optional<Waiting> Search::replay(const std::vector<Waiting>& from, const Way& way) {
+bool Search::unroll(std::size_t links) {
+  std::vector<Waiting> states = take_all();
+  bool is_running = true;
+  for (; links > 0 && is_running; --links) {
+    frontier_.push(std::move(states.back()));
+    states.pop_back();
+    is_running = follow_next(Until::end);
+    if (frontier_.size() == 0) break;
+    std::ranges::move(take_all(), std::back_inserter(states));
+  }
+  add(std::move(states));
+  return is_running;
+}
+
+std::optional<Waiting> Search::replay(std::vector<Waiting> from, const Way& way,
+                                      std::vector<Waiting>& trail) {
+  trail.erase(
+      std::ranges::partition_point(trail, [&](const Waiting& w) { return is_on_way(w, way); }),
+      trail.end());
+  if (!trail.empty()) from.push_back(trail.back());
   Waiting here = on_way(from, way);
-  while (here.at.way() != way) {
+  for (Way so_far = here.at.way(); so_far != way;) {
     frontier_.push(std::move(here));
     if (!follow_next(Until::fork) || !end_episode()) return std::nullopt;
     here = on_way(take_all(), way);
+    const Way before = std::exchange(so_far, here.at.way());
+    if (so_far != before && trail.size() < kLongestTrail) trail.push_back(here);
   }
   return here;
 }

@@ -50,7 +50,12 @@ class Search {
   /// The states are next, in their order.
   void add(std::vector<Waiting> states);
   /// Walks a way again from the deepest of the states that is on it. Nothing where it was stopped. Requires: no state waits.
-  std::optional<Waiting> replay(const std::vector<Waiting>& from, const Way& way);
+  /// `trail` has states at the turns of the last way that was walked, and is updated.
+  std::optional<Waiting> replay(std::vector<Waiting> from, const Way& way,
+                                std::vector<Waiting>& trail);
+  /// Follows the last waiting state to the end of its path, that many times or until it does not fork. Returns false if it was stopped.
+  /// Requires: one state waits, and the frontier joins none.
+  bool unroll(std::size_t links);
 
   [[nodiscard]] const Result& result() const { return result_; }
   /// Counting begins again.

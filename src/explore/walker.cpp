@@ -61,7 +61,7 @@ std::optional<Waiting> Walker::again(const Way* way) {
   std::optional<Waiting> found;
   std::vector<Waiting> known = trunk_;
   known.insert(known.end(), recent_.begin(), recent_.end());
-  if (way != nullptr && is_within_budget()) found = search.replay(known, *way);
+  if (way != nullptr && is_within_budget()) found = search.replay(std::move(known), *way, trail_);
   worker_.after_replay();
   finish_.repeated += search.result().steps;
   return found;
@@ -105,7 +105,9 @@ cluster::Finish Walker::walk(const cluster::Unit& unit) {
   bool is_whole = false;
   guarded([&] {
     const bool has_started = start(search, way);
-    is_whole = has_started && search.run();
+    is_whole = has_started &&
+               (frontier->joins() || way.turns.empty() || search.unroll(links_ahead(way))) &&
+               search.run();
     lost = has_started || way.turns.empty() ? 0 : 1;
   });
   Slice slice = take_slice(search, *frontier);

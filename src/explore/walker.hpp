@@ -54,6 +54,7 @@ class Walker {
   Stop stop_ = Stop::finished;
   std::vector<Waiting> trunk_{};  // the successors of the first real fork; every way passes one
   std::deque<Waiting> recent_{};  // that it began with or gave away
+  std::vector<Waiting> trail_{};
   // Of the unit at hand.
   std::set<cluster::Unit> left_{};   // at the last report
   std::set<cluster::Unit> given_{};  // since then

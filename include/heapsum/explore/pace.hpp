@@ -6,11 +6,26 @@
 #include <chrono>
 #include <cstddef>
 
+#include <heapsum/explore/way.hpp>
+
 namespace heapsum::explore {
 
 /// A worker keeps so many of the states that it began with or gave away, since later units often lie below them. Without
 /// them, workers that pass a deep chain back and forth would walk it again for each link.
 inline constexpr std::size_t kMostRecent = 16;
+
+inline constexpr std::size_t kLongestTrail = 256;
+
+/// A way that has turned at each of its last forks runs along a chain, such as the lengths of a list. Its worker follows the
+/// chain for as many links again, and so has side branches to give away. A chain of n links then changes hands log n times.
+inline std::size_t links_ahead(const Way& way) {
+  constexpr std::size_t kShortestChain = 8;
+  const auto gap =
+      std::adjacent_find(way.turns.rbegin(), way.turns.rend(),
+                         [](Turn later, Turn earlier) { return later.after != earlier.after + 1; });
+  const auto links = static_cast<std::size_t>(gap - way.turns.rbegin());
+  return links < kShortestChain ? 0 : links;
+}
 
 using Pause = std::chrono::steady_clock::duration;
 

@@ -33,7 +33,7 @@ class Cluster {
 
  private:
   struct Worker {
-    std::deque<std::size_t> waiting{}, recent{};
+    std::deque<std::size_t> waiting{}, recent{}, trail{};
     double clock = 0;                  // when it takes the next of them
     double end = 0;                    // of its unit, unless it gives more away
     std::uint64_t unit = 0, plan = 0;  // count up, and so outdate events
@@ -70,17 +70,49 @@ class Cluster {
     worker.recent.push_back(node);
   }
 
+  /// From the root's child to the node.
+  [[nodiscard]] std::deque<std::size_t> turns_to(std::size_t node) const {
+    std::deque<std::size_t> turns;
+    for (; node != 0; node = tree_[node].parent) turns.push_front(node);
+    return turns;
+  }
+
+  std::size_t replayed_from(Worker& worker, std::size_t node) const {
+    const std::deque<std::size_t> turns = turns_to(node);
+    std::erase_if(worker.trail,
+                  [&](std::size_t n) { return !std::ranges::binary_search(turns, n); });
+    const std::size_t known = worker.trail.empty() ? 0 : worker.trail.back();
+    while (node != known && std::ranges::count(worker.recent, node) == 0) node = tree_[node].parent;
+    for (const std::size_t n : turns)
+      if (n > node && worker.trail.size() < explore::kLongestTrail) worker.trail.push_back(n);
+    return node;
+  }
+
+  void unroll(Worker& worker) {
+    explore::Way way;
+    for (const std::size_t n : turns_to(worker.waiting[0]))
+      way.turns.push_back({tree_[n].depth, 1});
+    for (std::size_t links = explore::links_ahead(way); links > 0; --links) {
+      const Node& node = tree_[worker.waiting.front()];
+      if (node.children == 0) return;
+      worker.waiting.pop_front();
+      worker.clock += node.own * stretch_;
+      outcome_.useful += node.own * stretch_;
+      for (std::size_t i = node.children; i-- > 0;) worker.waiting.push_front(node.first_child + i);
+    }
+  }
+
   void take(std::size_t w, std::size_t node) {
     Worker& worker = workers_[w];
     ++outcome_.units;
-    std::size_t from = node;
-    while (from != 0 && std::ranges::count(worker.recent, from) == 0) from = tree_[from].parent;
-    const double replay = (tree_[node].replay - tree_[from].replay) * stretch_;
+    const double replay =
+        (tree_[node].replay - tree_[replayed_from(worker, node)].replay) * stretch_;
     remember(worker, node);
     outcome_.replaying += replay;
     worker.waiting = {node};
     worker.clock = now_ + replay;
     worker.end = worker.clock + tree_[node].total * stretch_;
+    unroll(worker);
     plan_end(w);
     plan_report(w);
   }

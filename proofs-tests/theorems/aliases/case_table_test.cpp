@@ -128,6 +128,31 @@ TEST(CaseTables, HaveTheAnswersOfZ3BeforeAndAfterAnOverflow) {
   }
 }
 
+solver::Stats stats_of(const char* name, std::uint32_t k, const solver::ChainOptions& options) {
+  const syntax::Program program = benchmark(name);
+  guard::Terms terms;
+  const auto chain = solver::make_chain(terms, options);
+  semantics::Machine machine(program, PolicyName::summary, {.k = k, .unwind = k + 1, .scope = {}},
+                             terms, *chain);
+  explore::explore(machine, machine.start(), {},
+                   {[](std::uint64_t, const semantics::Config&) {}, {}});
+  return chain->stats();
+}
+
+// The room for values is in proportion to the rows, so a table that is nearly full forgets them often.
+TEST(CaseTables, HaveTheAnswersOfZ3AfterTheyForgetValues) {
+  for (const char* name : {"textbook/list-swap-pairs", "textbook/ring-josephus"})
+    EXPECT_EQ(stats_of(name, 8, {.limits = {}, .cross_check = true, .table_rows = 64}).glances, 0U)
+        << name;
+}
+
+TEST(CaseTables, DoLittleMoreWorkAfterTheyForgetValues) {
+  for (const char* name : {"textbook/list-swap-pairs", "textbook/hash-put", "textbook/list-cycle"})
+    EXPECT_LT(stats_of(name, 40, {.limits = {}, .table_rows = 2048}).counted_work,
+              2 * stats_of(name, 40, {.limits = {}, .table_rows = 131072}).counted_work)
+        << name;
+}
+
 TEST(CaseTables, RefuteTheSameGoalsWhateverWasAskedBefore) {
   const Explored e = explored(benchmark("aliasing/union"), PolicyName::summary,
                               {.k = 3, .unwind = 4, .scope = {}}, with_rows(24));

@@ -69,7 +69,7 @@ bool CaseTable::assume(std::size_t level, Formula f) {
 /// Rows that multiply at every level are independent choices, which the SAT core handles well, so they overflow early. Rows
 /// that grow slowly are the cycles of a walk, which it refutes only by a long search.
 std::size_t CaseTable::row_limit() const {
-  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 8;
+  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 4;
   const std::size_t earlier =
       levels_.size() > kLevels ? levels_[levels_.size() - 1 - kLevels].before.rows.rows : 0;
   return std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
