@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Who may include what: the table is docs/rooms.txt. Reports every look through a wall. A unity build compiles the
-files of a folder as one: reports names that two of them have for themselves."""
+files of a folder as one: reports names that two of them have for themselves. Also reports the affixes of lowered names
+outside `lower`, and the JDK's fields outside the table of layouts."""
 import collections
 import graphlib
 import pathlib
@@ -56,6 +57,31 @@ for module in (root / "src/lower", root / "src/assumptions"):  # their folders i
         order.prepare()
     except graphlib.CycleError as cycle:
         complaints.append(f"{module.relative_to(root)}: error: folders include each other: {', '.join(cycle.args[1])}")
+
+
+# Javalite's own modules generate names of their own, and classfile names the classes of lambdas.
+SPELL_NAMES = {"lower", "syntax", "generate", "classfile"}
+AFFIX = re.compile(r"""[^\s{]*[a-z]!  |  .*(\$\$|--)Lambda.*  |  [ ]?\(model\)  |  identity-hash  |  same-value
+                     |  (j|is|init|initialise|start|failed|Class|Object|constant(-for)?|kept-in|promised-to-be)-(\{\}|methods)?
+                     |  -(of-|of-any|fields|before)""", re.X)
+LAYOUT_FIELD = re.compile(r".*\b(elementData|elementCount)\b.*|coder|accessOrder")
+LAYOUTS = {root / "src/java/layout.cpp", root / "include/heapsum/java/layout.hpp"}
+LITERAL = re.compile(r"""//.*|'(?:\\.|[^'\\])'|"((?:\\.|[^"\\])*)["]""")
+
+
+def check_spelling(room, file, line, literal):
+    place = f'{file.relative_to(root)}:{line}: error: "{literal}"'
+    if room not in SPELL_NAMES and AFFIX.fullmatch(literal):
+        complaints.append(f"{place} is part of a lowered name; ask heapsum/lower/origin.hpp")
+    if file not in LAYOUTS and LAYOUT_FIELD.fullmatch(literal) and (room, literal) != ("lower", "coder"):
+        complaints.append(f"{place} names a field of the JDK; ask heapsum/java/layout.hpp")
+
+
+for room, places in folders.items():
+    for file in sorted(f for place in places for f in place.rglob("*.?pp")):
+        for number, text in enumerate(file.read_text().splitlines(), 1):
+            for literal in LITERAL.findall(text):
+                check_spelling(room, file, number, literal)
 
 
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.M | re.S)

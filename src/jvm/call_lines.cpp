@@ -3,40 +3,34 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/base/match.hpp>
-#include <heapsum/jvm/names.hpp>
-#include <heapsum/semantics/unknown.hpp>
-
 namespace heapsum::jvm {
 
 namespace {
 
 using lower::JavaNames;
-using semantics::InputHeap;
-using semantics::InputValue;
 
 class Writer {
  public:
-  Writer(const syntax::Program& program, const JavaNames& names, const InputHeap& input)
-      : program_(program), names_(names), input_(input) {}
+  Writer(const java::Scenario& scenario, const JavaNames& names)
+      : scenario_(scenario), names_(names) {}
 
   Result<std::string, std::string> all() {
-    const std::size_t statics = program_.has_this() ? 1 : 0;
+    const java::Heap& input = scenario_.input;
     for (const JavaNames::Stub& s : names_.stubs) stub(s);
-    for (std::size_t i = 0; i < input_.objects.size(); ++i) {
-      if (is_of_unknown_method(input_.objects[i].of)) continue;
-      if (program_.statics && i == statics)
-        static_fields(input_.objects[i]);
-      else
-        object(i, input_.objects[i]);
+    for (std::size_t i = 0; i < input.objects.size(); ++i) {
+      if (i == input.statics)
+        fields("static", input.objects[i]);
+      else if (input.objects[i].as<java::CallResult>() == nullptr)
+        object(i, input.objects[i]);
     }
     for (const JavaNames::Lambda& l : names_.lambdas)
       line("lambda {} {} {} {} {} {}", l.field.owner, l.field.name, l.method.owner, l.method.name,
            l.descriptor, l.has_object);
     if (names_.are_collections_built) line("built");
-    for (const JavaNames::Unknown& u : names_.unknown) answers(u);
-    for (const InputValue& v : input_.arguments) line("argument {}", text(v));
-    line("run {} {} {} {}", names_.entry_owner, names_.entry_method, names_.entry_descriptor,
+    for (const java::GivenResults& given : scenario_.given) answers(given);
+    for (const java::Argument& a : scenario_.call.arguments) line("argument {}", text(a.value));
+    const java::Method& method = scenario_.call.method;
+    line("run {} {} {} {}", method.owner, method.name, method.descriptor,
          names_.entry_is_static ? "static" : "virtual");
     if (!wrong_.empty()) return Failure{wrong_};
     lines_.pop_back();  // run_ adds how long
@@ -49,16 +43,6 @@ class Writer {
     lines_ += fmt::format(format, std::forward<Words>(words)...) + '\n';
   }
 
-  /// A list of answers that is no mock's.
-  [[nodiscard]] bool is_of_unknown_method(syntax::ClassId of) const {
-    if (!program_[of].is_stream) return false;
-    const auto name = names_.classes.find(program_[of].name);
-    return name == names_.classes.end() ||
-           std::ranges::none_of(names_.stubs, [&](const JavaNames::Stub& s) {
-             return name->second.starts_with(s.name + "-");
-           });
-  }
-
   void stub(const JavaNames::Stub& s) {
     const auto or_none = [](const std::string& word) { return word.empty() ? "-" : word; };
     line("stub {} {} {}", s.name, s.of_interface ? "java/lang/Object" : s.of,
@@ -68,77 +52,62 @@ class Writer {
            or_none(a.mock));
   }
 
-  static std::string text(const InputValue& v) {
-    return std::visit(match{
-                          [](semantics::NullValue) -> std::string { return "null"; },
-                          [](semantics::ObjectIndex i) { return fmt::format("#{}", i.index()); },
-                          [](bool b) -> std::string { return b ? "1" : "0"; },
-                          [](std::int64_t n) { return std::to_string(n); },
-                      },
-                      v);
+  static std::string text(const java::Value& v) {
+    if (const auto* primitive = std::get_if<java::Primitive>(&v))
+      return std::to_string(primitive->bits);
+    const auto* reference = std::get_if<java::Reference>(&v);
+    return reference != nullptr ? fmt::format("#{}", reference->object) : "null";
   }
 
-  static bool is_default(const InputValue& v) {
-    const std::string written = text(v);
-    return written == "null" || written == "0";
-  }
-
-  void object(std::size_t i, const InputHeap::Object& o) {
-    const auto of = class_name(program_, names_, o.of);
-    if (!of) {
-      wrong_ = fmt::format("there is no class {} in Java", program_[o.of].name);
-    } else if (syntax::is_array(program_, o.of)) {
-      line("object {} {} {}", i, *of, o.fields.size() - 1);
-      for (std::size_t e = 1; e < o.fields.size(); ++e)
-        if (!is_default(o.fields[e])) line("field {} {}", e - 1, text(o.fields[e]));
+  void object(std::size_t i, const java::Object& o) {
+    if (o.of.empty()) {
+      wrong_ = "it has an object of a generated class";
+    } else if (const auto* array = o.as<java::Array>()) {
+      line("object {} {} {}", i, o.of, array->elements.size());
+      for (std::size_t e = 0; e < array->elements.size(); ++e)
+        if (!is_default(array->elements[e])) line("field {} {}", e, text(array->elements[e]));
     } else {
-      if (const auto l = names_.lambda_classes.find(*of); l != names_.lambda_classes.end())
+      if (const auto l = names_.lambda_classes.find(o.of); l != names_.lambda_classes.end())
         line("function {} {} {} {} {}", i, l->second.site, l->second.method.owner,
              l->second.method.name, l->second.descriptor);
       else
-        line("object {} {}", i, *of);
-      const auto other = stood_for(program_, names_, o);
-      if (!other || other->name.empty()) fields("field", o);
-      if (other) line("is {} {}", other->owner, other->name.empty() ? "-" : other->name);
+        line("object {} {}", i, o.of);
+      if (o.held_in) return line("is {} {}", o.held_in->owner, o.held_in->name);
+      fields("field", o);
+      if (o.identity == java::Object::Identity::pooled) line("is {} -", o.of);
     }
   }
 
-  void static_fields(const InputHeap::Object& o) { fields("static", o); }
-
   /// A line for the method, with what its calls answer.
-  void answers(const JavaNames::Unknown& of) {
+  void answers(const java::GivenResults& given) {
+    const java::Method& of = given.method;
     if (of.owner.starts_with("java/lang/ref/")) return;  // no replay clears one
     std::string all;
-    for (const InputValue& v : answers_of(program_, names_, input_, of)) all += " " + text(v);
+    for (const java::Value& v : given.values) all += " " + text(v);
     if (classfile::is_of_the_runtime(of.owner) && !all.empty())
       wrong_ =
           fmt::format("{} belongs to the JDK class library, whose methods a replay cannot replace",
                       classfile::java_name(of.owner));
-    line("unknown {} {} {}{}", of.owner, of.method, of.descriptor, all);
+    line("unknown {} {} {}{}", of.owner, of.name, of.descriptor, all);
   }
 
-  void fields(std::string_view word, const InputHeap::Object& o) {
-    for (std::size_t f = 0; f < o.fields.size(); ++f) {
-      const syntax::FieldSlot slot(f);
-      if (!syntax::has_slot(program_, o.of, slot)) continue;
-      if (is_default(o.fields[f]) && !is_left_by_earlier_calls(program_, names_, o.of, slot))
-        continue;
-      if (const auto field = field_name(program_, names_, o.of, slot))
-        line("{} {} {} {}", word, field->owner, field->name, text(o.fields[f]));
-    }
+  void fields(std::string_view word, const java::Object& o) {
+    for (const auto& [member, type, value] : o.fields)
+      if (!member.name.empty() &&
+          (!is_default(value) || member.role == java::JavaField::Role::initial_value))
+        line("{} {} {} {}", word, member.owner, member.name, text(value));
   }
 
-  const syntax::Program& program_;
+  const java::Scenario& scenario_;
   const JavaNames& names_;
-  const InputHeap& input_;
   std::string lines_{}, wrong_{};
 };
 
 }  // namespace
 
-Result<std::string, std::string> call_lines(const syntax::Program& program, const JavaNames& names,
-                                            const InputHeap& input) {
-  return Writer(program, names, input).all();
+Result<std::string, std::string> call_lines(const java::Scenario& scenario,
+                                            const JavaNames& names) {
+  return Writer(scenario, names).all();
 }
 
 }  // namespace heapsum::jvm

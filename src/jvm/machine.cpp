@@ -218,10 +218,9 @@ void Machine::warm_up() {
   session_->prepare();
 }
 
-Ending Machine::run(const syntax::Program& program, const lower::JavaNames& names,
-                    const semantics::InputHeap& input, std::chrono::milliseconds at_most,
-                    const cage::Patience& patience) {
-  const auto lines = call_lines(program, names, input);
+Ending Machine::run(const java::Scenario& scenario, const lower::JavaNames& names,
+                    std::chrono::milliseconds at_most, const cage::Patience& patience) {
+  const auto lines = call_lines(scenario, names);
   if (!lines) return {.kind = Ending::Kind::impossible, .why = lines.error()};
   return run(lines.value(), at_most, patience);
 }

@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <cstdint>
 
+#include <heapsum/java/reader.hpp>
+#include <heapsum/lower/origin.hpp>
+
 namespace heapsum::jvm {
 
 namespace {
@@ -12,46 +15,49 @@ using semantics::Location;
 
 class Reader {
  public:
-  Reader(const syntax::Program& program, const lower::Printing& by, const semantics::Config& c)
-      : program_(program), by_(by), c_(c) {}
+  Reader(const java::JavaView& view, const semantics::Config& c)
+      : program_(view.program()), view_(view), c_(c) {}
 
   Printed run() {
     Printed all;
-    const Location statics = Location::input(program_.has_this() ? 1 : 0);
-    Location at = reference(statics, by_.stream + ".oldest");
+    Location at = oldest();
     while (!at.is_null()) {
-      const Location text = reference(at, "text");
-      append(flag(at, "is-err") ? all.err : all.out, text);
-      at = reference(at, "next");
+      const Location text = reference(at, lower::kPrintedText);
+      append(flag(at, lower::kPrintedIsError) ? all.err : all.out, text);
+      at = reference(at, lower::kListNext);
     }
     return all;
   }
 
  private:
-  const semantics::Value& field(Location of, const std::string& name) {
+  Location oldest() {
+    const semantics::Object& statics = c_.heap[Location::input(program_.has_this() ? 1 : 0)];
+    for (std::size_t f = 0; f < statics.fields.size(); ++f)
+      if (lower::origin_of(program_, view_.names(), statics.of, syntax::FieldSlot(f)).role ==
+          lower::FieldOrigin::Role::output)
+        return std::get<semantics::Reference>(statics.fields[f]).location();
+    return Location::null();
+  }
+
+  const semantics::Value& field(Location of, std::string_view name) {
     const semantics::Object& object = c_.heap[of];
     const auto& fields = program_[object.of].fields;
     const auto at = std::ranges::find(fields, name, &syntax::Field::name);
     HS_CHECK(at != fields.end());
     return object.fields[static_cast<std::size_t>(at - fields.begin())];
   }
-  Location reference(Location of, const std::string& name) {
+  Location reference(Location of, std::string_view name) {
     return std::get<semantics::Reference>(field(of, name)).location();
   }
-  bool flag(Location of, const std::string& name) {
+  bool flag(Location of, std::string_view name) {
     return std::get<guard::Formula>(field(of, name)) == guard::yes();
   }
 
   void append(std::string& to, Location string) {
-    const auto& bytes = c_.heap[reference(string, by_.value)].fields;  // behind the length
-    const bool wide = std::get<guard::NumberTerm>(field(string, by_.coder)).value() != 0;
-    const auto byte = [&](std::size_t i) {
-      return static_cast<std::uint32_t>(std::get<guard::NumberTerm>(bytes[i + 1]).value()) & 0xffU;
-    };
-    const std::size_t units = (bytes.size() - 1) / (wide ? 2 : 1);
-    const auto unit = [&](std::size_t i) {
-      return wide ? byte(2 * i) | (byte(2 * i + 1) << 8U) : byte(i);
-    };
+    const auto text = java::Reader(view_, c_).string(java::number_of(string));
+    HS_CHECK(text.has_value());
+    const std::size_t units = text->units.size();
+    const auto unit = [&](std::size_t i) -> std::uint32_t { return text->units[i]; };
     for (std::size_t i = 0; i < units; ++i) {
       std::uint32_t code = unit(i);
       const bool is_high = code >= 0xd800 && code < 0xdc00;
@@ -74,15 +80,14 @@ class Reader {
   }
 
   const syntax::Program& program_;
-  const lower::Printing& by_;
+  const java::JavaView& view_;
   const semantics::Config& c_;
 };
 
 }  // namespace
 
-Printed printed(const syntax::Program& program, const lower::Printing& by,
-                const semantics::Config& ended) {
-  return Reader(program, by, ended).run();
+Printed printed(const java::JavaView& view, const semantics::Config& ended) {
+  return Reader(view, ended).run();
 }
 
 }  // namespace heapsum::jvm

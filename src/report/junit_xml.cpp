@@ -10,7 +10,7 @@
 #include <fmt/ostream.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/report/escape.hpp>
+#include "ci/junit_suite.hpp"
 
 namespace heapsum::report {
 
@@ -22,63 +22,40 @@ std::string defect_text(const CheckFindings& f, const Defect& d) {
   return std::move(text).str();
 }
 
-bool is_inconclusive(const MethodCheck& m) { return m.verdict == Verdict::inconclusive; }
-
-void write_case(const CheckFindings& f, const Property& p, std::ostream& out) {
-  fmt::print(out, "    <testcase classname=\"{}\" name=\"{} at {} {}\"", xml_escaped(f.file),
-             word(p.kind), xml_escaped(shown(p.where)), xml_escaped(p.where.text));
+JUnitCase junit_case(const CheckFindings& f, const Property& p) {
+  const std::string kind(word(p.kind));
+  const std::string name = fmt::format("{} at {} {}", kind, shown(p.where), p.where.text);
   switch (p.standing) {
-    case Standing::pass: out << "/>\n"; return;
-    case Standing::open: out << "><error message=\"open: not every input was covered\"/>"; break;
-    case Standing::not_reached: out << "><skipped message=\"not reached\"/>"; break;
-    case Standing::fail: {
-      const Defect* d = defect_of(f, p);
-      const std::string kind(word(p.kind));
-      fmt::print(out, "><failure type=\"{}\" message=\"{}\">{}</failure>", rule_id(p.kind),
-                 xml_escaped(d == nullptr ? kind : d->call),
-                 xml_escaped(d == nullptr ? kind : defect_text(f, *d)));
-      break;
-    }
+    case Standing::pass: return {name};
+    case Standing::open:
+      return {name, JUnitCase::Status::error, "", "open: not every input was covered"};
+    case Standing::not_reached: return {name, JUnitCase::Status::skipped, "", "not reached"};
+    case Standing::fail: break;
   }
-  out << "</testcase>\n";
+  const Defect* d = defect_of(f, p);
+  return {name, JUnitCase::Status::failure, rule_id(p.kind), d == nullptr ? kind : d->call,
+          d == nullptr ? kind : defect_text(f, *d)};
 }
 
-void write_case(const CheckFindings& f, const MethodCheck& m, std::ostream& out) {
+JUnitCase junit_case(const CheckFindings& f, const MethodCheck& m) {
   std::string text = fmt::format("{}\n", fmt::join(m.reasons, "\n"));
   for (const Defect& d : f.unconfirmed)
     if (d.entry == m.entry) text += defect_text(f, d);
-  fmt::print(out,
-             "    <testcase classname=\"{}\" name=\"verdict of {}\"><error type=\"inconclusive\" "
-             "message=\"{} is inconclusive\">{}</error></testcase>\n",
-             xml_escaped(f.file), xml_escaped(m.entry), xml_escaped(m.entry), xml_escaped(text));
-}
-
-/// Why not everything was looked at, as what the suite printed.
-void write_reasons(const CheckFindings& f, std::ostream& out) {
-  std::string text;
-  for (const MethodCheck& m : f.methods)
-    for (const std::string& reason : m.reasons) text += fmt::format("{}: {}\n", m.entry, reason);
-  if (!text.empty()) fmt::print(out, "    <system-out>{}</system-out>\n", xml_escaped(text));
+  return {"verdict of " + m.entry, JUnitCase::Status::error, "inconclusive",
+          m.entry + " is inconclusive", text};
 }
 
 }  // namespace
 
 void write_junit_xml(const CheckFindings& f, std::ostream& out) {
-  const auto count = [&](Standing s) {
-    return std::ranges::count_if(f.properties, [&](const Property& p) { return p.standing == s; });
-  };
-  const auto inconclusive = std::ranges::count_if(f.methods, is_inconclusive);
-  fmt::print(out,
-             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
-             "  <testsuite name=\"heapsum check {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" "
-             "skipped=\"{}\" time=\"{:.3f}\">\n",
-             xml_escaped(f.file), std::ssize(f.properties) + inconclusive, count(Standing::fail),
-             count(Standing::open) + inconclusive, count(Standing::not_reached), f.seconds);
-  for (const Property& p : f.properties) write_case(f, p, out);
-  for (const MethodCheck& m : f.methods)
-    if (is_inconclusive(m)) write_case(f, m, out);
-  write_reasons(f, out);
-  out << "  </testsuite>\n</testsuites>\n";
+  JUnitSuite suite{JUnitSuite::Of::properties, "heapsum check " + f.file, f.file, f.seconds};
+  for (const Property& p : f.properties) suite.cases.push_back(junit_case(f, p));
+  for (const MethodCheck& m : f.methods) {
+    if (m.verdict == Verdict::inconclusive) suite.cases.push_back(junit_case(f, m));
+    for (const std::string& reason : m.reasons)
+      suite.output += fmt::format("{}: {}\n", m.entry, reason);
+  }
+  write_junit_xml(suite, out);
 }
 
 }  // namespace heapsum::report

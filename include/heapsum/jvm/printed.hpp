@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include <heapsum/lower/lower.hpp>
+#include <heapsum/java/view.hpp>
 #include <heapsum/semantics/config.hpp>
 
 namespace heapsum::jvm {
@@ -13,7 +13,6 @@ struct Printed {
   std::string out, err;  // UTF-8
 };
 
-Printed printed(const syntax::Program& program, const lower::Printing& by,
-                const semantics::Config& ended);
+Printed printed(const java::JavaView& view, const semantics::Config& ended);
 
 }  // namespace heapsum::jvm

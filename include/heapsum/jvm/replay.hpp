@@ -2,7 +2,7 @@
 // A call of a Java method on an input heap, made by a Java virtual machine.
 //
 //   jvm::Machine machine(java_home, class_path, jvm::Trust::caged);
-//   const jvm::Ending end = machine.run(program, names, input, 10s, {.latest = jvm::Clock::now() + 60s});
+//   const jvm::Ending end = machine.run(scenario, names, 10s, {.latest = jvm::Clock::now() + 60s});
 //
 // The machine is started at the first call and asked again and again. Each call has the classes of the class path
 // loaded anew, so that their static fields are as at the start. A machine that ends, or in which something goes on after
@@ -22,6 +22,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/run.hpp>
 #include <heapsum/cage/scratch.hpp>
+#include <heapsum/java/scenario.hpp>
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
@@ -84,9 +85,8 @@ std::optional<SourceLine> parting(const Ending& ending,
 std::string worded(const Ending& ending);
 
 /// The call, a line a thing, as helper/Replay.java reads it. Fails where lowering made what the input has.
-Result<std::string, std::string> call_lines(const syntax::Program& program,
-                                            const lower::JavaNames& names,
-                                            const semantics::InputHeap& input);
+Result<std::string, std::string> call_lines(const java::Scenario& scenario,
+                                            const lower::JavaNames& names);
 
 /// How far a user trusts the program that a machine is to run. caged: as the cage allows, else not at all · trusted:
 /// without walls · off: it is not run.
@@ -106,9 +106,8 @@ class Machine {
   /// Begins to prepare the machine, without waiting for it.
   void warm_up();
   /// One call at a time, whoever asks. The call itself may take `at_most`.
-  Ending run(const syntax::Program& program, const lower::JavaNames& names,
-             const semantics::InputHeap& input, std::chrono::milliseconds at_most,
-             const cage::Patience& patience);
+  Ending run(const java::Scenario& scenario, const lower::JavaNames& names,
+             std::chrono::milliseconds at_most, const cage::Patience& patience);
   /// The same for the result of call_lines.
   Ending run(const std::string& call, std::chrono::milliseconds at_most,
              const cage::Patience& patience);

@@ -16,6 +16,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/run.hpp>
+#include <heapsum/java/scenario.hpp>
 #include <heapsum/programs/api.hpp>
 #include <heapsum/programs/target.hpp>
 
@@ -53,10 +54,8 @@ class Drivers {
   [[nodiscard]] Result<Target, std::string> target(std::size_t wish,
                                                    const lower::Demand& demand) const;
 
-  /// Returns the value of a parameter of the driver, as a report shows it.
-  using Value = std::function<std::string(const std::string& parameter)>;
-  /// Returns the Java that the driver executes for these values. It is written for the package of the method's class.
-  [[nodiscard]] std::vector<std::string> java(std::size_t wish, const Value& value,
+  /// Returns the Java that the driver executes in the scenario. It is written for the package of the method's class.
+  [[nodiscard]] std::vector<std::string> java(std::size_t wish, const java::Scenario& scenario,
                                               Notation notation) const;
   /// The class path with the drivers.
   [[nodiscard]] const JavaPlace& place() const;

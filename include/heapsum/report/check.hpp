@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/java/scenario.hpp>
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/grounds.hpp>
 
@@ -69,9 +70,9 @@ struct Defect {
   std::string why_no_jvm{};      // no JVM could be asked, for this reason
   std::optional<Cause> cause{};  // of Java only, as are the next three
   std::optional<Label> label{};
-  std::string label_reason{};       // "a deliberate throw"
-  std::vector<std::string> java{};  // statements that reproduce it
-  std::string fingerprint{};        // of a finding of `scan`
+  std::string label_reason{};  // "a deliberate throw"
+  java::Scenario scenario{};
+  std::string fingerprint{};  // of a finding of `scan`
 
   /// Only `scan` reports these.
   [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }

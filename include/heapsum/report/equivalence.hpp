@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/java/scenario.hpp>
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/grounds.hpp>
 
@@ -32,6 +33,7 @@ struct VersionDifference {
   VersionEnd before{}, after{};
   bool is_likely_fix = false;  // only the old version fails
   std::string replayed_on{};
+  java::Scenario scenario{};  // of Java only: the run of the old version
 };
 
 struct MethodEquivalence {

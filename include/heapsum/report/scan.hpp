@@ -17,6 +17,7 @@ namespace heapsum::report {
 struct ScanFinding {
   Defect defect;          // with a label and a fingerprint
   std::string owner{};    // the internal name of the class whose method is called
+  std::string method{};   // its name
   bool is_known = false;  // the baseline has it
 };
 

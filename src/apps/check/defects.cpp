@@ -10,6 +10,7 @@
 #include <heapsum/apps/check/replay.hpp>
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/explore/witness.hpp>
+#include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
@@ -110,9 +111,7 @@ class Confirmer {
       d.unconfirmed = fmt::format(
           "the clause at {} is not checked, and may forbid this counterexample", dropped);
     if (d.unconfirmed.empty() && java_.machine != nullptr) {
-      const jvm::Ending end = replay_in_java(
-          d, site, *input,
-          jvm::thrown_by(site.kind, program_, *task_.target.java, path.outcome().of));
+      const jvm::Ending end = replay_in_java(d, site);
       if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
     }
     if (!d.unconfirmed.empty() || d.is_on_jvm) return d;
@@ -144,8 +143,12 @@ class Confirmer {
   void explain(report::Defect& d, const semantics::InputHeap& input, const Config& path) {
     fails_on(d, input);
     lead(d, input, path);
-    if (const report::JavaView* java = explored_.places.java())
-      d.cause = cause_of(*java, *task_.target.java, input, path);
+    const report::JavaView* view = explored_.places.java();
+    if (view == nullptr) return;
+    d.cause = cause_of(*view, view->names(), input, path);
+    d.scenario.outcome = {
+        java::Outcome::Kind::throws,
+        jvm::thrown_by(path.outcome().kind, program_, view->names(), path.outcome().of)};
   }
 
   /// A hunt shows neither conditions nor decisions.
@@ -184,6 +187,8 @@ class Confirmer {
   }
 
   void fails_on(report::Defect& d, const semantics::InputHeap& input) {
+    if (const report::JavaView* view = explored_.places.java())
+      d.scenario = java::scenario_of(*view, input);
     d.input = report::describe(explored_.places, input);
     const std::string values = report::in_one_line(*d.input);
     if (!values.empty()) d.call += " with " + values;
@@ -210,7 +215,11 @@ class Confirmer {
     d.replayed_on = "the concrete machine";
     d.cause = cause_at(*explored_.places.java(), input, stack);
     d.cause->null_arguments = null_arguments(program_, path);
-    if (site.kind == OutcomeKind::exception) d.exception = "StackOverflowError";
+    d.scenario.outcome = {java::Outcome::Kind::never_ends};
+    if (site.kind == OutcomeKind::exception) {
+      d.exception = "StackOverflowError";
+      d.scenario.outcome = {java::Outcome::Kind::throws, "java.lang.StackOverflowError"};
+    }
     return d;
   }
 
@@ -240,7 +249,7 @@ class Confirmer {
       if (all_.failing.contains(site)) return true;
       report::Defect d = without_end(site, path, one, stack);
       if (is_hunt && !java_.hunt->is_wanted(d)) return true;
-      replay_in_java(d, site, one, "java.lang.StackOverflowError");
+      replay_in_java(d, site);
       if (!d.unconfirmed.empty() || (is_suspect && !d.is_on_jvm)) continue;
       all_.overflows.insert(site);
       all_.failing.emplace(site, d.where);
@@ -259,7 +268,7 @@ class Confirmer {
       const Site site{OutcomeKind::cut, stack.front().at};
       report::Defect d = without_end(site, path, one, stack);
       if (all_.failing.contains(site) || !java_.hunt->is_wanted(d)) return true;
-      if (java_.machine != nullptr) replay_in_java(d, site, one, {});
+      if (java_.machine != nullptr) replay_in_java(d, site);
       if (!d.unconfirmed.empty()) continue;
       all_.failing.emplace(site, d.where);
       all_.confirmed.push_back(std::move(d));
@@ -293,11 +302,10 @@ class Confirmer {
       d.values = values_at({code, task_.target.java}, same.value(), site, most_steps);
   }
 
-  jvm::Ending replay_in_java(report::Defect& d, const Site& site, const semantics::InputHeap& input,
-                             const std::string& thrown) {
+  jvm::Ending replay_in_java(report::Defect& d, const Site& site) {
+    const std::string& thrown = d.scenario.outcome.exception;
     const auto at_most = d.is_endless_loop() ? kForEndlessLoop : java_.at_most;
-    jvm::Ending end =
-        java_.machine->run(program_, *task_.target.java, input, at_most, java_.patience);
+    jvm::Ending end = java_.machine->run(d.scenario, *task_.target.java, at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
     has_hung_ = end.kind == jvm::Ending::Kind::timed_out;

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/jvm/names.hpp>
+#include <heapsum/lower/origin.hpp>
 
 namespace heapsum::contract {
 
@@ -81,10 +81,13 @@ Words::Words(const programs::Target& target, const guard::Terms& terms, const se
 // ---- places -------------------------------------------------------------------------------------
 
 std::string Words::field(syntax::ClassId of, syntax::FieldSlot slot) const {
-  const auto member = jvm::field_name(program_, *target_.java, of, slot);
-  if (!member || is_of_runtime(member->owner) || !is_identifier(member->name)) return {};
-  if (program_.statics == of) return in_source(member->owner) + "." + member->name;
-  return member->name;
+  if (syntax::is_array(program_, of)) return {};
+  const lower::FieldOrigin member = lower::origin_of(program_, *target_.java, of, slot);
+  if (member.name.empty() || member.role == lower::FieldOrigin::Role::stands_for ||
+      is_of_runtime(member.owner) || !is_identifier(member.name))
+    return {};
+  if (program_.statics == of) return in_source(member.owner) + "." + member.name;
+  return member.name;
 }
 
 bool Words::is_declared(const AccessPath& p) const {
@@ -115,7 +118,7 @@ Sayable Words::path(const AccessPathPtr& p) const {
   Sayable text = name("");
   if (!root.statics) {
     const std::string& variable = program_[program_.entry].local_names[root.root.index()];
-    const std::string plain = variable.substr(variable.starts_with("j-") ? 2 : 0);
+    const std::string plain = lower::source_variable(variable);
     if (!is_identifier(plain)) return {};
     text = name(plain);
   }
@@ -226,11 +229,9 @@ Sayable Words::fresh(const semantics::InputReference& r, std::uint32_t value, bo
 }
 
 Sayable Words::of_class(const Sayable& object, syntax::ClassId of, bool holds) const {
-  const auto internal = jvm::class_name(program_, *target_.java, of);
-  if (!object || !internal || internal->starts_with('[') || is_of_runtime(*internal)) return {};
-  const auto is_it = [&](const lower::JavaNames::Stub& stub) { return stub.name == *internal; };
-  if (std::ranges::any_of(target_.java->stubs, is_it)) return {};
-  const Expression type = name("\\type(" + in_source(*internal) + ")");
+  const auto [role, internal] = lower::origin_of(program_, *target_.java, of);
+  if (!object || role != lower::ClassOrigin::Role::declared || is_of_runtime(internal)) return {};
+  const Expression type = name("\\type(" + in_source(internal) + ")");
   const Expression asked{"\\typeof(" + object->text + ")", Level::primary, object->reads, 1};
   return word_of_reference(asked, type, holds);
 }

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/printed.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/check.hpp>
@@ -30,6 +31,10 @@ std::string failure_of(const Pair& pair, const semantics::Outcome& o) {
   if (program.throwable && o.kind != OutcomeKind::assertion_failure)
     return program[semantics::error_class(program, o.kind)].name;
   return std::string(word(o.kind));
+}
+
+const lower::JavaNames& names_of(const Pair& pair, Side side) {
+  return side == Side::before ? *pair.before.java : pair.java->after;
 }
 
 semantics::Value value_of(const Held& concrete) {
@@ -102,11 +107,18 @@ class Replay {
     return "throws " + failure.substr(failure.rfind('.') + 1);
   }
 
+  [[nodiscard]] java::Scenario scenario(Side side) const {
+    java::Scenario one = java::scenario_of({pair_.program(side), names_of(pair_, side)}, input_);
+    if (const semantics::Outcome& o = ends_.at(side).outcome(); o.kind != OutcomeKind::returned)
+      one.outcome = {java::Outcome::Kind::throws, failure_of(pair_, o)};
+    return one;
+  }
+
   [[nodiscard]] std::optional<Mismatch> printed_mismatch() const {
     const auto& printing = pair_.before.printing;
     if (!printing || at_.settings.compared == Compared::result) return {};
-    const jvm::Printed was = jvm::printed(pair_.after, *printing, ends_.at(Side::before));
-    const jvm::Printed now = jvm::printed(pair_.after, *printing, ends_.at(Side::after));
+    const jvm::Printed was = jvm::printed(*at_.places.java(), ends_.at(Side::before));
+    const jvm::Printed now = jvm::printed(*at_.places.java(), ends_.at(Side::after));
     const bool is_out = was.out != now.out;
     if (!is_out && was.err == now.err) return {};
     return Mismatch{guard::yes(), Mismatch::Kind::certain, is_out ? "System.out" : "System.err",
@@ -153,10 +165,11 @@ class Replay {
     using End = jvm::Ending::Kind;
     std::map<Side, jvm::Ending> ended;
     for (const Side side : {Side::before, Side::after}) {
-      const jvm::Ending& end = ended[side] = at_.jvms->run(pair_, side, input_, observed(first));
+      const java::Scenario expected = scenario(side);
+      const jvm::Ending& end = ended[side] = at_.jvms->run(pair_, side, expected, observed(first));
       if (end.kind == End::absent || end.kind == End::no_cage) return "; " + jvm::worded(end);
       if ((end.kind != End::returned && end.kind != End::threw) ||
-          end.exception != failure_of(pair_, ends_.at(side).outcome()))
+          end.exception != expected.outcome.exception)
         return Failure{fmt::format("on a JVM, in the {} version {}",
                                    side == Side::before ? "old" : "new", jvm::worded(end))};
     }
@@ -190,6 +203,7 @@ class Replay {
                                 .is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
                                                  after.outcome().kind == OutcomeKind::returned,
                                 .replayed_on = std::move(replayed_on)};
+    if (pair_.java) d.scenario = scenario(Side::before);
     if (d.call.empty()) {
       std::vector<std::string> parameters;
       for (std::size_t i = pair_.after.has_this() ? 1 : 0; i < d.start.roots.size(); ++i)
@@ -221,11 +235,10 @@ Jvms::Jvms(const programs::JavaPlace& before, const programs::JavaPlace& after,
       after_(after.home, after.class_path, settings.trust),
       cancel_(settings.how.budget.cancel) {}
 
-jvm::Ending Jvms::run(const Pair& pair, Side side, const semantics::InputHeap& input,
+jvm::Ending Jvms::run(const Pair& pair, Side side, const java::Scenario& scenario,
                       const jvm::Observed& observed) {
   const bool is_old = side == Side::before;
-  const auto call =
-      jvm::call_lines(pair.program(side), is_old ? *pair.before.java : pair.java->after, input);
+  const auto call = jvm::call_lines(scenario, names_of(pair, side));
   if (!call) return {.kind = jvm::Ending::Kind::impossible, .why = call.error()};
   const std::lock_guard lock(one_at_a_time_);
   jvm::Machine& machine = is_old ? before_ : after_;

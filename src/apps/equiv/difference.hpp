@@ -20,7 +20,7 @@ class Jvms {
   Jvms(const programs::JavaPlace& before, const programs::JavaPlace& after,
        const Settings& settings);
   /// Any thread may call it.
-  jvm::Ending run(const Pair& pair, Side side, const semantics::InputHeap& input,
+  jvm::Ending run(const Pair& pair, Side side, const java::Scenario& scenario,
                   const jvm::Observed& observed);
 
  private:

@@ -41,7 +41,11 @@ class Comparer {
       else
         add_counterexamples(versions_.subjects[n], all.rows[n], all.counterexamples);
     std::erase_if(all.rows, [](const Row& row) { return row.needs_calls; });
-    if (!classes.empty()) std::ranges::move(rows_for(classes), std::back_inserter(all.rows));
+    if (classes.empty()) return all;
+    std::vector<Row> of_calls = rows_for(classes);
+    for (std::size_t n = 0; n < of_calls.size(); ++n)
+      add_counterexamples(subjects_for(classes)[n], of_calls[n], all.counterexamples);
+    std::ranges::move(of_calls, std::back_inserter(all.rows));
     return all;
   }
 
@@ -80,7 +84,9 @@ class Comparer {
       std::shared_ptr<const Pair>& pair = differing_[&make];
       if (!pair)
         if (auto made = make({})) pair = std::make_shared<const Pair>(std::move(made).value());
-      if (pair) into.push_back({{pair, &pair->before}, witness.input, witness.condition});
+      if (pair)
+        into.push_back(
+            {{pair, &pair->before}, witness.input, witness.condition, pair->java->sequence});
     }
   }
 
@@ -177,7 +183,7 @@ class Comparer {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
       all.differences.push_back(d);
-      if (!pair->java || !pair->java->driver.empty()) continue;
+      if (!pair->java || (!pair->java->driver.empty() && !pair->java->sequence)) continue;
       row.witnesses.push_back({static_cast<std::size_t>(&make - subject.cases.data()),
                                attempt.value().inputs[n], d.condition});
       const std::lock_guard lock(mutex_);

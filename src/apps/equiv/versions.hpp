@@ -13,6 +13,7 @@
 #include <vector>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::equiv {
@@ -21,9 +22,6 @@ enum class Side : std::uint8_t { before, after };
 
 /// The internal name of a class, and the name of a field that it declares.
 using FieldName = std::pair<std::string, std::string>;
-
-/// In the name of a lambda's class, it follows the name of the class that has the lambda.
-inline constexpr std::string_view kLambdaMark = "$$Lambda$";
 
 /// The static field in which a call sequence leaves its object.
 inline constexpr std::string_view kDrivenObject = "object";
@@ -55,10 +53,11 @@ struct JavaPair {
   std::optional<FieldName> driven{};      // kDrivenObject, in a call sequence
   std::set<FieldName> hidden{};           // the private references of that object
 
+  std::optional<java::Sequence> sequence{};
+
   /// The class is that of a lambda whose code may have changed.
   [[nodiscard]] bool has_changed_lambda(const std::string& name) const {
-    const std::size_t mark = name.find(kLambdaMark);
-    return mark != std::string::npos && changed_lambdas.contains(name.substr(0, mark));
+    return changed_lambdas.contains(std::string(lower::host_of_lambda(name)));
   }
 };
 

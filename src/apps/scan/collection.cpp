@@ -75,7 +75,7 @@ const Defect* Collection::add(Defect defect, const programs::Entry& entry, Input
   if (input == Input::built) {
     if (defect.label == Label::unreached_state) defect.label = Label::bug;
     // The input of a driver means nothing to people.
-    defect.call = fmt::format("{}", fmt::join(defect.java, " "));
+    defect.call = fmt::format("{}", fmt::join(defect.scenario.statements, " "));
     defect.input.reset();
     defect.heap = {};
     defect.condition.clear();
@@ -88,8 +88,9 @@ const Defect* Collection::add(Defect defect, const programs::Entry& entry, Input
   }
   const auto old = findings_.find(*at);
   if (old != findings_.end() && old->second.defect.label <= defect.label) return nullptr;
-  return &findings_.insert_or_assign(*at, report::ScanFinding{std::move(defect), entry.owner})
-              .first->second.defect;
+  const std::string method = entry.method.substr(0, entry.method.find('('));
+  report::ScanFinding finding{std::move(defect), entry.owner, method.substr(method.rfind('.') + 1)};
+  return &findings_.insert_or_assign(*at, std::move(finding)).first->second.defect;
 }
 
 void Collection::add_unconfirmed(Defect defect) {

@@ -9,8 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
-#include <heapsum/classfile/descriptor.hpp>
-#include <heapsum/programs/api.hpp>
+#include <heapsum/java/junit.hpp>
 
 namespace heapsum::scan {
 
@@ -20,42 +19,25 @@ namespace fs = std::filesystem;
 
 constexpr int kSecondsForLoop = 2;
 
-/// A Unicode escape or a line break in a comment would be read as code.
-std::string as_comment(std::string text) {
-  std::ranges::replace_if(
-      text, [](char c) { return c == '\\' || c < ' ' || c > '~'; }, '?');
-  return text;
+java::TestMethod test_method(const report::ScanFinding& finding) {
+  const report::Defect& d = finding.defect;
+  const bool never_ends = d.scenario.outcome.kind == java::Outcome::Kind::never_ends;
+  return {.name = fmt::format("{}_{}", finding.method == "<init>" ? "constructor" : finding.method,
+                              d.fingerprint.substr(0, 8)),
+          .comment = {fmt::format("{}: {}", report::shown(d.where), title(d))},
+          .statements = d.scenario.statements,
+          .timeout_seconds = never_ends ? kSecondsForLoop : 0};
 }
 
-std::string test_method(const report::Defect& d, JUnit junit) {
-  std::string name = d.entry.substr(d.entry.rfind('.') + 1);
-  if (name == "<init>") name = "constructor";
-  std::string text = as_comment(fmt::format("  // {}: {}", report::shown(d.where), title(d)));
-  const bool is_four = junit == JUnit::four;
-  const bool is_wrapped = d.is_endless_loop() && !is_four;
-  text += is_four ? "\n  @org.junit.Test" : "\n  @org.junit.jupiter.api.Test";
-  if (d.is_endless_loop() && is_four) text += fmt::format("(timeout = {}000)", kSecondsForLoop);
-  text += fmt::format("\n  public void {}_{}() throws Throwable {{\n", name,
-                      d.fingerprint.substr(0, 8));
-  if (is_wrapped)
-    text += fmt::format(
-        "    org.junit.jupiter.api.Assertions.assertTimeoutPreemptively(\n"
-        "        java.time.Duration.ofSeconds({}), () -> {{\n",
-        kSecondsForLoop);
-  for (const std::string& line : d.java)
-    text += fmt::format("{}{}\n", is_wrapped ? "      " : "    ", line);
-  return text + (is_wrapped ? "    });\n  }\n" : "  }\n");
-}
-
-std::string test_class(const std::string& name, const std::string& methods) {
-  const std::string package = programs::package_of(name);
-  return fmt::format(
-      "// Made by heapsum scan: each test fails while its bug is there. Assertions need java "
-      "-ea.\n{}"
-      "@SuppressWarnings({{\"rawtypes\", \"unchecked\", \"deprecation\"}})\npublic class {} "
-      "{{{}}}\n",
-      package.empty() ? "" : fmt::format("package {};\n\n", classfile::java_name(package)),
-      name.substr(name.rfind('/') + 1), methods);
+std::string test_class(const std::string& name, const std::vector<java::TestMethod>& tests,
+                       JUnit junit) {
+  return java::source_of(
+      {.name = name,
+       .comment = "Made by heapsum scan: each test fails while its bug is there. Assertions need "
+                  "java -ea.",
+       .version = junit == JUnit::four ? java::JUnit::four : java::JUnit::five,
+       .annotation = R"(@SuppressWarnings({"rawtypes", "unchecked", "deprecation"}))",
+       .tests = tests});
 }
 
 constexpr std::string_view kSeal =
@@ -80,16 +62,16 @@ bool is_replaceable(const fs::path& file, const std::string& text) {
 
 std::string write_tests(const programs::Project& project, const report::ScanFindings& found,
                         const std::string& folder, JUnit junit) {
-  std::map<std::string, std::string> methods;  // by the class that they test
+  std::map<std::string, std::vector<java::TestMethod>> methods;  // by the class that they test
   for (const report::ScanFinding& one : found.findings)
     if (!one.is_known && one.defect.label == report::Label::bug)
-      methods[one.owner] += "\n" + test_method(one.defect, junit);
+      methods[one.owner].push_back(test_method(one));
   std::string refusals;
-  for (const auto& [owner, text] : methods) {
+  for (const auto& [owner, tests] : methods) {
     std::string name = owner + "BugTest";
     std::ranges::replace(name, '$', '_');
     const fs::path file = fs::path(folder) / (name + ".java");
-    const std::string source = test_class(name, text);
+    const std::string source = test_class(name, tests, junit);
     if (is_replaceable(file, source))
       write_file(file, sealed(source));
     else

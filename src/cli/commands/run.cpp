@@ -203,7 +203,7 @@ int explore(const task::Task& task, const options::Run& options,
   jvm::Printed text;
   if (task.target.printing && task.input) {
     hooks.on_path = [&](const Config& c, task::Desk&) {
-      text = jvm::printed(task.program(), *task.target.printing, c);
+      text = jvm::printed({task.program(), *task.target.java}, c);
       pass_on(text, options.format);
     };
     hooks.on_described = [&](report::PathFinding& path) { path.printed = text.out; };

@@ -44,7 +44,18 @@ final class Reflection {
 
   private static long offset(java.lang.reflect.Field field) {
     boolean isStatic = java.lang.reflect.Modifier.isStatic(field.getModifiers());
+    if (!isStatic && field.getDeclaringClass().getSuperclass().getName().equals("java.lang.Record")) return componentOffset(field);
     return (Long) ask(isStatic ? "staticFieldOffset" : "objectFieldOffset", FIELD, field);
+  }
+
+  /** sun.misc.Unsafe has no offsets for the fields of a record. */
+  private static long componentOffset(java.lang.reflect.Field field) {
+    try {
+      Class<?> internal = Class.forName("jdk.internal.misc.Unsafe");
+      return Reflection.<Long>call(get(null, internal, "theUnsafe"), internal, "objectFieldOffset", FIELD, field);
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** "Int" for int, "Object" for references. */

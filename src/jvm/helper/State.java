@@ -153,7 +153,8 @@ final class State {
   }
 
   private void content(String path, Object o) {
-    boolean isUnordered = o.getClass() == HashMap.class || o.getClass() == HashSet.class || o instanceof PriorityQueue;
+    boolean isUnordered = o.getClass() == HashMap.class || o.getClass() == HashSet.class
+        || o.getClass() == java.util.Hashtable.class || o instanceof PriorityQueue;
     if (o instanceof Map<?, ?> map) {
       fact(path + ".size()", map.size());
       for (Map.Entry<?, ?> entry : inOrder(new ArrayList<>(map.entrySet()), isUnordered, e -> e.getKey())) {

@@ -173,9 +173,9 @@ Result<Target, std::string> Drivers::target(std::size_t wish, const lower::Deman
   return target;
 }
 
-std::vector<std::string> Drivers::java(std::size_t wish, const Value& value,
+std::vector<std::string> Drivers::java(std::size_t wish, const java::Scenario& scenario,
                                        Notation notation) const {
-  return chosen_java(content_->drivers[wish].script, value, notation);
+  return chosen_java(content_->drivers[wish].script, scenario, notation);
 }
 
 }  // namespace heapsum::programs

@@ -12,6 +12,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/base/check.hpp>
+#include <heapsum/java/literal.hpp>
+
 namespace heapsum::programs {
 
 namespace {
@@ -57,47 +60,10 @@ void add_source(const Block& block, bool is_optional, std::vector<DriverLine>& l
   }
 }
 
-/// The result compiles whatever encoding javac assumes. Reports leave only letters of the basic plane unescaped.
-std::string in_ascii(std::string_view text) {
-  std::string all;
-  for (std::size_t at = 0; at < text.size();) {
-    std::uint32_t point = static_cast<unsigned char>(text[at++]);
-    if (point < 0x80) {
-      all += static_cast<char>(point);
-      continue;
-    }
-    const unsigned more = 1U + (point >= 0xE0 ? 1U : 0U) + (point >= 0xF0 ? 1U : 0U);
-    point &= 0x3FU >> more;
-    for (unsigned n = 0; n < more && at < text.size(); ++n)
-      point = point << 6U | (static_cast<unsigned char>(text[at++]) & 0x3FU);
-    if (point > 0xFFFF) {
-      all += fmt::format("\\u{:04x}", 0xD7C0 + (point >> 10U));
-      point = 0xDC00 + (point & 0x3FFU);
-    }
-    all += fmt::format("\\u{:04x}", point);
-  }
-  return all;
-}
-
-std::string floating_literal(const std::string& box, const std::string& value) {
-  if (value == "NaN") return box + ".NaN";
-  if (value.ends_with("Infinity"))
-    return box + (value[0] == '-' ? ".NEGATIVE_INFINITY" : ".POSITIVE_INFINITY");
-  const bool is_whole = value.find_first_of(".e") == std::string::npos;
-  return value + (is_whole ? ".0" : "") + (box == "Float" ? "f" : "");
-}
-
-std::string typed_literal(const std::string& type, const std::string& value) {
-  if (type == "long") return value + "L";
-  if (type == "byte" || type == "short") return fmt::format("({}) {}", type, value);
-  if (type == "float") return floating_literal("Float", value);
-  return type == "double" ? floating_literal("Double", value) : in_ascii(value);
-}
-
 class ChosenJava {
  public:
-  ChosenJava(const Script& script, const Drivers::Value& value, Notation notation)
-      : script_(script), value_(value), notation_(notation) {}
+  ChosenJava(const Script& script, const java::Scenario& scenario, Notation notation)
+      : script_(script), scenario_(scenario), notation_(notation) {}
 
   std::vector<std::string> lines() && {
     add(script_.setup);
@@ -120,11 +86,24 @@ class ChosenJava {
       }
   }
 
+  [[nodiscard]] const java::Value& argument(std::size_t slot) const {
+    const std::vector<java::Argument>& all = scenario_.call.arguments;
+    const auto at = std::ranges::find(all, slot_name(slot), &java::Argument::name);
+    HS_CHECK(at != all.end());
+    return at->value;
+  }
+
+  /// A driver's parameters are primitives and strings.
+  [[nodiscard]] std::string literal(const java::Value& value) const {
+    if (const auto* primitive = std::get_if<java::Primitive>(&value))
+      return java::literal(*primitive, java::Style::statement);
+    const java::Object* object = scenario_.input.find(value);
+    return object == nullptr ? "null" : java::literal(*object, java::Style::statement).value();
+  }
+
   /// A parameter that is out of range counts as `most`.
   [[nodiscard]] std::size_t number(std::size_t slot, std::size_t least, std::size_t most) const {
-    const std::string text = value_(slot_name(slot));
-    std::size_t n = most;
-    std::from_chars(text.data(), text.data() + text.size(), n);
+    const auto n = static_cast<std::size_t>(std::get<java::Primitive>(argument(slot)).bits);
     return n < least ? most : std::min(n, most);
   }
 
@@ -156,8 +135,7 @@ class ChosenJava {
   [[nodiscard]] std::string filled(std::string_view text) const {
     return with_slots(text, [&](std::size_t slot) {
       const Slot& s = script_.slots[slot];
-      return s.kind == Slot::Kind::parameter ? typed_literal(s.type, value_(slot_name(slot)))
-                                             : texts_.at(slot);
+      return s.kind == Slot::Kind::parameter ? literal(argument(slot)) : texts_.at(slot);
     });
   }
 
@@ -186,7 +164,7 @@ class ChosenJava {
   }
 
   const Script& script_;
-  const Drivers::Value& value_;
+  const java::Scenario& scenario_;
   Notation notation_;
   std::map<std::size_t, std::string> texts_{};  // by slot: a variable's name, or an expression
   std::set<std::string> names_{};
@@ -216,9 +194,9 @@ std::vector<DriverLine> driver_source(const Script& script, const std::string& n
   return lines;
 }
 
-std::vector<std::string> chosen_java(const Script& script, const Drivers::Value& value,
+std::vector<std::string> chosen_java(const Script& script, const java::Scenario& scenario,
                                      Notation notation) {
-  return ChosenJava(script, value, notation).lines();
+  return ChosenJava(script, scenario, notation).lines();
 }
 
 }  // namespace heapsum::programs

@@ -62,7 +62,7 @@ struct DriverLine {
 /// Returns the source of a class with the static method `main`.
 std::vector<DriverLine> driver_source(const Script& script, const std::string& name);
 
-std::vector<std::string> chosen_java(const Script& script, const Drivers::Value& value,
+std::vector<std::string> chosen_java(const Script& script, const java::Scenario& scenario,
                                      Notation notation);
 
 }  // namespace heapsum::programs

@@ -3,10 +3,10 @@
 #include <heapsum/report/equivalence.hpp>
 
 #include <algorithm>
-#include <cctype>
 
 #include <fmt/format.h>
 
+#include "ci/sarif_log.hpp"
 #include "equivalence_words.hpp"
 #include "grounds/grounds.hpp"
 #include "json/json_parts.hpp"
@@ -43,35 +43,15 @@ Json json_of_method(const MethodEquivalence& m) {
   return result;
 }
 
-/// Braces would be placeholders [SARIF 3.11.5].
-Json sarif_text(const std::string& text) {
-  std::string doubled;
-  for (const char c : text) doubled.append(c == '{' || c == '}' ? 2 : 1, c);
-  return {{"text", doubled}};
-}
-
-Json sarif_location(const PlaceInSource& where) {
-  std::string uri = where.file.starts_with('/') ? "file://" : "";
-  for (const char c : where.file) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_plain =
-        std::isalnum(byte) != 0 || std::string_view("-._~/").find(c) != std::string_view::npos;
-    uri += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-  }
-  return {{"physicalLocation",
-           {{"artifactLocation", {{"uri", uri}}},
-            {"region", {{"startLine", std::max(where.line, 1U)}}}}}};
-}
-
-Json sarif_result(const MethodEquivalence& m, const VersionDifference& d) {
+SarifLog::Finding sarif_finding(const MethodEquivalence& m, const VersionDifference& d) {
   const char* rule = d.is_likely_fix ? "likely-fix" : "difference";
-  Json result = {
-      {"ruleId", rule},
-      {"level", d.is_likely_fix ? "warning" : "error"},
-      {"message", sarif_text(fmt::format("{} behaves differently. {}. Call: {}. When: {}.", m.entry,
-                                         headline(d), d.call, condition_text(d)))},
-      {"partialFingerprints", {{"difference/v1", fmt::format("{} {}", rule, m.entry)}}}};
-  if (!m.where.file.empty()) result["locations"] = Json::array({sarif_location(m.where)});
+  SarifLog::Finding result{
+      .rule = rule,
+      .level = d.is_likely_fix ? "warning" : "error",
+      .message = fmt::format("{} behaves differently. {}. Call: {}. When: {}.", m.entry,
+                             headline(d), d.call, condition_text(d)),
+      .fingerprints = {{"difference/v1", fmt::format("{} {}", rule, m.entry)}}};
+  if (!m.where.file.empty()) result.at = {m.where.file, m.where.line};
   return result;
 }
 
@@ -98,30 +78,15 @@ void write_json(const EquivFindings& findings, std::ostream& out) {
 }
 
 void write_sarif(const EquivFindings& findings, std::ostream& out) {
-  Json results = Json::array(), notes = Json::array();
+  SarifLog log{findings.tool_version, findings.grounds};
+  log.rules = {{"difference", "The versions behave differently"},
+               {"likely-fix", "Only the old version fails"}};
   for (const MethodEquivalence& m : findings.methods) {
-    for (const VersionDifference& d : m.differences) results.push_back(sarif_result(m, d));
+    for (const VersionDifference& d : m.differences) log.results.push_back(sarif_finding(m, d));
     for (const std::string& reason : m.reasons)
-      notes.push_back({{"level", m.verdict == EquivVerdict::inconclusive ? "warning" : "note"},
-                       {"message", sarif_text(m.entry + ": " + reason)}});
+      log.notes.push_back({m.entry, reason, m.verdict == EquivVerdict::inconclusive});
   }
-  const Json rules = Json::array(
-      {{{"id", "difference"}, {"shortDescription", sarif_text("The versions behave differently")}},
-       {{"id", "likely-fix"}, {"shortDescription", sarif_text("Only the old version fails")}}});
-  const Json invocation = {{"executionSuccessful", true},
-                           {"toolExecutionNotifications", std::move(notes)}};
-  const Json run = {
-      {"tool",
-       {{"driver", {{"name", "heapsum"}, {"version", findings.tool_version}, {"rules", rules}}}}},
-      {"results", std::move(results)},
-      {"properties", {{"assumptions", to_json(findings.grounds)}}},
-      {"invocations", Json::array({invocation})}};
-  const Json log = {{"$schema",
-                     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/"
-                     "sarif-schema-2.1.0.json"},
-                    {"version", "2.1.0"},
-                    {"runs", Json::array({run})}};
-  out << text_of(log, 2) << '\n';
+  write_sarif(log, out);
 }
 
 }  // namespace heapsum::report

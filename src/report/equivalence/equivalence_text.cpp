@@ -9,8 +9,7 @@
 #include <fmt/ostream.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/report/escape.hpp>
-
+#include "ci/junit_suite.hpp"
 #include "equivalence_words.hpp"
 #include "grounds/grounds.hpp"
 #include "text/text_layout.hpp"
@@ -142,33 +141,23 @@ void write_text(const EquivFindings& findings, const EquivStyle& style, std::ost
 }
 
 void write_junit_xml(const EquivFindings& findings, std::ostream& out) {
-  const auto count = [&](EquivVerdict verdict) {
-    return std::ranges::count(findings.methods, verdict, &MethodEquivalence::verdict);
-  };
-  fmt::print(out,
-             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite "
-             "name=\"heapsum equiv {} {}\" "
-             "tests=\"{}\" failures=\"{}\" errors=\"{}\" time=\"{:.3f}\">\n",
-             xml_escaped(findings.before), xml_escaped(findings.after), findings.methods.size(),
-             count(EquivVerdict::different), count(EquivVerdict::inconclusive), findings.seconds);
+  JUnitSuite suite{JUnitSuite::Of::methods,
+                   fmt::format("heapsum equiv {} {}", findings.before, findings.after),
+                   findings.after, findings.seconds};
   for (const MethodEquivalence& m : findings.methods) {
-    fmt::print(out, R"(    <testcase classname="{}" name="{}">)", xml_escaped(findings.after),
-               xml_escaped(m.entry));
     std::ostringstream text;
     for (const VersionDifference& d : m.differences)
       write_text(d, {.verbose = true}, text << headline(d) << '\n');
     for (const std::string& reason : m.reasons) text << reason << '\n';
+    JUnitCase one{m.entry};
     if (m.verdict == EquivVerdict::different)
-      fmt::print(out, R"(<failure type="difference" message="{}">{}</failure>)",
-                 xml_escaped(headline(m.differences.back())), xml_escaped(text.str()));
+      one = {m.entry, JUnitCase::Status::failure, "difference", headline(m.differences.back())};
     else if (m.verdict == EquivVerdict::inconclusive)
-      fmt::print(out, R"(<error type="inconclusive" message="inconclusive">{}</error>)",
-                 xml_escaped(text.str()));
-    else if (!m.reasons.empty())
-      fmt::print(out, "<system-out>{}</system-out>", xml_escaped(text.str()));
-    out << "</testcase>\n";
+      one = {m.entry, JUnitCase::Status::error, "inconclusive", "inconclusive"};
+    one.text = text.str();
+    suite.cases.push_back(std::move(one));
   }
-  out << "  </testsuite>\n</testsuites>\n";
+  write_junit_xml(suite, out);
 }
 
 }  // namespace heapsum::report

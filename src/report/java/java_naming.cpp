@@ -2,8 +2,9 @@
 // The members of Naming that know Java: access paths into the JDK's objects, and objects that read as values.
 #include <fmt/format.h>
 
+#include <heapsum/java/literal.hpp>
+
 #include "describe/naming.hpp"
-#include "java_constant.hpp"
 
 namespace heapsum::report {
 
@@ -13,37 +14,29 @@ using semantics::AccessPath;
 using semantics::AccessPathPtr;
 using semantics::Location;
 
-constexpr std::string_view kJavaString = "java/lang/String";
-constexpr std::string_view kJavaEnum = "java/lang/Enum";
+using LayoutKind = java::Layout::Kind;
 
-std::size_t number_of(Location l) { return 2 * l.index() + (l.is_input() ? 0 : 1); }
-Location location_of(std::size_t n) {
-  return n % 2 == 0 ? Location::input(n / 2) : Location::made(n / 2);
+/// Returns the layout if it is of this kind, and has its content in the field.
+const java::Layout* with_content(const JavaField& field, LayoutKind kind) {
+  const java::Layout* layout = java::layout_of(field.owner);
+  return layout != nullptr && layout->kind == kind && layout->content == field.name ? layout
+                                                                                    : nullptr;
 }
 
-HeapCell cell_of(const semantics::Config& c, HeapSlot at) {
-  const semantics::Fields& fields = c.heap[location_of(at.object)].fields;
-  if (at.slot.index() >= fields.size()) return {};
-  const semantics::Value& value = fields[at.slot.index()];
-  if (const auto* term = std::get_if<guard::NumberTerm>(&value))
-    return term->is_literal() ? HeapCell{HeapCell::Kind::number, 0, term->value()} : HeapCell{};
-  const auto* reference = std::get_if<semantics::Reference>(&value);
-  if (reference == nullptr || !reference->is_certain()) return {};
-  if (reference->location().is_null()) return {HeapCell::Kind::null};
-  if (!reference->location().is_object()) return {};
-  return {HeapCell::Kind::object, number_of(reference->location())};
+bool is_array_of_list(const JavaField& field) {
+  const java::Layout* layout = with_content(field, LayoutKind::list);
+  return layout != nullptr && layout->is_plain_list();
 }
 
 bool is_coder(const JavaField& field) {
-  return field.is(kJavaString, "coder") || field.is("java/lang/AbstractStringBuilder", "coder");
+  return field.name == java::kCoder && java::layout_of(field.owner) != nullptr;
 }
 
 }  // namespace
 
 void Naming::prepare_java() {
   const semantics::Config& c = config_;
-  values_.emplace(*java_, KnownHeap{[&c](std::size_t n) { return c.heap[location_of(n)].of; },
-                                    [&c](HeapSlot at) { return cell_of(c, at); }});
+  values_.emplace(*java_, c);
   for (const guard::Formula conjunct : c.path.conjuncts()) {
     if (conjunct.is_constant()) continue;
     const guard::FormulaNode n = terms_.node(conjunct);
@@ -88,11 +81,13 @@ std::optional<Naming::PathText> Naming::inside_array(const AccessPath& p) const 
   const JavaField array = last_field(*p.base);
   const bool is_length = p.field == syntax::kLength;
   const auto holder = [&] { return text(paths_.at(p.base->base.get())); };
-  if (array.is("java/util/ArrayList", "elementData") && !java_->is_about_jdk()) {
-    if (is_length) return PathText{holder() + ".elementData.length", {}, 0, Visibility::internal};
+  if (is_array_of_list(array) && !java_->is_about_jdk()) {
+    if (is_length)
+      return PathText{holder() + "." + array.name + ".length", {}, 0, Visibility::internal};
     return PathText{fmt::format("{}.get({})", holder(), syntax::element_index(p.field)), {}, 0};
   }
-  const auto latin = array.is(kJavaString, "value") ? is_latin(p.base->base) : std::nullopt;
+  const auto latin =
+      with_content(array, LayoutKind::string) ? is_latin(p.base->base) : std::nullopt;
   if (!latin) return {};
   if (is_length)
     return PathText{holder() + (*latin ? ".length()" : ".getBytes(UTF_16LE).length"), {}, 0};
@@ -130,13 +125,12 @@ std::optional<Naming::PathText> Naming::java_hop(const AccessPath& p,
   }
   if (syntax::is_array(program_, p.owner)) return inside_array(p);
   if (is_coder(field)) return of_holder("(", ".isLatin1() ? 0 : 1)");
-  if (field.is(kJavaString, "value") ||
-      (field.is("java/util/ArrayList", "elementData") && !java_->is_about_jdk()))
+  if (with_content(field, LayoutKind::string) ||
+      (is_array_of_list(field) && !java_->is_about_jdk()))
     return of_holder("", "." + field.name, Visibility::backing);
-  if (field.owner == kJavaEnum && !p.base->statics) return of_holder("", "." + field.name + "()");
-  if (const std::string_view method = unboxing_method(field.owner);
-      !method.empty() && field.name == "value")
-    return of_holder("", fmt::format(".{}()", method));
+  if (field.owner == java::kEnum && !p.base->statics) return of_holder("", "." + field.name + "()");
+  if (const java::Layout* box = with_content(field, LayoutKind::box))
+    return of_holder("", fmt::format(".{}()", box->getter));
   return {};
 }
 
@@ -153,7 +147,8 @@ guard::NumberTerm Naming::unsigned_byte(guard::NumberTerm t) const {
 std::string Naming::latin_character(guard::NumberTerm byte) const {
   const AccessPath* p = java_ != nullptr ? name_of(byte) : nullptr;
   if (p == nullptr || !p->base || !syntax::is_array(program_, p->owner) ||
-      p->field == syntax::kLength || !last_field(*p->base).is(kJavaString, "value") ||
+      p->field == syntax::kLength ||
+      with_content(last_field(*p->base), LayoutKind::string) == nullptr ||
       is_latin(p->base->base) != true)
     return {};
   return fmt::format("{}.charAt({})", path(p->base->base), syntax::element_index(p->field));
@@ -178,7 +173,8 @@ std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool 
   const char* sign = holds ? "=" : "!=";
   const auto is_character = [&](const std::string& character) {
     return fmt::format("{} {} {}", character, sign,
-                       char_literal(static_cast<char16_t>(value & 0xff)));
+                       java::literal(java::Primitive{classfile::TypeKind::char_, value & 0xff},
+                                     java::Style::report));
   };
   if (const std::string c = latin_character(t); !c.empty() && value >= -128 && value < 128)
     return is_character(c);
@@ -192,7 +188,7 @@ std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool 
     return fmt::format("{}{}.isLatin1()", (value == 0) == holds ? "" : "not ", path(p->base));
   }
   const std::string constant =
-      field.is(kJavaEnum, "ordinal") ? enum_constant(p->base, value) : std::string();
+      with_content(field, LayoutKind::constant) ? enum_constant(p->base, value) : std::string();
   return constant.empty() ? constant : fmt::format("{} {} {}", path(p->base), sign, constant);
 }
 
@@ -206,8 +202,10 @@ bool Naming::is_known(Location l) const {
 
 std::string Naming::java_value(Location l) const {
   if (!is_known(l)) return {};
-  const auto box = values_->boxed(number_of(l));
-  if (!box) return values_->literal(number_of(l)).value_or("");
+  const auto box = values_->boxed(java::number_of(l));
+  if (const auto string = values_->string(java::number_of(l)); string && !string->is_builder)
+    return java::literal(string->units, java::Style::report);
+  if (!box) return values_->constant(java::number_of(l)).value_or(java::Constant{}).text;
   const semantics::Value& held = config_.heap[l].fields[box->slot.index()];
   if (const auto* term = std::get_if<guard::NumberTerm>(&held)) return integer(*term);
   const auto* truth = std::get_if<guard::Formula>(&held);
@@ -218,23 +216,30 @@ bool Naming::is_value(Location l) const {
   if (java_ == nullptr || (l.is_input() && l.index() < semantics::given_inputs(program_)))
     return false;
   const syntax::ClassId of = config_.heap[l].of;
-  const std::string_view name = java_->internal_name(of);
-  if (name == kJavaString || name == "java/lang/Class" || !unboxing_method(name).empty())
-    return true;
-  if (!java_->extends(of, kJavaEnum)) return false;
+  const java::Layout* layout = java_->layout(of);
+  if (layout == nullptr || layout->is_collection() || layout->kind == LayoutKind::builder)
+    return false;
+  if (layout->kind != LayoutKind::constant) return true;
   for (std::size_t i = 0; !l.is_input() && i < config_.heap[l].fields.size(); ++i)
     if (const JavaField field = java_->field(of, syntax::FieldSlot(i));
-        field.role == JavaField::Role::declared && field.owner != kJavaEnum)
+        field.role == JavaField::Role::declared && field.owner != java::kEnum)
       return false;
   return true;
 }
 
 std::optional<Naming::Elements> Naming::elements(Location l) const {
-  const auto all = is_known(l) ? values_->collection(number_of(l)) : std::nullopt;
-  if (!all) return {};
-  Elements found{.is_map = all->kind == JavaCollection::Kind::map};
-  for (const HeapSlot& at : all->elements) {
-    const semantics::Fields& fields = config_.heap[location_of(at.object)].fields;
+  const auto all = is_known(l) ? values_->collection(java::number_of(l)) : std::nullopt;
+  if (!all || !all->is_complete || all->comparator) return {};
+  const LayoutKind kind = java_->layout(config_.heap[l].of)->kind;
+  if (kind == LayoutKind::optional) return {};
+  Elements found{.is_map = kind == LayoutKind::map};
+  std::vector<java::HeapSlot> slots;
+  for (std::size_t i = 0; i < all->elements.size(); ++i) {
+    slots.push_back(*all->elements[i]);
+    if (found.is_map) slots.push_back(*all->values[i]);
+  }
+  for (const java::HeapSlot& at : slots) {
+    const semantics::Fields& fields = config_.heap[java::location_of(at.object)].fields;
     if (at.slot.index() >= fields.size()) return {};
     found.values.push_back(fields[at.slot.index()]);
   }
@@ -242,14 +247,15 @@ std::optional<Naming::Elements> Naming::elements(Location l) const {
 }
 
 std::string Naming::built_string(Location l) const {
-  return is_known(l) ? values_->built_string(number_of(l)).value_or("") : std::string();
+  const auto string = is_known(l) ? values_->string(java::number_of(l)) : std::nullopt;
+  return string && string->is_builder ? java::literal(string->units, java::Style::report) : "";
 }
 
 std::string Naming::field(syntax::ClassId of, syntax::FieldSlot slot) const {
   if (java_ == nullptr) return syntax::field_name(program_, of, slot);
   const JavaField found = java_->field(of, slot);
   const bool is_shown = found.role == JavaField::Role::declared && !is_coder(found) &&
-                        found.owner != kJavaEnum && !found.name.starts_with('$');
+                        found.owner != java::kEnum && !found.name.starts_with('$');
   const bool is_static = program_[of].kind == syntax::Class::Kind::statics;
   return is_shown && (!is_static || java_->is_users(found.owner)) ? found.text : std::string();
 }

@@ -9,10 +9,10 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/float_text.hpp>
+#include <heapsum/java/literal.hpp>
 #include <heapsum/report/java_operators.hpp>
 #include <heapsum/syntax/operators.hpp>
 
-#include "java_constant.hpp"
 #include "java_flow.hpp"
 #include "java_names.hpp"
 #include "nodes.hpp"
@@ -28,6 +28,13 @@ using namespace syntax;
 constexpr std::string_view kLeftOut = "...";
 /// Deeper expressions are left out: they would be too long in any case.
 constexpr std::size_t kDeepestText = 40, kLongestJava = 72;
+
+std::string java_constant(const Program& program, const Invoke& call) {
+  const auto constant = lower::constant_returned_by(program, call);
+  if (!constant) return "\"...\"";
+  return constant->is_class ? java::escaped(constant->text, java::Style::report) + ".class"
+                            : java::literal(constant->text, java::Style::report);
+}
 
 class JavaText {
  public:
@@ -88,9 +95,9 @@ class JavaText {
   }
 
   void variable(const std::string& name, ExprId at, Level least) {
-    if (!is_temporary(name)) {
+    if (!lower::is_stack_variable(name)) {
       put(names_.variable(name));
-    } else if (const auto value = held_by(program_, name, at)) {
+    } else if (const auto value = lower::held_by(program_, name, at)) {
       put(*value, least);
     } else {
       put(kLeftOut);
@@ -105,7 +112,8 @@ class JavaText {
     } else if (const auto* equal = as<Equal>(at)) {
       infix(equal->left, {"!=", Level::equality}, equal->right, least);
     } else if (const auto* call = as<Invoke>(at);
-               call != nullptr && kind_of_call(call->method) == JavaCall::same_value) {
+               call != nullptr &&
+               lower::role_of(program_, *call) == lower::MethodRole::same_value) {
       infix(call->arguments[0], {"!=", Level::equality}, call->arguments[1], least);
     } else if (const auto* order = as<Compare>(at); order != nullptr && is_exact(order->left)) {
       infix(order->left, {kOpposite[static_cast<std::size_t>(order->op)], Level::relation},
@@ -138,7 +146,7 @@ class JavaText {
   }
   void node(ExprId at, const Assign& e, Level least) {
     // What a variable of lowering's own gets is all that the source has.
-    if (is_temporary(e.variable)) return void(put(e.value, least));
+    if (lower::is_stack_variable(e.variable)) return void(put(e.value, least));
     bracketed(Level::assignment, least, [&] {
       variable(e.variable, at, Level::primary);
       put(" = ").put(e.value, Level::assignment);
@@ -190,22 +198,21 @@ class JavaText {
     put(e.body.back(), least);
   }
   void node(ExprId, const Invoke& e, Level least) {
-    const bool constructs = program_[e.target].role == syntax::Method::Role::constructor;
-    switch (constructs ? JavaCall::constructor : kind_of_call(e.method)) {
-      case JavaCall::constructor: return constructor(e);
-      case JavaCall::initialiser:
+    switch (lower::role_of(program_, e)) {
+      case lower::MethodRole::constructor: return constructor(e);
+      case lower::MethodRole::initialiser:
         names_.note_internal();
         return void(put("static { ... } of ").put(e.object, Level::any));
-      case JavaCall::of_super: put("super"); break;
-      case JavaCall::on_anything:
+      case lower::MethodRole::of_super: put("super"); break;
+      case lower::MethodRole::on_anything:
         put(e.arguments[0], Level::primary).put(".").put(names_.method(e));
         return list(e.arguments, 1);
-      case JavaCall::of_enum:
-      case JavaCall::kept: return void(put(e.arguments[0], Level::primary));
-      case JavaCall::same_value:
+      case lower::MethodRole::of_enum:
+      case lower::MethodRole::kept: return void(put(e.arguments[0], Level::primary));
+      case lower::MethodRole::same_value:
         return infix(e.arguments[0], {"==", Level::equality}, e.arguments[1], least);
-      case JavaCall::constant: return void(put(java_constant(program_, e)));
-      case JavaCall::method:
+      case lower::MethodRole::constant: return void(put(java_constant(program_, e)));
+      case lower::MethodRole::method:
         if (const auto parts = concatenated(e); parts.size() > 1) return sum(parts, least);
         if (names_.passes_argument_on(e)) return void(put(e.arguments[0], Level::primary));
         put(e.object, Level::primary);
@@ -260,7 +267,7 @@ class JavaText {
   void node(ExprId, const Convert& e, Level least) {
     // Java converts constants by itself.
     if (e.implicit || as<syntax::Integer>(e.operand) != nullptr) return void(put(e.operand, least));
-    prefix(fmt::format("({}) ", java_primitive(e.to)), e.operand, least);
+    prefix(fmt::format("({}) ", java::primitive_name(e.to)), e.operand, least);
   }
   void node(ExprId, const NewArray& e, Level) {
     const std::string type = names_.type(e.type.name);

@@ -21,7 +21,7 @@ class SourceNames {
   void note_internal() { saw_internal_ = true; }
 
   [[nodiscard]] std::string type(const std::string& name) const {
-    return java_ != nullptr ? java_->type(name) : java_type(name);
+    return java_ != nullptr ? java_->type(name) : lower::source_type(name);
   }
 
   /// A variable, or the class of a static member.
@@ -35,7 +35,7 @@ class SourceNames {
   std::string field(const std::string& name) {
     std::string written = java_ != nullptr ? java_->field_named(name) : java_member(program_, name);
     saw_internal_ |= written.empty() || written.starts_with('$');
-    return written.empty() ? name.substr(0, name.find_first_of("-!")) : written;
+    return written.empty() ? std::string(lower::stem_of_name(name)) : written;
   }
 
   std::string method(const syntax::Invoke& call) {
@@ -56,7 +56,8 @@ class SourceNames {
  private:
   [[nodiscard]] bool is_generated(const syntax::Invoke& call) const {
     const syntax::Method& callee = program_[call.target];
-    return callee.kind != syntax::Method::Kind::abstract && is_in_model(program_, callee.body) &&
+    return callee.kind != syntax::Method::Kind::abstract &&
+           lower::is_in_model(program_, callee.body) &&
            java_member(program_, call.method).find('$') != std::string::npos;
   }
 

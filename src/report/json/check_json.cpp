@@ -30,7 +30,7 @@ json to_json(const Defect& d) {
   if (!d.refused.empty()) result["refused"] = d.refused;
   if (d.label) result["label"] = word(*d.label);
   if (!d.label_reason.empty()) result["label_reason"] = d.label_reason;
-  if (!d.java.empty()) result["java"] = d.java;
+  if (!d.scenario.statements.empty()) result["java"] = d.scenario.statements;
   if (!d.fingerprint.empty()) result["fingerprint"] = d.fingerprint;
   return result;
 }

@@ -27,11 +27,11 @@ void write_finding(const Defect& d, const Ink& ink, std::ostream& out) {
   fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(where)),
              d.label == Label::bug ? ink.bad(label) : ink.warning(label), title(d),
              where.text.empty() ? "" : ": ", where.text);
-  for (const std::string& line : d.java) fmt::print(out, "    {}\n", line);
+  for (const std::string& line : d.scenario.statements) fmt::print(out, "    {}\n", line);
   const auto note = [&](const char* name, const std::string& text) {
     if (!text.empty()) fmt::print(out, "  {}{}\n", ink.faint(padded(name, 8)), text);
   };
-  if (d.java.empty()) note("call", d.call);
+  if (d.scenario.statements.empty()) note("call", d.call);
   if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
   note("because", d.label_reason);
   if (d.label == Label::bug && !d.is_on_jvm)

@@ -63,6 +63,7 @@ struct Counterexample {
   std::shared_ptr<const programs::Target> target;  // the old version
   semantics::InputHeap input;
   std::vector<std::string> condition;
+  std::optional<java::Sequence> sequence{};  // if the entry is generated
 };
 
 class Versions;

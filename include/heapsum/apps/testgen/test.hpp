@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/java/scenario.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/syntax/ast.hpp>
@@ -54,6 +55,7 @@ struct Test {
   semantics::InputHeap input;
   Ran ran;
   Collections collections = Collections::by_fields;
+  std::optional<java::Sequence> sequence{};  // the test makes these calls in place of the entry
   [[nodiscard]] bool is_defect() const { return ran.kind != semantics::OutcomeKind::returned; }
 };
 

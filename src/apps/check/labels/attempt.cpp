@@ -97,13 +97,8 @@ Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish, low
       within_memory([&](const lower::Demand& d) { return drivers.target(wish, d); }, demand,
                     on_values, {.is_wanted = attempt.is_wanted, .is_driver = true});
   for (report::Defect& d : all.defects) {
-    const auto value = [&](const std::string& parameter) {
-      for (const auto& [name, text] : d.input->java->assignments)
-        if (name == parameter) return text;
-      return std::string("0");
-    };
-    d.java = drivers.java(wish, value, programs::Notation::statements);
-    d.made_by = drivers.java(wish, value, programs::Notation::calls);
+    d.scenario.statements = drivers.java(wish, d.scenario, programs::Notation::statements);
+    d.made_by = drivers.java(wish, d.scenario, programs::Notation::calls);
   }
   return all;
 }

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include <heapsum/jvm/thrown.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/drivers.hpp>
 
 #include "argument_flow.hpp"
@@ -54,7 +55,7 @@ bool is_generated(const report::JavaView& java, const syntax::Method& m) {
   const std::string_view owner = java.internal_name(m.owner);
   return owner.empty() || m.role == syntax::Method::Role::wrapper ||
          owner.substr(owner.rfind('/') + 1).starts_with(programs::kDriver) ||
-         owner.find("$$Lambda$") != std::string_view::npos;
+         !lower::host_of_lambda(owner).empty();
 }
 
 bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {

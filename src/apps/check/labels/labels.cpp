@@ -11,6 +11,7 @@
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/api.hpp>
 
 #include "java/origins.hpp"
@@ -39,15 +40,6 @@ constexpr auto kAccessors = std::to_array<std::string_view>(
 
 std::string_view simple_name(std::string_view internal_name) {
   return internal_name.substr(internal_name.find_last_of("/$") + 1);
-}
-
-/// Lowering writes '$' as '-', and appends to a name that is taken.
-bool is_lowered_as(const Method& m, std::string_view lowered) {
-  if (m.name == "<init>") return lowered.starts_with("init-");
-  if (m.name == "<clinit>") return lowered.starts_with("initialise-");
-  std::string name(m.name);
-  std::ranges::replace(name, '$', '-');
-  return lowered.starts_with(name) || lowered.starts_with("j-" + name);
 }
 
 bool has_line(const Method& m, std::uint32_t line) {
@@ -94,7 +86,9 @@ class Labeller::Code {
     };
     const Method* best = nullptr;
     for (const Method& m : c->methods)
-      if (is_lowered_as(m, frame.method) && (best == nullptr || rank(m) > rank(*best))) best = &m;
+      if (lower::may_be_lowered_as(m.name, frame.method) &&
+          (best == nullptr || rank(m) > rank(*best)))
+        best = &m;
     return best;
   }
 

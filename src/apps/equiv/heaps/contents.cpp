@@ -18,43 +18,38 @@ class ContentReader {
         terms_(heap.terms()),
         exists_(object.guard),
         l_(object.value),
-        of_(of) {}
+        of_(of),
+        layout_(*schema[of].layout) {}
 
   Contents read(const MayHold& may_hold) && {
-    switch (schema_[of_].shape) {
-      case Shape::builder: backing("value"); break;
-      case Shape::array_list: array_list(); break;
-      case Shape::array_deque: array_deque(); break;
-      case Shape::linked_list: chain({"first", "next", "item", "last"}, may_hold); break;
-      case Shape::linked_map:
-        chain({"head", "after", "key", "tail"}, may_hold);
+    using Storage = java::Layout::Storage;
+    switch (layout_.storage) {
+      case Storage::characters: backing(); break;
+      case Storage::prefix: prefix(); break;
+      case Storage::ring: ring(); break;
+      case Storage::chain: chain(java::kItem, may_hold); break;
+      case Storage::linked_table:
+        chain(java::kKey, may_hold);
         table();
         break;
-      case Shape::hash_map: table(); break;
-      case Shape::tree_map: entries("root", {field("root")}, {"left", "right"}); break;
-      case Shape::set:
-      case Shape::fields:
-      case Shape::opaque:
-      case Shape::string:
-      case Shape::box:
-      case Shape::constant: break;
+      case Storage::table: table(); break;
+      case Storage::tree: entries({field(layout_.content)}, {java::kLeft, java::kRight}); break;
+      case Storage::keys:
+      case Storage::field: break;
     }
     return std::move(all_);
   }
 
  private:
-  struct Links {
-    const char *first, *next, *item, *last;
-  };
-
-  [[nodiscard]] LocationSet field(const char* name) const {
+  [[nodiscard]] LocationSet field(std::string_view name) const {
     return heap_.reference(l_, schema_.slot(of_, name));
   }
-  [[nodiscard]] NumberTerm number(const char* name) const {
+  [[nodiscard]] NumberTerm number(std::string_view name) const {
     return heap_.number(l_, schema_.slot(of_, name));
   }
   /// Returns a slot of the nodes that a field leads to.
-  [[nodiscard]] std::optional<FieldSlot> node_slot(const char* from, const char* name) const {
+  [[nodiscard]] std::optional<FieldSlot> node_slot(std::string_view from,
+                                                   std::string_view name) const {
     const auto node = schema_.held(of_, from);
     return node ? schema_.slot(*node, name) : std::nullopt;
   }
@@ -72,31 +67,31 @@ class ContentReader {
   }
 
   /// An input array that other references may share is compared as an array too.
-  LocationSet backing(const char* name) {
-    LocationSet arrays = field(name);
-    const auto slot = schema_.slot(of_, name);
+  LocationSet backing() {
+    LocationSet arrays = field(layout_.content);
+    const auto slot = schema_.slot(of_, layout_.content);
     if (slot && syntax::field(schema_.program(), of_, *slot).is_sole)
       for (const auto& [when, l] : arrays) all_.parts.add(terms_, when, l);
     return arrays;
   }
 
-  void array_list() {
-    all_.size = number("size");
-    const LocationSet arrays = backing("elementData");
+  void prefix() {
+    all_.size = number(layout_.size);
+    const LocationSet arrays = backing();
     for (std::size_t i = 0, n = room(arrays); i < n; ++i) {
       if (terms_.less(index_term(i), all_.size).is_false()) return;
       all_.items.push_back(heap_.read(arrays, syntax::element_slot(i)));
     }
   }
 
-  void array_deque() {
-    const LocationSet arrays = backing("elements");
-    const NumberTerm head = number("head");
+  void ring() {
+    const LocationSet arrays = backing();
+    const NumberTerm head = number(layout_.first);
     NumberTerm length{};
     for (const auto& [when, l] : arrays)
       if (l.is_object())
         length = terms_.if_then_else(when, heap_.number(l, syntax::kLength), length);
-    const NumberTerm used = terms_.subtract(number("tail"), head);
+    const NumberTerm used = terms_.subtract(number(layout_.last), head);
     all_.size =
         terms_.if_then_else(terms_.less(used, NumberTerm{}), terms_.add(used, length), used);
     const Formula is_read = is_any(arrays, &Location::is_object);
@@ -117,11 +112,12 @@ class ContentReader {
     }
   }
 
-  void chain(const Links& links, const MayHold& may_hold) {
-    all_.size = number("size");
-    const auto next = node_slot(links.first, links.next), item = node_slot(links.first, links.item);
-    const Formula is_end_read = is_any(field(links.last), &Location::is_object);
-    LocationSet at = field(links.first);
+  void chain(std::string_view item_field, const MayHold& may_hold) {
+    all_.size = number(layout_.size);
+    const auto next = node_slot(layout_.first, layout_.link),
+               item = node_slot(layout_.first, item_field);
+    const Formula is_end_read = is_any(field(layout_.last), &Location::is_object);
+    LocationSet at = field(layout_.first);
     for (std::size_t i = 0; i <= heap_.object_count(); ++i) {
       const Formula counts = terms_.less(index_term(i), all_.size);
       const Formula is_unread = terms_.both(counts, is_any(at, &Location::is_symbolic));
@@ -137,7 +133,7 @@ class ContentReader {
 
   void table() {
     std::vector<LocationSet> bins;
-    for (const auto& [when, array] : backing("table")) {
+    for (const auto& [when, array] : backing()) {
       if (!array.is_object()) {
         bins.emplace_back().add(terms_, when, array);
         continue;
@@ -150,13 +146,12 @@ class ContentReader {
           bin.add(terms_, terms_.both(is_bin, inner), l);
       }
     }
-    entries("table", bins, {"next"});
+    entries(bins, {java::kNextInBin});
   }
 
-  /// Adds the nodes that the links lead to from the roots. The field `from` declares their class.
-  void entries(const char* from, const std::vector<LocationSet>& roots,
-               const std::vector<const char*>& links) {
-    all_.size = number("size");
+  /// Adds the nodes that the links lead to from the roots.
+  void entries(const std::vector<LocationSet>& roots, const std::vector<std::string_view>& links) {
+    all_.size = number(layout_.size);
     std::vector<Location> nodes{Location::null()};
     std::map<Location, std::size_t> numbers;
     std::vector<GuardedEdge> edges;
@@ -170,13 +165,14 @@ class ContentReader {
     };
     for (const LocationSet& root : roots) link(0, root);
     for (std::size_t n = 1; n < nodes.size(); ++n)
-      for (const char* name : links)
-        if (nodes[n].is_object()) link(n, heap_.reference(nodes[n], node_slot(from, name)));
+      for (std::string_view name : links)
+        if (nodes[n].is_object())
+          link(n, heap_.reference(nodes[n], node_slot(layout_.content, name)));
     const std::vector<Formula> present = reachable(terms_, nodes.size(), edges);
     for (std::size_t n = 1; n < nodes.size(); ++n) {
       const LocationSet node(nodes[n]);
-      all_.entries.push_back({present[n], heap_.read(node, node_slot(from, "key")),
-                              heap_.read(node, node_slot(from, "value"))});
+      all_.entries.push_back({present[n], heap_.read(node, node_slot(layout_.content, java::kKey)),
+                              heap_.read(node, node_slot(layout_.content, java::kValue))});
       all_.parts.add(terms_, present[n], nodes[n]);
     }
   }
@@ -187,6 +183,7 @@ class ContentReader {
   Formula exists_;
   Location l_;
   ClassId of_;
+  const java::Layout& layout_;
   Contents all_{};
 };
 
@@ -194,6 +191,7 @@ class ContentReader {
 
 Contents contents_of(Schema& schema, const HeapView& heap, guard::Cell<Location> object, ClassId of,
                      const MayHold& may_hold) {
+  if (!is_container(schema[of].shape)) return {};
   return ContentReader(schema, heap, object, of).read(may_hold);
 }
 

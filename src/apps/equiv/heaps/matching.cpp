@@ -151,7 +151,6 @@ class Matching {
   }
 
   void add_belongings(guard::Cell<Location> object, ClassId of, Belongings& all) {
-    const Shape shape = schema_[of].shape;
     const Contents contents = contents_of(schema_, start_, object, of, ends_.may_hold);
     for (const auto& [when, part] : contents.parts)
       all.parts.add(terms_, terms_.both(object.guard, when), part);
@@ -160,7 +159,7 @@ class Matching {
       if (!f.is_opaque || !field.type.resolved.is_reference()) continue;
       for (const auto& [when, held] : start_.reference(object.value, f.slot)) {
         if (!held.is_input()) continue;
-        if (shape == Shape::set && field.is_sole) all.sets.emplace(held, object.value);
+        if (schema_[of].is_set() && field.is_sole) all.sets.emplace(held, object.value);
         if (syntax::is_array(schema_.program(), field.type.resolved.of)) all.opaque.insert(held);
       }
     }
@@ -197,7 +196,7 @@ class Matching {
       doubt(at, when, "each version keeps a lambda of its own, and their code is not compared");
       return when;
     }
-    const bool are_lists = by_contents_ && is_list(shape) && is_list(schema_[other].shape);
+    const bool are_lists = by_contents_ && schema_[of].is_list() && schema_[other].is_list();
     if ((of != other && !are_lists) || shape == Shape::string || shape == Shape::box)
       return guard::no();
     if (shape == Shape::constant)  // its other fields may have changed
@@ -248,7 +247,7 @@ class Matching {
   At item(const At& of, std::size_t i, NumberTerm size) {
     const NumberTerm index = NumberTerm::literal(static_cast<std::int64_t>(i));
     return {of.node, terms_.both(of.guard, terms_.less(index, size)),
-            fmt::format("{}[{}]", of.step, i)};
+            fmt::format("{}[{}]", of.step, i), of.is_opaque};
   }
 
   void container(const At& at, ClassId of, ClassId other) {
@@ -258,11 +257,13 @@ class Matching {
       note({at.node, at.guard, "", true}, !equality_.same_characters(a, b, of));
       return;
     }
+    const java::Layout& layout = *schema_[of].layout;
+    const std::string_view map = schema_[of].is_set() ? layout.content : "";
     for (const auto& [name, step] :
-         {std::pair("map", ""), std::pair("m", ""), std::pair("comparator", ".comparator()"),
-          std::pair("accessOrder", ".accessOrder")})
+         {std::pair(map, ""), std::pair(layout.comparator, ".comparator()"),
+          std::pair(layout.access_order, ".accessOrder")})
       if (const auto slot = schema_.slot(of, name); slot && is_written(a, *slot))
-        compare({at.node, at.guard, step, false, shape == Shape::set}, before_.at(a, *slot),
+        compare({at.node, at.guard, step, false, schema_[of].is_set()}, before_.at(a, *slot),
                 after_.at(b, *slot));
     const Formula exists = a.is_input() ? ends_.input.state().heap.input(a).exists : guard::yes();
     const Formula is = terms_.both(exists, at.guard);
@@ -272,8 +273,9 @@ class Matching {
     doubt(at, terms_.either(was.hidden, now.hidden), "a linked collection was read only in part");
     entries(at, was.entries, now.entries);
     if (was.items.empty() || now.items.empty()) return;
+    // Two priority queues may keep the same elements in different orders.
     const At list{at.node, terms_.both(at.guard, terms_.equal(was.size, now.size)),
-                  shape == Shape::linked_map ? ".keySet()" : ""};
+                  layout.kind == java::Layout::Kind::map ? ".keySet()" : "", !layout.has_order};
     for (std::size_t i = 0; i < std::max(was.items.size(), now.items.size()); ++i)
       compare(item(list, i, was.size), was.items[std::min(i, was.items.size() - 1)],
               now.items[std::min(i, now.items.size() - 1)]);

@@ -2,11 +2,11 @@
 #include "schema.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/lower/origins.hpp>
 
 namespace heapsum::equiv {
@@ -16,34 +16,22 @@ namespace {
 using syntax::ClassId;
 using syntax::FieldSlot;
 
-constexpr auto kShapes = std::to_array<std::pair<std::string_view, Shape>>({
-    {"java/lang/Object", Shape::fields},
-    {"java/lang/String", Shape::string},
-    {"java/lang/Boolean", Shape::box},
-    {"java/lang/Byte", Shape::box},
-    {"java/lang/Short", Shape::box},
-    {"java/lang/Character", Shape::box},
-    {"java/lang/Integer", Shape::box},
-    {"java/lang/Long", Shape::box},
-    {"java/lang/Float", Shape::box},
-    {"java/lang/Double", Shape::box},
-    {"java/lang/StringBuilder", Shape::builder},
-    {"java/lang/StringBuffer", Shape::builder},
-    {"java/util/ArrayList", Shape::array_list},
-    {"java/util/LinkedList", Shape::linked_list},
-    {"java/util/ArrayDeque", Shape::array_deque},
-    {"java/util/HashSet", Shape::set},
-    {"java/util/LinkedHashSet", Shape::set},
-    {"java/util/TreeSet", Shape::set},
-    {"java/util/HashMap", Shape::hash_map},
-    {"java/util/LinkedHashMap", Shape::linked_map},
-    {"java/util/TreeMap", Shape::tree_map},
-});
-
-/// Ghost fields that no caller can observe. Any other ghost field is taken for the state of a model.
-constexpr auto kBookkeeping = std::to_array<std::string_view>(
-    {"bad-extent!", "counted!", "is-stale!", "keys!", "looked-at!", "made!", "made-by-program!",
-     "made-here!", "next-interned!", "number!", "owner!", "places!", "shared!", "without-null!"});
+Shape shape_for(const java::Layout& layout) {
+  using enum java::Layout::Kind;
+  switch (layout.kind) {
+    case string: return Shape::string;
+    case box: return Shape::box;
+    case constant: return Shape::constant;
+    case builder: return Shape::builder;
+    case class_object:
+    case optional: return Shape::opaque;
+    case list:
+    case queue:
+    case set:
+    case map: break;
+  }
+  return Shape::collection;
+}
 
 }  // namespace
 
@@ -54,8 +42,9 @@ const ClassSchema& Schema::operator[](ClassId of) {
   if (java_ != nullptr) {
     const std::string name(java_->internal_name(of));
     schema.shape = shape_of(of);
+    if (schema.shape > Shape::opaque) schema.layout = java_->layout(of);
     schema.doubt = doubt_of(of);
-    schema.is_lambda = name.find(kLambdaMark) != std::string::npos;
+    schema.is_lambda = !lower::host_of_lambda(name).empty();
   }
   for (std::size_t f = 0; f < program()[of].fields.size(); ++f) {
     if (!syntax::has_slot(program(), of, FieldSlot(f))) continue;
@@ -85,9 +74,10 @@ ClassId Schema::enum_of(ClassId of) const {
 Shape Schema::shape_of(ClassId of) const {
   if (program()[of].is_made()) return Shape::fields;
   const std::string_view name = java_->internal_name(of);
-  for (const auto& [known, shape] : kShapes)
-    if (known == name) return shape;
-  if (java_->extends(of, "java/lang/Enum") && slot(of, "ordinal")) return Shape::constant;
+  if (name == "java/lang/Object") return Shape::fields;
+  if (const java::Layout* layout = java_->layout(of))
+    if (layout->kind != java::Layout::Kind::constant || slot(of, layout->content))
+      return shape_for(*layout);
   return name.empty() || classfile::is_of_the_runtime(name) ? Shape::opaque : Shape::fields;
 }
 
@@ -95,7 +85,7 @@ std::string Schema::doubt_of(ClassId of) const {
   const std::string name(java_->internal_name(of));
   if (pair_.java->has_changed_lambda(name))
     return fmt::format("a lambda of {} outlives the call, and its code may have changed",
-                       classfile::java_name(name.substr(0, name.find(kLambdaMark))));
+                       classfile::java_name(lower::host_of_lambda(name)));
   if (pair_.java->reshaped.contains(name))
     return fmt::format("a new {} outlives the call, and the fields of that class differ",
                        classfile::java_name(name));
@@ -125,14 +115,14 @@ std::optional<ComparedField> Schema::of_javalite(ClassId of, FieldSlot slot) con
 
 std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
   using Role = report::JavaField::Role;
+  using FieldRole = lower::FieldOrigin::Role;
+  const FieldRole origin = lower::origin_of(program(), java_->names(), of, slot).role;
   const syntax::Field& lowered = program()[of].fields[slot.index()];
   const report::JavaField field = java_->field(of, slot);
   const FieldName name{field.owner, field.name};
   if (of == program().statics) {
-    if (lowered.name.ends_with(".oldest") && field.role == Role::internal)
-      return ComparedField{slot, "the printed output", true};
-    // Arrays get their identity hashes in the order of this list.
-    if (lowered.name.ends_with(".plain!"))
+    if (origin == FieldRole::output) return ComparedField{slot, "the printed output", true};
+    if (origin == FieldRole::hash_order)
       return ComparedField{slot, "the identity hashes", true, true};
     if (field.role != Role::declared || !pair_.java->statics.contains(name) || is_ignored(name))
       return {};
@@ -140,8 +130,8 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
       return ComparedField{.slot = slot, .step = "this", .is_driven = true};
     return ComparedField{slot, field.text};
   }
-  if (std::ranges::count(kBookkeeping, lowered.name) > 0) return {};
-  if (lowered.name == "identity-hash") return ComparedField{slot, ".hashCode()", true, true};
+  if (origin == FieldRole::bookkeeping || origin == FieldRole::pooled) return {};
+  if (origin == FieldRole::identity_hash) return ComparedField{slot, ".hashCode()", true, true};
   if (lowered.is_ghost || field.role == Role::internal)
     return ComparedField{slot, "." + lowered.name, true};
   if (field.role != Role::declared || pair_.java->uncompared.contains(name) || is_ignored(name))

@@ -21,19 +21,12 @@ enum class Shape : std::uint8_t {
   box,
   constant,  // of an enum
   builder,
-  array_list,
-  linked_list,
-  array_deque,
-  set,  // it has its elements as the keys of a map
-  hash_map,
-  linked_map,
-  tree_map,
+  collection,
 };
 
 /// Objects of the shape are alike if their contents are, whichever objects they are.
 constexpr bool is_value(Shape s) { return s >= Shape::string && s <= Shape::constant; }
 constexpr bool is_container(Shape s) { return s >= Shape::builder; }
-constexpr bool is_list(Shape s) { return s == Shape::array_list || s == Shape::linked_list; }
 
 struct ComparedField {
   syntax::FieldSlot slot;
@@ -46,9 +39,15 @@ struct ComparedField {
 
 struct ClassSchema {
   Shape shape = Shape::fields;
-  std::vector<ComparedField> fields{};  // none for an array
-  std::string doubt{};                  // why new objects of the class cannot be compared
+  const java::Layout* layout = nullptr;  // of values and containers
+  std::vector<ComparedField> fields{};   // none for an array
+  std::string doubt{};                   // why new objects of the class cannot be compared
   bool is_lambda = false;
+
+  [[nodiscard]] bool is_list() const { return layout != nullptr && layout->is_plain_list(); }
+  [[nodiscard]] bool is_set() const {
+    return layout != nullptr && layout->kind == java::Layout::Kind::set;
+  }
 };
 
 class Schema {

@@ -62,17 +62,18 @@ Formula Equality::same_value(Location a, Location b) {
 /// Two objects whose contents the code never reads may have different ones.
 Formula Equality::same_value(Location a, Location b, ClassId of) {
   const Shape shape = schema_[of].shape;
-  const auto slot = schema_.slot(of, shape == Shape::constant ? "ordinal" : "value");
+  const auto slot = schema_.slot(of, schema_[of].layout->content);
   if (!slot) return guard::no();
   if (shape != Shape::string) return same(before_.at(a, *slot), after_.at(b, *slot));
-  const auto coder = schema_.slot(of, "coder");
+  const auto coder = schema_.slot(of, java::kCoder);
   return terms_.both(terms_.equal(before_.number(a, coder), after_.number(b, coder)),
                      same_bytes(before_.reference(a, slot), after_.reference(b, slot), {}));
 }
 
 Formula Equality::same_characters(Location a, Location b, ClassId of) {
-  const auto count = schema_.slot(of, "count"), coder = schema_.slot(of, "coder");
-  const auto value = schema_.slot(of, "value");
+  const auto count = schema_.slot(of, schema_[of].layout->size),
+             coder = schema_.slot(of, java::kCoder);
+  const auto value = schema_.slot(of, schema_[of].layout->content);
   const NumberTerm length = before_.number(a, count), width = before_.number(a, coder);
   const Formula same_size = terms_.both(terms_.equal(length, after_.number(b, count)),
                                         terms_.equal(width, after_.number(b, coder)));

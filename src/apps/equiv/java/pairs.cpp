@@ -11,6 +11,7 @@
 
 #include "bytecode/writer.hpp"
 #include "ledger/probes.hpp"
+#include "sequence_steps.hpp"
 
 namespace heapsum::equiv {
 
@@ -268,6 +269,7 @@ class PairBuilder {
     for (const assumptions::FieldName& f : own_fields(entry_.method.owner))
       if (f.field->flags.is_private() && f.field->type.is_reference())
         java.hidden.emplace(f.owner, f.field->name);
+    java.sequence = sequence_in(*now_->hierarchy.find(java.driven->first).file, java);
     return java;
   }
 
@@ -316,9 +318,8 @@ class PairBuilder {
       for (std::size_t i = 0; i < program().methods.size(); ++i) {
         const syntax::Method& m = program().methods[i];
         const auto owner = names().classes.find(program()[m.owner].name);
-        const std::string name = m.name.starts_with("j-") ? m.name.substr(2) : m.name;
         if (owner == names().classes.end() || owner->second != u.owner ||
-            (name != u.method && !name.starts_with(u.method + "-")))
+            !lower::may_be_lowered_as(u.method, m.name))
           continue;
         all.emplace(i);
         is_found = true;

@@ -3,20 +3,11 @@
 
 #include <map>
 
+#include <heapsum/lower/origin.hpp>
+
 namespace heapsum::equiv {
 
 namespace {
-
-/// Lowering starts the initializer of class C with (if (Initialised $ is-C) true else …).
-std::optional<Initialiser> initialiser_at(const Pair& pair, syntax::ExprId at) {
-  const auto* test = std::get_if<syntax::If>(&pair.after[at].node);
-  if (test == nullptr) return {};
-  const auto* flag = std::get_if<syntax::ReadField>(&pair.after[test->condition].node);
-  if (flag == nullptr || !flag->of_class || !flag->field.starts_with("is-")) return {};
-  const auto of = pair.java->after.classes.find(flag->field.substr(3));
-  if (of == pair.java->after.classes.end()) return {};
-  return Initialiser{flag->slot, at, of->second};
-}
 
 /// The expression reads or writes the printed output, or a static field of another class that is not a constant.
 bool uses_outside_state(const Pair& pair, const syntax::Node& node, const std::string& of) {
@@ -27,13 +18,10 @@ bool uses_outside_state(const Pair& pair, const syntax::Node& node, const std::s
       write != nullptr && write->of_class)
     slot = write->slot;
   if (!slot) return false;
-  const std::string& lowered = pair.after[*pair.after.statics].fields[slot->index()].name;
-  const std::size_t dot = lowered.find('.');
-  const std::pair key(lowered.substr(0, dot), lowered.substr(dot + 1));
-  if (pair.before.printing && key.first == pair.before.printing->stream) return true;
-  const auto field = pair.java->after.fields.find(key);
-  return field != pair.java->after.fields.end() && field->second.owner != of &&
-         pair.java->variables.contains({field->second.owner, field->second.name});
+  const auto [role, owner, name] =
+      lower::origin_of(pair.after, pair.java->after, *pair.after.statics, *slot);
+  return role == lower::FieldOrigin::Role::output ||
+         (owner != of && pair.java->variables.contains({owner, name}));
 }
 
 }  // namespace
@@ -41,11 +29,11 @@ bool uses_outside_state(const Pair& pair, const syntax::Node& node, const std::s
 std::vector<Initialiser> initialisers_of(const Pair& pair) {
   std::map<syntax::FieldSlot, Initialiser> by_flag;
   for (std::size_t i = 0; pair.java && i < pair.after.exprs.size(); ++i) {
-    const auto one = initialiser_at(pair, syntax::ExprId(i));
+    const auto one = lower::initialiser_started_by(pair.after, pair.java->after, syntax::ExprId(i));
     if (!one) continue;
     const auto next = pair.java->statics.lower_bound({one->of, ""});
     if (next != pair.java->statics.end() && next->first == one->of)
-      by_flag.try_emplace(one->flag, *one);
+      by_flag.try_emplace(one->flag, Initialiser{one->flag, syntax::ExprId(i), one->of});
   }
   std::vector<Initialiser> all;
   all.reserve(by_flag.size());

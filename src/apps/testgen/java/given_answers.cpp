@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/jvm/names.hpp>
 #include <heapsum/programs/library.hpp>
 
 #include "java_input.hpp"
@@ -14,13 +13,12 @@ namespace heapsum::testgen {
 
 /// The objects among the answers. A clock of the runtime that the path does not ask needs none.
 void JavaInput::meet_given() {
-  for (const lower::JavaNames::Unknown& of : scene_.names.unknown) {
-    const auto all = jvm::answers_of(scene_.program, scene_.names, input_, of);
-    const std::string method = fmt::format("{}.{}", classfile::java_name(of.owner), of.method);
+  for (const auto& [of, all] : scenario_.given) {
+    const std::string method = fmt::format("{}.{}", classfile::java_name(of.owner), of.name);
     if (!programs::is_of_library(of.owner) &&
         !(all.empty() && classfile::is_of_the_runtime(of.owner)))
       wrong_ = fmt::format("a test cannot control what {} returns", method);
-    for (const InputValue& v : all) meet(v, "");
+    for (const java::Value& v : all) meet(v, "");
   }
 }
 
@@ -28,16 +26,16 @@ void JavaInput::give() {
   const auto is_told = [](const auto& of) { return programs::is_of_library(of.owner); };
   if (std::ranges::any_of(scene_.names.unknown, is_told))
     lines_.emplace_back("heapsum.Any.clear();");
-  for (const lower::JavaNames::Unknown& of : scene_.names.unknown) {
+  for (const auto& [of, all] : scenario_.given) {
     const auto type = classfile::parse_method_descriptor(of.descriptor)->returns;
     std::vector<std::string> given;
-    for (const InputValue& v : jvm::answers_of(scene_.program, scene_.names, input_, of))
+    for (const java::Value& v : all)
       given.push_back(type->is_reference() ? expression(v, *type)
                                            : fmt::format("({}) {}", classfile::java_name(*type),
                                                          expression(v, *type)));
     if (!given.empty())
       lines_.push_back(fmt::format("heapsum.Any.give(\"{}.{}\", new Object[] {{{}}});",
-                                   classfile::java_name(of.owner), of.method,
+                                   classfile::java_name(of.owner), of.name,
                                    fmt::join(given, ", ")));
   }
 }

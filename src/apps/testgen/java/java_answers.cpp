@@ -9,8 +9,6 @@
 
 namespace heapsum::testgen {
 
-using semantics::ObjectIndex;
-
 void JavaInput::make_stub(std::size_t object, const Stub& stub) {
   const std::string name = name_of(stub);
   scene_.stubs.emplace(name, stub);
@@ -22,21 +20,20 @@ void JavaInput::make_stub(std::size_t object, const Stub& stub) {
 }
 
 /// Call by call; the last answer is given again and again.
-std::vector<InputValue> JavaInput::answers(const Object& o, const Stub& stub,
-                                           const Answer& answer) {
-  std::vector<InputValue> all;
-  std::vector<std::size_t> seen;
-  auto at = scene_.value(o, Member{stub.name, answer.field});
-  while (at && object_of(*at) != nullptr) {
-    const std::size_t list = object_of(*at)->index();
-    const auto again = std::ranges::find(seen, list);
+std::vector<java::Value> JavaInput::answers(const Object& o, const Stub& stub,
+                                            const Answer& answer) {
+  std::vector<java::Value> all;
+  const java::Field* list = o.field(answer.field, stub.name);
+  if (list == nullptr) return all;
+  std::vector<const java::Field*> seen;
+  for (const java::Field* call : input_.results(list->value)) {
+    const auto again = std::ranges::find(seen, call);
     if (again != seen.end()) {
       if (again + 1 != seen.end()) wrong_ = "the return values of a stub form a cycle";
       break;
     }
-    seen.push_back(list);
-    all.push_back(*scene_.value(input_.objects[list], Member{answer.list, "value"}));
-    at = scene_.value(input_.objects[list], Member{answer.list, "next"});
+    seen.push_back(call);
+    all.push_back(call->value);
   }
   return all;
 }
@@ -45,7 +42,7 @@ void JavaInput::fill_answers(std::size_t object, const Stub& stub) {
   for (const Answer& a : stub.answers) {
     if (a.field.empty()) continue;
     std::vector<std::string> values;
-    for (const InputValue& v : answers(input_.objects[object], stub, a))
+    for (const java::Value& v : answers(input_.objects[object], stub, a))
       values.push_back(expression(v, type_of(a)));
     if (!values.empty())
       lines_.push_back(fmt::format("{}.{} = new {}[] {{{}}};", variables_.at(object), a.field,
@@ -55,7 +52,7 @@ void JavaInput::fill_answers(std::size_t object, const Stub& stub) {
 
 void JavaInput::set_lambdas(std::size_t object) {
   for (const lower::JavaNames::Lambda& l : scene_.names.lambdas) {
-    if (!scene_.value(input_.objects[object], l.field)) continue;
+    if (input_.objects[object].field(l.field.name, l.field.owner) == nullptr) continue;
     scene_.uses_reflection = true;
     lines_.push_back(fmt::format(
         R"({}.setLambda({}, {}, "{}", {}, "{}", "{}", {});)", scene_.view.helper(),

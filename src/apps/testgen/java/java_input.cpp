@@ -11,11 +11,8 @@ namespace heapsum::testgen {
 
 using classfile::FieldType;
 using classfile::TypeKind;
-using semantics::ObjectIndex;
 
 namespace {
-
-constexpr std::string_view kString = "java/lang/String";
 
 /// "Outer$Node" is "node", "[I" is "ints".
 std::string variable_wish(const std::string& internal) {
@@ -29,6 +26,12 @@ std::string variable_wish(const std::string& internal) {
   return name;
 }
 
+/// A field that the program does not use is null, false or 0.
+java::Value field_value(const Object& o, std::string_view name, const FieldType& type) {
+  if (const java::Field* field = o.field(name)) return field->value;
+  return type.is_reference() ? java::Value() : java::Primitive{type.kind};
+}
+
 }  // namespace
 
 std::string JavaInput::fresh(const std::string& wish) {
@@ -40,18 +43,15 @@ std::string JavaInput::fresh(const std::string& wish) {
 }
 
 void JavaInput::write() {
-  const syntax::Program& program = scene_.program;
-  if (program.has_this()) meet(ObjectIndex(0), "");
-  const auto& parameters = program[program.entry].parameters;
-  for (std::size_t i = 0; i < input_.arguments.size(); ++i)
-    meet(input_.arguments[i], parameters[i].name);
-  if (program.statics) meet_fields(input_.objects[program.has_this() ? 1 : 0]);
+  if (scenario_.call.receiver) meet(scenario_.call.receiver->value, "");
+  for (const java::Argument& a : scenario_.call.arguments) meet(a.value, a.name);
+  if (input_.statics) meet_fields(input_.objects[*input_.statics]);
   meet_given();
   for (std::size_t at = 0; at < order_.size(); ++at) meet_fields(input_.objects[order_[at]]);
   if (!wrong_.empty()) return;
   make_all();
   for (const std::size_t i : order_) fill(i);
-  if (program.statics) set_statics();
+  if (input_.statics) set_statics();
   fill_collections();
   for (const std::size_t i : order_)
     if (const Stub* stub = scene_.stub_of(input_.objects[i])) fill_answers(i, *stub);
@@ -59,27 +59,22 @@ void JavaInput::write() {
 }
 
 /// Strings, boxes and constants of enums have no fields for a test.
-bool JavaInput::is_atom(const Object& o) const {
-  const auto of = scene_.class_name(o);
-  return of && (scene_.stood_for(o) || *of == kString || boxed(*of) ||
-                !scene_.view.constants(*of).empty());
-}
+bool JavaInput::is_atom(const Object& o) const { return o.held_in || scene_.is_value(o); }
 
-void JavaInput::meet(const InputValue& value, const std::string& wish) {
-  const ObjectIndex* i = object_of(value);
-  if (i == nullptr || variables_.contains(i->index())) return;
-  const auto of = scene_.class_name(input_.objects[i->index()]);
-  if (!of) {
-    wrong_ = fmt::format("there is no class {} in Java",
-                         scene_.program[input_.objects[i->index()].of].name);
+void JavaInput::meet(const java::Value& value, const std::string& wish) {
+  const java::Reference* i = object_of(value);
+  if (i == nullptr || variables_.contains(i->object)) return;
+  const std::string& of = input_.objects[i->object].of;
+  if (of.empty()) {
+    wrong_ = "the input has an object of a generated class";
     return;
   }
-  const Stub* stub = scene_.stub_of(input_.objects[i->index()]);
+  const Stub* stub = scene_.stub_of(input_.objects[i->object]);
   if (stub != nullptr) wrong_ = why_no_stub(*stub, scene_.view);
   if (!wrong_.empty()) return;
-  const std::string& shown = stub != nullptr ? stub->of : *of;
-  variables_[i->index()] = fresh(wish.empty() ? variable_wish(shown) : wish);
-  order_.push_back(i->index());
+  const std::string& shown = stub != nullptr ? stub->of : of;
+  variables_[i->object] = fresh(wish.empty() ? variable_wish(shown) : wish);
+  order_.push_back(i->object);
 }
 
 void JavaInput::meet_fields(const Object& o) {
@@ -87,41 +82,34 @@ void JavaInput::meet_fields(const Object& o) {
   if (is_collection(o)) return meet_contents(o);
   const Stub* stub = scene_.stub_of(o);
   for (const Answer& a : stub != nullptr ? stub->answers : std::vector<Answer>{})
-    for (const InputValue& v : answers(o, *stub, a)) meet(v, "");
-  const bool is_array = syntax::is_array(scene_.program, o.of);
-  for (std::size_t f = is_array ? 1 : 0; f < o.fields.size(); ++f)
-    if (is_array || is_field(o, f)) meet(o.fields[f], "");
+    for (const java::Value& v : answers(o, *stub, a)) meet(v, "");
+  if (const auto* array = o.as<java::Array>())
+    for (const java::Value& v : array->elements) meet(v, "");
+  for (const java::Field& f : o.fields)
+    if (is_field(o, f)) meet(f.value, "");
 }
 
 /// Java's class has it: answers of stubs are something else.
-bool JavaInput::is_field(const Object& o, std::size_t field) const {
-  const auto m = scene_.member(o, field);
+bool JavaInput::is_field(const Object& o, const java::Field& field) const {
   const Stub* stub = scene_.stub_of(o);
-  return m && (stub == nullptr || m->owner != stub->name);
-}
-
-std::optional<std::string> JavaInput::string_of(const Object& o) {
-  const auto bytes = scene_.value(o, "value"), coder = scene_.value(o, "coder");
-  const ObjectIndex* i = bytes ? object_of(*bytes) : nullptr;
-  if (i == nullptr) return "\"\"";  // nobody looked at what it says
-  return JavaScene::text(coder.value_or(std::int64_t{0}), input_.objects[i->index()]);
+  return !field.member.name.empty() && (stub == nullptr || field.member.owner != stub->name);
 }
 
 /// No other box of the input has the same value.
 bool JavaInput::only_one(const Object& box) const {
-  return std::ranges::count(input_.objects, box) == 1;
+  return std::ranges::count_if(input_.objects, [&](const Object& o) {
+           return o.of == box.of && o.as<java::Box>()->value == box.as<java::Box>()->value;
+         }) == 1;
 }
 
 std::optional<std::string> JavaInput::enum_constant(const Object& o, const std::string& of) {
-  const std::vector<std::string> all = scene_.view.constants(of);
-  const auto ordinal = scene_.value(o, "ordinal").value_or(std::int64_t{0});
-  const auto n = static_cast<std::size_t>(std::get<std::int64_t>(ordinal));
-  if (n >= all.size()) return {};
+  const auto constant = scene_.constant_name(o);
+  if (!constant) return {};
   const std::string in = scene_.view.enum_of(of);
-  if (const auto name = scene_.view.name(in)) return fmt::format("{}.{}", *name, all[n]);
+  if (const auto name = scene_.view.name(in)) return fmt::format("{}.{}", *name, *constant);
   scene_.uses_reflection = true;
   return fmt::format("{}.get(null, {}, \"{}\")", scene_.view.helper(), scene_.class_literal(in),
-                     all[n]);
+                     *constant);
 }
 
 /// The object of a static field.
@@ -135,50 +123,44 @@ std::string JavaInput::held_by(const Member& field, const std::string& of) {
 
 /// The value of an atom.
 std::optional<std::string> JavaInput::atom(const Object& o) {
-  const std::string of = scene_.class_name(o).value_or("");
-  const auto other = scene_.stood_for(o);
-  if (other && !other->name.empty()) return held_by(*other, of);
-  if (of == kString) {
-    const auto text = string_of(o);
-    return text && !other ? std::optional(fmt::format("new String({})", *text)) : text;
+  if (o.held_in) return held_by(member_of(*o.held_in), o.of);
+  if (const auto* string = o.as<java::String>()) {
+    const std::string text = java::literal(string->units, java::Style::test);
+    return o.identity == Object::Identity::pooled ? text : fmt::format("new String({})", text);
   }
-  if (!scene_.view.constants(of).empty()) return enum_constant(o, of);
-  const FieldType type{boxed(of).value_or(TypeKind::int_), 0, {}};
-  const auto value = scene_.value(o, "value").value_or(std::int64_t{0});
-  const std::string simple = of.substr(of.rfind('/') + 1);
-  return fmt::format("{}.valueOf({})", simple, java_literal(value, type));
+  return o.as<java::Box>() != nullptr ? box_literal(o) : enum_constant(o, o.of);
 }
 
 /// Of several boxes with one value each is an object of its own.
 void JavaInput::make_box(std::size_t object, const std::string& of) {
-  const FieldType type{*boxed(of), 0, {}};
-  const auto value = scene_.value(input_.objects[object], "value").value_or(std::int64_t{0});
+  const java::Primitive value = input_.objects[object].as<java::Box>()->value;
   const std::string simple = of.substr(of.rfind('/') + 1);
   scene_.uses_reflection = true;
   declare(object, simple, fmt::format("{}.make({}.class)", scene_.view.helper(), simple));
-  lines_.push_back(fmt::format("{}.set({}, {}.class, \"value\", {});", scene_.view.helper(),
-                               variables_.at(object), simple, java_literal(value, type)));
+  lines_.push_back(fmt::format("{}.set({}, {}.class, \"{}\", {});", scene_.view.helper(),
+                               variables_.at(object), simple, java::layout_of(of)->content,
+                               java::literal(value, java::Style::test)));
 }
 
-std::string JavaInput::expression(const InputValue& value, const FieldType& type) {
-  const ObjectIndex* i = object_of(value);
+std::string JavaInput::expression(const java::Value& value, const FieldType& type) {
+  const java::Reference* i = object_of(value);
   if (i == nullptr) return java_literal(value, type);
-  const std::string& variable = variables_.at(i->index());
-  const bool is_object = !scene_.view.can_say(scene_.type_of(input_.objects[i->index()]));
+  const std::string& variable = variables_.at(i->object);
+  const bool is_object = !scene_.view.can_say(scene_.type_of(input_.objects[i->object]));
   const std::string wanted = scene_.view.type(type);
   return is_object && wanted != "Object" ? fmt::format("({}) {}", wanted, variable) : variable;
 }
 
-std::string JavaInput::argument(const InputValue& value, const FieldType& type,
+std::string JavaInput::argument(const java::Value& value, const FieldType& type,
                                 bool is_overloaded) {
   const std::string text = expression(value, type);
   return is_overloaded && type.is_reference() ? fmt::format("({}) {}", scene_.view.type(type), text)
                                               : text;
 }
 
-bool JavaInput::is_made(const InputValue& value) const {
-  const ObjectIndex* i = object_of(value);
-  return i == nullptr || made_.contains(i->index());
+bool JavaInput::is_made(const java::Value& value) const {
+  const java::Reference* i = object_of(value);
+  return i == nullptr || made_.contains(i->object);
 }
 
 void JavaInput::declare(std::size_t object, const std::string& type, const std::string& value) {
@@ -204,9 +186,10 @@ void JavaInput::make_all() {
 
 bool JavaInput::make(std::size_t object, bool by_force) {
   const Object& o = input_.objects[object];
-  const std::string of = scene_.class_name(o).value_or("");
+  const std::string& of = o.of;
   const bool is_own_box =
-      boxed(of) && !scene_.stood_for(o) && (!only_one(o) || scene_.tells_shared(of));
+      o.as<java::Box>() != nullptr && !o.held_in &&
+      (o.identity == Object::Identity::any ? !only_one(o) : o.has_own_identity());
   if (is_own_box) return make_box(object, of), true;
   if (is_atom(o)) {
     const auto value = atom(o);
@@ -215,7 +198,7 @@ bool JavaInput::make(std::size_t object, bool by_force) {
     declare(object, scene_.type(constant_of.empty() ? of : constant_of), value.value_or("null"));
     return true;
   }
-  if (of.starts_with('[')) return make_array(object, of);
+  if (o.as<java::Array>() != nullptr) return make_array(object, of);
   if (of == "java/lang/Object") return declare(object, "Object", "new Object()"), true;
   if (const Stub* stub = scene_.stub_of(o)) return make_stub(object, *stub), true;
   return is_collection(o) ? make_collection(object, of) : construct(object, of, by_force);
@@ -224,22 +207,21 @@ bool JavaInput::make(std::size_t object, bool by_force) {
 bool JavaInput::make_array(std::size_t object, const std::string& of) {
   const Object& o = input_.objects[object];
   const FieldType element = scene_.element_of(o);
+  const std::vector<java::Value>& elements = o.as<java::Array>()->elements;
   const bool is_open = !scene_.view.can_say(element);
   const std::string type = scene_.type(of);
   if (!element.is_reference()) {
     std::vector<std::string> values;
-    for (std::size_t i = 1; i < o.fields.size(); ++i)
-      values.push_back(java_literal(o.fields[i], element));
+    for (const java::Value& v : elements) values.push_back(java_literal(v, element));
     declare(object, type, fmt::format("{{{}}}", fmt::join(values, ", ")));
   } else if (is_open) {
-    declare(
-        object, type,
-        fmt::format("({}) java.lang.reflect.Array.newInstance({}, {})", type,
-                    scene_.class_literal(std::string(element.class_name)), o.fields.size() - 1));
+    declare(object, type,
+            fmt::format("({}) java.lang.reflect.Array.newInstance({}, {})", type,
+                        scene_.class_literal(std::string(element.class_name)), elements.size()));
   } else {
     std::string size = scene_.view.type(element);
     size.insert(size.find('[') == std::string::npos ? size.size() : size.find('['),
-                fmt::format("[{}]", o.fields.size() - 1));
+                fmt::format("[{}]", elements.size()));
     declare(object, type, "new " + size);
   }
   return true;
@@ -248,11 +230,9 @@ bool JavaInput::make_array(std::size_t object, const std::string& of) {
 bool JavaInput::constructs(std::size_t object, const std::string& of, const PlainConstructor& c) {
   const Object& o = input_.objects[object];
   std::vector<std::string> arguments;
-  std::map<std::pair<std::string, std::string>, InputValue> given = c.constants;
+  std::map<std::pair<std::string, std::string>, java::Value> given = c.constants;
   for (std::size_t i = 0; i < c.assigned.size(); ++i) {
-    const InputValue none = c.parameters[i].is_reference() ? InputValue(semantics::NullValue{})
-                                                           : InputValue(std::int64_t{0});
-    const InputValue value = scene_.value(o, c.assigned[i].second).value_or(none);
+    const java::Value value = field_value(o, c.assigned[i].second, c.parameters[i]);
     if (!is_made(value)) return false;
     arguments.push_back(argument(value, c.parameters[i], c.is_overloaded));
     given[c.assigned[i]] = value;
@@ -263,16 +243,24 @@ bool JavaInput::constructs(std::size_t object, const std::string& of, const Plai
   return true;
 }
 
+/// The canonical constructor may check, copy or change its arguments, so only a run shows whether it builds the input.
+bool JavaInput::construct_record(std::size_t object, const std::string& of, bool by_force) {
+  if (const auto canonical = scene_.view.canonical_constructor(of))
+    return constructs(object, of, *canonical);
+  if (by_force) wrong_ = fmt::format("no test can call the constructor of record {}", of);
+  return by_force;
+}
+
 /// The first plain constructor whose arguments are there; none: an object without one.
 bool JavaInput::construct(std::size_t object, const std::string& of, bool by_force) {
   const std::vector<PlainConstructor> all = scene_.view.constructors(of);
   for (const PlainConstructor& c : all)
     if (constructs(object, of, c)) return true;
-  if (scene_.view.is_record(of)) {
-    if (by_force)
-      wrong_ = fmt::format("record {} has no constructor that only assigns its components", of);
-    return by_force;
-  }
+  // A failure on components that the record's constructor refuses is not a defect.
+  const bool may_bypass = scene_.collections != Collections::by_calls &&
+                          (!scene_.is_defect || input_.objects[object].fields.empty());
+  if (scene_.view.is_record(of) && (!all.empty() || !may_bypass))
+    return construct_record(object, of, by_force);
   if (!all.empty() && !by_force) return false;
   scene_.uses_reflection = true;
   declare(object, scene_.type(of),
@@ -283,32 +271,32 @@ bool JavaInput::construct(std::size_t object, const std::string& of, bool by_for
 void JavaInput::fill(std::size_t object) {
   const Object& o = input_.objects[object];
   const std::string& holder = variables_.at(object);
-  if (is_atom(o) || scene_.view.is_record(scene_.class_name(o).value_or(""))) return;
-  if (syntax::is_array(scene_.program, o.of)) return fill_array(object);
+  if (is_atom(o)) return;
+  if (o.as<java::Array>() != nullptr) return fill_array(object);
   if (is_collection(o)) return;
   set_lambdas(object);
   const auto& given = given_[object];
-  for (std::size_t f = 0; f < o.fields.size(); ++f) {
+  for (const java::Field& f : o.fields) {
     if (!is_field(o, f)) continue;
-    const auto m = scene_.member(o, f);
-    const auto known = given.find({m->owner, m->name});
-    const bool is_there =
-        known == given.end() ? is_default(o.fields[f]) : known->second == o.fields[f];
-    if (!is_there) set(holder, o, *m, o.fields[f]);
+    const Member m = member_of(f.member);
+    const auto known = given.find({m.owner, m.name});
+    const bool is_there = known == given.end() ? is_default(f.value) : known->second == f.value;
+    if (!is_there) set(holder, o, m, f.value);
   }
 }
 
 void JavaInput::fill_array(std::size_t object) {
   const Object& o = input_.objects[object];
   const FieldType element = scene_.element_of(o);
-  for (std::size_t i = 1; i < o.fields.size(); ++i)
-    if (object_of(o.fields[i]) != nullptr)
-      lines_.push_back(fmt::format("{}[{}] = {};", variables_.at(object), i - 1,
-                                   expression(o.fields[i], element)));
+  const std::vector<java::Value>& elements = o.as<java::Array>()->elements;
+  for (std::size_t i = 0; i < elements.size(); ++i)
+    if (object_of(elements[i]) != nullptr)
+      lines_.push_back(
+          fmt::format("{}[{}] = {};", variables_.at(object), i, expression(elements[i], element)));
 }
 
 void JavaInput::set(const std::string& holder, const Object& o, const Member& m,
-                    const InputValue& value) {
+                    const java::Value& value) {
   const classfile::Field* field = scene_.view.field(m);
   if (field == nullptr) return;
   const std::string written = expression(value, field->type);
@@ -327,21 +315,19 @@ void JavaInput::set(const std::string& holder, const Object& o, const Member& m,
 }
 
 void JavaInput::set_statics() {
-  const Object& statics = input_.objects[scene_.program.has_this() ? 1 : 0];
-  for (std::size_t f = 0; f < statics.fields.size(); ++f) {
-    const auto m = scene_.member(statics, f);
-    const bool is_left = jvm::is_left_by_earlier_calls(scene_.program, scene_.names, statics.of,
-                                                       syntax::FieldSlot(f));
-    if (!m || (is_default(statics.fields[f]) && !is_left)) continue;
-    const classfile::Field* field = m->last != nullptr ? m->last : scene_.view.field(*m);
+  for (const java::Field& f : input_.objects[*input_.statics].fields) {
+    const Member m = member_of(f.member);
+    const bool is_left = f.member.role == java::JavaField::Role::initial_value;
+    if (m.name.empty() || (is_default(f.value) && !is_left)) continue;
+    const classfile::Field* field = scene_.static_field(m);
     if (field == nullptr) continue;
-    const std::string written = expression(statics.fields[f], field->type);
-    if (scene_.view.can_write(*m)) {
-      lines_.push_back(fmt::format("{}.{} = {};", *scene_.view.name(m->owner), m->name, written));
+    const std::string written = expression(f.value, field->type);
+    if (scene_.view.can_write(m)) {
+      lines_.push_back(fmt::format("{}.{} = {};", *scene_.view.name(m.owner), m.name, written));
     } else {
       scene_.uses_reflection = true;
       lines_.push_back(fmt::format("{}.set(null, {}, \"{}\", {});", scene_.view.helper(),
-                                   scene_.class_literal(m->owner), m->name, written));
+                                   scene_.class_literal(m.owner), m.name, written));
     }
   }
 }

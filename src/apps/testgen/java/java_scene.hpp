@@ -7,41 +7,31 @@
 #include <string>
 
 #include <heapsum/apps/testgen/test.hpp>
-#include <heapsum/jvm/names.hpp>
-#include <heapsum/semantics/input_heap.hpp>
+#include <heapsum/java/literal.hpp>
+#include <heapsum/java/scenario.hpp>
 
 #include "java_stub.hpp"
 #include "java_view.hpp"
 
 namespace heapsum::testgen {
 
-using Object = semantics::InputHeap::Object;
-using semantics::InputValue;
+using Object = java::Object;
+
+inline Member member_of(const java::JavaField& field) { return {field.owner, field.name}; }
 
 class JavaScene {
  public:
-  JavaScene(const syntax::Program& of, const lower::JavaNames& called, JavaView& seen)
-      : program(of), names(called), view(seen) {}
+  JavaScene(const lower::JavaNames& called, JavaView& seen) : names(called), view(seen) {}
 
-  const syntax::Program& program;
   const lower::JavaNames& names;
   JavaView& view;
 
-  /// As Class.forName takes it, with slashes. Nothing where lowering made the class.
-  [[nodiscard]] std::optional<std::string> class_name(const Object& o) const {
-    return jvm::class_name(program, names, o.of);
-  }
-  /// What a field of an object is in Java; nothing where there is none.
-  [[nodiscard]] std::optional<Member> member(const Object& o, std::size_t field) const;
-  /// By its name in Java.
-  [[nodiscard]] std::optional<InputValue> value(const Object& o, std::string_view field) const;
-  [[nodiscard]] std::optional<InputValue> value(const Object& o, const Member& field) const;
-  /// The static field whose object it stands for, or, without a name, the string or box that Java shares.
-  [[nodiscard]] std::optional<Member> stood_for(const Object& o) const {
-    return jvm::stood_for(program, names, o);
-  }
-  /// The program tells boxes of the class that are shared from others.
-  [[nodiscard]] bool tells_shared(const std::string& of) const;
+  /// A string, a box or an enum constant.
+  [[nodiscard]] bool is_value(const Object& o) const;
+  /// Returns the name of an enum constant.
+  [[nodiscard]] std::optional<std::string> constant_name(const Object& o) const;
+  /// Returns the declaration of a static field, or of the last field of a path from one.
+  [[nodiscard]] const classfile::Field* static_field(const Member& m) const;
   /// What the object is of; null where it is no stub.
   [[nodiscard]] const Stub* stub_of(const Object& o) const;
 
@@ -61,10 +51,9 @@ class JavaScene {
   std::string class_literal(const std::string& internal);
   /// The type of a variable for objects of the class.
   std::string type(const std::string& internal);
-  /// The text of a string of the heap, as a literal; nothing where it is no proper one.
-  static std::optional<std::string> text(const InputValue& coder, const Object& bytes);
 
   Collections collections = Collections::by_fields;
+  bool is_defect = false;
   bool uses_reflection = false;
   std::map<std::string, Stub> stubs{};  // that the test needs, by name_of
 
@@ -73,12 +62,10 @@ class JavaScene {
 };
 
 /// "-5", "5L", "'a'", "(byte) 5": a value of that type that is no object.
-std::string java_literal(const InputValue& value, const classfile::FieldType& type);
-/// "null", "false" or "0" of its kind.
-bool is_default(const InputValue& value);
+std::string java_literal(const java::Value& value, const classfile::FieldType& type);
+/// "Integer.valueOf(5)"
+std::string box_literal(const Object& box);
 /// A name that Java has no other use for.
 std::string java_identifier(std::string wish);
-/// "int" for java/lang/Integer: a class whose objects are a value each.
-std::optional<classfile::TypeKind> boxed(std::string_view internal);
 
 }  // namespace heapsum::testgen

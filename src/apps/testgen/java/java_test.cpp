@@ -2,10 +2,12 @@
 #include "java_test.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
@@ -19,6 +21,20 @@ namespace {
 
 using classfile::FieldType;
 
+java::Scenario scenario_of(const programs::Target& target, const Test& test) {
+  const syntax::Program& program = target.program;
+  const java::JavaView view(program, *target.java);
+  java::Scenario scenario = java::scenario_of(view, test.input);
+  if (test.is_defect())
+    scenario.outcome = {java::Outcome::Kind::throws,
+                        jvm::thrown_by(test.ran.kind, program, *target.java, test.ran.thrown)};
+  else if (test.ran.result)
+    scenario.outcome.result = java::value_of(
+        *test.ran.result, java::kind_of(program[program.entry].result.resolved.kind));
+  scenario.outcome.heap = java::heap_of(view, test.ran.after);
+  return scenario;
+}
+
 class Written {
  public:
   Written(JavaScene& scene, const programs::Target& target, const Test& test,
@@ -27,41 +43,68 @@ class Written {
         target_(target),
         test_(test),
         settings_(settings),
-        input_(scene, test.input) {}
+        scenario_(scenario_of(target, test)),
+        input_(scene, scenario_) {}
 
   std::vector<std::string> lines() {
     input_.write();
     if (!input_.wrong().empty()) return {};
     std::vector<std::string> all = input_.lines();
-    const std::string call = this->call();
-    const auto& returns = method_.method->type->returns;
+    JavaOutcome outcome(scene_, input_, scenario_, settings_.oracle);
+    const std::string last =
+        test_.sequence
+            ? lead_in(*test_.sequence, all, outcome)
+            : call(scenario_.call.method, scenario_.call.receiver ? input_.variable(0) : "");
     if (test_.is_defect()) {
-      defect(all, call);
-      JavaOutcome outcome(scene_, input_, test_.input, test_.ran, settings_.oracle);
+      defect(all, last);
       if (settings_.oracle == Oracle::state) outcome.write_heap();
-      all.insert(all.end(), outcome.lines().begin(), outcome.lines().end());
     } else if (settings_.oracle == Oracle::contract) {
-      all.push_back(call + ";");
+      all.push_back(last + ";");
+    } else if (last.empty()) {
+      outcome.write_heap();
     } else {
-      JavaOutcome outcome(scene_, input_, test_.input, test_.ran, settings_.oracle);
-      outcome.write(returns && !returns->is_reference() ? typed(call, *returns) : call,
+      const auto& returns = method_.method->type->returns;
+      outcome.write(returns && !returns->is_reference() ? typed(last, *returns) : last,
                     returns ? &*returns : nullptr);
-      all.insert(all.end(), outcome.lines().begin(), outcome.lines().end());
     }
+    all.insert(all.end(), outcome.lines().begin(), outcome.lines().end());
     return all;
   }
   [[nodiscard]] const std::string& wrong() const { return input_.wrong(); }
 
  private:
+  /// Adds the statements before the call whose outcome counts, and returns that call; empty if it only builds the object.
+  std::string lead_in(const java::Sequence& sequence, std::vector<std::string>& lines,
+                      JavaOutcome& outcome) {
+    std::string last =
+        sequence.start
+            ? input_.held_by({sequence.start->first, sequence.start->second}, sequence.of)
+            : "";
+    for (const java::Method& step : sequence.creation) last = call(step, last);
+    if (test_.is_defect() && driven_object(scenario_.outcome.heap, sequence) == nullptr) {
+      outcome.observe(sequence, "");
+      return last;
+    }
+    const std::string object = input_.fresh("object");
+    lines.push_back(
+        fmt::format("{} {} = {};", scene_.type(sequence.of), object, std::exchange(last, {})));
+    outcome.observe(sequence, object);
+    for (const java::Method& next : sequence.calls) {
+      if (!last.empty())
+        lines.push_back(fmt::format("try {{ {}; }} catch (Throwable thrown) {{}}", last));
+      last = call(next, object);
+    }
+    return last;
+  }
+
   /// By reflection a number comes in a box.
   std::string typed(const std::string& call, const FieldType& type) const {
     return by_reflection_ ? fmt::format("({}) {}", scene_.view.type(type), call) : call;
   }
 
   void defect(std::vector<std::string>& lines, const std::string& call) {
-    const std::string thrown =
-        jvm::thrown_by(test_.ran.kind, scene_.program, scene_.names, test_.ran.thrown);
-    const auto at = task::as_written(target_, report::describe(scene_.program, test_.ran.where));
+    const std::string& thrown = scenario_.outcome.exception;
+    const auto at = task::as_written(target_, report::describe(target_.program, test_.ran.where));
     lines.push_back(fmt::format("// {} at {}:{}", thrown, at.file, at.line));
     if (settings_.defects == Expected::success) return lines.push_back(call + ";");
     const FieldType& type = scene_.type_of(internal(thrown));
@@ -78,19 +121,20 @@ class Written {
     return name;
   }
 
-  std::string call() {
-    const lower::JavaNames& names = scene_.names;
-    method_ = scene_.view.method(names.entry_owner, names.entry_method, names.entry_descriptor);
-    const std::string receiver = scene_.program.has_this() ? input_.variable(0) : "";
-    const auto owner = scene_.view.name(names.entry_owner);
+  /// Takes the next arguments of the scenario.
+  std::string call(const java::Method& method, const std::string& receiver) {
+    method_ = scene_.view.method(method.owner, method.name, method.descriptor);
+    arguments_ = unused_.first(std::min(unused_.size(), method_.method->type->parameters.size()));
+    unused_ = unused_.subspan(arguments_.size());
+    const auto owner = scene_.view.name(method.owner);
     by_reflection_ =
         !scene_.view.can_call(method_) || !owner ||
         !std::ranges::all_of(method_.method->type->parameters,
                              [&](const FieldType& t) { return scene_.view.can_say(t); });
     if (by_reflection_) return reflective(receiver);
-    if (names.entry_method == "<init>")
+    if (method.name == "<init>")
       return fmt::format("new {}({})", *owner, fmt::join(arguments(), ", "));
-    return fmt::format("{}.{}({})", receiver.empty() ? *owner : receiver, names.entry_method,
+    return fmt::format("{}.{}({})", receiver.empty() ? *owner : receiver, method.name,
                        fmt::join(arguments(), ", "));
   }
 
@@ -98,7 +142,7 @@ class Written {
 
   /// A main that does not look at its words: the input has none.
   [[nodiscard]] bool is_without_words() const {
-    return test_.input.arguments.size() < method_.method->type->parameters.size();
+    return arguments_.size() < method_.method->type->parameters.size();
   }
 
   std::vector<std::string> arguments() {
@@ -107,7 +151,7 @@ class Written {
     const bool is_overloaded = scene_.view.is_overloaded(method_);
     const auto& types = method_.method->type->parameters;
     for (std::size_t i = 0; i < types.size(); ++i) {
-      all.push_back(input_.argument(test_.input.arguments[i], types[i], is_overloaded));
+      all.push_back(input_.argument(arguments_[i].value, types[i], is_overloaded));
     }
     return all;
   }
@@ -119,9 +163,8 @@ class Written {
     for (std::size_t i = 0; i < parameters.size(); ++i) {
       types.push_back(parameters[i].is_reference() ? scene_.class_literal(descriptor(parameters[i]))
                                                    : scene_.view.type(parameters[i]) + ".class");
-      const std::string value = is_without_words()
-                                    ? kNoWords
-                                    : input_.expression(test_.input.arguments[i], parameters[i]);
+      const std::string value =
+          is_without_words() ? kNoWords : input_.expression(arguments_[i].value, parameters[i]);
       values.push_back(parameters[i].is_reference() ? "(Object) " + value : value);
     }
     return fmt::format("{}.call({}, {}, \"{}\", new Class<?>[] {{{}}}{}{})", scene_.view.helper(),
@@ -157,8 +200,11 @@ class Written {
   const programs::Target& target_;
   const Test& test_;
   const Settings& settings_;
+  java::Scenario scenario_;
   JavaInput input_;
+  std::span<const java::Argument> unused_ = scenario_.call.arguments;
   JavaView::Found method_{};
+  std::span<const java::Argument> arguments_{};
   bool by_reflection_ = false;
 };
 

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/java/resolve.hpp>
+
 #include "plain_code.hpp"
 
 namespace heapsum::testgen {
@@ -125,8 +127,12 @@ std::optional<PlainConstructor> JavaView::plain(const ClassFile& file, const Met
     if (field == kInner) return {};
     result.assigned.emplace_back(file.name, field);
   }
-  for (auto& [field, value] : code->constants)
-    result.constants[{std::string(file.name), field}] = value;
+  for (const classfile::Field& declared : file.fields) {
+    const auto constant = code->constants.find(std::string(declared.name));
+    if (constant == code->constants.end()) continue;
+    result.constants[{std::string(file.name), constant->first}] =
+        java::value_of(constant->second, declared.type.kind);
+  }
   if (!file.super_name || *file.super_name == "java/lang/Object" ||
       *file.super_name == "java/lang/Record")
     return result;
@@ -159,6 +165,22 @@ std::vector<PlainConstructor> JavaView::constructors(std::string_view internal) 
   return all;
 }
 
+std::optional<PlainConstructor> JavaView::canonical_constructor(std::string_view record) {
+  const ClassFile& in = *file(record);
+  PlainConstructor canonical;
+  for (const classfile::Field& component : in.fields) {
+    if (component.flags.is_static()) continue;
+    canonical.parameters.push_back(component.type);
+    canonical.assigned.emplace_back(in.name, component.name);
+  }
+  for (const Method& m : in.methods)
+    if (m.name == "<init>" && m.type->parameters == canonical.parameters && may_call(in, m.flags)) {
+      canonical.is_overloaded = is_overloaded({&in, &m});
+      return canonical;
+    }
+  return {};
+}
+
 const Method* JavaView::some_constructor(std::string_view internal) {
   const ClassFile* f = file(internal);
   const Method* best = nullptr;
@@ -187,6 +209,11 @@ JavaView::Found JavaView::method(std::string_view internal, std::string_view nam
        f = f->super_name ? file(*f->super_name) : nullptr)
     for (const Method& m : f->methods)
       if (m.name == name && m.descriptor == descriptor) return {f, &m};
+  for (const ClassFile* f = file(internal); f != nullptr;
+       f = f->super_name ? file(*f->super_name) : nullptr)
+    for (const std::string_view above : f->interfaces)
+      if (const Found inherited = method(above, name, descriptor); inherited.method != nullptr)
+        return inherited;
   return {};
 }
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include <heapsum/classfile/class_path.hpp>
+#include <heapsum/java/value.hpp>
 #include <heapsum/lower/lower.hpp>
-#include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::testgen {
 
@@ -20,7 +20,7 @@ using Member = lower::JavaNames::Member;
 struct PlainConstructor {
   std::vector<classfile::FieldType> parameters{};
   std::vector<std::pair<std::string, std::string>> assigned{};  // by parameter: owner, name
-  std::map<std::pair<std::string, std::string>, semantics::InputValue> constants{};
+  std::map<std::pair<std::string, std::string>, java::Value> constants{};
   bool is_overloaded = false;  // by another with as many parameters
 };
 
@@ -54,6 +54,8 @@ class JavaView {
 
   /// Those that a test may call, the shortest first.
   std::vector<PlainConstructor> constructors(std::string_view internal);
+  /// The constructor of a record that takes its components, if a test may call it. It need not be plain.
+  std::optional<PlainConstructor> canonical_constructor(std::string_view record);
   /// One that a class below it may call; null: there is none.
   const classfile::Method* some_constructor(std::string_view internal);
   /// One without parameters leaves all fields as they are.

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 #include "java_test.hpp"
@@ -15,7 +16,7 @@ namespace heapsum::testgen {
 
 namespace {
 
-constexpr std::size_t kComment = 100;  // columns
+constexpr std::size_t kComment = 95;  // columns of text
 
 std::string simple_name(const std::string& internal) {
   std::string name = internal.substr(internal.rfind('/') + 1);
@@ -68,53 +69,38 @@ class ClassWriter {
     const std::string package = package_of(subject_);
     return package.empty() ? "" : package + "/";
   }
-  [[nodiscard]] std::string package_line() const {
-    std::string package = package_of(subject_);
-    std::ranges::replace(package, '/', '.');
-    return package.empty() ? "" : fmt::format("package {};\n\n", package);
-  }
-  [[nodiscard]] const char* test_annotation() const {
-    return settings_.junit == JUnit::four ? "org.junit.Test" : "org.junit.jupiter.api.Test";
-  }
   std::string helper() {
     const std::string source = renamed(std::string(jvm::reflection_source()), view_.helper());
-    return "// Made by heapsum testgen.\n" + package_line() + source;
+    return "// Made by heapsum testgen.\n" + java::package_lines(subject_) + source;
   }
 
   void file(const std::vector<JavaMethod>& methods, bool defects, JavaTests& into) {
-    std::string body;
-    SourceFile file;
+    java::TestClass source = head(defects);
     stubs_.clear();
     for (const JavaMethod& m : methods)
       for (const Test& t : m.tests)
-        if (t.is_defect() == defects) body += method(m, t, file, into);
-    if (file.tests.empty()) return;
-    const std::string name = simple_name(subject_) + (defects ? "DefectTest" : "Test");
-    file.name = folder() + name + ".java";
-    file.text = head(name, defects) + with_assertions() + before(methods) + body;
-    for (const auto& [stub_name, stub] : stubs_) file.text += stub_class(stub, view_);
-    file.text += "}\n";
+        if (t.is_defect() == defects) add(m, t, source, into);
+    if (source.tests.empty()) return;
+    source.before = fmt::format("\n{}{}", with_assertions(), before(methods));
+    for (const auto& [stub_name, stub] : stubs_) source.after += stub_class(stub, view_);
+    SourceFile file{source.name + ".java", java::source_of(source), {}};
+    for (const java::TestMethod& test : source.tests) file.tests.push_back(test.name);
     into.files.push_back(std::move(file));
   }
 
-  std::string method(const JavaMethod& m, const Test& t, SourceFile& file, JavaTests& into) {
-    JavaScene scene(*m.program, *m.names, view_);
+  void add(const JavaMethod& m, const Test& t, java::TestClass& source, JavaTests& into) {
+    JavaScene scene(*m.names, view_);
     scene.collections = t.collections;
+    scene.is_defect = t.is_defect();
     const std::string name = method_name(m, t);
     const auto lines = test_lines(scene, *m.target, t, settings_);
     const std::string wrong = lines ? with_stubs(scene) : lines.error();
     if (!wrong.empty()) {
       into.wrong.emplace(name, wrong);
-      return {};
+      return;
     }
     uses_reflection_ = uses_reflection_ || scene.uses_reflection;
-    file.tests.push_back(name);
-    std::string text = "\n" + comment(t);
-    text += fmt::format("  @{}\n  {}void {}() throws Throwable {{\n",
-                        is_test_imported_ ? "Test" : test_annotation(),
-                        settings_.junit == JUnit::four ? "public " : "", name);
-    for (const std::string& line : lines.value()) text += fmt::format("    {}\n", line);
-    return text + "  }\n";
+    source.tests.push_back({name, comment(t), lines.value()});
   }
 
   /// The file has the stubs of the scene too; or why it cannot.
@@ -129,25 +115,20 @@ class ClassWriter {
     return {};
   }
 
-  static std::string comment(const Test& t) {
-    std::string text, line;
+  static std::vector<std::string> comment(const Test& t) {
+    if (t.condition.empty()) return {"always"};
+    std::vector<std::string> lines;
     for (const std::string& conjunct : t.condition) {
-      const std::string part = line.empty() ? "  // when " + conjunct : ", " + conjunct;
-      if (!line.empty() && line.size() + part.size() > kComment) {
-        text += line + ",\n";
-        line = "  //      " + conjunct;
+      if (lines.empty()) {
+        lines.push_back("when " + conjunct);
+      } else if (lines.back().size() + 2 + conjunct.size() > kComment) {
+        lines.back() += ",";
+        lines.push_back("     " + conjunct);
       } else {
-        line += part;
+        lines.back() += ", " + conjunct;
       }
     }
-    if (line.empty()) line = "  // always";
-    return ascii(text + line) + "\n";
-  }
-  /// An escape in a comment is read as one in code: what is not plain becomes '?'.
-  static std::string ascii(std::string text) {
-    for (char& c : text)
-      if (c == '\\' || (c != '\n' && (c < 0x20 || c > 0x7E))) c = '?';
-    return text;
+    return lines;
   }
 
   [[nodiscard]] const char* what_there_are() const {
@@ -159,19 +140,19 @@ class ClassWriter {
     return "one test for each path through a method";
   }
 
-  [[nodiscard]] std::string head(const std::string& name, bool defects) const {
+  [[nodiscard]] java::TestClass head(bool defects) const {
     const bool is_four = settings_.junit == JUnit::four;
     const std::string what = !defects ? what_there_are()
                              : settings_.defects == Expected::exception
                                  ? "each test shows a defect, and passes while it is there"
                                  : "each test shows a defect, and fails while it is there";
-    return fmt::format(
-        "// Made by heapsum testgen for {}: {}.\n{}import static org.junit.{}.*;\n\n{}{}class {} "
-        "{{\n",
-        classfile::java_name(subject_), what, package_line(),
-        is_four ? "Assert" : "jupiter.api.Assertions",
-        is_test_imported_ ? fmt::format("import {};\n\n", test_annotation()) : "",
-        is_four ? "public " : "", name);
+    using Imports = java::TestClass::Imports;
+    return {.name = folder() + simple_name(subject_) + (defects ? "DefectTest" : "Test"),
+            .comment = fmt::format("Made by heapsum testgen for {}: {}.",
+                                   classfile::java_name(subject_), what),
+            .version = is_four ? java::JUnit::four : java::JUnit::five,
+            .imports = is_test_imported_ ? Imports::assertions_and_test : Imports::assertions,
+            .is_public = is_four};
   }
 
   /// Without them no test of a contract could fail.
@@ -189,7 +170,7 @@ class ClassWriter {
     for (const JavaMethod& m : methods) classes.merge(with_statics(m, view_));
     if (classes.empty()) return {};
     uses_reflection_ = true;
-    JavaScene scene(*methods[0].program, *methods[0].names, view_);
+    JavaScene scene(*methods[0].names, view_);
     std::vector<std::string> literals;
     for (const std::string& c : classes) literals.push_back(scene.class_literal(c));
     const bool is_four = settings_.junit == JUnit::four;

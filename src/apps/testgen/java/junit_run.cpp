@@ -102,6 +102,26 @@ std::string test_at(const SourceFile& file, std::size_t line) {
   return test;
 }
 
+std::map<std::string, std::string> refused_by_javac(const std::vector<SourceFile>& files,
+                                                    const std::string& output) {
+  constexpr std::string_view kError = ": error: ";
+  std::map<std::string, std::string> refused;
+  std::istringstream in(output);
+  for (std::string line; std::getline(in, line);) {
+    const std::size_t at = line.find(kError);
+    if (at == std::string::npos) continue;
+    const std::string place = line.substr(0, at);
+    const std::size_t colon = place.rfind(':');
+    for (const SourceFile& f : files) {
+      if (colon == std::string::npos || !place.substr(0, colon).ends_with("/" + f.name)) continue;
+      const std::string test = test_at(f, std::strtoul(place.c_str() + colon + 1, nullptr, 10));
+      if (!test.empty())
+        refused.try_emplace(test, "javac refuses it: " + line.substr(at + kError.size()));
+    }
+  }
+  return refused;
+}
+
 JUnitRun read(const std::string& output) {
   JUnitRun run;
   std::istringstream in(output);
@@ -135,17 +155,19 @@ class JUnitRunner {
         folder_(std::move(folder)),
         path_(fmt::format("{}{}", fmt::join(jvm::parts_of(java.class_path), ":"), jars)) {}
 
-  Result<JUnitRun, std::string> run() {
+  Result<JUnitRun, JUnitTrouble> run() {
     say("the tests are compiled");
     for (const SourceFile& f : files_) write_file(source_of(f), f.text);
     const cage::RunEnd compiled = jvm::compile(compilation(), patience(kCompile));
     if (compiled.ending == cage::Ending::ended && compiled.code != 0)
-      return Failure{"they do not compile:\n" + compiled.output};
-    if (!compiled.is_success()) return Failure{"javac: " + cage::worded(compiled) + "\n"};
+      return Failure{JUnitTrouble{"they do not compile:\n" + compiled.output, true,
+                                  refused_by_javac(files_, compiled.output)}};
+    if (!compiled.is_success())
+      return Failure{JUnitTrouble{"javac: " + cage::worded(compiled) + "\n"}};
     say("the tests are run");
     const cage::RunEnd ended = cage::run_program(tests(), patience(kRun));
     JUnitRun result = read(ended.output);
-    if (result.ran != count()) return Failure{not_all(ended)};
+    if (result.ran != count()) return Failure{JUnitTrouble{not_all(ended)}};
     return result;
   }
 
@@ -220,35 +242,15 @@ class JUnitRunner {
 
 }  // namespace
 
-std::map<std::string, std::string> refused_by_javac(const std::vector<SourceFile>& files,
-                                                    const std::string& output) {
-  constexpr std::string_view kError = ": error: ";
-  std::map<std::string, std::string> refused;
-  std::istringstream in(output);
-  for (std::string line; std::getline(in, line);) {
-    const std::size_t at = line.find(kError);
-    if (at == std::string::npos) continue;
-    const std::string place = line.substr(0, at);
-    const std::size_t colon = place.rfind(':');
-    for (const SourceFile& f : files) {
-      if (colon == std::string::npos || !place.substr(0, colon).ends_with("/" + f.name)) continue;
-      const std::string test = test_at(f, std::strtoul(place.c_str() + colon + 1, nullptr, 10));
-      if (!test.empty())
-        refused.try_emplace(test, "javac refuses it: " + line.substr(at + kError.size()));
-    }
-  }
-  return refused;
-}
-
-Result<JUnitRun, std::string> run_junit(const programs::JavaPlace& java,
-                                        const std::vector<SourceFile>& files,
-                                        const Settings& settings) {
+Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
+                                         const std::vector<SourceFile>& files,
+                                         const Settings& settings) {
   const auto jars_path = class_path(settings.junit);
-  if (!jars_path) return Failure{jars_path.error()};
+  if (!jars_path) return Failure{JUnitTrouble{jars_path.error()}};
   if (const std::string lacks = cage::why_no_cage();
       settings.trust == jvm::Trust::caged && !lacks.empty())
-    return Failure{fmt::format(
-        "the sandbox is not available: {}; --replay trusted runs them without it\n", lacks)};
+    return Failure{JUnitTrouble{fmt::format(
+        "the sandbox is not available: {}; --replay trusted runs them without it\n", lacks)}};
   const cage::Scratch folder = cage::temporary_folder();
   return JUnitRunner(java, files, settings, jars_path.value(), folder.path()).run();
 }

@@ -16,14 +16,16 @@ struct JUnitRun {
   std::map<std::string, std::string> failed;  // by test: what JUnit says of it, on one line
 };
 
-/// The tests in which javac found something wrong, and what, by what it printed.
-std::map<std::string, std::string> refused_by_javac(const std::vector<SourceFile>& files,
-                                                    const std::string& output);
+struct JUnitTrouble {
+  std::string message;
+  bool is_of_source = false;                     // the tests do not compile
+  std::map<std::string, std::string> refused{};  // by test: what javac says of it
+};
 
 /// The sources are below the settings' folder. Fails where there is no JUnit or no cage, where they do not compile, or
 /// where JUnit does not run them all.
-Result<JUnitRun, std::string> run_junit(const programs::JavaPlace& java,
-                                        const std::vector<SourceFile>& files,
-                                        const Settings& settings);
+Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
+                                         const std::vector<SourceFile>& files,
+                                         const Settings& settings);
 
 }  // namespace heapsum::testgen

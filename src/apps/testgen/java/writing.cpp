@@ -122,10 +122,10 @@ class JavaWriting {
   std::vector<SourceFile> confirmed(std::vector<SourceFile> files) {
     auto run = run_junit(targets_.java->place(), files, settings_);
     while (!run) {
-      const auto refused = refused_by_javac(files, run.error());
+      const auto refused = run.error().refused;
       if (refused.empty()) {
-        written_.trouble = run.error();
-        written_.is_our_bug = run.error().starts_with("they do not compile");
+        written_.trouble = run.error().message;
+        written_.is_our_bug = run.error().is_of_source;
         return files;
       }
       files = files_without(refused);

@@ -24,13 +24,17 @@ namespace {
 
 using options::EquivFormat;
 
+const std::string& tested_class(const equiv::Counterexample& one) {
+  return one.sequence ? one.sequence->of : one.target->java->entry_owner;
+}
+
 /// The tests of the differences of one class, written for one version and run on it.
 Result<testgen::WrittenTests, std::string> tests_on(
     const programs::JavaPlace& version, const std::vector<const equiv::Counterexample*>& all,
     const testgen::Settings& settings) {
   constexpr std::uint64_t kMostSteps = 10'000'000;
   programs::Wanted wanted{};
-  wanted.program = classfile::java_name(all.front()->target->java->entry_owner);
+  wanted.program = classfile::java_name(tested_class(*all.front()));
   wanted.class_path = version.class_path;
   wanted.jdk = version.home;
   auto subject = programs::JavaSubject::open(wanted);
@@ -40,7 +44,10 @@ Result<testgen::WrittenTests, std::string> tests_on(
   for (const equiv::Counterexample* one : all) {
     targets.methods.push_back(*one->target);
     methods.push_back(testgen::tests_of_inputs(*one->target, {one->input}, kMostSteps));
-    for (testgen::Test& test : methods.back().tests) test.condition = one->condition;
+    for (testgen::Test& test : methods.back().tests) {
+      test.condition = one->condition;
+      test.sequence = one->sequence;
+    }
   }
   return testgen::written(targets, methods, settings);
 }
@@ -67,7 +74,7 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
                              .trust = options.how.trust};
   std::map<std::string, std::vector<const equiv::Counterexample*>> by_class;
   for (const equiv::Counterexample& one : found.counterexamples)
-    by_class[one.target->java->entry_owner].push_back(&one);
+    by_class[tested_class(one)].push_back(&one);
   for (const auto& [name, all] : by_class) {
     settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
     const auto before = tests_on(found.before, all, settings);

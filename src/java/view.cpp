@@ -1,22 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <heapsum/report/java_view.hpp>
+#include <heapsum/java/view.hpp>
 
 #include <algorithm>
 #include <cctype>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/java/literal.hpp>
 #include <heapsum/lower/lower.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/syntax/children.hpp>
 
-#include "java_constant.hpp"
-#include "java_names.hpp"
-#include "nodes.hpp"
-
-namespace heapsum::report {
+namespace heapsum::java {
 
 using syntax::ClassId;
 using syntax::ExprId;
 using syntax::FieldSlot;
+
+classfile::TypeKind kind_of(syntax::Type::Kind kind) {
+  using classfile::TypeKind;
+  switch (kind) {
+    case syntax::Type::Kind::boolean: return TypeKind::boolean;
+    case syntax::Type::Kind::integer: return TypeKind::int_;
+    case syntax::Type::Kind::long_integer: return TypeKind::long_;
+    case syntax::Type::Kind::byte: return TypeKind::byte;
+    case syntax::Type::Kind::short_integer: return TypeKind::short_;
+    case syntax::Type::Kind::character: return TypeKind::char_;
+    case syntax::Type::Kind::float_number: return TypeKind::float_;
+    case syntax::Type::Kind::double_number: return TypeKind::double_;
+    case syntax::Type::Kind::null:
+    case syntax::Type::Kind::object:
+    case syntax::Type::Kind::never: break;
+  }
+  return TypeKind::reference;
+}
+
+std::string primitive_name(syntax::Type::Kind kind) {
+  return classfile::java_name(classfile::FieldType{kind_of(kind), 0, "Object"});
+}
 
 JavaView::JavaView(const syntax::Program& program, const lower::JavaNames& names,
                    std::set<std::string> libraries)
@@ -48,9 +68,14 @@ bool JavaView::extends(ClassId of, std::string_view name) const {
          });
 }
 
+const Layout* JavaView::layout(ClassId of) const {
+  if (const Layout* own = layout_of(internal_name(of))) return own;
+  return extends(of, kEnum) ? layout_of(kEnum) : nullptr;
+}
+
 /// A class has as much of its qualified name as lowering needed to tell it from the others.
 std::string JavaView::class_text(const std::string& name) const {
-  if (name.find("$$Lambda") != std::string::npos) return "lambda";
+  if (!lower::host_of_lambda(name).empty()) return "lambda";
   const std::size_t package = name.rfind('/') + 1;
   std::string text = name;
   std::size_t simple = package;
@@ -67,14 +92,13 @@ std::string JavaView::class_text(const std::string& name) const {
   std::ranges::replace(text, '/', '.');
   const auto lowered = lowered_classes_.find(name);
   if (lowered == lowered_classes_.end()) return text.substr(simple);
-  std::string_view spelled = lowered->second;
-  if (spelled.starts_with("Class-")) spelled.remove_prefix(std::string_view("Class-").size());
-  if (spelled.size() <= name.size() - simple) return text.substr(simple);
-  return spelled.size() <= name.size() - package ? text.substr(package) : text;
+  const std::size_t kept = lower::kept_characters(lowered->second);
+  if (kept <= name.size() - simple) return text.substr(simple);
+  return kept <= name.size() - package ? text.substr(package) : text;
 }
 
 std::string JavaView::type(syntax::Type of) const {
-  return of.kind == syntax::Type::Kind::object ? type(of.of) : std::string(java_primitive(of.kind));
+  return of.kind == syntax::Type::Kind::object ? type(of.of) : primitive_name(of.kind);
 }
 
 std::string JavaView::type(ClassId of) const {
@@ -85,23 +109,26 @@ std::string JavaView::type(ClassId of) const {
 
 std::string JavaView::type(const std::string& lowered) const {
   const auto at = names_.classes.find(lowered);
-  return at == names_.classes.end() ? java_type(lowered) : class_text(at->second);
+  return at == names_.classes.end() ? lower::source_type(lowered) : class_text(at->second);
 }
 
-JavaField JavaView::declared_in(const std::string& lowered_class,
-                                const std::string& lowered_field) const {
+JavaField JavaView::by_origin(ClassId of, FieldSlot slot) const {
   using Role = JavaField::Role;
-  const std::pair key(lowered_class, lowered_field);
-  if (const auto at = names_.stands_for.find(key); at != names_.stands_for.end()) {
-    const auto& [owner, name, last] = at->second;
-    if (name.empty()) return {.role = Role::pooled};
-    return {.role = Role::stands_for, .text = class_text(owner) + "." + name};
+  using Origin = lower::FieldOrigin::Role;
+  const auto [role, owner, name] = lower::origin_of(program_, names_, of, slot);
+  switch (role) {
+    case Origin::declared: return {Role::declared, owner, name, name};
+    case Origin::initial_value: return {Role::initial_value, owner, name, name};
+    case Origin::stands_for:
+      return {.role = Role::stands_for, .text = class_text(owner) + "." + name};
+    case Origin::pooled: return {Role::pooled};
+    case Origin::output:
+    case Origin::identity_hash:
+    case Origin::hash_order:
+    case Origin::bookkeeping:
+    case Origin::model: break;
   }
-  const auto at = names_.fields.find(key);
-  if (at == names_.fields.end()) return {};
-  const auto& [owner, name, last] = at->second;
-  return {names_.left_by_earlier_calls.contains(key) ? Role::initial_value : Role::declared, owner,
-          name, name};
+  return {};
 }
 
 JavaField JavaView::results_field(syntax::Type of) const {
@@ -130,8 +157,7 @@ JavaField JavaView::look_up(ClassId of, FieldSlot slot) const {
       results.role == JavaField::Role::results && !is_result_list(of))
     return results;
   if (holder.kind == syntax::Class::Kind::statics) {
-    const std::size_t dot = declared.name.find('.');
-    JavaField found = declared_in(declared.name.substr(0, dot), declared.name.substr(dot + 1));
+    JavaField found = by_origin(of, slot);
     if (!found.name.empty()) found.text = class_text(found.owner) + "." + found.name;
     return found;
   }
@@ -142,10 +168,7 @@ JavaField JavaView::look_up(ClassId of, FieldSlot slot) const {
         return field(member, slot);
     return {};
   }
-  for (const syntax::Class* c = &holder;; c = &program_[c->extends->resolved]) {
-    JavaField found = declared_in(c->name, declared.name);
-    if (found.role != JavaField::Role::internal || !c->extends) return found;
-  }
+  return by_origin(of, slot);
 }
 
 const std::vector<JavaField>& JavaView::fields(ClassId of) const {
@@ -173,7 +196,7 @@ JavaField JavaView::field(ClassId of, FieldSlot slot) const {
 }
 
 std::optional<FieldSlot> JavaView::slot(ClassId of, std::string_view name) const {
-  if (syntax::is_array(program_, of)) return {};
+  if (name.empty() || syntax::is_array(program_, of)) return {};
   const std::vector<JavaField>& all = fields(of);
   const auto at = std::ranges::find(all, name, &JavaField::name);
   if (at == all.end()) return {};
@@ -195,7 +218,7 @@ std::optional<ClassId> JavaView::enum_of(ClassId of) const {
     of = ClassId(static_cast<std::size_t>(member - program_.classes.begin()));
   }
   while (const auto& super = program_[of].extends) {
-    if (internal_name(super->resolved) == "java/lang/Enum") return of;
+    if (internal_name(super->resolved) == kEnum) return of;
     of = super->resolved;
   }
   return {};
@@ -206,9 +229,10 @@ std::string JavaView::constant(ClassId of, std::int64_t ordinal) const {
   if (!type_of_constant) return {};
   if (!constants_) {
     constants_.emplace();
-    for (const NamedOrdinal& made : constructor_calls_with_ordinals(program_))
+    for (const lower::NamedOrdinal& made : lower::constructor_calls_with_ordinals(program_))
       if (const std::optional<ClassId> in = enum_of(made.of))
-        constants_->emplace(std::pair(*in, made.ordinal), type(*in) + "." + made.name);
+        constants_->emplace(std::pair(*in, made.ordinal),
+                            type(*in) + "." + escaped(made.name, Style::report));
   }
   const auto at = constants_->find({*type_of_constant, ordinal});
   return at == constants_->end() ? std::string() : at->second;
@@ -226,7 +250,7 @@ bool JavaView::is_users(ExprId at) const {
     std::vector<ExprId> pending;
     for (const syntax::Method& method : program_.methods)
       if (method.kind != syntax::Method::Kind::abstract && is_users(internal_name(method.owner)) &&
-          !is_in_model(program_, method.body))
+          !lower::is_in_model(program_, method.body))
         pending.push_back(method.body);
     while (!pending.empty()) {
       const ExprId next = pending.back();
@@ -238,4 +262,4 @@ bool JavaView::is_users(ExprId at) const {
   return at.index() < users_.size() && users_[at.index()];
 }
 
-}  // namespace heapsum::report
+}  // namespace heapsum::java

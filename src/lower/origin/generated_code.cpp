@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// Recognizes the code that lowering generates for the operand stack, for constants and for class initializers.
+#include <heapsum/lower/origin.hpp>
+
+#include <heapsum/lower/lower.hpp>
+
+namespace heapsum::lower {
+
+namespace {
+
+template <typename T>
+const T* node_if(const syntax::Program& program, syntax::ExprId at) {
+  return std::get_if<T>(&program[at].node);
+}
+
+/// The body is (begin (if (field = null) (field := value) else null) field).
+const syntax::Begin* steps_of_constant(const syntax::Program& program, syntax::ExprId body) {
+  const auto* whole = node_if<syntax::Begin>(program, body);
+  const auto* once = whole == nullptr ? nullptr : node_if<syntax::If>(program, whole->body[0]);
+  const auto* kept =
+      once == nullptr ? nullptr : node_if<syntax::WriteField>(program, once->then_branch);
+  if (kept == nullptr) return nullptr;
+  syntax::ExprId value = kept->value;
+  while (const auto* let = node_if<syntax::Let>(program, value)) value = let->body;
+  return node_if<syntax::Begin>(program, value);
+}
+
+/// The expression is (byte 7).
+char16_t written_byte(const syntax::Program& program, syntax::ExprId at) {
+  const auto* converted = node_if<syntax::Convert>(program, at);
+  const auto* n =
+      converted == nullptr ? nullptr : node_if<syntax::Integer>(program, converted->operand);
+  return static_cast<char16_t>(n == nullptr ? 0 : n->value & 0xff);
+}
+
+std::vector<char16_t> written_string(const syntax::Program& program, const syntax::Begin& steps) {
+  std::vector<char16_t> bytes;
+  bool is_wide = false;
+  for (const syntax::ExprId at : steps.body) {
+    if (const auto* element = node_if<syntax::WriteElement>(program, at))
+      bytes.push_back(written_byte(program, element->value));
+    if (const auto* field = node_if<syntax::WriteField>(program, at);
+        field != nullptr && field->field.starts_with("coder"))
+      is_wide = written_byte(program, field->value) == 1;
+  }
+  if (!is_wide) return bytes;
+  std::vector<char16_t> units;
+  for (std::size_t i = 0; i + 1 < bytes.size(); i += 2)
+    units.push_back(static_cast<char16_t>(bytes[i] | bytes[i + 1] << 8));
+  return units;
+}
+
+syntax::ExprId behind_stack_variables(const syntax::Program& program, syntax::ExprId at) {
+  while (const auto* variable = node_if<syntax::Variable>(program, at)) {
+    const auto value =
+        is_stack_variable(variable->name) ? held_by(program, variable->name, at) : std::nullopt;
+    if (!value) break;
+    at = *value;
+  }
+  return at;
+}
+
+}  // namespace
+
+bool is_in_model(const syntax::Program& program, syntax::ExprId at) {
+  return program.source.file_at(program[at].where.begin).ends_with("(model)");
+}
+
+std::optional<syntax::ExprId> held_by(const syntax::Program& program, std::string_view variable,
+                                      syntax::ExprId read) {
+  constexpr std::size_t kNear = 2000;  // the variable is written shortly before
+  for (std::size_t i = read.index(); i-- > 0 && read.index() - i < kNear;)
+    if (const auto* e = node_if<syntax::Assign>(program, syntax::ExprId(i));
+        e != nullptr && e->variable == variable)
+      return e->value;
+  return {};
+}
+
+std::optional<ConstantOrigin> constant_returned_by(const syntax::Program& program,
+                                                   const syntax::Invoke& call) {
+  const syntax::Method& method = program[call.target];
+  if (role_of(program, call) != MethodRole::constant || method.name != call.method) return {};
+  const syntax::Begin* steps = steps_of_constant(program, method.body);
+  if (steps == nullptr || steps->body.empty()) return {};
+  const auto* name = node_if<syntax::WriteField>(program, steps->body[0]);
+  const auto* of = name == nullptr ? nullptr : node_if<syntax::Invoke>(program, name->value);
+  if (of == nullptr) return ConstantOrigin{written_string(program, *steps)};
+  auto named = constant_returned_by(program, *of);
+  if (named) named->is_class = true;
+  return named;
+}
+
+std::vector<NamedOrdinal> constructor_calls_with_ordinals(const syntax::Program& program) {
+  std::vector<NamedOrdinal> all;
+  for (const syntax::Expr& e : program.exprs) {
+    const auto* call = std::get_if<syntax::Invoke>(&e.node);
+    if (call == nullptr || call->arguments.size() < 2 || !call->method.starts_with("init-"))
+      continue;
+    const auto* name =
+        node_if<syntax::Invoke>(program, behind_stack_variables(program, call->arguments[0]));
+    const auto* ordinal =
+        node_if<syntax::Integer>(program, behind_stack_variables(program, call->arguments[1]));
+    if (name == nullptr || ordinal == nullptr) continue;
+    if (const auto constant = constant_returned_by(program, *name))
+      all.push_back({program[call->target].owner, constant->text, ordinal->value});
+  }
+  return all;
+}
+
+/// For class C it is (if (Initialised $ is-C) true else …).
+std::optional<InitialiserStart> initialiser_started_by(const syntax::Program& program,
+                                                       const JavaNames& names, syntax::ExprId at) {
+  constexpr std::string_view kFlag = "is-";
+  const auto* test = node_if<syntax::If>(program, at);
+  const auto* flag =
+      test == nullptr ? nullptr : node_if<syntax::ReadField>(program, test->condition);
+  if (flag == nullptr || !flag->of_class || !flag->field.starts_with(kFlag)) return {};
+  const auto of = names.classes.find(flag->field.substr(kFlag.size()));
+  if (of == names.classes.end()) return {};
+  return InitialiserStart{flag->slot, of->second};
+}
+
+}  // namespace heapsum::lower
