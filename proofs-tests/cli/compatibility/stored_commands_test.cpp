@@ -20,11 +20,15 @@ namespace {
 using nlohmann::json;
 using Words = std::vector<std::string>;
 
-std::filesystem::path release() { return root() / "proofs-tests/cli/compatibility/d20668d8"; }
+const std::string kFirst = "d20668d8", kSecond = "52aa4308";
 
-std::string stored(const std::string& name) {
+std::filesystem::path release(const std::string& commit = kFirst) {
+  return root() / "proofs-tests/cli/compatibility" / commit;
+}
+
+std::string stored(const std::string& name, const std::string& commit = kFirst) {
   std::ostringstream text;
-  text << std::ifstream(release() / name).rdbuf();
+  text << std::ifstream(release(commit) / name).rdbuf();
   return text.str();
 }
 
@@ -87,42 +91,92 @@ void expect_columns_kept(const std::string& old, const std::string& now) {
   EXPECT_TRUE(columns(after[0]).starts_with(columns(before[0]))) << after[0];
 }
 
-void expect_same_end(const json& command) {
+ToolRun in_files(const std::string& commit, const ScratchFolder& out, const std::string& line) {
+  return shell("cd '" + (release(commit) / "files").string() + "'; out=" + out.path() + "; " +
+               line);
+}
+
+void expect_same_end(const json& command, const std::string& commit) {
   const std::string line = command["line"];
   SCOPED_TRACE(line);
   const ScratchFolder out;
-  const ToolRun run =
-      shell("cd '" + (release() / "files").string() + "'; out=" + out.path() + "; " + line);
+  const ToolRun run = in_files(commit, out, line);
   ASSERT_EQ(run.exit_code, command["exit_code"]) << run.out << run.err;
   EXPECT_TRUE(says(run, command.value("says", ""))) << run.out << run.err;
   if (!command.contains("report")) return;
   const std::string name = command["report"];
-  const std::string old = stored("reports/" + name);
+  const std::string old = stored("reports/" + name, commit);
   if (name.ends_with(".csv"))
     expect_columns_kept(old, run.out);
   else
     expect_kept(corrected(name, json::parse(old)), json::parse(run.out), name, Values::free);
 }
 
-TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
+/// A checkpoint is bound to its JDK, so with another one it has to be refused. Either way its bytes are kept.
+void expect_resumed(const json& command, const std::string& commit) {
+  const std::string line = command["line"], file = command["file"];
+  SCOPED_TRACE(line);
+  const ScratchFolder out;
+  const auto run = [&](const std::string& text) { return in_files(commit, out, text); };
+  const auto findings_of = [&](const ToolRun& ended) {
+    EXPECT_EQ(ended.exit_code, command["exit_code"]) << ended.err;
+    json all = json::parse(ended.out).flatten();
+    std::erase_if(all.get_ref<json::object_t&>(),
+                  [](const auto& entry) { return entry.first.ends_with("/seconds"); });
+    return all;
+  };
+  const json fresh = findings_of(run(line + " --checkpoint $out/fresh"));
+  const std::string resume = line + " --checkpoint $out/c --resume --stats";
+  const ToolRun first = run("cp " + file + " $out/c; " + resume);
+  const std::string jdk = "grep -ao 'a class library of [0-9]* bytes' ";
+  if (run(jdk + file).out != run(jdk + "$out/fresh").out) {
+    EXPECT_EQ(first.exit_code, 2) << first.err;
+    EXPECT_EQ(run("cmp $out/c " + file).exit_code, 0);
+    return;
+  }
+  EXPECT_EQ(findings_of(first), fresh);
+  EXPECT_TRUE(says(first, "its units are done again")) << first.err;
+  EXPECT_EQ(run("cmp $out/c.old " + file).exit_code, 0);
+  const ToolRun second = run(resume);
+  EXPECT_EQ(findings_of(second), fresh);
+  EXPECT_TRUE(says(second, "rank 0: 0 units")) << second.err;
+}
+
+enum class Language : std::uint8_t { javalite, java };
+
+/// Returns how many commands of the list are in that language.
+std::size_t try_each(const std::string& commit, const std::string& list, Language language) {
   std::size_t count = 0;
-  for (const json& command : json::parse(stored("commands.json"))) {
-    if (command.contains("needs_jdk")) continue;
-    expect_same_end(command);
+  for (const json& command : json::parse(stored(list, commit))) {
+    if (command.contains("needs_jdk") != (language == Language::java)) continue;
+    command.contains("file") ? expect_resumed(command, commit) : expect_same_end(command, commit);
     ++count;
   }
-  EXPECT_EQ(count, 36U);
+  return count;
+}
+
+TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
+  EXPECT_EQ(try_each(kFirst, "commands.json", Language::javalite), 36U);
+  EXPECT_EQ(try_each(kSecond, "commands.json", Language::javalite), 4U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
   HS_NEEDS_JDK();
-  std::size_t count = 0;
-  for (const json& command : json::parse(stored("commands.json"))) {
-    if (!command.contains("needs_jdk")) continue;
-    expect_same_end(command);
-    ++count;
-  }
-  EXPECT_EQ(count, 6U);
+  EXPECT_EQ(try_each(kFirst, "commands.json", Language::java), 6U);
+}
+
+TEST(Compatibility, StoredScansComparisonsBaselinesAndJavaWitnessesKeepWorking) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kSecond, "commands.json", Language::java), 9U);
+}
+
+TEST(Compatibility, StoredCheckpointsResumeWithTheFindingsOfAFreshRun) {
+  EXPECT_EQ(try_each(kSecond, "checkpoints.json", Language::javalite), 2U);
+}
+
+TEST(Compatibility, StoredCheckpointsOfJavaDoToo) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kSecond, "checkpoints.json", Language::java), 2U);
 }
 
 TEST(Compatibility, EveryOptionIsStillAccepted) {
