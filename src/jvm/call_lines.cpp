@@ -2,10 +2,13 @@
 #include <heapsum/jvm/replay.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/jvm/names.hpp>
 #include <heapsum/semantics/unknown.hpp>
+
+#include "stub_classes.hpp"
 
 namespace heapsum::jvm {
 
@@ -60,12 +63,9 @@ class Writer {
   }
 
   void stub(const JavaNames::Stub& s) {
-    const auto or_none = [](const std::string& word) { return word.empty() ? "-" : word; };
-    line("stub {} {} {}", s.name, s.of_interface ? "java/lang/Object" : s.of,
-         or_none(s.of_interface ? s.of : ""));
-    for (const JavaNames::Answer& a : s.answers)
-      line("answer {} {} {} {} {}", a.method, a.descriptor, or_none(a.field), or_none(a.list),
-           or_none(a.mock));
+    for (const auto& [name, bytes] : stub_classes(s))
+      line("class {} {:02x}", name,
+           fmt::join(std::vector<std::uint8_t>(bytes.begin(), bytes.end()), ""));
   }
 
   static std::string text(const InputValue& v) {

@@ -30,9 +30,6 @@ constexpr std::string_view kReflection =
 constexpr std::string_view kLines =
 #include <embedded/jvm/helper/Lines.java.inc>
     ;
-constexpr std::string_view kStubs =
-#include <embedded/jvm/helper/Stubs.java.inc>
-    ;
 constexpr std::string_view kKeys =
 #include <embedded/jvm/helper/Keys.java.inc>
     ;
@@ -58,7 +55,6 @@ struct Variant {
     sources.emplace("Replay.java", kReplay);
     sources.emplace("Reflection.java", kReflection);
     sources.emplace("Lines.java", kLines);
-    sources.emplace("Stubs.java", kStubs);
     sources.emplace("Keys.java", kKeys);
     sources.emplace("State.java", kState);
     sources.emplace("Unknown.java", kUnknown);

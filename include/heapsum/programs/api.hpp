@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <heapsum/classfile/hierarchy.hpp>
@@ -27,6 +28,10 @@ struct Producer {
   const classfile::Method* method;  // null: it is the field
   const classfile::Field* field;
   std::string yields;  // the internal name of the declared class
+
+  [[nodiscard]] bool needs_receiver() const {
+    return method != nullptr && method->name != "<init>" && !method->flags.is_static();
+  }
 };
 
 class Api {
@@ -44,6 +49,11 @@ class Api {
   bool is_open(const classfile::ClassFile& c, const classfile::Method& m, std::string_view package);
   /// Returns the members that yield the type or a subtype, the most direct first. Not all of them need be open.
   const std::vector<Producer>& producers(const std::string& type);
+  /// Returns those of them that a caller in the package can use without having such an object already.
+  const std::vector<Producer>& open_producers(const std::string& type, std::string_view package);
+  /// Returns the methods of the class and of its supertypes outside the JDK, each with the class that declares it.
+  std::vector<std::pair<const classfile::ClassFile*, const classfile::Method*>> methods(
+      const classfile::ClassFile& c);
 
  private:
   void find_inner_methods();
@@ -57,6 +67,8 @@ class Api {
   std::set<const classfile::Method*> inner_{};  // a public method leads to them
   std::set<const classfile::ClassFile*> indexed_{};
   std::map<std::string, std::vector<Producer>> candidates_{}, ranked_{};
+  std::map<std::pair<std::string, std::string>, std::vector<Producer>>
+      open_{};  // by type and package
 };
 
 /// The class and the classes around it are public.

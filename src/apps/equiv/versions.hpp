@@ -13,6 +13,7 @@
 #include <vector>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/programs/lengths.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::equiv {
@@ -48,6 +49,7 @@ struct JavaPair {
   bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
   bool reaches_change = true;                // false: both programs are the same
 
+  programs::Lengths lengths{};
   std::map<syntax::ExprId, ChangedBlock> probes{};
   std::set<FieldName> variables{};  // the program's static fields whose value or object may change
   std::set<syntax::MethodId> observed{};  // a caller sees their calls on an input object

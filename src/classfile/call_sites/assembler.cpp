@@ -34,18 +34,6 @@ std::optional<TypeKind> wrapped(std::string_view name) {
   return {};
 }
 
-/// 0: loads as an int; 1: long; 2: float; 3: double; 4: reference, as opcodes are ordered.
-unsigned family_of(const FieldType& type) {
-  if (type.is_reference()) return 4;
-  if (type.kind == TypeKind::long_) return 1;
-  if (type.kind == TypeKind::float_) return 2;
-  return type.kind == TypeKind::double_ ? 3 : 0;
-}
-
-Opcode after(Opcode first, unsigned n) {
-  return static_cast<Opcode>(static_cast<unsigned>(first) + n);
-}
-
 }  // namespace
 
 std::string name_in_box(std::string_view box) {
@@ -65,88 +53,25 @@ bool can_adapt(const FieldType& from, const FieldType& to) {
   return is_boolean == to_boolean && widens;
 }
 
-std::string_view Pool::text(std::string t) {
-  return *made_.texts.emplace_back(std::make_unique<std::string>(std::move(t)));
-}
-
-PoolIndex Pool::add(Constant c) {
-  constants_.push_back(std::move(c));
-  return PoolIndex(constants_.size() - 1);
-}
-
-PoolIndex Pool::class_of(const std::string& name) {
-  const std::string_view kept = text(name);
-  return add(ClassConstant{kept, *parse_class_constant(kept)});
-}
-
-PoolIndex Pool::field(const std::string& owner, const std::string& name,
-                      const std::string& descriptor) {
-  const std::string_view of = text(owner), type = text(descriptor);
-  return add(
-      FieldRef{{of, *parse_class_constant(of)}, text(name), type, *parse_field_descriptor(type)});
-}
-
-PoolIndex Pool::method(const std::string& owner, const std::string& name,
-                       const std::string& descriptor) {
-  const std::string_view of = text(owner), type = text(descriptor);
-  return add(MethodRef{{of, *parse_class_constant(of)},
-                       text(name),
-                       type,
-                       std::make_shared<MethodDescriptor>(*parse_method_descriptor(type)),
-                       false});
-}
-
-void Pool::finish() { made_.file.pool = ConstantPool(std::move(constants_), nullptr); }
-
-Assembler::Assembler(const LambdaSite& at) : at_(at) {
+SiteAssembler::SiteAssembler(const LambdaSite& at) : Assembler(at.name, 0), at_(at) {
   file().major_version = at.in.major_version;
-  file().name = pool_.text(at.name);
-  file().super_name = kObject;
   file().source_file = at.in.source_file;
 }
 
-void Assembler::op(Opcode opcode, Operand operand) {
-  const auto pc = static_cast<Pc>(code_.instructions.size());
-  code_.instructions.push_back({pc, opcode, std::move(operand)});
-}
-
-void Assembler::load(const FieldType& type, std::uint16_t index) {
-  op(after(Opcode::iload, family_of(type)), Local{index});
-}
-
-void Assembler::give_back(const std::optional<FieldType>& type) {
-  op(type ? after(Opcode::ireturn, family_of(*type)) : Opcode::return_);
-}
-
-void Assembler::call(Opcode opcode, const std::string& owner, const std::string& name,
-                     const std::string& descriptor) {
-  op(opcode, pool_.method(owner, name, descriptor));
-}
-
-std::size_t Assembler::jump(Opcode opcode) {
-  op(opcode, Branch{0});
-  return code_.instructions.size() - 1;
-}
-
-void Assembler::land(std::size_t jump) {
-  const auto here = static_cast<Pc>(code_.instructions.size());
-  code_.instructions[jump].operand = Branch{here};
-}
-
-void Assembler::widen(TypeKind from, TypeKind to) {
+void SiteAssembler::widen(TypeKind from, TypeKind to) {
   const FieldType source{from, 0, {}}, target{to, 0, {}};
   const unsigned a = family_of(source), b = family_of(target);
-  if (a == 0 && b > 0) op(after(Opcode::i2l, b - 1));
+  if (a == 0 && b > 0) op(std::array{Opcode::i2l, Opcode::i2f, Opcode::i2d}[b - 1]);
   if (a == 1 && b > 1) op(b == 2 ? Opcode::l2f : Opcode::l2d);
   if (a == 2 && b == 3) op(Opcode::f2d);
 }
 
-void Assembler::cast(const FieldType& to) {
+void SiteAssembler::cast(const FieldType& to) {
   const std::string name = name_of(to);
-  if (name != kObject) op(Opcode::checkcast, pool_.class_of(name));
+  if (name != kObject) op(Opcode::checkcast, pool().class_of(name));
 }
 
-void Assembler::adapt(const FieldType& from, const FieldType& to) {
+void SiteAssembler::adapt(const FieldType& from, const FieldType& to) {
   if (from.is_reference() && to.is_reference()) {
     if (from != to) cast(to);
   } else if (from.is_reference()) {
@@ -165,24 +90,15 @@ void Assembler::adapt(const FieldType& from, const FieldType& to) {
   }
 }
 
-void Assembler::end_method(Method method, std::uint16_t locals) {
-  code_.max_locals = locals;
-  code_.length = static_cast<std::uint32_t>(code_.instructions.size());
-  code_.line_numbers.push_back({0, at_.line});
-  method.code = std::exchange(code_, {});
-  file().methods.push_back(std::move(method));
-}
-
-std::unique_ptr<MadeClass> Assembler::finish() {
-  pool_.finish();
-  return std::move(made_);
-}
-
-std::unique_ptr<MadeClass> Assembler::finish_as_function(std::uint16_t locals) {
-  constexpr std::uint16_t kAbstract = 0x0400, kStatic = 0x0008;
-  file().flags.bits = kAbstract;
-  end_method({{kStatic}, at_.site.name, at_.site.descriptor, at_.site.type, {}}, locals);
+std::unique_ptr<MadeClass> SiteAssembler::finish_at_site() {
+  for (Method& m : file().methods) m.code->line_numbers.push_back({0, at_.line});
   return finish();
+}
+
+std::unique_ptr<MadeClass> SiteAssembler::finish_as_function(std::uint16_t locals) {
+  file().flags.bits = flag::kAbstract;
+  end_method({{flag::kStatic}, at_.site.name, at_.site.descriptor, at_.site.type, {}}, locals);
+  return finish_at_site();
 }
 
 }  // namespace heapsum::classfile

@@ -26,7 +26,7 @@ class Maker {
     c.interfaces.insert(c.interfaces.end(), types_.interfaces.begin(), types_.interfaces.end());
     add_constructor();
     for (const MethodTypeConstant* declared : types_.declared) add_method(*declared);
-    return code_.finish();
+    return code_.finish_at_site();
   }
 
  private:
@@ -101,7 +101,7 @@ class Maker {
 
   const LambdaSite& at_;
   const LambdaTypes& types_;
-  Assembler code_;
+  SiteAssembler code_;
   const std::vector<FieldType>& captured_;
   std::vector<PoolIndex> fields_{};  // by captured value
 };

@@ -142,7 +142,7 @@ class RecordMaker {
   }
 
   const LambdaSite& at_;
-  Assembler code_;
+  SiteAssembler code_;
   Pool& pool_ = code_.pool();
   std::vector<FieldRef> components_{};
 };

@@ -100,7 +100,7 @@ class SwitchMaker {
   }
 
   const LambdaSite& at_;
-  Assembler code_;
+  SiteAssembler code_;
   Pool& pool_ = code_.pool();
   std::vector<std::size_t> misses_{};  // jumps to the next case
 };

@@ -126,6 +126,14 @@ final class Replay {
     return true;
   }
 
+  /** Returns the class files of the lines "class name hex", by name. */
+  private static Map<String, byte[]> stubs(List<String[]> lines) {
+    Map<String, byte[]> all = new HashMap<>();
+    for (String[] line : lines)
+      if (line[0].equals("class")) all.put(line[1], java.util.HexFormat.of().parseHex(line[2]));
+    return all;
+  }
+
   private static String answer(List<URL> path, List<String[]> lines) throws Exception {
     // An earlier call may have replaced the streams, or overflowed its stack while it held their lock.
     System.setIn(InputStream.nullInputStream());
@@ -138,7 +146,7 @@ final class Replay {
       // Loaded anew, but for what the runtime has: static fields are as at the start.
       try {
         Unknown unknown = new Unknown(lines);
-        said[0] = new Replay(new Classes(path.toArray(new URL[0]), Stubs.written(lines), unknown)).run(lines);
+        said[0] = new Replay(new Classes(path.toArray(new URL[0]), stubs(lines), unknown)).run(lines);
       } catch (Throwable e) {
         said[0] = "cannot " + e;
       }

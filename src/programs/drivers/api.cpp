@@ -46,10 +46,6 @@ std::vector<const classfile::MethodRef*> referred_to(const ClassFile& c, const M
   return all;
 }
 
-bool needs_receiver(const Producer& p) {
-  return p.method != nullptr && p.method->name != "<init>" && !p.method->flags.is_static();
-}
-
 /// Lower is better: the type itself, by its own class, from few and simple arguments.
 auto rank_of(const Producer& p, const std::string& type) {
   std::size_t cost = 0;
@@ -58,8 +54,8 @@ auto rank_of(const Producer& p, const std::string& type) {
       cost +=
           t.kind == classfile::TypeKind::reference && t.class_name != classfile::kString ? 3 : 1;
   const bool is_constructor = p.method != nullptr && p.method->name == "<init>";
-  return std::tuple(needs_receiver(p), p.yields != type, p.owner->name != p.yields, !is_constructor,
-                    p.method == nullptr, cost);
+  return std::tuple(p.needs_receiver(), p.yields != type, p.owner->name != p.yields,
+                    !is_constructor, p.method == nullptr, cost);
 }
 
 }  // namespace
@@ -184,6 +180,26 @@ const std::vector<Producer>& Api::producers(const std::string& type) {
   at->second = candidates_[type];
   std::ranges::stable_sort(at->second, {}, [&](const Producer& p) { return rank_of(p, type); });
   return at->second;
+}
+
+const std::vector<Producer>& Api::open_producers(const std::string& type,
+                                                 std::string_view package) {
+  const auto [at, is_new] = open_.try_emplace({type, std::string(package)});
+  if (!is_new) return at->second;
+  for (const Producer& p : producers(type))
+    if ((p.method != nullptr ? is_open(*p.owner, *p.method, package)
+                             : is_named(p.owner->name, package)) &&
+        !(p.needs_receiver() && hierarchy_.is_below(std::string(p.owner->name), type)))
+      at->second.push_back(p);
+  return at->second;
+}
+
+std::vector<std::pair<const ClassFile*, const Method*>> Api::methods(const ClassFile& c) {
+  std::vector<std::pair<const ClassFile*, const Method*>> all;
+  for (const classfile::Klass* k : hierarchy_.above_of(std::string(c.name)))
+    if (k->file != nullptr && (k->file == &c || !classfile::is_of_the_runtime(k->name)))
+      for (const Method& m : k->file->methods) all.emplace_back(k->file, &m);
+  return all;
 }
 
 }  // namespace heapsum::programs

@@ -151,14 +151,9 @@ std::optional<std::size_t> Planner::object(const std::string& type, Effort effor
   const bool is_receiver = effort.depth == 0 && type == wish_.owner;
   std::vector<ScriptBuilder::Option> options;
   bool has_direct = false;  // a producer that needs no other object as its receiver
-  for (const Producer& p : api_.producers(type)) {
+  for (const Producer& p : api_.open_producers(type, package_)) {
     if (options.size() >= (effort.depth < 2 ? kProducersTried : 2)) break;
-    if (p.method != nullptr ? !api_.is_open(*p.owner, *p.method, package_)
-                            : !api_.is_named(p.owner->name, package_))
-      continue;
-    const bool is_indirect =
-        p.method != nullptr && p.method->name != "<init>" && !p.method->flags.is_static();
-    if (is_indirect && api_.hierarchy().is_below(std::string(p.owner->name), type)) continue;
+    const bool is_indirect = p.needs_receiver();
     const auto runs =
         api_.hierarchy().method(p.yields, entry_.method->name, entry_.method->descriptor);
     if (is_receiver && p.yields != type && runs && runs->method != entry_.method) continue;
@@ -284,13 +279,10 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
 std::vector<Planner::Member> Planner::changing_methods(const ClassFile& c) {
   std::vector<Member> all;
   std::set<std::pair<std::string_view, std::string_view>> seen;
-  for (const classfile::Klass* k : api_.hierarchy().above_of(std::string(c.name))) {
-    if (k->file == nullptr || (k->file != &c && classfile::is_of_the_runtime(k->name))) continue;
-    for (const Method& m : k->file->methods)
-      if (seen.emplace(m.name, m.descriptor).second && m.name != "<init>" &&
-          api_.is_open(*k->file, m, package_) && !uses_.of(*k->file, m).writes.empty())
-        all.push_back({k->file, &m});
-  }
+  for (const auto& [owner, m] : api_.methods(c))
+    if (seen.emplace(m->name, m->descriptor).second && m->name != "<init>" &&
+        api_.is_open(*owner, *m, package_) && !uses_.of(*owner, *m).writes.empty())
+      all.push_back({owner, m});
   return all;
 }
 

@@ -1,45 +1,130 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "drivers.hpp"
 
-#include <algorithm>
-#include <deque>
+#include <limits>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "bytecode/writer.hpp"
+#include <heapsum/classfile/bytecode.hpp>
+
 #include "versions.hpp"
 
 namespace heapsum::equiv {
 
 namespace {
 
+using classfile::Assembler;
 using classfile::Opcode;
 
-/// Returns the descriptors of the parameters.
-std::vector<std::string> parameters_of(const std::string& descriptor) {
-  std::vector<std::string> all;
-  for (std::size_t at = 1; descriptor[at] != ')'; at += all.back().size()) {
-    std::size_t end = descriptor.find_first_not_of('[', at);
-    if (descriptor[end] == 'L') end = descriptor.find(';', end);
-    all.push_back(descriptor.substr(at, end + 1 - at));
+/// Ends the class with its entry.
+std::string class_with(const MemberName& entry, Assembler& code,
+                       unsigned flags = kPublic | kStatic) {
+  code.end_method(flags, entry.name, entry.descriptor);
+  return bytes_of(code.finish()->file).value_or("");
+}
+
+class SequenceWriter {
+ public:
+  SequenceWriter(const std::string& of, const programs::Sequence& sequence)
+      : of_(of), sequence_(sequence), code_(of + "$$Calls", kPublic | kAbstract) {
+    constexpr std::uint16_t kJava5 = 49;  // its branches need no stack maps
+    code_.file().major_version = kJava5;
+    code_.code().max_locals = 1;
+    for (const auto* steps : {&sequence.creation, &sequence.calls})
+      for (const programs::Step& step : *steps)
+        if (const auto type = classfile::parse_method_descriptor(step.member.descriptor))
+          object_.index = static_cast<std::uint16_t>(object_.index + type->parameter_slots());
   }
-  return all;
-}
 
-std::string class_with(const MemberName& method, const classfile::Code& code, Pool& pool) {
-  WrittenClass c = plain_class(method.owner, kPublic | kAbstract);
-  c.methods.push_back({kPublic | kStatic, method.name, method.descriptor, code});
-  return bytes_of(c, pool).value_or("");
-}
+  /// A factory may return an object that a static field holds, and earlier calls may have left that in another state in each
+  /// version. An entry named main has no earlier calls.
+  Driver driver() && {
+    std::string shown = create();
+    std::optional<classfile::FieldType> result;
+    for (const programs::Step& call : sequence_.calls) {
+      const classfile::Pc start = code_.next_pc();
+      code_.op(Opcode::aload, object_);
+      shown += "; " + add(call);
+      result = classfile::parse_method_descriptor(call.member.descriptor)->returns;
+      if (&call != &sequence_.calls.back()) drop_outcome(result, start);
+    }
+    code_.give_back(result);
+    const MemberName entry{
+        std::string(code_.file().name),
+        sequence_.creation.back().opcode == Opcode::invokespecial ? "calls" : "main",
+        fmt::format("({}){}", parameters_, result ? descriptor_of(*result) : "V")};
+    const std::string bytes = class_with(entry, code_);
+    return {entry, bytes, bytes, shown};
+  }
 
-/// Ends a statement that began at `start` with a handler that drops whatever it throws.
-classfile::ExceptionHandler dropping_exceptions(StraightCode& code, classfile::Pc start) {
-  const classfile::Pc end = code.next_label();
-  code.add(Opcode::goto_, classfile::Branch{static_cast<classfile::Pc>(end + 2)});
-  code.add(Opcode::pop);
-  return {start, end, static_cast<classfile::Pc>(end + 1), {}};
-}
+ private:
+  std::string create() {
+    std::string shown;
+    for (const programs::Step& step : sequence_.creation) {
+      if (!shown.empty()) shown += '.';
+      shown += add(step);
+    }
+    code_.op(Opcode::astore, object_);
+    code_.op(Opcode::aload, object_);
+    code_.op(Opcode::putstatic,
+             code_.add_field(kPrivate | kStatic, std::string(kDrivenObject), "L" + of_ + ";"));
+    return shown;
+  }
+
+  /// Returns the step as people see it.
+  std::string add(const programs::Step& step) {
+    const MemberName& m = step.member;
+    std::string name = step.opcode == Opcode::getstatic || step.opcode == Opcode::invokestatic
+                           ? short_name(m.owner) + "." + m.name
+                           : m.name;
+    if (step.opcode == Opcode::getstatic) {
+      code_.op(step.opcode, code_.pool().field(m));
+      return name;
+    }
+    if (step.opcode == Opcode::invokespecial) {
+      name = "new " + short_name(m.owner);
+      code_.op(Opcode::new_, code_.pool().class_of(m.owner));
+      code_.op(Opcode::dup);
+    }
+    const auto type = classfile::parse_method_descriptor(m.descriptor);
+    std::vector<std::string_view> arguments;
+    for (const classfile::FieldType& parameter : type->parameters)
+      arguments.push_back(load_parameter(parameter));
+    code_.op(step.opcode,
+             step.is_of_interface ? code_.pool().interface_method(m) : code_.pool().method(m));
+    return fmt::format("{}({})", name, fmt::join(arguments, ", "));
+  }
+
+  /// Gives the entry a further parameter, and returns its name.
+  std::string_view load_parameter(const classfile::FieldType& type) {
+    std::vector<classfile::LocalVariable>& all = code_.code().local_variables;
+    all.push_back({0, std::numeric_limits<std::uint16_t>::max(),
+                   code_.pool().text(fmt::format("x{}", all.size() + 1)),
+                   code_.pool().text(descriptor_of(type)), type, next_local_});
+    parameters_ += all.back().descriptor;
+    code_.load(type, next_local_);
+    next_local_ = static_cast<std::uint16_t>(next_local_ + type.slots());
+    return all.back().name;
+  }
+
+  /// Drops whatever the call that began at `start` returns or throws.
+  void drop_outcome(const std::optional<classfile::FieldType>& result, classfile::Pc start) {
+    code_.drop(result);
+    const classfile::Pc end = code_.next_pc();
+    const std::size_t past_handler = code_.jump(Opcode::goto_);
+    code_.code().handlers.push_back({start, end, code_.next_pc(), {}});
+    code_.op(Opcode::pop);
+    code_.land(past_handler);
+  }
+
+  const std::string& of_;
+  const programs::Sequence& sequence_;
+  Assembler code_;
+  classfile::Local object_{0};  // it follows the parameters
+  std::string parameters_{};    // their descriptors
+  std::uint16_t next_local_ = 0;
+};
 
 }  // namespace
 
@@ -50,107 +135,48 @@ std::string short_name(const std::string& internal_name) {
   return name;
 }
 
-Driver sequence_driver(const std::vector<MemberName>& calls) {
-  Pool pool;
-  StraightCode code;
-  std::deque<std::string> names, types;
-  std::vector<std::string> shown;
-  std::string result = "V";
-  const std::string& of = calls.front().owner;
-  const MemberName kept{of + "$$Calls", std::string(kDrivenObject), "L" + of + ";"};
-  classfile::Local object{0};  // it follows the parameters
-  for (const MemberName& call : calls)
-    object.index = static_cast<std::uint16_t>(
-        object.index + classfile::parse_method_descriptor(call.descriptor)->parameter_slots());
-  std::vector<classfile::ExceptionHandler> handlers;
-  code.add(Opcode::new_, pool.class_named(of));
-  for (const MemberName& call : calls) {
-    const bool is_constructor = &call == &calls.front(), is_last = &call == &calls.back();
-    const auto type = classfile::parse_method_descriptor(call.descriptor);
-    const std::size_t first = names.size();
-    const classfile::Pc start = code.next_label();
-    is_constructor ? code.add(Opcode::dup) : code.add(Opcode::aload, object);
-    for (const std::string& parameter : parameters_of(call.descriptor)) {
-      names.push_back(fmt::format("x{}", names.size() + 1));
-      code.name_next(names.back(), types.emplace_back(parameter));
-      code.load_next(*classfile::parse_field_descriptor(parameter));
-    }
-    code.add(is_constructor ? Opcode::invokespecial : Opcode::invokevirtual, pool.method(call));
-    shown.push_back(fmt::format(
-        "{}({})", is_constructor ? "new " + short_name(of) : call.name,
-        fmt::join(names.begin() + static_cast<std::ptrdiff_t>(first), names.end(), ", ")));
-    if (is_constructor) {
-      code.add(Opcode::astore, object);
-      code.add(Opcode::aload, object);
-      code.add(Opcode::putstatic, pool.field(kept));
-    }
-    if (is_last) {
-      code.give_back(type->returns);
-      result = call.descriptor.substr(call.descriptor.rfind(')') + 1);
-    } else if (!is_constructor) {
-      code.drop(type->returns);
-      handlers.push_back(dropping_exceptions(code, start));
-    }
-  }
-  const MemberName entry{kept.owner, "calls", fmt::format("({}){}", fmt::join(types, ""), result)};
-  classfile::Code all = code.code();
-  ++all.max_locals;
-  all.handlers = std::move(handlers);
-  constexpr std::uint16_t kJava5 = 49;  // its branches need no stack maps
-  WrittenClass c = plain_class(entry.owner, kPublic | kAbstract);
-  c.head.major_version = kJava5;
-  c.fields.push_back({kPrivate | kStatic, kept.name, kept.descriptor});
-  c.methods.push_back({kPublic | kStatic, entry.name, entry.descriptor, std::move(all)});
-  const std::string bytes = bytes_of(c, pool).value_or("");
-  return {entry, bytes, bytes, fmt::format("{}", fmt::join(shown, "; "))};
+Driver sequence_driver(const std::string& of_class, const programs::Sequence& sequence) {
+  return SequenceWriter(of_class, sequence).driver();
 }
 
 Driver subclass_driver(const MemberName& constructor) {
   const MemberName entry{constructor.owner + "$$Subclass", constructor.name,
                          constructor.descriptor};
-  Pool pool;
-  WrittenClass c = plain_class(entry.owner, kPublic);
-  c.head.super_name = constructor.owner;
-  c.methods.push_back({kPublic, entry.name, entry.descriptor,
-                       forwarding(constructor, Opcode::invokespecial, pool.method(constructor))});
-  const std::string bytes = bytes_of(c, pool).value_or("");
+  Assembler code(entry.owner, kPublic);
+  code.file().super_name = constructor.owner;
+  code.forward(Opcode::invokespecial, code.pool().method(constructor), entry.descriptor);
+  const std::string bytes = class_with(entry, code, kPublic);
   return {entry, bytes, bytes, "the constructor of " + short_name(constructor.owner)};
 }
 
 Driver initialising_driver(const std::string& of_class) {
   const MemberName entry{"heapsum/Initialise", "main", "([Ljava/lang/String;)V"};
-  const auto main = [&](StraightCode code, Pool& pool) {
-    code.add(Opcode::pop);
+  const auto main = [&](Assembler& code) {
+    code.op(Opcode::pop);
     code.give_back({});
-    classfile::Code all = code.code();
-    all.max_locals = 1;
-    return class_with(entry, all, pool);
+    return class_with(entry, code);
   };
-  Pool for_lowering, for_jvm;
-  StraightCode by_new, by_name;
-  by_new.add(Opcode::new_, for_lowering.class_named(of_class));
-  by_name.add(Opcode::ldc_w, for_jvm.string(classfile::java_name(of_class)));
-  by_name.add(Opcode::invokestatic, for_jvm.method({"java/lang/Class", "forName",
-                                                    "(Ljava/lang/String;)Ljava/lang/Class;"}));
-  return {entry, main(by_new, for_lowering), main(by_name, for_jvm),
-          "the initialization of " + short_name(of_class)};
+  Assembler by_new(entry.owner, kPublic | kAbstract), by_name(entry.owner, kPublic | kAbstract);
+  by_new.op(Opcode::new_, by_new.pool().class_of(of_class));
+  const std::string name = classfile::java_name(of_class);
+  by_name.op(Opcode::ldc_w, by_name.pool().add(classfile::StringConstant{name}));
+  by_name.call(Opcode::invokestatic, "java/lang/Class", "forName",
+               "(Ljava/lang/String;)Ljava/lang/Class;");
+  return {entry, main(by_new), main(by_name), "the initialization of " + short_name(of_class)};
 }
 
 Driver reading_driver(const std::set<MemberName>& statics, const std::set<MemberName>& of_objects) {
   const MemberName entry{"heapsum/Reading", "fields", "(Lheapsum/Reading;)Z"};
-  Pool pool;
-  StraightCode code;
+  Assembler code(entry.owner, kPublic | kAbstract);
   for (const std::set<MemberName>* fields : {&statics, &of_objects})
     for (const MemberName& field : *fields) {
-      if (fields == &of_objects) code.add(Opcode::aconst_null);
-      code.add(fields == &statics ? Opcode::getstatic : Opcode::getfield, pool.field(field));
+      if (fields == &of_objects) code.op(Opcode::aconst_null);
+      code.op(fields == &statics ? Opcode::getstatic : Opcode::getfield, code.pool().field(field));
       code.drop(classfile::parse_field_descriptor(field.descriptor));
     }
-  code.add(Opcode::iconst_1, classfile::Immediate{1});
-  code.add(Opcode::ireturn);
-  classfile::Code all = code.code();
-  all.max_locals = 1;
-  return {entry, class_with(entry, all, pool)};
+  code.op(Opcode::iconst_1, classfile::Immediate{1});
+  code.op(Opcode::ireturn);
+  return {entry, class_with(entry, code)};
 }
 
 }  // namespace heapsum::equiv

@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "bytecode/pool.hpp"
+#include <heapsum/programs/sequences.hpp>
+
+#include "bytecode/writer.hpp"
 
 namespace heapsum::equiv {
 
@@ -17,9 +19,9 @@ struct Driver {
   std::string call{};     // for people
 };
 
-/// Calls the constructor and then each method on its object, and returns the last result. All arguments are parameters.
+/// Creates the object, calls each method on it, and returns the last result. All arguments are parameters.
 /// An earlier method may throw. The object stays in the static field kDrivenObject.
-Driver sequence_driver(const std::vector<MemberName>& calls);
+Driver sequence_driver(const std::string& of_class, const programs::Sequence& sequence);
 /// The constructor of a subclass, which only calls that of the abstract class.
 Driver subclass_driver(const MemberName& constructor);
 /// A `main` that initializes the class.

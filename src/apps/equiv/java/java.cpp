@@ -73,28 +73,33 @@ class JavaVersions : public Versions {
     subject.bound = fmt::format(
         "its fields differ, so only a constructor and up to {} calls were compared (--calls)",
         calls);
-    std::vector<MemberName> methods;
-    std::vector<std::vector<MemberName>> sequences;
-    for (const MemberName& m : drivable(of, subject.reasons))
-      if (m.name == "<init>")
-        sequences.push_back({m});
-      else
-        methods.push_back(m);
+    if (!api_) api_.emplace(files_.before->path, merged_.names, programs::Access::package);
+    const auto is_usable = [&](const programs::Step& step) {
+      if (!is_callable_in_both(step)) return false;
+      const bool fits = takes_shared_types(step.member, of);
+      if (!fits && step.member.owner == of && step.opcode != classfile::Opcode::invokestatic)
+        subject.reasons.push_back(shown_method(files_, step.member) +
+                                  " takes an object whose fields differ, so it was not called");
+      return fits;
+    };
+    std::vector<programs::Sequence> sequences =
+        programs::call_sequences(*api_, {of, calls, kMostSequences + 1, is_usable});
     if (sequences.empty())
       subject.reasons.emplace_back(
-          "both versions have no constructor in common that can be called");
-    for (std::size_t i = 0; i < sequences.size() && i < kMostSequences; ++i) {
-      const std::vector<MemberName> sequence = sequences[i];
-      subject.cases.emplace_back([this, sequence](task::Deadline deadline) {
-        return java_pair(merged_, {{sequence[0].owner, {}, {}}, {}, sequence_driver(sequence)},
-                         deadline);
-      });
-      for (std::size_t m = 0; m < methods.size() && sequence.size() <= calls; ++m)
-        sequences.emplace_back(sequence).push_back(methods[m]);
-    }
-    if (sequences.size() > kMostSequences)
+          "both versions have no constructor or factory in common that can be called");
+    if (sequences.size() > kMostSequences) {
+      sequences.pop_back();
       subject.reasons.push_back(
           fmt::format("only the first {} call sequences were compared", kMostSequences));
+    }
+    if (std::ranges::any_of(sequences,
+                            [](const programs::Sequence& s) { return s.creation.size() > 1; }))
+      subject.reasons.emplace_back(
+          "another object creates it, and no other method of that one was called");
+    for (const programs::Sequence& sequence : sequences)
+      subject.cases.emplace_back([this, of, sequence](task::Deadline deadline) {
+        return java_pair(merged_, {{of, {}, {}}, {}, sequence_driver(of, sequence)}, deadline);
+      });
     return subject;
   }
 
@@ -318,28 +323,27 @@ class JavaVersions : public Versions {
     return all;
   }
 
-  /// Returns the constructors and methods of both versions that a call sequence can call.
-  std::set<MemberName> drivable(const std::string& of, std::vector<std::string>& reasons) {
-    std::set<MemberName> all;
-    const auto fits = [&](const classfile::FieldType& p) {
-      return p.class_name != of && !merged_.changes.reshaped.contains(std::string(p.class_name));
-    };
-    for (const classfile::Klass* above : files_.before->hierarchy.above_of(of)) {
-      if (above->file == nullptr || classfile::is_of_the_runtime(above->name)) continue;
-      for (const classfile::Method& m : above->file->methods) {
-        const MemberName call{of, std::string(m.name), std::string(m.descriptor)};
-        if (m.flags.is_static() || m.flags.is_private() || m.flags.is_synthetic() ||
-            !has_body(*files_.before, call) || !has_body(*files_.after, call) ||
-            (m.name == "<init>" && above->is_abstract()))
-          continue;
-        if (std::ranges::all_of(m.type->parameters, fits))
-          all.insert(call);
-        else
-          reasons.push_back(shown_method(files_, call) +
-                            " takes an object whose fields differ, so it was not called");
-      }
+  /// A driver is a class of Java 5, which cannot call a static method of an interface.
+  [[nodiscard]] bool is_callable_in_both(const programs::Step& step) const {
+    const MemberName& m = step.member;
+    if (step.opcode == classfile::Opcode::getstatic) {
+      const auto now = files_.after->hierarchy.field(m.owner, m.name, m.descriptor);
+      return now && now->field->flags.is_static() && !now->field->flags.is_private();
     }
-    return all;
+    const bool is_static = step.opcode == classfile::Opcode::invokestatic;
+    if (!has_body(*files_.before, m) || !has_body(*files_.after, m) ||
+        (is_static && step.is_of_interface))
+      return false;
+    const classfile::AccessFlags now =
+        files_.after->hierarchy.method(m.owner, m.name, m.descriptor)->method->flags;
+    return now.is_static() == is_static && !now.is_private();
+  }
+
+  [[nodiscard]] bool takes_shared_types(const MemberName& member, const std::string& driven) const {
+    const auto type = classfile::parse_method_descriptor(member.descriptor);
+    return !type || std::ranges::none_of(type->parameters, [&](const classfile::FieldType& p) {
+      return p.class_name == driven || merged_.changes.reshaped.contains(std::string(p.class_name));
+    });
   }
 
   report::PlaceInSource place_of(const MemberName& method) {
@@ -362,6 +366,7 @@ class JavaVersions : public Versions {
   ComparedClasses scope_{};
   std::vector<MemberName> entries_{};  // of --entry
   std::optional<TwoEntries> two_{};
+  std::optional<programs::Api> api_{};  // of the old version
 };
 
 }  // namespace

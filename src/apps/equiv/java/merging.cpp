@@ -13,6 +13,8 @@ namespace {
 
 using classfile::ClassFile;
 using classfile::Opcode;
+using classfile::WrittenField;
+using classfile::WrittenMethod;
 
 /// Members that cannot share a name with the other version's.
 using Clashes = std::set<std::pair<Side, MemberName>>;
@@ -90,7 +92,7 @@ class ClassMerger {
     if (!clashes_.contains({side, declared})) return declared.name;
     return declared.name + (side == Side::before ? "$old" : "$new");
   }
-  [[nodiscard]] Origin origin(Side side) const {
+  [[nodiscard]] classfile::ConstantSource origin(Side side) const {
     return {*files_[side].file(name_), [this, side](const MemberName& reference) {
               return clashes_.empty() ? reference.name
                                       : name_in(side, files_[side].resolved(reference));
@@ -225,19 +227,21 @@ class ClassMerger {
                           const std::string& name) {
     const MemberName to{place.owner->name, name, std::string(place.method->descriptor)};
     if (place.method->flags.is_static()) call = Opcode::invokestatic;
-    if (!place.owner->is_interface()) return forwarding(to, call, pool_.method(to));
-    return forwarding(to, call == Opcode::invokevirtual ? Opcode::invokeinterface : call,
-                      pool_.interface_method(to));
+    const bool is_interface = place.owner->is_interface();
+    if (is_interface && call == Opcode::invokevirtual) call = Opcode::invokeinterface;
+    classfile::Assembler code(name_, 0);
+    code.forward(call, is_interface ? code.pool().interface_method(to) : code.pool().method(to),
+                 to.descriptor);
+    code.end_method(place.method->flags.bits, name, to.descriptor);
+    const auto made = code.finish();
+    return imported(*made->file.methods[0].code, {made->file}, pool_);
   }
 
   /// Gives a method of one version the behaviour that the other has without it: that of the inherited method.
   void complete(Side side, WrittenMethod& method) {
     if (method.name == "<init>") return;
-    if (method.name == "<clinit>") {
-      StraightCode nothing;
-      nothing.give_back({});
-      return switch_between(method, side, nothing.code());
-    }
+    if (method.name == "<clinit>")
+      return switch_between(method, side, {0, 0, 1, {{0, Opcode::return_, {}}}, {}, {}, {}});
     classfile::Hierarchy& without = files_[other_than(side)].hierarchy;
     auto inherited = without.method(name_, method.name, method.descriptor);
     if (inherited && (inherited->method->flags.is_private() ||
@@ -289,17 +293,16 @@ class ClassMerger {
   const Clashes& clashes_;
   std::string name_;
   Changes& changes_;
-  Pool pool_{};
-  WrittenClass class_{};
+  classfile::ConstantTable pool_{};
+  classfile::WrittenClass class_{};
   bool is_in_both_ = false;
 };
 
 /// The field is final and has no value, so that no analysis knows it or takes it for changing state.
 std::string switch_class() {
-  Pool pool;
-  WrittenClass c = plain_class(kSwitch.owner, kPublic | kAbstract);
-  c.fields.push_back({kPublic | kStatic | kFinal, kSwitch.name, kSwitch.descriptor});
-  return *bytes_of(c, pool);
+  classfile::Assembler c(kSwitch.owner, kPublic | kAbstract);
+  c.add_field(kPublic | kStatic | kFinal, kSwitch.name, kSwitch.descriptor);
+  return *bytes_of(c.finish()->file);
 }
 
 }  // namespace

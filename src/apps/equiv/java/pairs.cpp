@@ -115,7 +115,8 @@ class PairBuilder {
     now_ = std::make_shared<Lowering>(std::move(path).value());
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
-    start.entry = entry_text(entry);
+    // Lowering takes a main for a first call, whatever its parameters, if it is named without them.
+    start.entry = entry_text({entry.owner, entry.name, is_sequence() ? "" : entry.descriptor});
     start.beside = merged_.names;
     start.assumed = merged_.wanted.assumed;
     if (reading) start.assumed.push_back(entry_text(reading->entry));
@@ -250,6 +251,8 @@ class PairBuilder {
                   .uncompared = merged_.changes.one_sided,
                   .changed_lambdas = merged_.with_changed_lambdas,
                   .owner = now_};
+    java.lengths = programs::lengths_in(now_->classes, names().entry_owner,
+                                        names().entry_method + names().entry_descriptor);
     for (const auto& [lowered, field] : names().fields) {
       const FieldName name{field.owner, field.name};
       if (is_variable(name)) java.variables.insert(name);

@@ -73,7 +73,8 @@ std::string rename_classes(ClassFiles& all, const std::string& folder) {
   for (const auto& [name, other] : all.renamed) taken.insert(other);
   for (const std::string& name : all.names)
     if (all.after->file(name) != nullptr && !taken.contains(name) &&
-        !write_class(folder, name_of(name), with_class_names(all.after->bytes(name), all.renamed)))
+        !write_class(folder, name_of(name),
+                     classfile::with_class_names(all.after->bytes(name), all.renamed)))
       return fmt::format("heapsum: error: cannot write to {}\n", folder);
   auto version = JavaVersion::open(all.after->project, folder);
   if (!version) return version.error();

@@ -11,7 +11,7 @@
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/programs/project.hpp>
 
-#include "bytecode/pool.hpp"
+#include "bytecode/writer.hpp"
 #include "versions.hpp"
 
 namespace heapsum::equiv {

@@ -10,27 +10,22 @@
 #include <string>
 #include <string_view>
 
-#include <heapsum/classfile/class_file.hpp>
+#include <heapsum/classfile/assembler.hpp>
 
-namespace heapsum::equiv {
+namespace heapsum::classfile {
 
 /// Returns the number in so many bytes, the highest first.
 std::string big_endian(std::uint64_t number, unsigned bytes);
 inline std::string u2(std::size_t number) { return big_endian(number, 2); }
 
-struct MemberName {
-  std::string owner, name, descriptor;
-  auto operator<=>(const MemberName&) const = default;
-};
-
 /// The class file that constants are copied from.
-struct Origin {
-  const classfile::ClassFile& file;
+struct ConstantSource {
+  const ClassFile& file;
   /// Returns the name that a reference to a field or method gets.
-  std::function<std::string(const MemberName&)> name_of;
+  std::function<std::string(const MemberName&)> name_of = &MemberName::name;
 };
 
-class Pool {
+class ConstantTable {
  public:
   std::size_t utf8(std::string_view text);
   std::size_t class_named(std::string_view name);
@@ -38,7 +33,7 @@ class Pool {
   std::size_t field(const MemberName& field);
   std::size_t method(const MemberName& method);
   std::size_t interface_method(const MemberName& method);
-  std::size_t copy(const Origin& from, classfile::PoolIndex constant);
+  std::size_t copy(const ConstantSource& from, PoolIndex constant);
 
   /// Returns the operand `count` of invokeinterface.
   [[nodiscard]] std::size_t argument_slots(std::size_t method) const { return slots_.at(method); }
@@ -52,7 +47,8 @@ class Pool {
   std::size_t intern(unsigned tag, const std::string& content);
   std::size_t name_and_type(std::string_view name, std::string_view descriptor);
   std::size_t member(unsigned tag, const MemberName& member);
-  std::size_t computed(unsigned tag, const Origin& from, std::size_t bootstrap, std::size_t type);
+  std::size_t computed(unsigned tag, const ConstantSource& from, std::size_t bootstrap,
+                       std::size_t type);
 
   std::map<std::string, std::size_t> known_{}, bootstraps_{};
   std::map<std::size_t, std::size_t> slots_{};
@@ -65,4 +61,4 @@ class Pool {
 std::string with_class_names(std::string_view class_file,
                              const std::map<std::string, std::string>& names);
 
-}  // namespace heapsum::equiv
+}  // namespace heapsum::classfile
