@@ -55,12 +55,11 @@ void read_k(const std::string& given, check::Settings& into) {
   into.how.limits.k = static_cast<std::uint32_t>(read_whole("--k", given, {}, "auto or "));
 }
 
-/// Of --bounds auto. What the user gives stays as it is given; a scope says how large heaps are.
+/// --k auto counts as a bound that is not given.
 void raise_others(const CLI::App& check, check::Settings& into) {
-  const auto is_given = [&](const char* name) { return check.get_option(name)->count() > 0; };
-  into.raised.heaps |= !is_given("--k") && !is_given("--scope");
-  into.raised.rounds = !is_given("--unwind");
-  into.raised.arrays = !is_given("--max-array-length");
+  const bool is_k_automatic = into.raised.heaps;
+  into.raised = bounds_not_given(check);
+  into.raised.heaps |= is_k_automatic;
 }
 
 /// A search for invariants checks many times, and has no time for more.

@@ -232,6 +232,13 @@ void check_invariant(const programs::Wanted& what, task::Settings& how) {
     how.merge = explore::Merge::calls;
 }
 
+task::BoundKinds bounds_not_given(const CLI::App& command) {
+  const auto is_given = [&](const char* name) { return command.count(name) > 0; };
+  return {.heaps = !is_given("--k") && !is_given("--scope"),
+          .rounds = !is_given("--unwind"),
+          .arrays = !is_given("--max-array-length")};
+}
+
 void add_merge(CLI::App& command, task::Settings& into) {
   static const std::map<std::string, explore::Merge> kMerges{{"none", explore::Merge::none},
                                                              {"calls", explore::Merge::calls},

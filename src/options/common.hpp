@@ -90,6 +90,8 @@ void add_mode(CLI::App& command, task::Mode& into, Modes modes);
 /// --invariant. check_invariant refuses what does not go with it, and makes of guard what it stands for.
 void add_invariant(CLI::App& command, task::Settings& into);
 void check_invariant(const programs::Wanted& what, task::Settings& how);
+/// Returns the bounds that --bounds auto may raise. A scope says how large heaps are.
+task::BoundKinds bounds_not_given(const CLI::App& command);
 /// --merge. check_merge refuses what does not go with it.
 void add_merge(CLI::App& command, task::Settings& into);
 void check_merge(const task::Settings& how);

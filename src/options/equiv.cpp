@@ -122,10 +122,7 @@ void settle_raising(const CLI::App& command, Equiv& into) {
       std::ranges::none_of(std::array{"--bounds", "--k", "--scope", "--unwind",
                                       "--max-array-length", "--max-string-length", "--accept"},
                            is_given);
-  if (into.are_raised || into.how.is_raising_brief)
-    into.how.raised = {.heaps = !is_given("--k") && !is_given("--scope"),
-                       .rounds = !is_given("--unwind"),
-                       .arrays = !is_given("--max-array-length")};
+  if (into.are_raised || into.how.is_raising_brief) into.how.raised = bounds_not_given(command);
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ const std::map<std::string, testgen::Expected> kExpected{{"expect", testgen::Exp
                                                          {"fail", testgen::Expected::success}};
 const std::map<std::string, testgen::Oracle> kOracles{{"outcome", testgen::Oracle::outcome},
                                                       {"contract", testgen::Oracle::contract}};
+const std::map<std::string, bool> kTestBounds{{"auto", true}, {"fixed", false}};
 
 }  // namespace
 
@@ -45,6 +46,10 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
   add_invariant(testgen, into.how.how);
   add_bounds(testgen, into.how.how);
   add_k(testgen, into.how.how.limits);
+  add_choice(testgen, "--bounds", into.how.raised.heaps, kTestBounds,
+             "Choose whether bounds are raised (default fixed)\nauto: raise --k, --unwind and "
+             "--max-array-length, unless they are given, until each branch is taken or a limit is "
+             "reached\nfixed: raise none");
   add_choice(testgen, "--cover", into.how.cover, kCovers,
              "Write a test for each path, the fewest tests that take each branch, or a test for "
              "each defect "
@@ -71,6 +76,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
   add_progress(testgen, into.progress);
   testgen.final_callback([&testgen, &into] {
     check_methods(testgen, into.how.how, into.what.entry, into.of_class);
+    if (into.how.raised.any()) into.how.raised = bounds_not_given(testgen);
     if (into.how.how.invariant == task::Invariant::guard)
       throw CLI::ValidationError(
           "--invariant guard: merged states do not tell which branches a test takes");

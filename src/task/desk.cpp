@@ -9,6 +9,8 @@
 #include <heapsum/explore/settle.hpp>
 #include <heapsum/explore/witness.hpp>
 
+#include "resuming.hpp"
+
 namespace heapsum::task {
 
 using semantics::Config;
@@ -59,6 +61,12 @@ std::vector<guard::ChoiceId> choices(const Config& c) {
   return all;
 }
 
+std::vector<std::uint64_t> subject_of(const Task& task) {
+  const semantics::Bounds& bounds = task.bounds;
+  return {task.program().exprs.size(), task.program().classes.size(), bounds.k, bounds.unwind,
+          bounds.array_length};
+}
+
 }  // namespace
 
 Desk::Desk(const Task& task)
@@ -86,7 +94,7 @@ explore::Budget Desk::budget() {
 }
 
 Work Desk::work(std::uint64_t steps) const {
-  if (!task_.settings.budget.work()) return work_of(steps, solver_->stats());
+  if (!task_.settings.budget.work()) return skipped_ + work_of(steps, solver_->stats());
   if (invariant_) {
     const semantics::RuleCounts& fired = invariant_->machine.fired();
     steps = std::accumulate(fired.begin(), fired.end(), steps);
@@ -122,6 +130,43 @@ std::unique_ptr<explore::Frontier> Desk::frontier(std::function<void(const Confi
   const explore::Merge merge = task_.settings.merge;
   if (merge == explore::Merge::none) return explore::depth_first();
   return explore::merging(task_.program(), terms_, merge, std::move(joins), cases);
+}
+
+explore::Result Desk::search(const explore::Budget& budget, const explore::Hooks& hooks,
+                             const SearchHooks& more) {
+  Bookmark* bookmark = task_.settings.budget.bookmark;
+  if (bookmark == nullptr || hooks.keep || task_.settings.merge != explore::Merge::none)
+    return explore::explore(machine_, *frontier(more.joins), start(), budget, hooks);
+  if (bookmark->subject != subject_of(task_) || bookmark->nodes.empty())
+    *bookmark = {.subject = subject_of(task_)};
+  ResumingFrontier order(std::exchange(bookmark->nodes, {}));
+  std::uint64_t paths = 0;
+  const auto has_all_paths = [&] {
+    return budget.max_paths && paths + order.skipped_paths() >= *budget.max_paths;
+  };
+  explore::Hooks noting = hooks;
+  noting.on_path = [&](std::uint64_t, const Config& c) {
+    hooks.on_path(++paths, c);
+    if (more.is_needed && more.is_needed()) order.pin();
+    order.note_end(c);
+  };
+  noting.is_enough = [&](const explore::Result& so_far) {
+    if (bookmark->work > 0 && !order.is_replaying()) {
+      const Work before = std::exchange(bookmark->work, 0);
+      skipped_ = before - std::min(before, work(so_far.steps));
+    }
+    return has_all_paths() || (hooks.is_enough && hooks.is_enough(so_far));
+  };
+  explore::Result result = explore::explore(machine_, order, start(), budget, noting);
+  order.count_skipped(result);
+  if (result.stop == explore::Stop::max_steps && has_all_paths())
+    result.stop = explore::Stop::max_paths;
+  // An allocation that fails loses the state at hand.
+  if (result.stop == explore::Stop::finished || result.stop == explore::Stop::out_of_memory)
+    return result;
+  bookmark->work = std::max(bookmark->work, work(result.steps));
+  bookmark->nodes = std::move(order).paused();
+  return result;
 }
 
 report::PathFinding Desk::describe(const Config& ended, report::Formulas formulas) {

@@ -17,6 +17,12 @@
 
 namespace heapsum::task {
 
+struct SearchHooks {
+  std::function<void(const semantics::Config&)> joins{};  // as of explore::merging
+  /// Says after on_path whether a resumed search has to show that path again, beside those that it always does.
+  std::function<bool()> is_needed{};
+};
+
 class Desk {
  public:
   explicit Desk(const Task& task);  // which outlives it
@@ -25,6 +31,9 @@ class Desk {
   /// The order in which the task's states are explored. `joins`, `cases`: as of explore::merging.
   std::unique_ptr<explore::Frontier> frontier(
       std::function<void(const semantics::Config&)> joins = {}, std::size_t cases = 0);
+  /// Explores the task. Without merging and `keep`, it pauses and resumes at the bookmark of the task's budget.
+  explore::Result search(const explore::Budget& budget, const explore::Hooks& hooks,
+                         const SearchHooks& more);
   /// Which states are explored: with an invariant that is searched for, those that some input takes which satisfies it.
   explore::Keep keep();
   /// The task's budget, with its limit on work counted at this desk. The desk must outlive it.
@@ -68,6 +77,7 @@ class Desk {
   semantics::RuleCounts fired_before_{}, fired_again_{};
   solver::Stats asked_before_{}, asked_again_{};
   std::uint64_t steps_ = 0;  // of the exploration, when its budget was last looked at
+  Work skipped_ = 0;         // by resuming; it counts only where no earlier turn has paid for it
 };
 
 }  // namespace heapsum::task

@@ -46,6 +46,8 @@ struct BoundKinds {
   [[nodiscard]] bool any() const { return heaps || rounds || arrays; }
 };
 
+struct Bookmark;
+
 struct Budget {
   double timeout_seconds = 60;  // 0: none
   std::optional<std::uint64_t> max_paths{};
@@ -54,6 +56,7 @@ struct Budget {
   const MemoryLimit* memory = nullptr;  // what max_memory_bytes comes to; null: nobody looks
   std::optional<Work> max_work{};       // of the whole run, as the user gave it; unset: none
   std::optional<Work> work_share{};     // of max_work, for this part of the run; unset: all
+  Bookmark* bookmark = nullptr;  // Desk::search goes on from it, and leaves its own pause there
 
   /// The work that may be done; none: no limit.
   [[nodiscard]] std::optional<Work> work() const { return work_share ? work_share : max_work; }

@@ -5,7 +5,6 @@
 #include <iterator>
 #include <map>
 #include <mutex>
-#include <numeric>
 
 #include <fmt/format.h>
 
@@ -23,6 +22,7 @@ class Comparer {
   Comparer(Versions& versions, const Settings& settings, cluster::Job* job)
       : versions_(versions),
         settings_(settings),
+        job_(job),
         deadline_(task::deadline_of(settings.how.budget.timeout_seconds, task::Clock::now())),
         jvms_(versions.java_before && settings.trust != jvm::Trust::off
                   ? std::make_unique<Jvms>(*versions.java_before, *versions.java_after, settings)
@@ -49,6 +49,13 @@ class Comparer {
   struct Request {
     std::set<std::string> classes{};  // as for subjects_for
     std::size_t at = 0;
+    std::optional<task::Work> work{};
+    Row paused{};
+  };
+  struct Reply {
+    Row row{};
+    Row paused{};  // has the cases before the first that was stopped; the next turn goes on from it
+    bool is_final = false;
   };
 
   /// Returns the call sequences of the classes, which are the same in each call, or the methods if there are none.
@@ -61,15 +68,18 @@ class Comparer {
     return sequences_;
   }
 
-  Row answer(const Request& request, task::Deadline end) {
-    const std::vector<Subject>& subjects = subjects_for(request.classes);
+  Reply answer(const Request& request, task::Deadline end) {
+    const Subject& subject = subjects_for(request.classes).at(request.at);
     task::Settings how = settings_.how;
-    how.budget.divide_work(subjects.size());
-    Row row = row_of(subjects.at(request.at), how, end, {settings_, jvms_.get(), *reporter_});
-    row.is_late = row.method.verdict == report::EquivVerdict::inconclusive && end &&
-                  task::Clock::now() >= *end;
-    row.is_final = !has_to_stop(how.budget, end);
-    return row;
+    how.budget.work_share = request.work;
+    Reply reply{.paused = request.paused};
+    reply.row = row_of(subject, how, end, reply.paused);
+    task::Lack& lack = reply.row.usage.lack;
+    if (end && task::Clock::now() >= *end) lack = task::Lack::time;
+    if (reply.row.method.verdict != report::EquivVerdict::inconclusive) lack = task::Lack::nothing;
+    if (lack == task::Lack::nothing) reply.paused = {};
+    reply.is_final = !has_to_stop(how.budget, end);
+    return reply;
   }
 
   /// A pair that another rank has compared is made again.
@@ -86,25 +96,19 @@ class Comparer {
 
   std::vector<Row> rows_for(const std::set<std::string>& classes) {
     const std::vector<Subject>& subjects = subjects_for(classes);
-    std::vector<Row> rows(subjects.size());
-    std::vector<std::size_t> open(subjects.size());
-    std::iota(open.begin(), open.end(), 0);
-    // Those that ran out of time share what the others have left, if that is more than they had.
-    for (task::Clock::duration had{}; !open.empty();) {
-      if (deadline_) {
-        const auto share = (*deadline_ - task::Clock::now()) / static_cast<int>(open.size());
-        if (had > task::Clock::duration::zero() && share < 2 * had) break;
-        had = std::max(share, task::Clock::duration(1));
-      }
-      reporter_.emplace(settings_.on_progress, open.size());
-      task::each_in_its_share(open.size(), compare_.workers(), deadline_,
-                              [&](std::size_t i, task::Deadline end) {
-                                rows[open[i]] = compare_({classes, open[i]}, end);
-                                show_limits(rows[open[i]].method.options);
-                                reporter_->ended();
-                              });
-      std::erase_if(open, [&](std::size_t n) { return !rows[n].is_late; });
-    }
+    std::vector<Row> rows(subjects.size()), paused(subjects.size());
+    reporter_.emplace(settings_.on_progress, subjects.size());
+    task::Scheduler scheduler(settings_.how.budget, deadline_, compare_.workers());
+    scheduler.in_shares(task::all_tasks(subjects.size()), [&](const task::Turn& turn) {
+      Reply reply = compare_({classes, turn.task, turn.work, paused[turn.task]}, turn.deadline);
+      Row& row = rows[turn.task];
+      if (row.usage.lack == task::Lack::nothing) reporter_->ended();
+      row = std::move(reply.row);
+      // A checkpoint finds a reply by its request, so that must not depend on the clock.
+      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
+      show_limits(row.method.options);
+      return row.usage;
+    });
     return rows;
   }
 
@@ -116,16 +120,19 @@ class Comparer {
     shown.max_memory_bytes = budget.max_memory_bytes;
   }
 
-  Row row_of(const Subject& subject, task::Settings how, task::Deadline deadline,
-             const Context& context) {
+  Row row_of(const Subject& subject, task::Settings how, task::Deadline deadline, Row& paused) {
     using report::EquivVerdict;
-    Row row{{.entry = subject.name, .where = subject.where}};
-    how.budget.divide_work(subject.cases.size());
-    for (const PairMaker& make : subject.cases) {
+    const Context context{settings_, jvms_.get(), *reporter_};
+    Row row = paused.cases > 0 ? paused : Row{{.entry = subject.name, .where = subject.where}};
+    row.usage = {};
+    how.budget.divide_work(subject.cases.size() - row.cases);
+    for (; row.cases < subject.cases.size(); ++row.cases) {
+      const PairMaker& make = subject.cases[row.cases];
       if (has_to_stop(how.budget, &make == subject.cases.data() ? std::nullopt : deadline)) {
         row.add_reason("--timeout or an interrupt came before all cases were compared");
         break;
       }
+      if (row.usage.lack == task::Lack::nothing) paused = row;
       auto pair = make(deadline);
       if (pair)
         add_case(row, subject, make, std::make_shared<const Pair>(std::move(pair).value()),
@@ -167,6 +174,8 @@ class Comparer {
       row.error = Error{attempt.error(), true};
       return;
     }
+    row.usage.work += attempt.value().work;
+    if (attempt.value().is_stopped) row.usage.lack = task::Lack::work;
     const report::MethodEquivalence& found = attempt.value().method;
     report::MethodEquivalence& all = row.method;
     if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
@@ -199,13 +208,14 @@ class Comparer {
 
   Versions& versions_;
   const Settings& settings_;
+  const cluster::Job* job_;
   task::Deadline deadline_;
   std::unique_ptr<Jvms> jvms_;
   std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
   std::mutex mutex_{};  // for the next two
   std::vector<Subject> sequences_{};
   std::map<const PairMaker*, std::shared_ptr<const Pair>> differing_{};
-  cluster::Calls<Request, Row> compare_;
+  cluster::Calls<Request, Reply> compare_;
 };
 
 }  // namespace

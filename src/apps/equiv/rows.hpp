@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <heapsum/assumptions/ground.hpp>
+#include <heapsum/task/scheduler.hpp>
 
 #include "versions.hpp"
 
@@ -25,10 +26,10 @@ struct Row {
   std::vector<Witness> witnesses{};
   assumptions::Used grounds{};
   std::set<std::string> unknown{};
-  bool is_late = false;      // it ran out of its share of the time
+  task::Usage usage{};       // of its last turn
+  std::size_t cases = 0;     // that it covers
   bool needs_calls = false;  // the call sequences of its class stand in for it
   std::optional<Error> error{};
-  bool is_final = false;               // as cluster::Calls means it
   std::set<ChangedBlock> reachable{};  // in its programs
   std::set<ChangedBlock> compared{};   // on a pair of complete paths
 

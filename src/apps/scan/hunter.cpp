@@ -48,9 +48,7 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
   check::Attempt attempt{.patience = ends_.of_replays};
   attempt.how.budget = settings_.budget;
   attempt.how.budget.max_work = search.work;
-  attempt.how.limits.k = 2;
-  attempt.how.limits.max_array_length = search.length;
-  attempt.how.limits.unwind = search.length + 1;
+  attempt.how.limits = task::with_length({.k = 2}, search.length);
   attempt.is_library = [this](const std::string& name) { return !project_.has(name); };
   attempt.is_wanted = [this, &search](const report::Defect& d) {
     const auto at = search.batch.empty() ? std::nullopt : collection_.suspect(d);
@@ -67,7 +65,8 @@ Found Hunter::search(const Search& search, task::Deadline deadline) {
   if (deadline)
     attempt.deadline = std::min(ends_.of_search.value(), *deadline + (task::Clock::now() - begin));
   lower::Demand demand{.instructions = search.extent.instructions, .needed = search.extent.needed};
-  Found found;
+  Found found{.bookmark = search.bookmark};
+  attempt.how.budget.bookmark = &found.bookmark;
   if (with == nullptr) {
     const programs::Entry& entry = groups_.at(search.group).methods.at(search.driver.method).entry;
     found.attempted = check::attempt_method(

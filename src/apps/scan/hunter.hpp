@@ -12,6 +12,7 @@
 
 #include <heapsum/apps/check/attempt.hpp>
 #include <heapsum/apps/scan/scan.hpp>
+#include <heapsum/task/ladder.hpp>
 
 #include "collection.hpp"
 #include "methods.hpp"
@@ -40,12 +41,14 @@ struct Search {
   std::uint32_t length = 0;  // of strings and new arrays
   task::Work work = 0;
   std::set<Location> bugs{};  // that are known
+  task::Bookmark bookmark{};
 };
 
 struct Found {
   std::optional<check::Attempted> attempted{};  // none: the drivers could not be compiled
   std::string trouble{};                        // why not, unless a limit stopped javac
   Extent extent{};
+  task::Bookmark bookmark{};
   bool is_over_memory = false;
   bool is_final = false;  // as cluster::Calls means it
 };

@@ -6,6 +6,7 @@
 #include <array>
 #include <atomic>
 #include <bitset>
+#include <map>
 #include <span>
 #include <thread>
 #include <utility>
@@ -13,6 +14,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/cluster/calls.hpp>
+#include <heapsum/task/scheduler.hpp>
 
 #include "hunter.hpp"
 
@@ -30,7 +32,8 @@ enum class Takes : std::uint8_t {
   unexplored,  // no exploration on symbolic inputs has come to its end
   unsettled,   // that exploration does not rule out a new bug
   suspected,   // it found a failure that is not a bug yet, or it was stopped
-  bounded      // bounds or limits cut its drivers short
+  bounded,     // bounds or limits cut its drivers short
+  longer       // the same, and its code names a greater length than the round has; it gets that one
 };
 
 struct Round {
@@ -50,12 +53,14 @@ constexpr auto kRounds = std::to_array<Round>({
     {Input::built, Takes::unsettled, 400'000, 2},
     {Input::built, Takes::suspected, 400'000, 1, true},
     {Input::built, Takes::bounded, 600'000, 0, false, 8},
+    {Input::built, Takes::longer, 600'000, 0, false, 8},
     {Input::built, Takes::suspected, 1'000'000, 3},
     {Input::built, Takes::bounded, 600'000, 1, false, 8},
 });
-// After the last round, a method gets so many times the work in each round that stopped it.
+// After the last round, a method resumes with so many times the work in each round that stopped it.
 constexpr Work kSecondPass = 5;
-constexpr std::size_t kBatch = 200;  // methods whose drivers javac compiles in one run
+// Methods whose drivers javac compiles in one run. Batches grow, because starting javac is costly.
+constexpr std::size_t kFirstBatch = 200, kLargestBatch = 800;
 constexpr std::size_t kFewMethods = 100;
 constexpr std::chrono::seconds kForReplays{3};  // the end of the timeout is kept for them
 
@@ -66,9 +71,11 @@ struct Method {
   Extent for_driver{}, for_itself{};
   std::vector<Location> suspects{};  // of the exploration on symbolic inputs
   std::bitset<kRounds.size()> stopped{};
-  bool is_finished = false;   // that exploration came to its end
-  bool is_exhausted = false;  // and the bounds left nothing out of it
-  bool is_costly = false;     // a driver with several calls was stopped
+  std::map<std::size_t, task::Bookmark> bookmarks{};  // by round
+  std::optional<std::uint32_t> longest{};             // of the lengths that its code names
+  bool is_finished = false;                           // that exploration came to its end
+  bool is_exhausted = false;                          // and the bounds left nothing out of it
+  bool is_costly = false;                             // a driver with several calls was stopped
   bool is_bounded = false;
 };
 
@@ -97,12 +104,12 @@ class Scan {
       : settings_(settings),
         collection_(project),
         groups_(groups_of(project)),
-        end_(ends.of_search),
         hunter_(project, settings, groups_, collection_, ends),
         search_(job, threads_for(settings, job),
                 [this](const Search& search, task::Deadline deadline) {
                   return hunter_.search(search, deadline);
-                }) {
+                }),
+        scheduler_(settings.budget, ends.of_search, search_.workers()) {
     for (const Group& group : groups_) {
       std::vector<Method>& all = lots_.emplace_back().methods;
       for (const auto& [entry, is_public] : group.methods)
@@ -136,7 +143,8 @@ class Scan {
       case Takes::unexplored: return !m.is_finished;
       case Takes::unsettled: return !is_settled;
       case Takes::suspected: return has_suspect || !m.is_finished;
-      case Takes::bounded: return m.is_bounded && !is_settled;
+      case Takes::bounded:
+      case Takes::longer: return m.is_bounded && !is_settled;
     }
     return false;
   }
@@ -148,24 +156,40 @@ class Scan {
     return true;
   }
 
+  bool is_too_short(Method& m, std::size_t group) {
+    if (round().takes != Takes::longer) return false;
+    if (!m.longest && limit().empty()) {
+      const programs::Lengths all = programs::lengths_in(groups_[group].api->hierarchy().path(),
+                                                         m.entry.owner, m.entry.method);
+      m.longest = all.empty() ? 0 : *all.rbegin();
+    }
+    return m.longest && *m.longest <= round().length;
+  }
+
+  /// Some queries take far longer than the work that they count. The first round has to reach every method, so there a slow
+  /// one gets only a few times its share.
+  [[nodiscard]] task::Scheduler::Slice slice_for(std::size_t methods) const {
+    const task::Scheduler::Slice share = scheduler_.time_share(methods);
+    if (!share) return {};
+    const Clock::duration usual =
+        std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work * factor_);
+    if (round_ > 0 || factor_ > 1) return usual;
+    return std::clamp<Clock::duration>(3 * *share, std::chrono::milliseconds(400), usual);
+  }
+
   void run_round(std::size_t group) {
     Lot& lot = lots_[group];
     std::vector<Method*> taken;
     for (Method& m : lot.methods)
-      if (is_taken(m) && !postponed(m)) taken.push_back(&m);
-    if (taken.empty()) return;
-    // The first round has to reach every method, so there a slow one gets only a few times its share.
-    patience_of_method_ =
-        std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work * factor_);
-    if (end_ && round_ == 0 && factor_ == 1)
-      patience_of_method_ = std::clamp<Clock::duration>(
-          (*end_ - Clock::now()) * static_cast<Clock::rep>(3 * search_.workers()) /
-              static_cast<Clock::rep>(taken.size()),
-          std::chrono::milliseconds(400), patience_of_method_);
+      if (is_taken(m) && !postponed(m) && !is_too_short(m, group)) taken.push_back(&m);
+    slice_ = slice_for(taken.size());
     task::Reporter reporter(settings_.on_progress, taken.size());
-    for (std::size_t first = 0; first < taken.size() && !is_over(); first += kBatch) {
-      const auto batch = std::span(taken).subspan(first, std::min(kBatch, taken.size() - first));
-      Search search{.group = group, .length = round().length, .work = work_for_each(batch.size())};
+    std::span rest(taken);
+    for (std::size_t size = kFirstBatch; !rest.empty() && !is_over();
+         size = std::min(2 * size, kLargestBatch)) {
+      const auto batch = rest.first(std::min(size, rest.size()));
+      rest = rest.subspan(batch.size());
+      Search search{.group = group, .length = round().length, .work = round().work * factor_};
       if (round().input == Input::built) {
         reporter.doing("javac");
         if (lot.methods.size() > kFewMethods || lot.drivers.empty()) plan_drivers(batch, lot);
@@ -194,21 +218,36 @@ class Scan {
     return round().input == Input::built ? m.for_driver : m.for_itself;
   }
 
+  /// All rounds on symbolic inputs are one search.
+  [[nodiscard]] task::Bookmark& bookmark_of(Method& m) const {
+    return m.bookmarks[round().input == Input::built ? round_ : kRounds.size()];
+  }
+
+  Found searched(Method& m, Search search, const task::Turn& turn) {
+    search.driver = {m.number, round().calls, round().is_repeated};
+    search.extent = extent_of(m);
+    search.bookmark = std::exchange(bookmark_of(m), {});
+    if (round().takes == Takes::longer) search.length = m.longest.value_or(search.length);
+    if (turn.work) search.work = std::min(search.work, *turn.work + 1);
+    Found found = search_(search, turn.deadline);
+    if (found.is_over_memory) is_over_memory_ = true;
+    // A checkpoint finds a reply by its request, so that must not depend on the clock.
+    if (found.is_final) bookmark_of(m) = std::move(found.bookmark);
+    return found;
+  }
+
   void run_batch(std::span<Method*> batch, const Search& common, task::Reporter& reporter) {
     std::vector<Found> results(batch.size());
-    task::each_in_its_share(
-        batch.size(), search_.workers(), {}, [&](std::size_t i, task::Deadline) {
-          if (limit().empty()) {
-            reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[i]->shown.entry));
-            Search search = common;
-            search.driver = {batch[i]->number, round().calls, round().is_repeated};
-            search.extent = extent_of(*batch[i]);
-            results[i] =
-                search_(search, end_ ? task::Deadline(Clock::now() + patience_of_method_) : end_);
-            if (results[i].is_over_memory) is_over_memory_ = true;
-          }
-          reporter.ended();
-        });
+    const auto run = [&](const task::Turn& turn) {
+      Found& found = results[turn.task];
+      if (limit().empty()) {
+        reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[turn.task]->shown.entry));
+        found = searched(*batch[turn.task], common, turn);
+      }
+      reporter.ended();
+      return task::Usage{found.attempted ? found.attempted->work : 0};
+    };
+    scheduler_.round(task::all_tasks(batch.size()), run, slice_);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       if (!results[i].trouble.empty()) found_.trouble = results[i].trouble;
       if (!results[i].attempted) continue;
@@ -218,15 +257,7 @@ class Scan {
     is_over();
   }
 
-  /// The share does not depend on the order in which methods end.
-  [[nodiscard]] Work work_for_each(std::size_t methods) const {
-    const Work usual = round().work * factor_;
-    const auto most = settings_.budget.max_work;
-    return most ? std::min(usual, (*most - std::min(*most, work_)) / methods + 1) : usual;
-  }
-
   void take(Method& m, check::Attempted result) {
-    work_ += result.work;
     m.stopped[round_] = result.is_stopped;
     m.shown.is_tried = true;
     m.shown.is_complete |= result.complete > 0;
@@ -252,11 +283,11 @@ class Scan {
 
   /// Names the limit that is reached; empty if none is.
   [[nodiscard]] std::string_view limit() const {
-    const task::Budget& budget = settings_.budget;
-    if (budget.cancel != nullptr && *budget.cancel) return "an interrupt";
-    if (end_ && Clock::now() >= *end_) return "--timeout";
+    const explore::Stop stop = scheduler_.stop();
+    if (stop == explore::Stop::interrupted) return "an interrupt";
+    if (stop == explore::Stop::timeout) return "--timeout";
     if (is_over_memory_) return "--max-memory";
-    return budget.max_work && work_ >= *budget.max_work ? "--max-work" : "";
+    return stop == explore::Stop::max_work ? "--max-work" : "";
   }
 
   bool is_over() {
@@ -267,16 +298,15 @@ class Scan {
   const Settings& settings_;
   Collection collection_;
   std::deque<Group> groups_;
-  task::Deadline end_;  // of the search
   Hunter hunter_;
   cluster::Calls<Search, Found> search_;
+  task::Scheduler scheduler_;
   std::deque<Lot> lots_{};                    // by group
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
-  Clock::duration
-      patience_of_method_{};  // some queries take far longer than the work that they count
+  task::Scheduler::Slice slice_{};  // of each method in this round
   std::size_t round_ = 0;
-  Work factor_ = 1, work_ = 0;
+  Work factor_ = 1;
 };
 
 }  // namespace

@@ -43,15 +43,20 @@ class MethodTestRun {
   MethodTestRun(const task::Task& task, Cover cover, task::Reporter& reporter)
       : task_(task), program_(task.program()), cover_(cover), reporter_(reporter), desk_(task) {}
 
-  MethodTests run() {
+  TestAttempt run() {
     made_.entry = syntax::entry_name(program_);
     made_.conditions = conditions();
     explore::Hooks hooks;
-    hooks.on_path = [&](std::uint64_t, const Config& c) { see(c); };
+    std::size_t kept_before = 0;
+    hooks.on_path = [&](std::uint64_t, const Config& c) {
+      kept_before = kept();
+      see(c);
+    };
     hooks.on_progress = reporter_.exploring(made_.entry);
     hooks.keep = desk_.keep();
     const explore::Result result =
-        explore::explore(desk_.machine(), desk_.start(), desk_.budget(), hooks);
+        desk_.search(desk_.budget(), hooks, {.is_needed = [&] { return kept() > kept_before; }});
+    const task::Work work = desk_.work(result.steps);
     made_.reasons = task::reasons(task_, result);
     for (const auto& [site, paths] : defects_) try_one_of(paths);
     if (cover_ == Cover::paths) all_paths();
@@ -59,10 +64,15 @@ class MethodTestRun {
     tell_apart(made_.tests);
     if (is_cut_short_)
       made_.reasons.emplace_back("it was interrupted before every path had a test");
-    return std::move(made_);
+    const task::Foothold foothold{made_.feasible.size() == 2 * made_.conditions.size(),
+                                  result.stop != explore::Stop::finished, task::left_out_by(result),
+                                  task::shown_options(task_)};
+    return {std::move(made_), foothold, result.stop, work};
   }
 
  private:
+  std::size_t kept() const { return candidates_.size() + others_.size(); }
+
   Conditions conditions() const {
     Conditions all;
     const std::string home = file_of(program_[program_.entry].body);
@@ -205,15 +215,6 @@ class MethodTestRun {
   bool is_cut_short_ = false;
 };
 
-/// A third of the time, at most half a minute, is for compiling and running the tests.
-task::Deadline end_of_exploration(const Settings& settings) {
-  if (!settings.latest || settings.running == Running::no) return settings.latest;
-  constexpr int kPart = 3;
-  constexpr std::chrono::seconds kMost{30};
-  const task::Clock::duration left = *settings.latest - task::Clock::now();
-  return *settings.latest - std::min<task::Clock::duration>(left / kPart, kMost);
-}
-
 }  // namespace
 
 Returns returns_of(const programs::Target& target) {
@@ -221,39 +222,17 @@ Returns returns_of(const programs::Target& target) {
   return is_void ? Returns::nothing : Returns::value;
 }
 
-MethodTests tests_of(const task::Task& task, Cover cover, task::Reporter& reporter) {
-  return MethodTestRun(task, cover, reporter).run();
-}
-
-namespace {
-
-/// None where memory runs out before or after the exploration, which ends by itself.
-MethodTests tests_within_memory(const task::Task& task, Cover cover, task::Reporter& reporter) {
+/// There are none where memory runs out before or after the exploration, which ends by itself.
+TestAttempt tests_of(const task::Task& task, Cover cover, task::Reporter& reporter) {
   try {
-    return tests_of(task, cover, reporter);
+    return MethodTestRun(task, cover, reporter).run();
   } catch (const std::bad_alloc&) {
-    MethodTests none;
-    none.entry = syntax::entry_name(task.program());
-    none.reasons = {"memory ran out, and the method has no test"};
+    TestAttempt none;
+    none.made.entry = syntax::entry_name(task.program());
+    none.made.reasons = {"memory ran out, and the method has no test"};
+    none.foothold.is_stopped = true;
     return none;
   }
-}
-
-}  // namespace
-
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings) {
-  std::vector<MethodTests> all(targets.methods.size());
-  const task::Deadline end = end_of_exploration(settings);
-  task::Reporter reporter(settings.on_progress, all.size());
-  task::each_in_its_share(all.size(), settings.how.jobs, end,
-                          [&](std::size_t i, task::Deadline deadline) {
-                            auto task = task::task_of(targets.methods[i], settings.how).value();
-                            task.deadline = deadline;
-                            task.settings.budget.divide_work(all.size());
-                            all[i] = tests_within_memory(task, settings.cover, reporter);
-                            reporter.ended();
-                          });
-  return all;
 }
 
 }  // namespace heapsum::testgen

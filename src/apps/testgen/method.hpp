@@ -3,12 +3,19 @@
 #pragma once
 
 #include <heapsum/apps/testgen/testgen.hpp>
+#include <heapsum/task/ladder.hpp>
 #include <heapsum/task/methods.hpp>
-#include <heapsum/task/task.hpp>
 
 namespace heapsum::testgen {
 
-MethodTests tests_of(const task::Task& task, Cover cover, task::Reporter& reporter);
+struct TestAttempt {
+  MethodTests made{};
+  task::Foothold foothold{};
+  explore::Stop stop = explore::Stop::finished;
+  task::Work work = 0;
+};
+
+TestAttempt tests_of(const task::Task& task, Cover cover, task::Reporter& reporter);
 
 /// Of the entry.
 Returns returns_of(const programs::Target& target);

@@ -48,6 +48,7 @@ struct Settings {
   task::Deadline latest{};               // for all of it; nothing: no limit
   std::string folder = "heapsum-tests";
   task::OnProgress on_progress{};  // one call at a time
+  task::BoundKinds raised{};       // while they leave something out, and some branch is not taken
 };
 
 /// Of one entry method.
