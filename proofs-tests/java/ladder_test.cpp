@@ -18,6 +18,19 @@ std::string flips(int count) {
   return text;
 }
 
+TEST(Ladder, MergesWherePathsAreManyUnlessTheUserSaidNone) {
+  HS_NEEDS_JDK();
+  const InputFolder folder;
+  folder.write("Coin.java", "class Coin {\nstatic void fair(int bits) {" + flips(22) +
+                                "assert side != 0; }\n"
+                                "static void rare(int bits) {" +
+                                flips(22) + "assert side == 1 || bits != 0x155555; }\n}");
+  const std::string line = "heapsum check Coin.java --bounds auto --max-work 2000000 --entry ";
+  EXPECT_TRUE(ends(folder.run(line + "fair"), 0, "merge all"));
+  EXPECT_TRUE(ends(folder.run(line + "rare"), 10, "bits = 1398101"));
+  EXPECT_TRUE(ends(folder.run(line + "fair --merge none"), 5, "--max-work 2000000 stopped"));
+}
+
 std::string serial(const std::string& result) {
   return "public class Serial { public static int kind(String s) { if (s == null || s.length() != "
          "120) return 0; "

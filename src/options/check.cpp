@@ -62,6 +62,14 @@ void raise_others(const CLI::App& check, check::Settings& into) {
   into.raised.heaps |= is_k_automatic;
 }
 
+/// The user has said nothing of merging, and nothing that --merge would refuse.
+bool leaves_merging_open(const CLI::App& check, const task::Settings& how) {
+  return how.mode.policy == semantics::PolicyName::summary &&
+         how.invariant != task::Invariant::search && !how.limits.branch_bound &&
+         !how.limits.max_pc &&
+         check.count("--merge") + check.count("--by-contract") + check.count("--modular") == 0;
+}
+
 /// A search for invariants checks many times, and has no time for more.
 bool says_nothing_of_bounds(const CLI::App& check) {
   return std::ranges::none_of(
@@ -193,6 +201,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     check_contracts(into.what, into.how.how);
     into.how.is_raising_brief = says_nothing_of_bounds(check);
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
+    into.how.may_merge = flags.are_raised && leaves_merging_open(check, into.how.how);
     into.reports = wishes(check, flags);
     if (into.watch && into.what.program == "-")
       throw CLI::ValidationError("--watch: standard input cannot be watched");

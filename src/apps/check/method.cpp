@@ -76,10 +76,10 @@ class MethodRun {
     hooks.is_enough = [&](const explore::Result& so_far) {
       return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
     };
-    const auto frontier = desk_.frontier([this](const Config& c) { ledger_.look_at(c.history); });
+    const auto joins = [this](const Config& c) { ledger_.look_at(c.history); };
     explore::Budget budget = desk_.budget();
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
-    return explore::explore(desk_.machine(), *frontier, desk_.start(), budget, hooks);
+    return desk_.search(budget, hooks, {joins});
   }
 
   /// Where the invariant is searched for, and nothing satisfies it.

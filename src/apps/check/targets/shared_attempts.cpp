@@ -19,21 +19,32 @@ SharedAttempts::Reply SharedAttempts::answer(const Request& request, task::Deadl
   task::Settings how = settings_.how;
   how.limits = request.limits;
   how.budget.work_share = request.work_share;
+  how.merge = request.merge;
+  how.budget.max_paths = request.max_paths;
+  Reply reply{.bookmark = request.bookmark};
+  if (reply.bookmark) how.budget.bookmark = &*reply.bookmark;
   targets_.set_extent(request.at, request.extent);
-  Reply reply{here_.attempt(request.at, how, deadline, request.beyond)};
+  reply.checked = here_.attempt(request.at, how, deadline, request.beyond);
   if (job_ == nullptr) return reply;
   const CheckedMethod& m = reply.checked;
   reply.note = targets_.note(request.at);
   reply.is_final = !m.is_late && !here_.is_over(deadline) &&
-                   (!m.is_stopped || m.is_out_of_work || request.beyond.most);
+                   (!m.is_stopped || m.is_out_of_work || request.beyond.most ||
+                    m.method.complete + m.method.cut + m.method.excluded == request.max_paths);
   if (job_->is_helper()) targets_.make_room(request.at);
   return reply;
 }
 
 CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
                                       task::Deadline deadline, const Beyond& beyond) {
+  task::Bookmark* bookmark = how.budget.bookmark;
   Reply reply =
-      calls_({at, how.limits, how.budget.work_share, beyond, targets_.extent(at)}, deadline);
+      calls_({at, how.limits, how.budget.work_share, beyond, targets_.extent(at), how.merge,
+              how.budget.max_paths, bookmark != nullptr ? std::optional(*bookmark) : std::nullopt},
+             deadline);
+  // A checkpoint finds a reply by its request, so that must not depend on the clock.
+  if (bookmark != nullptr && (job_ == nullptr || reply.is_final))
+    *bookmark = *std::move(reply.bookmark);
   if (job_ == nullptr) return std::move(reply.checked);
   targets_.adopt(at, std::move(reply.note));
   // A checkpoint may come from a run with other limits.

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include <heapsum/cluster/calls.hpp>
+#include <heapsum/task/bookmark.hpp>
 
 #include "attempts.hpp"
 
@@ -16,7 +17,7 @@ class SharedAttempts {
   SharedAttempts(Attempts& here, Supply& targets, const Settings& settings, cluster::Job* job);
 
   [[nodiscard]] std::size_t workers() const { return calls_.workers(); }
-  /// `how` differs from the settings only in its limits and its share of the work.
+  /// `how` differs from the settings only in what a Request has.
   CheckedMethod attempt(std::size_t at, const task::Settings& how, task::Deadline deadline,
                         const Beyond& beyond);
 
@@ -27,10 +28,14 @@ class SharedAttempts {
     std::optional<Work> work_share{};
     Beyond beyond{};
     Supply::Extent extent{};
+    explore::Merge merge{};
+    std::optional<std::uint64_t> max_paths{};
+    std::optional<task::Bookmark> bookmark{};
   };
   struct Reply {
     CheckedMethod checked{};
     Supply::Note note{};
+    std::optional<task::Bookmark> bookmark{};
     bool is_final = false;
   };
 
