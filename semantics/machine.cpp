@@ -188,6 +188,7 @@ void Machine::stretch_or_step(const Step& s, Config& c, std::uint64_t most) {
 }
 
 bool Machine::begins_stretch(syntax::ExprId at) {
+  if (at.index() >= begins_stretch_.size()) begins_stretch_.resize(program_->exprs.size());
   Begins& begins = begins_stretch_[at.index()];
   if (begins == Begins::unknown)
     begins = semantics::begins_stretch(*program_, at) ? Begins::yes : Begins::no;

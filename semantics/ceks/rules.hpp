@@ -140,4 +140,7 @@ void check_eval(const Step& s, Config& c, ExprId at, ExprId condition);
 void check(const Step& s, Config& c, const CheckOf& k, Formula condition);
 void unsupported(const Step& s, Config& c, ExprId at);
 
+/// lookup(C, m)
+MethodId lookup(const Step& s, ClassId of, MethodId declared);
+
 }  // namespace heapsum::semantics::ceks

@@ -58,7 +58,9 @@ Object& Heap::ours(Location l) {
 
 void Heap::put(Location l, FieldSlot f, Value value) {
   HS_CHECK(l.is_object());
-  ours(l).fields[f.index()] = std::move(value);
+  Fields& fields = ours(l).fields;
+  if (f.index() == fields.size()) return fields.push_back(std::move(value));  // a new static field
+  fields[f.index()] = std::move(value);
 }
 
 }  // namespace heapsum::semantics

@@ -226,6 +226,8 @@ inline bool is_symbolic(const Reference& r) { return r.is_certain() && r.locatio
 
 /// null, false or 0.
 Value default_value(syntax::Type type);
+/// Gives the state the static fields that linking has added to the program since it last had all.
+void add_new_statics(const Step& s, Config& c);
 /// Of a class that is no array: its fields are null, false and 0.
 Object made_object(const Step& s, ClassId of);
 

@@ -33,6 +33,7 @@ std::vector<Side> sides(const Step& s, const Config& c, const Reference& r,
       at->guard = s.terms.either(at->guard, s.terms.both(guard, is));
     }
   }
+  if (s.program.linker != nullptr) return all;  // its numbers depend on the paths before this one
   std::sort(all.begin(), all.end(), [](const Side& a, const Side& b) { return a.worth < b.worth; });
   return all;
 }

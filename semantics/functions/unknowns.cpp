@@ -6,6 +6,7 @@
 #include <heapsum/semantics/unknown.hpp>
 
 #include "functions/functions.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics {
 
@@ -45,7 +46,17 @@ Value unknown_content(const syntax::Field& f) {
 
 }  // namespace
 
+void add_new_statics(const Step& s, Config& c) {
+  const Location l = statics(s.program);
+  const std::vector<syntax::Field>& all = s.program[*s.program.statics].fields;
+  const bool is_concrete = s.policy.name == PolicyName::concrete;
+  for (std::size_t f = c.heap[l].fields.size(); f < all.size(); ++f)
+    c.heap.put(l, FieldSlot(f),
+               is_concrete ? default_value(all[f].type.resolved) : unknown_content(all[f]));
+}
+
 Object made_object(const Step& s, ClassId of) {
+  if (of.index() >= s.blanks.size()) s.blanks.resize(s.program.classes.size());
   std::optional<Object>& blank = s.blanks[of.index()];
   if (!blank) blank = Object{.of = of, .fields = default_fields(s.program[of])};
   return *blank;

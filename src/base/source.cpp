@@ -20,6 +20,12 @@ Source::Source(std::string name, std::string text)
 Source::Source(std::string name, std::vector<SourceLine> lines)
     : name_(std::move(name)), elsewhere_(std::move(lines)) {}
 
+std::uint32_t Source::add_lines(const std::vector<SourceLine>& lines) {
+  const auto first = static_cast<std::uint32_t>(elsewhere_.size());
+  elsewhere_.insert(elsewhere_.end(), lines.begin(), lines.end());
+  return first;
+}
+
 void Source::add_file(std::string name, std::string_view text) {
   text_ += '\n';
   const auto begin = static_cast<std::uint32_t>(text_.size());

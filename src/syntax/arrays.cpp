@@ -34,6 +34,8 @@ class Named {
   std::set<std::pair<std::size_t, std::string_view>> all_;
 };
 
+}  // namespace
+
 Class array_class(std::string_view name) {
   Class c{std::string(name), {}, {}, {}};
   c.kind = Class::Kind::array;
@@ -41,8 +43,6 @@ Class array_class(std::string_view name) {
   c.fields.push_back({{std::string(element_of(name)), {}}, "[]", {}});
   return c;
 }
-
-}  // namespace
 
 std::string array_of(std::string_view element) {
   return std::string(kBefore) + std::string(element) + ")";

@@ -20,5 +20,7 @@ constexpr std::size_t kMostDimensions = 16;
 /// Gives the program a class for each array type that it names, those of elements first, behind its
 /// own and those of the language.
 void add_arrays(Program& program);
+/// Returns the class of an array type, whose fields are not resolved yet.
+Class array_class(std::string_view name);
 
 }  // namespace heapsum::syntax

@@ -41,6 +41,8 @@ class Source {
   Source(std::string name, std::string text);
   /// Offset n is somewhere in the n-th of these lines.
   Source(std::string name, std::vector<SourceLine> lines);
+  /// Appends such lines, and returns the offset of the first.
+  std::uint32_t add_lines(const std::vector<SourceLine>& lines);
 
   /// One of the files whose texts follow each other in text().
   struct File {

@@ -201,6 +201,8 @@ struct Constant {
   std::uint32_t length = 0;  // in UTF-16 units
 };
 
+class Linker;
+
 struct Program {
   enum class Origin : std::uint8_t { text, class_files };
   Source source;
@@ -241,6 +243,7 @@ struct Program {
   std::optional<std::uint32_t> stack{};  // :stack: the most activations of all methods together
   std::set<std::string> temporaries{};   // :temporaries: generated variables, which proofs omit
   Origin origin = Origin::text;          // for reports only; it never changes a path
+  Linker* linker = nullptr;              // adds methods as they are called (linker.hpp)
 
   [[nodiscard]] const Expr& operator[](ExprId id) const { return exprs[id.index()]; }
   [[nodiscard]] const Class& operator[](ClassId id) const { return classes[id.index()]; }

@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Dynamic dispatch: which method runs is a decision, with a side for each method that the receiver
 // may have.
+#include <heapsum/syntax/linker.hpp>
+
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
 
 namespace heapsum::semantics::ceks {
 
-namespace {
-
 /// On a path that a question left open there may be an object of a class that has no such method: what was
 /// declared runs then, and the path is unsure whatever it comes to.
 MethodId lookup(const Step& s, ClassId of, MethodId declared) {
-  return syntax::is_subclass(s.program, of, s.program[declared].owner)
-             ? syntax::implementation(s.program, of, declared)
-             : declared;
+  if (!syntax::is_subclass(s.program, of, s.program[declared].owner)) return declared;
+  return s.program.linker != nullptr ? s.program.linker->implementation(of, declared)
+                                     : syntax::implementation(s.program, of, declared);
 }
-
-}  // namespace
 
 // RULE   ceks/dispatch                                       ours
 //   from   ⟨L R φ η v (r @ m v … * → k)⟩

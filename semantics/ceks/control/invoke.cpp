@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <numeric>
 
+#include <heapsum/syntax/linker.hpp>
+
 #include "ceks/control/forced.hpp"
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
@@ -19,6 +21,12 @@ bool is_stack_full(const Step& s, const Config& c) {
   return c.kont.depth() + 1 >= s.bounds.stack &&
          std::accumulate(c.activations.begin(), c.activations.end(), std::uint64_t{0}) >=
              s.bounds.stack;
+}
+
+void link(const Step& s, Config& c, MethodId m) {
+  s.program.linker->link(m);
+  if (m.index() >= c.activations.size()) c.activations.resize(m.index() + 1);
+  add_new_statics(s, c);
 }
 
 /// none: nothing does.
@@ -44,6 +52,7 @@ Bound cuts_call(const Step& s, const Config& c, MethodId m) {
 //   from   ⟨L R φ η v (C @ m v … * → k)⟩
 //   to     ⟨L R φ [x ↦ v]… e (pop η k)⟩
 void enter(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
+  if (s.program.linker != nullptr) link(s, c, m);
   if (const Bound bound = cuts_call(s, c, m); bound != Bound::none) {
     c.ends({.kind = OutcomeKind::cut, .where = k.at, .bound = bound});
     return s.fired(RuleId::ceks_invoke_cut, c);
@@ -70,6 +79,8 @@ void invoke(const Step& s, Config& c, const ArgumentOf& k) {
       return s.fired(RuleId::ceks_invoke_null, side);
     }
     if (!s.program[e.target].overridden) return enter(s, side, k, e.target);
+    if (s.program.linker != nullptr && object.is_certain())
+      return enter(s, side, k, lookup(s, side.heap[object.location()].of, e.target));
     dispatch(s, side, k.at, object, e.target, [&](Config& one, const Reference& self, MethodId m) {
       ArgumentOf known = k;
       known.values[0] = self;

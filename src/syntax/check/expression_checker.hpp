@@ -16,7 +16,8 @@
 namespace heapsum::syntax {
 
 /// Finds the class a type name means, or complains.
-Typing resolve(TypeName& type, const ClassTable& table, Complaints& complaints);
+Typing resolve(TypeName& type, const Symbols& table, Complaints& complaints);
+void resolve_field(Field& field, const Symbols& names, Complaints& complaints);
 /// What `resolve` found earlier. A declaration cannot have the type of null, so that one means
 /// "complained about".
 Typing declared(const TypeName& type);
@@ -28,7 +29,7 @@ inline constexpr Type kNever{Type::Kind::never, {}};
 /// Checks the bodies of methods. The types in all declarations must be resolved.
 class ExpressionChecker {
  public:
-  ExpressionChecker(Program& program, const ClassTable& table, Complaints& complaints)
+  ExpressionChecker(Program& program, const Symbols& table, Complaints& complaints)
       : program_(program), table_(table), complaints_(complaints) {}
 
   void check_method(Method& method);
@@ -146,7 +147,7 @@ class ExpressionChecker {
   [[nodiscard]] std::string shown_type(Type type) const;
 
   Program& program_;
-  const ClassTable& table_;
+  const Symbols& table_;
   Complaints& complaints_;
   Scope scope_;
   ClassId owner_{};

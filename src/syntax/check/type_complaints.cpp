@@ -28,7 +28,7 @@ std::string narrowing_hint(Type found, Type wanted) {
 
 }  // namespace
 
-Typing resolve(TypeName& type, const ClassTable& table, Complaints& complaints) {
+Typing resolve(TypeName& type, const Symbols& table, Complaints& complaints) {
   type.resolved = Type{};
   if (const std::string_view element = element_of(type.name); !element.empty()) {
     TypeName inner{std::string(element), type.where};

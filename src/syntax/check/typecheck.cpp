@@ -42,15 +42,6 @@ std::optional<ErrorNumber> reported_in(const Field& field) {
   return {};
 }
 
-void resolve_field(Field& field, const ClassTable& names, Complaints& complaints) {
-  resolve(field.type, names, complaints);
-  field.reports = reported_in(field);
-  if ((field.is_part || field.is_sole) && !field.type.resolved.is_reference())
-    complaints.add(field.where,
-                   fmt::format("only a reference can be owned or unshared, but {} is of type {}",
-                               quoted(field.name), field.type.name));
-}
-
 class ProgramChecker {
  public:
   explicit ProgramChecker(Program program) : program_(with_standard_classes(std::move(program))) {}
@@ -260,6 +251,15 @@ std::optional<Refusal> set_entry(Program& program, const std::string& entry) {
 }
 
 }  // namespace
+
+void resolve_field(Field& field, const Symbols& names, Complaints& complaints) {
+  resolve(field.type, names, complaints);
+  field.reports = reported_in(field);
+  if ((field.is_part || field.is_sole) && !field.type.resolved.is_reference())
+    complaints.add(field.where,
+                   fmt::format("only a reference can be owned or unshared, but {} is of type {}",
+                               quoted(field.name), field.type.name));
+}
 
 std::optional<Program> with_resolved_declarations(Program program) {
   return ProgramChecker(std::move(program)).declarations();

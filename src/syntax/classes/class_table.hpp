@@ -10,21 +10,25 @@
 
 #include <heapsum/syntax/ast.hpp>
 
+#include "symbols.hpp"
+
 namespace heapsum::syntax {
 
 /// Refers to the names in the program, which must stay where they are. Of what it inherits a class
 /// has what resolve_hierarchy found.
-class ClassTable {
+class ClassTable final : public Symbols {
  public:
   explicit ClassTable(const Program& program);
 
-  [[nodiscard]] std::optional<ClassId> find_class(std::string_view name) const;
-  [[nodiscard]] std::optional<FieldSlot> find_field(ClassId in, std::string_view name) const;
-  /// Its own or an inherited one.
-  [[nodiscard]] std::optional<MethodId> find_method(ClassId in, std::string_view name) const;
-  [[nodiscard]] std::optional<FieldSlot> find_static(ClassId in, std::string_view name) const;
+  [[nodiscard]] std::optional<ClassId> find_class(std::string_view name) const override;
+  [[nodiscard]] std::optional<FieldSlot> find_field(ClassId in,
+                                                    std::string_view name) const override;
+  [[nodiscard]] std::optional<MethodId> find_method(ClassId in,
+                                                    std::string_view name) const override;
+  [[nodiscard]] std::optional<FieldSlot> find_static(ClassId in,
+                                                     std::string_view name) const override;
 
-  [[nodiscard]] const std::vector<std::string_view>& class_names() const { return class_names_; }
+  [[nodiscard]] std::vector<std::string_view> class_names() const override { return class_names_; }
 
  private:
   struct Members {
