@@ -1,18 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "attributes.hpp"
 
-#include <cstdint>
 #include <string>
 
 #include "program/names.hpp"
 
 namespace heapsum::lower {
-
-namespace {
-
-constexpr std::uint32_t kIndependentIterations = 10'000;
-
-}  // namespace
 
 syntax::Program with_attributes(syntax::Program program) {
   program.origin = syntax::Program::Origin::class_files;

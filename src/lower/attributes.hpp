@@ -7,6 +7,8 @@
 
 namespace heapsum::lower {
 
+inline constexpr std::uint32_t kIndependentIterations = 10'000;
+
 /// Returns the program with these attributes. Requires that check_types has resolved its entry.
 syntax::Program with_attributes(syntax::Program program);
 

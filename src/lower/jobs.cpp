@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "contracts/by_contract.hpp"
-#include "initialisers/resumption.hpp"
 #include "made/literals.hpp"
 #include "models/graft.hpp"
 #include "models/models.hpp"
@@ -85,33 +84,39 @@ void lower_deferred(World& world, const Job& job, Resumption& resumption) {
 
 }  // namespace
 
-std::optional<std::string> lower_all(World& world, const Wish& wish) {
+std::optional<std::string> lower_job(World& world, const Job& job, const Wish& wish,
+                                     Resumption& resumption) {
   const auto text_of = wish.keeps_output ? model : silent_model;
+  const classfile::Method& m = *job.place.method;
+  if (wish.bodies == Bodies::left_out)
+    end_at(world, job, java_name(job.place) + ", for which --timeout left no time");
+  else if (const auto answer = world.answers.text(job.place))
+    lower_model(world, job, *answer);
+  else if (const CalleeContract* contract = contract_of(world, job.place);
+           contract != nullptr && !job.is_own)
+    lower_contract(world, job, *contract);
+  else if (const auto text = text_of(job.place.owner->name, m.name, m.descriptor);
+           text && !compares_shared_objects(world, job.place))
+    lower_model(world, job, *text);
+  else if (const auto answers = world.stubs.text(job.place))
+    lower_model(world, job, *answers);
+  else if (!m.code)
+    lower_nothing(world, job);
+  else if (wish.is_deferred && wish.is_deferred(job))
+    lower_deferred(world, job, resumption);
+  else if (const auto wrong = ill_typed(world, job.place))
+    return render(*wrong);
+  else
+    lower_body(world, resumption.with_handlers(job));
+  return {};
+}
+
+std::optional<std::string> lower_all(World& world, const Wish& wish) {
   Resumption resumption(world);
   while (const auto job = world.next()) {
     if (world.is_late()) return {};
-    const classfile::Method& m = *job->place.method;
     if (wish.on_job) wish.on_job(*job);
-    if (wish.bodies == Bodies::left_out)
-      end_at(world, *job, java_name(job->place) + ", for which --timeout left no time");
-    else if (const auto answer = world.answers.text(job->place))
-      lower_model(world, *job, *answer);
-    else if (const CalleeContract* contract = contract_of(world, job->place);
-             contract != nullptr && !job->is_own)
-      lower_contract(world, *job, *contract);
-    else if (const auto text = text_of(job->place.owner->name, m.name, m.descriptor);
-             text && !compares_shared_objects(world, job->place))
-      lower_model(world, *job, *text);
-    else if (const auto answers = world.stubs.text(job->place))
-      lower_model(world, *job, *answers);
-    else if (!m.code)
-      lower_nothing(world, *job);
-    else if (wish.is_deferred && wish.is_deferred(*job))
-      lower_deferred(world, *job, resumption);
-    else if (const auto wrong = ill_typed(world, job->place))
-      return render(*wrong);
-    else
-      lower_body(world, resumption.with_handlers(*job));
+    if (auto wrong = lower_job(world, *job, wish, resumption)) return wrong;
   }
   resumption.finish();
   return {};

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "initialisers/resumption.hpp"
 #include "world/world.hpp"
 
 namespace heapsum::lower {
@@ -23,6 +24,9 @@ struct Wish {
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.
 std::optional<std::string> lower_all(World& world, const Wish& wish);
+/// The same for one of them.
+std::optional<std::string> lower_job(World& world, const Job& job, const Wish& wish,
+                                     Resumption& resumption);
 /// Adds the body of a method with verified code to the program.
 void lower_body(World& world, const Job& job);  // method_body.cpp
 

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "counts.hpp"
 #include "instructions/instructions.hpp"
 #include "jobs.hpp"
 
@@ -142,6 +143,7 @@ ExprId lowered_body(Body& b) {
 }  // namespace
 
 void lower_body(World& world, const Job& job) {
+  count_body(job, world.part.is_stored_);
   Body b(world, job);
   const ExprId body = lowered_body(b);
   world.program.methods[job.id.index()].body = body;

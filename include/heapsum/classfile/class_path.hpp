@@ -35,6 +35,9 @@ class ClassPath {
   ClassPath& operator=(ClassPath&&) noexcept;
   ~ClassPath();
 
+  /// Adds a directory at the end. A class that was not found before stays missing.
+  void add_directory(std::string name);
+
   /// By internal name. Null where there is no such class; otherwise it lives as long as the path.
   Result<const ClassFile*, Complaint> find(std::string_view class_name);
   /// The same as bytes, which are not kept.

@@ -10,6 +10,7 @@
 
 #include <chrono>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -105,6 +106,7 @@ struct JavaNames {
       entry_declared_in{};  // entry_owner, or the superclass from which that inherits the entry
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
+  bool are_shared = false;  // with other programs, so a qualified name shows no ambiguity here
 };
 
 struct Lowered {
@@ -142,6 +144,9 @@ bool names_method(const std::string& pattern, std::string_view owner, std::strin
 /// The code of the classes, internal names, calls a method that answers anything: a known one, or one that a pattern names.
 bool asks_unknowns(classfile::ClassPath& classes, const std::vector<std::string>& internal_names,
                    const std::vector<std::string>& patterns);
+
+class Store;  // store.hpp
+std::shared_ptr<Store> empty_store();
 
 /// Fails with a message for people.
 Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start);

@@ -49,9 +49,9 @@ class Drivers {
   void use_clauses(std::vector<ClausePlace> clauses);
   /// Says why a wish has no driver; empty if it has one.
   [[nodiscard]] const std::string& obstacle(std::size_t wish) const;
-  /// Several threads may call it at once. The target must not outlive the drivers.
-  [[nodiscard]] Result<Target, std::string> target(std::size_t wish,
-                                                   const lower::Demand& demand) const;
+  /// Several threads may call it at once. The target's program grows while it runs (lower/store.hpp), so it serves one
+  /// thread and cannot be copied.
+  [[nodiscard]] std::shared_ptr<const Target> target(std::size_t wish) const;
 
   /// Returns the value of a parameter of the driver, as a report shows it.
   using Value = std::function<std::string(const std::string& parameter)>;

@@ -30,6 +30,7 @@ struct Target;
 struct JavaPlace {
   std::string class_path;  // its own classes first, without those of the runtime
   std::string home;        // of Java; empty: there is none
+  std::shared_ptr<lower::Store> store = lower::empty_store();  // all copies share it
 };
 
 /// A class, and those that it may need, for as long as it is looked into. Errors are ready to print.

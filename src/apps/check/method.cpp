@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -38,40 +39,65 @@ class MethodRun {
         beyond_(beyond),
         reporter_(reporter),
         desk_(task),
-        places_(program_, task.target.java, java.libraries),
-        ledger_(program_, desk_.terms(), places_.java()) {}
+        places_(std::in_place, program_, task.target.java, libraries()),
+        ledger_(program_, desk_.terms(), places_->java()) {}
 
   CheckedMethod run() {
-    describe(can_fail(program_) || java_.hunt != nullptr ? explored() : explore::Result{});
+    describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
     confirm();
-    prove();
+    // Otherwise a program with more code follows, and replaces this result.
+    if (!reaches_deferred() || checked_.is_late || checked_.is_out_of_work) prove();
     judge();
     return std::move(checked_);
   }
 
  private:
+  std::set<std::string> libraries() const {
+    std::set<std::string> all = java_.libraries;
+    if (java_.hunt == nullptr || !java_.hunt->is_library) return all;
+    for (const auto& [lowered, name] : task_.target.java->classes)
+      if (!classfile::is_of_the_runtime(name) && java_.hunt->is_library(name)) all.insert(name);
+    return all;
+  }
+
+  /// A linked program grows. The new places take the address of the old, which the ledger has.
+  void update_places() {
+    if (std::exchange(described_, program_.exprs.size()) != program_.exprs.size())
+      places_.emplace(program_, task_.target.java, libraries());
+  }
+
+  bool reaches_deferred() const {
+    return std::ranges::any_of(checked_.unsupported, [&](syntax::ExprId at) {
+      return task_.target.deferred.contains(at);
+    });
+  }
+
   CheckedMethod hunted() {
-    const bool is_void =
-        java_.hunt->may_widen && std::ranges::any_of(checked_.unsupported, [&](syntax::ExprId at) {
-          return task_.target.deferred.contains(at);
-        });
-    if (!is_void) confirm();
+    if (!java_.hunt->may_widen || !reaches_deferred()) confirm();
     checked_.ended = ledger_.ended();
     checked_.returned_false = ledger_.returned_false();
     return std::move(checked_);
   }
 
   explore::Result explored() {
+    // Of the forced decisions, a driver's ledger needs only those that tell calls apart.
+    if (java_.hunt != nullptr && java_.hunt->is_driver)
+      desk_.machine().remember([this](const semantics::Event& e) {
+        return e.kind == semantics::Event::Kind::branch ||
+               std::holds_alternative<syntax::Invoke>(program_[e.where].node);
+      });
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
       if (is_left_out(task_.target, c.outcome(), beyond_.ignored))
         return ledger_.look_at(c.history);
+      if (semantics::is_error(c.outcome().kind) || c.outcome().kind == OutcomeKind::cut)
+        update_places();
       ledger_.see(c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
     };
-    hooks.on_progress = reporter_.exploring(places_.entry());
+    hooks.on_progress = reporter_.exploring(places_->entry());
     hooks.keep = desk_.keep();
     hooks.is_enough = [&](const explore::Result& so_far) {
       return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
@@ -88,9 +114,10 @@ class MethodRun {
   }
 
   void describe(const explore::Result& result) {
+    update_places();
     report::MethodCheck& m = checked_.method;
-    m.entry = places_.entry();
-    m.reasons = task::reasons(task_, result);
+    m.entry = places_->entry();
+    if (java_.hunt == nullptr) m.reasons = task::reasons(task_, result);
     for (const syntax::ExprId at : ledger_.unsupported()) {
       checked_.unsupported.insert(at);
       const report::PlaceInSource where = explored_.place_of(at);
@@ -105,12 +132,14 @@ class MethodRun {
     if (m.vacuous) m.reasons.emplace_back("no input satisfies what it assumes");
     checked_.left_out_by = task::left_out_by(result);
     checked_.work = task::kWorkOfSetup + desk_.work(result.steps);
-    is_only_longer_left_ = task::are_all_reasons({.arrays = true}, task_, result);
+    is_only_longer_left_ =
+        java_.hunt == nullptr && task::are_all_reasons({.arrays = true}, task_, result);
     checked_.is_stopped = result.stop != explore::Stop::finished;
     checked_.is_cut_short = checked_.is_stopped;
     checked_.is_late = result.stop == explore::Stop::timeout;
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
-    is_accepted_ = !m.vacuous && task::are_all_reasons(beyond_.accepted, task_, result);
+    is_accepted_ = java_.hunt == nullptr && !m.vacuous &&
+                   task::are_all_reasons(beyond_.accepted, task_, result);
   }
 
   void confirm() {
@@ -205,12 +234,12 @@ class MethodRun {
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
   bool is_listed(const Site& site) {
     if (beyond_.ignored.contains(site.kind)) return false;
-    if (places_.java() == nullptr) return true;
+    if (places_->java() == nullptr) return true;
     if (file_of(site.where) != file_of(program_[program_.entry].body)) return false;
     if (std::holds_alternative<syntax::Assert>(program_[site.where].node)) return true;
     if (ledger_.assertions().is_unreachable(site.where)) return false;
-    const bool is_in_clause = explored_.place_of(site.where).text != places_[site.where].text;
-    return is_in_clause || !places_.is_internal(site.where);
+    const bool is_in_clause = explored_.place_of(site.where).text != (*places_)[site.where].text;
+    return is_in_clause || !places_->is_internal(site.where);
   }
   std::string file_of(syntax::ExprId at) const {
     return program_.source.file_at(program_[at].where.begin);
@@ -229,9 +258,10 @@ class MethodRun {
   const Beyond beyond_;
   task::Reporter& reporter_;
   task::Desk desk_;
-  report::DescribedPlaces places_;
+  std::optional<report::DescribedPlaces> places_;
+  std::size_t described_ = program_.exprs.size();  // expressions that places_ knows
   Ledger ledger_;
-  const Explored explored_{task_, desk_, places_, ledger_};
+  const Explored explored_{task_, desk_, *places_, ledger_};
   Failing confirmed_{};  // and where they are shown
   std::set<Site> overflows_{};
   CheckedMethod checked_{};

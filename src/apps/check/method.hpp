@@ -39,8 +39,9 @@ struct CheckedMethod {
 
 /// A search for bugs, which needs no verdict. Only the defects that it wants get a small input and a replay.
 struct Hunt {
-  std::function<bool(const report::Defect&)> is_wanted;
-  bool is_driver = false;  // endless loops are looked for too
+  std::function<bool(const report::Defect&)> is_wanted{};
+  std::function<bool(const std::string&)> is_library{};  // adds to Java::libraries
+  bool is_driver = false;                                // endless loops are looked for too
   bool may_widen = false;  // a path that ends at a deferred method makes this exploration void
 };
 

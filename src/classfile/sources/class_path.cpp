@@ -194,6 +194,11 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
   return ClassPath(std::move(content));
 }
 
+void ClassPath::add_directory(std::string name) {
+  const std::lock_guard lock(content_->mutex);
+  content_->places.emplace_back(Directory{std::move(name)});
+}
+
 Result<const ClassFile*, Complaint> ClassPath::find(std::string_view class_name) {
   std::string key(class_name);
   const std::lock_guard lock(content_->mutex);

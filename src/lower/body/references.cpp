@@ -20,8 +20,22 @@ Value References::constant_for(const Value& v) {
   return method ? expr_.invoked(*method, v.type, {v}) : v;
 }
 
+/// A string of the input may be the one of the pool.
+std::optional<Value> References::same_string(const Value& a, const Value& b) {
+  const std::string string(kString);
+  if (a.type.kind != Type::Kind::object || b.type.kind != Type::Kind::object ||
+      (a.type.of != string && b.type.of != string) ||
+      classfile::is_of_the_runtime(method_.owner().name))
+    return {};
+  const Member by{
+      method_.world.classes.home(string).name,
+      method_.world.models.called(string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z")};
+  return expr_.invoked(by, kBoolean, {a, b});
+}
+
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
   World& world = method_.world;
+  if (world.part.is_stored_) return same_string(a, b);
   if (!world.entry.has_input() || a.type.kind != Type::Kind::object ||
       b.type.kind != Type::Kind::object)
     return {};

@@ -95,10 +95,7 @@ std::vector<std::string> TypeArguments::excluded(const Value& v) const {
   if (!is_followed() || !v.generic || v.generic->arguments.empty() || v.generic->dimensions > 0)
     return all;
   World& world = method_.world;
-  std::set<std::string> names = world.classes.candidates();
-  names.insert(world.classes.order().begin(), world.classes.order().end());
-  for (const std::string& name : names) {
-    if (classfile::is_of_the_runtime(name)) continue;
+  for (const std::string& name : world.classes.own_subtypes(v.generic->name)) {
     const Klass& k = world.hierarchy.find(name);
     if (k.file != nullptr && !k.is_made() && world.generics.excludes(*v.generic, k))
       all.push_back(name);

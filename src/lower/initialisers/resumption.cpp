@@ -51,10 +51,20 @@ Job Resumption::with_handlers(const Job& job) {
   const Klass& of = *job.place.owner;
   if (!job.is_initialiser || !world_.fields.passes_over()) return job;
   if (classfile::is_of_the_runtime(of.name)) return of_jdk_.emplace(job.id, of.name), job;
+  auto made = planned(job);
+  if (!made || world_.hierarchy.find(std::string(kThrowable)).file == nullptr) return job;
+  add_skip_class();
+  Job instead = job;
+  instead.place.method = &initialisers_.emplace_back(*std::move(made)).method;
+  return instead;
+}
+
+/// Returns nothing if no statement needs a handler.
+std::optional<Resumption::Initialiser> Resumption::planned(const Job& job) {
   const std::vector<std::size_t> starts = statement_starts(job.place);
-  Initialiser made{&of, job.id, *job.place.method};
+  Initialiser made{job.place.owner, job.id, *job.place.method};
   classfile::Code& code = *made.method.code;
-  if (code.length + 2 * starts.size() > std::numeric_limits<classfile::Pc>::max()) return job;
+  if (code.length + 2 * starts.size() > std::numeric_limits<classfile::Pc>::max()) return {};
   for (std::size_t n = 0; n + 1 < starts.size(); ++n) {
     const auto first = code.instructions.begin() + static_cast<std::ptrdiff_t>(starts[n]);
     const auto end = code.instructions.begin() + static_cast<std::ptrdiff_t>(starts[n + 1]);
@@ -67,16 +77,39 @@ Job Resumption::with_handlers(const Job& job) {
         {static_cast<classfile::Pc>(code.length++), Opcode::goto_, classfile::Branch{next}});
     made.statements.push_back({starts[n], starts[n + 1], handler});
   }
-  if (made.statements.empty() || world_.hierarchy.find(std::string(kThrowable)).file == nullptr)
-    return job;
-  if (initialisers_.empty()) {
-    const Klass& skip = world_.hierarchy.add(made_class(*of.file, std::string(kSkip), kThrowable));
-    const std::string above = world_.classes.reach(std::string(kThrowable)).as.name;
-    world_.classes.reach(skip.name).as.never_as = {"Object", above};
+  if (made.statements.empty()) return {};
+  return made;
+}
+
+void Resumption::add_skip_class() {
+  if (world_.classes.has(std::string(kSkip))) return;
+  const Classes::Reached& above = world_.classes.reach(std::string(kThrowable));
+  const Klass& skip =
+      world_.hierarchy.add(made_class(*above.klass->file, std::string(kSkip), kThrowable));
+  world_.classes.reach(skip.name).as.never_as = {"Object", above.as.name};
+}
+
+void Resumption::finish_alone(syntax::MethodId id, const MethodPlace* code) {
+  add_skip_class();
+  if (!initialisers_.empty() && initialisers_.back().id == id) prepare(initialisers_.back());
+  initialisers_.clear();
+  if (code != nullptr && code->method->code) {
+    for (const classfile::Instruction& i : code->method->code->instructions)
+      if (i.opcode == Opcode::getstatic)
+        if (const auto field = world_.hierarchy.field(field_of(*code->owner->file, i)))
+          add_guards(*field->owner);
+    wrap(id, [&](ExprId e) { return guard_of(world_.program[e].node); });
   }
-  Job instead = job;
-  instead.place.method = &initialisers_.emplace_back(std::move(made)).method;
-  return instead;
+  let_skip(id);
+}
+
+/// A body that reads a field may be lowered before the initializer that may lose it.
+void Resumption::add_guards(const Klass& of) {
+  if (classfile::is_of_the_runtime(of.name) || !guarded_.insert(&of).second) return;
+  const auto place = world_.hierarchy.method(of.name, "<clinit>", "()V");
+  if (!place || place->owner != &of || !place->method->code || world_.hierarchy.verify(*place))
+    return;
+  if (const auto initialiser = planned({*place, {}})) forgetting(*initialiser);
 }
 
 void Resumption::finish() {
@@ -114,20 +147,28 @@ std::vector<syntax::MethodId> Resumption::reached_from(syntax::MethodId start) {
   return may_end ? all : std::vector<syntax::MethodId>{};
 }
 
-/// Counts the initializer while it runs, and lets its handlers forget what their statements may change.
-void Resumption::prepare(const Initialiser& initialiser) {
+/// Returns the code that forgets what a statement may change, by the label of its handler. In a store, only the class's own
+/// fields can be guarded before they are read.
+std::map<std::string, std::string> Resumption::forgetting(const Initialiser& initialiser) {
   const std::span code(initialiser.method.code->instructions);
-  std::map<std::string, std::string> forgetting;  // by the label of the handler
+  std::map<std::string, std::string> all;
   for (const Statement& statement : initialiser.statements)
     for (const FieldPlace& field :
          changed_by(world_.hierarchy, *initialiser.of,
                     code.subspan(statement.first, statement.end - statement.first)))
-      forgetting[label(statement.handler)] += forgotten(field);
+      if (!world_.part.is_stored_ || field.owner == initialiser.of)
+        all[label(statement.handler)] += forgotten(field);
+  return all;
+}
+
+/// Counts the initializer while it runs, and lets its handlers forget what their statements may change.
+void Resumption::prepare(const Initialiser& initialiser) {
+  const std::map<std::string, std::string> forgets = forgetting(initialiser);
   std::map<ExprId, std::string> texts{{world_.program[initialiser.id].body, std::string(kRunning)}};
   for (const ExprId e : expressions_of(world_.program, initialiser.id))
     if (const auto* all = std::get_if<syntax::Blocks>(&world_.program[e].node))
       for (const syntax::Block& block : all->blocks)
-        if (const auto at = forgetting.find(block.label); at != forgetting.end())
+        if (const auto at = forgets.find(block.label); at != forgets.end())
           texts.emplace(block.body, fmt::format("(begin {} INNER)", at->second));
   wrap(initialiser.id, [&](ExprId e) { return texts[e]; });
 }
@@ -135,8 +176,11 @@ void Resumption::prepare(const Initialiser& initialiser) {
 /// Returns the code that makes the field unknown. A reference that is unknown is null, and has its flag set.
 std::string Resumption::forgotten(const FieldPlace& field) {
   const classfile::Field& f = *field.field;
-  if (world_.fields.known(field.owner->name, std::string(f.name)).empty()) return {};
+  if (!world_.part.is_stored_ &&
+      world_.fields.known(field.owner->name, std::string(f.name)).empty())
+    return {};
   const Member m = world_.fields.field(field);
+  if (!m.wrong.empty() || !f.flags.is_static()) return {};
   if (!f.type.is_reference() || f.descriptor == "Ljava/lang/String;")
     return fmt::format("({0} $ {1} := ({{#started}} $ {{input #started unknown-{0}-{1} {2}}})) ",
                        m.owner, m.name, f.descriptor);
@@ -145,8 +189,8 @@ std::string Resumption::forgotten(const FieldPlace& field) {
   const std::string what =
       fmt::format("the value of {}.{}", classfile::java_name(field.owner->name), f.name);
   guards_[{m.owner, m.name}] =
-      fmt::format("(if (and ({}) (({} $ {}) = null)) (unsupported {}) else INNER)", flag, m.owner,
-                  m.name, literal_of(what));
+      fmt::format("(begin (if (and ({}) (({} $ {}) = null)) (unsupported {}) else null) INNER)",
+                  flag, m.owner, m.name, literal_of(what));
   return fmt::format("({} $ {} := null) ({} := true) ", m.owner, m.name, flag);
 }
 

@@ -9,6 +9,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,6 +28,8 @@ class Resumption {
   void never_skip(syntax::MethodId id) { deferred_.insert(id); }
   /// Connects the handlers to what is unsupported. All bodies must have been lowered.
   void finish();
+  /// Does that for one body of a store, which any initializer may call. `code` is null for a generated method.
+  void finish_alone(syntax::MethodId id, const MethodPlace* code);
 
  private:
   struct Statement {
@@ -40,6 +43,10 @@ class Resumption {
     std::vector<Statement> statements{};
   };
 
+  static std::optional<Initialiser> planned(const Job& job);
+  void add_skip_class();
+  void add_guards(const Klass& of);
+  std::map<std::string, std::string> forgetting(const Initialiser& initialiser);
   std::vector<syntax::MethodId> reached_from(syntax::MethodId start);
   void prepare(const Initialiser& initialiser);
   std::string forgotten(const FieldPlace& field);
@@ -53,6 +60,7 @@ class Resumption {
   World& world_;
   std::deque<Initialiser> initialisers_{};  // jobs point into them
   std::set<syntax::MethodId> deferred_{};
+  std::set<const Klass*> guarded_{};
   std::map<syntax::MethodId, std::string> of_jdk_{};  // the JDK's initializers, with their classes
   std::map<std::string, std::vector<syntax::MethodId>> named_{};         // all methods
   std::map<std::pair<std::string, std::string>, std::string> guards_{};  // by class and field

@@ -22,7 +22,7 @@ void narrow_result(Body& b, const MethodRef& ref, const std::vector<Value>& valu
       0x1p-48;  // at least 16 ulps, which covers the error of the C library too
   const std::string strict = "java/lang/StrictMath";
   const auto function = kFunctions.find(ref.name);
-  if (function == kFunctions.end() || !b.world.entry.has_input() ||
+  if (function == kFunctions.end() || !b.world.part.is_symbolic() ||
       (ref.owner.name != strict && ref.owner.name != "java/lang/Math"))
     return;
   const auto* given = std::get_if<syntax::Decimal>(&values[0].node);
@@ -46,6 +46,7 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
       {"toString", "deepToString", "equals", "deepEquals", "hashCode", "deepHashCode", "hash",
        "copyOf", "copyOfRange", "sort", "stream", "binarySearch", "format", "printf", "join", "of",
        "requireNonNull"});
+  if (b.world.part.is_stored_) return;
   if (!classfile::is_of_the_runtime(ref.owner.name) || std::ranges::count(kReaders, ref.name) > 0)
     return;
   const auto& parameters = ref.type->parameters;

@@ -11,23 +11,6 @@ namespace heapsum::lower {
 
 namespace {
 
-constexpr std::string_view kNewArray = "new-array";  // of so many elements of the class
-
-struct FactForm {
-  std::string_view fact, type;  // its parameters, and what it gives
-};
-constexpr FactForm kFacts[] = {{"constants", "(Ljava/lang/Class;)[Ljava/lang/Enum;"},
-                               {"is-array", "(Ljava/lang/Class;)Z"},
-                               {"is-interface", "(Ljava/lang/Class;)Z"},
-                               {"is-enum", "(Ljava/lang/Class;)Z"},
-                               {"is-primitive", "(Ljava/lang/Class;)Z"},
-                               {"is-instance", "(Ljava/lang/Class;Ljava/lang/Object;)Z"},
-                               {"superclass", "(Ljava/lang/Class;)Ljava/lang/Class;"},
-                               {"component", "(Ljava/lang/Class;)Ljava/lang/Class;"},
-                               {kNewArray, "(Ljava/lang/Class;I)Ljava/lang/Object;"},
-                               {"simple-name", "(Ljava/lang/Class;)Ljava/lang/String;"},
-                               {"canonical-name", "(Ljava/lang/Class;)Ljava/lang/String;"}};
-
 constexpr std::string_view kOfNumbers[] = {"boolean", "char", "float", "double", "byte",
                                            "short",   "int",  "long",  "void"};
 
@@ -118,6 +101,15 @@ std::string ClassFacts::fact_of_numbers(const std::string& fact, const std::stri
   return fact == "is-primitive" ? "true" : fact.starts_with("is-") ? "false" : "null";
 }
 
+std::string ClassFacts::value_of(const std::string& fact, const std::string& of) {
+  if (fact != kNewArray) return is_of_numbers(of) ? fact_of_numbers(fact, of) : fact_of(fact, of);
+  if (of == "void") return "(unsupported \"an array of void\")";
+  const std::string element = of == "boolean"     ? "bool"
+                              : is_of_numbers(of) ? of
+                                                  : classes_.type_name(object(of));
+  return fmt::format("(cast Object (new (array {}) p1))", element);
+}
+
 bool ClassFacts::settle() {
   if (cases_.empty()) return false;
   bool more = false;
@@ -129,8 +121,7 @@ bool ClassFacts::settle() {
     for (std::size_t i = cases.size(); fact != kNewArray && i < constants_.class_objects().size();
          ++i) {
       const Constants::ClassObject object = constants_.class_objects()[i];
-      const std::string tells =
-          is_of_numbers(object.of) ? fact_of_numbers(fact, object.of) : fact_of(fact, object.of);
+      const std::string tells = value_of(fact, object.of);
       cases.push_back(fmt::format("(if (p0 = {}) {} else ", object.field, tells));
       more = true;
     }

@@ -13,6 +13,23 @@
 
 namespace heapsum::lower {
 
+inline constexpr std::string_view kNewArray = "new-array";  // of so many elements of the class
+
+struct FactForm {
+  std::string_view fact, type;  // its parameters, and what it gives
+};
+inline constexpr FactForm kFacts[] = {{"constants", "(Ljava/lang/Class;)[Ljava/lang/Enum;"},
+                                      {"is-array", "(Ljava/lang/Class;)Z"},
+                                      {"is-interface", "(Ljava/lang/Class;)Z"},
+                                      {"is-enum", "(Ljava/lang/Class;)Z"},
+                                      {"is-primitive", "(Ljava/lang/Class;)Z"},
+                                      {"is-instance", "(Ljava/lang/Class;Ljava/lang/Object;)Z"},
+                                      {"superclass", "(Ljava/lang/Class;)Ljava/lang/Class;"},
+                                      {"component", "(Ljava/lang/Class;)Ljava/lang/Class;"},
+                                      {kNewArray, "(Ljava/lang/Class;I)Ljava/lang/Object;"},
+                                      {"simple-name", "(Ljava/lang/Class;)Ljava/lang/String;"},
+                                      {"canonical-name", "(Ljava/lang/Class;)Ljava/lang/String;"}};
+
 class ClassFacts : Part {
  public:
   ClassFacts(const Part& part, Constants& constants, Initialisers& initialisers,
@@ -24,6 +41,8 @@ class ClassFacts : Part {
 
   /// The static method that tells it of a class object.
   std::string fact(const std::string& name);
+  /// Returns the code that tells the fact of one class.
+  std::string value_of(const std::string& fact, const std::string& of);
   /// Cases for the class objects that there are; true: more than before.
   bool settle();
   /// Once there are no more: the methods.

@@ -12,7 +12,7 @@ namespace heapsum::lower {
 Constants::Made Constants::make(const std::string& of, const std::string& body) {
   const syntax::Class& in = classes_.made(kConstants);
   const std::string name = fmt::format("constant-{}", ++count_);
-  Made made{fmt::format("({} @ {})", in.name, name), fmt::format("({} $ {})", in.name, name)};
+  Made made{fmt::format("({} @ {})", in.name, name), fmt::format("({} $ {})", in.name, name), name};
   fields_.add_static(classes_.made(kConstants), name, type_named(of));
   methods_.add_function(kConstants, name, {}, classes_.home(of).name,
                         fmt::format("(begin (if ({0} = null) ({1} $ {2} := {3}) else null) {0})",
@@ -64,6 +64,7 @@ std::string Constants::class_object(const std::string& name) {
                   "java/lang/Class name Ljava/lang/String;}} := {}) c))",
                   text(classfile::java_name(name))));
   Made made = make("java/lang/Class", body);
+  classes_by_constant_.emplace(made.name, name);
   class_objects_.push_back({name, std::move(made.field)});
   return of_classes_[name] = std::move(made.call);
 }

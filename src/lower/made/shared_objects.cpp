@@ -2,6 +2,7 @@
 #include "shared_objects.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -118,7 +119,10 @@ std::string SharedObjects::resolver_body(const std::string& of) {
 }
 
 /// The JDK's own static objects are shared as well, where their class is known.
-std::vector<assumptions::SharedObject> SharedObjects::objects_read() {
+const std::vector<assumptions::SharedObject>& SharedObjects::objects_read() {
+  const std::size_t size =
+      fields_.statics_read().size() + fields_.count() + classes_.order().size();
+  if (std::exchange(read_at_, size) == size) return read_;
   std::map<JavaNames::Member, assumptions::SharedObject> found;
   for (const assumptions::FieldName& root : fields_.statics_read()) {
     for (const assumptions::SharedObject& object : facts_.state_of(root).shared)
@@ -128,12 +132,12 @@ std::vector<assumptions::SharedObject> SharedObjects::objects_read() {
       found.emplace(member_of({root}),
                     assumptions::SharedObject{{root}, name_of(root.field->type)});
   }
-  std::vector<assumptions::SharedObject> all;
+  read_.clear();
   for (const auto& [name, object] : found)
     if (classes_.has(object.of) && classes_.klass(object.of).file != nullptr &&
         !classes_.klass(object.of).is_abstract() && fields_.has_all(object.path))
-      all.push_back(object);
-  return all;
+      read_.push_back(object);
+  return read_;
 }
 
 /// Returns the test whether the variable holds a stand-in for the object.

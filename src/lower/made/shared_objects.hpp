@@ -48,7 +48,7 @@ class SharedObjects : Part {
   std::string constant_body(const Klass& k);
   std::string resolver_body(const std::string& of);
   std::string same_body(const std::set<std::string>& classes, const std::string& pooled);
-  std::vector<assumptions::SharedObject> objects_read();
+  const std::vector<assumptions::SharedObject>& objects_read();
   std::string stands_for(const std::string& variable, const std::string& of,
                          const JavaNames::Member& object);
 
@@ -57,6 +57,8 @@ class SharedObjects : Part {
   std::map<std::string, Late> late_{};
   std::map<std::string, Member> resolvers_{};  // by class of Javalite
   std::map<std::pair<std::string, std::string>, JavaNames::Member> hidden_{};
+  std::vector<assumptions::SharedObject> read_{};
+  std::size_t read_at_ = 0;  // the size of the tables, which only grow, when read_ was computed
 };
 
 }  // namespace heapsum::lower

@@ -58,6 +58,21 @@ const ModelTexts& model_texts() {
 
 }  // namespace
 
+std::set<std::pair<std::string, std::string>> model_fields(const std::string& of) {
+  static const auto by_class = [] {
+    std::map<std::string, std::set<std::pair<std::string, std::string>>> all;
+    for (const auto& [method, text] : model_texts())
+      with_names(text, [&](const std::vector<std::string>& words) {
+        if (words[0] == "field") all[words[1]].emplace(words[2], words[3]);
+        return std::string();
+      });
+    return all;
+  }();
+  const auto at = by_class.find(of);
+  if (at == by_class.end()) return {};
+  return at->second;
+}
+
 bool model_loses_state(std::string_view internal_name) {
   const std::string name(internal_name);
   const std::string constructor = name + " <init> ", allocation = "(new {" + name + "})";

@@ -24,7 +24,10 @@
 #pragma once
 
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
+#include <utility>
 
 namespace heapsum::lower {
 
@@ -34,5 +37,8 @@ std::optional<std::string_view> model(std::string_view owner, std::string_view n
 /// The same where nobody asks what is printed. Objects that are printed are still asked for their text.
 std::optional<std::string_view> silent_model(std::string_view owner, std::string_view name,
                                              std::string_view descriptor);
+
+/// Returns the name and descriptor of each {field C name D} that any model has for the class C.
+std::set<std::pair<std::string, std::string>> model_fields(const std::string& of);
 
 }  // namespace heapsum::lower

@@ -16,6 +16,8 @@ using classfile::FieldType;
 using classfile::TypeKind;
 
 constexpr std::string_view kPrintStream = "java/io/PrintStream";
+constexpr std::string_view kOfInterface =
+    "constants ";  // begins the key of the class with its fields
 
 syntax::Class as_class(const Klass& k, const std::string& name) {
   syntax::Class c{name, {}, {}, {}};
@@ -57,6 +59,7 @@ Classes::Reached& Classes::reach(const std::string& name) {
           .first->second;
   if (k.file == nullptr) return made;
   order_.push_back(name);
+  known_.push_back(name);
   made.as.is_stream = k.is_made() && is_stream_name(name);
   if (is_of_contracts(name) || std::ranges::any_of(k.interfaces, is_of_contracts))
     made.as.never_as.emplace_back(syntax::kObject);
@@ -65,10 +68,18 @@ Classes::Reached& Classes::reach(const std::string& name) {
   for (const std::string& i : k.interfaces)
     if (!hierarchy_.find(i).missing) made.as.interfaces.push_back({reach(i).as.name, {}});
   for (const classfile::InnerClass& inner : k.file->inner_classes)
-    if (inner.inner != name && !is_of_contracts(inner.inner)) candidates_.emplace(inner.inner);
-  candidates_.insert(k.file->permitted_subclasses.begin(), k.file->permitted_subclasses.end());
+    if (inner.inner != name && !is_of_contracts(inner.inner))
+      may_be_input(std::string(inner.inner));
+  for (const std::string_view sub : k.file->permitted_subclasses) may_be_input(std::string(sub));
   if (name == kPrintStream) reach(std::string(kString));  // what is printed is strings
   return made;
+}
+
+const std::set<std::string>& Classes::own_subtypes(const std::string& of) {
+  for (const std::string& name : std::exchange(known_, {}))
+    if (!classfile::is_of_the_runtime(name))
+      for (const Klass* super : hierarchy_.above_of(name)) own_subtypes_[super->name].insert(name);
+  return own_subtypes_[of];
 }
 
 std::string Classes::type_name(const FieldType& type) {
@@ -98,7 +109,8 @@ std::string Classes::wrong_class(const std::string& name) {
 syntax::Class& Classes::constants_of(const std::string& interface) {
   const auto [at, added] = constants_.try_emplace(interface);
   if (added) {
-    at->second.name = names_.of("constants " + interface, {reach(interface).as.name + "-fields"});
+    at->second.name =
+        names_.of(std::string(kOfInterface) + interface, {reach(interface).as.name + "-fields"});
     at->second.kind = syntax::Class::Kind::abstract;
   }
   return at->second;
@@ -124,6 +136,15 @@ syntax::Class& Classes::made(std::string_view name) {
 syntax::Class& Classes::home(const std::string& name) {
   if (name == kObject) return made(kObjectMethods);
   return name.starts_with('#') ? made(name) : reach(name).as;
+}
+
+std::optional<Classes::Named> Classes::named(const std::string& written) {
+  std::string key = names_.key_of(written);
+  if (key.empty() && language_class("java/lang/" + written)) key = "java/lang/" + written;
+  if (key.empty()) return {};
+  if (!key.starts_with(kOfInterface)) return Named{key, &home(key)};
+  key.erase(0, kOfInterface.size());
+  return Named{key, &constants_of(key)};
 }
 
 std::vector<std::string> Classes::arrays_in_order() {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -62,14 +63,24 @@ class Classes {
   [[nodiscard]] const Klass& klass(const std::string& name) const {
     return *reached_.at(name).klass;
   }
+  struct Named {
+    std::string internal;  // of the interface, if the class holds the fields of one
+    const syntax::Class* as;
+  };
+  /// Finds a class by its name in Javalite.
+  std::optional<Named> named(const std::string& written);
   /// Javalite's names with Java's.
   [[nodiscard]] std::map<std::string, std::string> java_names() const;
   /// The class that has the fields of an interface; null: it has none.
   [[nodiscard]] const syntax::Class* known_constants_of(const std::string& interface) const;
 
   /// May be objects of the input, where they are below what is reached.
-  void may_be_input(const std::string& name) { candidates_.insert(name); }
+  void may_be_input(const std::string& name) {
+    if (candidates_.insert(name).second) known_.push_back(name);
+  }
   [[nodiscard]] const std::set<std::string>& candidates() const { return candidates_; }
+  /// Returns the subtypes among these and the reached classes, without those of the JDK.
+  const std::set<std::string>& own_subtypes(const std::string& of);
 
   /// The classes of arrays of references that the program has, those below others first.
   std::vector<std::string> arrays_in_order();
@@ -88,6 +99,8 @@ class Classes {
   std::map<std::string, syntax::Class, std::less<>> made_{};  // by name
   std::set<std::string> arrays_{};                            // of references
   std::set<std::string> candidates_{};
+  std::vector<std::string> known_{};  // candidates and reached classes that are not indexed yet
+  std::map<std::string, std::set<std::string>> own_subtypes_{};
 };
 
 }  // namespace heapsum::lower

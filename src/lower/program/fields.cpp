@@ -39,10 +39,20 @@ bool Fields::is_taken(const std::string& owner, const std::string& wish) {
   const auto meets = [&](const std::string& other) {
     return hierarchy_.is_below(owner, other) || hierarchy_.is_below(other, owner);
   };
-  return std::ranges::any_of(
-             names_, [&](const auto& f) { return f.second == wish && meets(f.first.first); }) ||
-         std::ranges::any_of(added_,
-                             [&](const Key& f) { return f.second == wish && meets(f.first); });
+  const auto [first, end] = owners_.equal_range(wish);
+  return std::any_of(first, end, [&](const auto& f) { return meets(f.second); });
+}
+
+/// Returns false if the field was added before.
+bool Fields::add_name(const std::string& owner, const std::string& name) {
+  const bool is_new = added_.emplace(owner, name).second;
+  if (is_new) owners_.emplace(name, owner);
+  return is_new;
+}
+
+std::string Fields::java_name(const std::string& owner, const std::string& name) const {
+  const auto at = java_names_.find({owner, name});
+  return at == java_names_.end() ? "" : at->second;
 }
 
 /// Nobody has written to the static field before the program runs.
@@ -80,9 +90,11 @@ std::string Fields::name(const FieldPlace& place) {
   syntax::Class& in = holder_of(place);
   auto& all = is_static ? in.of_class : in.fields;
   names_.emplace(key, wish);
+  java_names_.emplace(Key(owner, wish), key.second);
+  owners_.emplace(wish, owner);
   syntax::TypeName type{classes_.type_name(place.field->type), {}};
-  if (place.field->type.kind == classfile::TypeKind::reference && !place.owner->is_lambda() &&
-      !lambda_in(place) && !(is_static && is_as_initialised(place))) {
+  if (!is_stored_ && place.field->type.kind == classfile::TypeKind::reference &&
+      !place.owner->is_lambda() && !lambda_in(place) && !(is_static && is_as_initialised(place))) {
     if (!is_runtimes_own(place)) types_.emplace(place.field->type.class_name);
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }
@@ -123,7 +135,7 @@ std::string Fields::left_by_earlier_calls(const assumptions::Cell& cell) {
   while (is_taken(java.owner, wish)) wish += "-";
   syntax::Class& in = holder_of(place_of(cell.path[0]));
   in.of_class.push_back({{classes_.type_name(cell.path.back().field->type), {}}, wish, {}});
-  added_.emplace(java.owner, wish);
+  add_name(java.owner, wish);
   left_[{in.name, wish}] = java;
   if (cell.changed == assumptions::Cell::Changed::value) always_left_.emplace(in.name, wish);
   return fmt::format("({} $ {})", in.name, wish);
@@ -159,7 +171,7 @@ std::string Fields::added(const std::string& in, const std::string& name_wanted,
       if (of_class) starts_empty({classes_.reach(in).as.name, written, {}}, place->field->type);
       return written;
     }
-  if (!added_.emplace(in, name_wanted).second) return name_wanted;
+  if (!add_name(in, name_wanted)) return name_wanted;
   const FieldType type = type_described(descriptor);
   std::string type_written = classes_.type_name(type);
   syntax::Class& c = classes_.home(in);
@@ -194,7 +206,8 @@ std::string Fields::named(const std::vector<std::string>& words) {
   if (words[0] == "field" || words[0] == "static")
     return added(words[1], words[2], words[3], words[0] == "static");
   if (words[0] == "input") {
-    if (added_.emplace(words[1], words[2]).second)
+    inputs_.emplace(words[1], words[2]);
+    if (add_name(words[1], words[2]))
       classes_.home(words[1]).of_class.push_back(
           {{classes_.type_name(type_described(words[3])), {}}, words[2], {}});
     return words[2];

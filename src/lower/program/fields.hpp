@@ -33,8 +33,13 @@ class Fields {
   };
 
   /// `is_first`: static fields are at the start as Java has them.
-  Fields(Hierarchy& hierarchy, assumptions::Facts& facts, Classes& classes, bool is_first)
-      : hierarchy_(hierarchy), facts_(facts), classes_(classes), is_first_(is_first) {}
+  Fields(Hierarchy& hierarchy, assumptions::Facts& facts, Classes& classes, bool is_first,
+         bool is_stored)
+      : hierarchy_(hierarchy),
+        facts_(facts),
+        classes_(classes),
+        is_first_(is_first),
+        is_stored_(is_stored) {}
 
   Member field(const FieldPlace& place);
   /// From now on initialisers pass over what they cannot execute (initialisers/resumption.hpp).
@@ -49,6 +54,8 @@ class Fields {
   FieldPlace place_of(const assumptions::FieldName& name) {
     return {&hierarchy_.find(name.owner), name.field};
   }
+  /// Counts the fields of class files that the program has.
+  [[nodiscard]] std::size_t count() const { return names_.size(); }
   /// The program has each field of the path.
   [[nodiscard]] bool has_all(const assumptions::Path& path) const;
   /// Returns a Javalite expression for the reference at the path's end, or null where the path ends early.
@@ -63,6 +70,12 @@ class Fields {
   /// The Javalite name of a field that is part of the program; empty where it is none.
   [[nodiscard]] std::string known(const std::string& owner, const std::string& java_name) const;
   [[nodiscard]] bool has_added(const std::string& owner, const std::string& name) const;
+  /// A model has declared the static field with {input …}.
+  [[nodiscard]] bool is_input(const std::string& owner, const std::string& name) const {
+    return inputs_.contains({owner, name});
+  }
+  /// Returns Java's name of a field that the class declares; empty if only models have it.
+  [[nodiscard]] std::string java_name(const std::string& owner, const std::string& name) const;
 
   /// The static field is null, false or 0 at the start.
   void starts_empty(const Member& field, const classfile::FieldType& type);
@@ -92,20 +105,23 @@ class Fields {
   syntax::Class& holder_of(const FieldPlace& place);
   bool is_as_initialised(const FieldPlace& place);
   bool has_first_value(const FieldPlace& place);
+  bool add_name(const std::string& owner, const std::string& name);
   bool is_taken(const std::string& owner, const std::string& wish);
 
   Hierarchy& hierarchy_;
   assumptions::Facts& facts_;
   Classes& classes_;
-  std::map<Key, std::string> names_{};  // by Java's name
-  std::set<Key> added_{};
-  std::map<Key, JavaNames::Member> left_{};  // by earlier calls, by Javalite's names
+  std::map<Key, std::string> names_{};       // by Java's name
+  std::map<Key, std::string> java_names_{};  // the inverse
+  std::set<Key> added_{}, inputs_{};
+  std::multimap<std::string, std::string> owners_{};  // of names_ and added_, by Javalite's name
+  std::map<Key, JavaNames::Member> left_{};           // by earlier calls, by Javalite's names
   std::set<Key> always_left_{};
   std::set<Empty> empty_{};
   std::set<const classfile::Field*> read_{};
   std::vector<assumptions::FieldName> statics_read_{};
   std::set<std::string> types_{}, own_types_{};
-  bool is_first_, passes_over_ = false;
+  bool is_first_, is_stored_, passes_over_ = false;
 };
 
 }  // namespace heapsum::lower

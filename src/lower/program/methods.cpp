@@ -31,11 +31,11 @@ void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_const
 Member Methods::request(const MethodPlace& place, const Request& how) {
   const std::string owner = classes_.home(place.owner->name).name;
   const std::string written = names_.of(how.key, how.wishes);
-  if (!requested_.emplace(place.owner, how.key).second) return {owner, written, {}};
+  const syntax::MethodId id(program_.methods.size());
+  if (!requested_.try_emplace({place.owner, how.key}, id).second) return {owner, written, {}};
   syntax::Method m{};
   m.name = written;
   declare(m, place, how.is_constructor);
-  const syntax::MethodId id(program_.methods.size());
   program_.methods.push_back(std::move(m));
   classes_.home(place.owner->name).methods.push_back(id);
   if (how.is_missing) program_.methods.back().kind = syntax::Method::Kind::instance;
@@ -55,8 +55,12 @@ Methods::Request Methods::usual(const MethodPlace& place) {
   const std::string simple = member_name(m.name);
   const std::string own = simple + "-" + classes_.home(place.owner->name).name;
   const std::string key = fmt::format("{}{}", m.name, m.descriptor);
-  if (m.flags.is_static() || m.flags.is_private())
-    return {fmt::format("{}.{}", place.owner->name, key), {simple, own}};
+  if (m.flags.is_static() || m.flags.is_private()) {
+    if (!is_stored_) return {fmt::format("{}.{}", place.owner->name, key), {simple, own}};
+    // Each gets its class and a number, so that the form of a name does not tell which came first.
+    names_.take(own);
+    return {fmt::format("{}.{}", place.owner->name, key), {own}};
+  }
   if (const Klass* top = introducing_class(hierarchy_, place))
     return {fmt::format("{}.{}", top->name, key), {own}};
   return {key, {simple}};
@@ -85,14 +89,32 @@ void Methods::settle_calls() {
     }
 }
 
-/// A call that resolves to `resolved` runs `selected` on objects of the class.
-void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
+syntax::MethodId Methods::id_of(const MethodPlace& place, const Request& how) {
+  request(place, how);
+  return requested_.at({place.owner, how.key});
+}
+
+syntax::MethodId Methods::selected_in(const Klass& k, const MethodPlace& resolved) {
+  MethodPlace selected = selected_method(hierarchy_, k.name, resolved).value_or(resolved);
+  if (selected.method->flags.is_static() || selected.method->flags.is_private())
+    selected = resolved;
+  const Request call = overriding(resolved, selected);
+  return id_of(call.is_missing ? MethodPlace{&k, selected.method} : selected, call);
+}
+
+Methods::Request Methods::overriding(const MethodPlace& resolved, const MethodPlace& selected) {
   Request call = usual(resolved);
   // The interface's method has the name of a package-private one here, which `selected` must not override.
   const bool is_ambiguous =
       resolved.owner->is_interface() && introducing_class(hierarchy_, selected) != nullptr;
   call.is_missing =
       is_ambiguous || selected.method->flags.is_abstract();  // a path ends at the call
+  return call;
+}
+
+/// A call that resolves to `resolved` runs `selected` on objects of the class.
+void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
+  const Request call = overriding(resolved, selected);
   if (call.is_missing && !k.is_abstract()) request({&k, selected.method}, call);
   if (!call.is_missing && has_body(selected)) request(selected, call);
 }
@@ -121,7 +143,7 @@ std::string Methods::of_model(const std::string& key, const ModelName& m,
 
 syntax::Method& Methods::add_method(std::string_view in, const std::string& written,
                                     const std::string& result, const std::string& body) {
-  texts_.emplace_back(syntax::MethodId(program_.methods.size()), body);
+  texts_.push_back({syntax::MethodId(program_.methods.size()), std::string(in), body});
   classes_.home(std::string(in)).methods.emplace_back(program_.methods.size());
   syntax::Method& m = program_.methods.emplace_back();
   m.name = written;
@@ -131,7 +153,7 @@ syntax::Method& Methods::add_method(std::string_view in, const std::string& writ
 }
 
 void Methods::add_texts() {
-  for (const auto& [id, text] : std::exchange(texts_, {})) {
+  for (const auto& [id, owner, text] : take_texts()) {
     const syntax::ExprId body = graft(program_, text, program_[id].where);
     program_.methods[id.index()].body = body;
   }

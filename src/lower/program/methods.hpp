@@ -28,6 +28,7 @@ struct Job {
   bool is_initialiser = false;
   bool is_missing = false;  // the class should have it and has not
   bool is_own = false;      // what the class says, whatever the contract
+  bool is_entry = false;    // of a program that is linked from a store
 };
 
 /// Returns the parameters of a well-formed method descriptor. The result points into it.
@@ -51,8 +52,13 @@ class Methods {
     bool is_own = false;
   };
 
-  Methods(Hierarchy& hierarchy, Classes& classes, Places& places, syntax::Program& program)
-      : hierarchy_(hierarchy), classes_(classes), places_(places), program_(program) {}
+  Methods(Hierarchy& hierarchy, Classes& classes, Places& places, syntax::Program& program,
+          bool is_stored)
+      : hierarchy_(hierarchy),
+        classes_(classes),
+        places_(places),
+        program_(program),
+        is_stored_(is_stored) {}
 
   /// The method is part of the program.
   Member request(const MethodPlace& place, const Request& how);
@@ -68,6 +74,10 @@ class Methods {
   }
   /// The same of the method that such a call names.
   void call_on_objects(const std::string& of, const MethodPlace& named);
+  /// Requests the method as `request` does, and returns its number.
+  syntax::MethodId id_of(const MethodPlace& place) { return id_of(place, usual(place)); }
+  /// Requests the method that a call of `resolved` runs on objects of the class.
+  syntax::MethodId selected_in(const Klass& k, const MethodPlace& resolved);
   /// Requests them. Classes that are reached later want this again.
   void settle_calls();
   std::string name(const std::string& key, const std::vector<std::string>& wishes) {
@@ -86,12 +96,20 @@ class Methods {
                        const std::function<std::string(std::string_view)>& resolved);
   /// Bodies that are texts wait until no method is being lowered: that may be done twice.
   void add_texts();
+  struct Text {
+    syntax::MethodId id;
+    std::string owner, body;
+  };
+  /// Instead of that, hands them over.
+  std::vector<Text> take_texts() { return std::exchange(texts_, {}); }
 
   [[nodiscard]] bool has_job() const { return !jobs_.empty(); }
   Job next_job();
 
  private:
   Request usual(const MethodPlace& place);
+  Request overriding(const MethodPlace& resolved, const MethodPlace& selected);
+  syntax::MethodId id_of(const MethodPlace& place, const Request& how);
   void declare(syntax::Method& m, const MethodPlace& place, bool is_constructor);
   void implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected);
 
@@ -99,12 +117,13 @@ class Methods {
   Classes& classes_;
   Places& places_;
   syntax::Program& program_;
+  bool is_stored_;
   Names names_{};
   std::set<std::string> models_{};  // by key
-  std::set<std::pair<const Klass*, std::string>> requested_{};
+  std::map<std::pair<const Klass*, std::string>, syntax::MethodId> requested_{};
   // By class, name and descriptor: for how many of the classes, in their order, it is settled.
   std::map<std::tuple<std::string, std::string, std::string>, std::size_t> calls_{};
-  std::vector<std::pair<syntax::MethodId, std::string>> texts_{};  // bodies
+  std::vector<Text> texts_{};
   std::deque<Job> jobs_{};
 };
 

@@ -37,11 +37,16 @@ const std::string& Names::of(const std::string& key, const std::vector<std::stri
   const auto [at, added] = by_key_.try_emplace(key);
   if (!added) return at->second;
   for (const std::string& wish : wishes)
-    if (taken_.insert(wish).second) return at->second = wish;
+    if (taken_.try_emplace(wish, key).second) return at->second = wish;
   for (std::size_t n = 2;; ++n) {
     std::string numbered = wishes.back() + "-" + std::to_string(n);
-    if (taken_.insert(numbered).second) return at->second = std::move(numbered);
+    if (taken_.try_emplace(numbered, key).second) return at->second = std::move(numbered);
   }
+}
+
+std::string Names::key_of(const std::string& name) const {
+  const auto at = taken_.find(name);
+  return at == taken_.end() ? "" : at->second;
 }
 
 bool is_ghost_name(std::string_view name) { return name.ends_with('!'); }

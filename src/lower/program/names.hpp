@@ -3,10 +3,9 @@
 // with a capital letter and variables do not, so that a variable never hides a class.
 #pragma once
 
-#include <map>
-#include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 namespace heapsum::lower {
@@ -17,11 +16,13 @@ class Names {
   /// The name of the key: the first wish that is free, or the last with a number.
   const std::string& of(const std::string& key, const std::vector<std::string>& wishes);
   /// Nobody gets it.
-  void take(std::string_view name) { taken_.emplace(name); }
+  void take(std::string_view name) { taken_.emplace(name, ""); }
+  /// Returns the key that has the name, or an empty string.
+  [[nodiscard]] std::string key_of(const std::string& name) const;
 
  private:
-  std::map<std::string, std::string> by_key_{};
-  std::set<std::string, std::less<>> taken_{};
+  std::unordered_map<std::string, std::string> by_key_{};
+  std::unordered_map<std::string, std::string> taken_{};  // the inverse
 };
 
 /// "Inner", "Outer-Inner", "p-Outer-Inner"

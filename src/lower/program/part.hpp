@@ -19,6 +19,10 @@ struct Part {
   bool is_first_;  // no call came before the entry's
   bool&
       is_about_runtime_;  // the entry is the JDK's: its types have no stubs, and an input may be of any class that is reached
+  bool
+      is_stored_;  // bodies serve many entries, whose inputs are only numbers and strings (store.hpp)
+
+  [[nodiscard]] bool is_symbolic() const { return has_input_ || is_stored_; }
 
   /// Returns a static method of the class of constants, by its name.
   [[nodiscard]] Member helper(std::string name) const {

@@ -23,7 +23,10 @@ class Places {
   /// Of code that no source has: "System.java (model)", or "(model)" where it belongs to no class of Java.
   Span model_span(const std::string& of);
   [[nodiscard]] std::uint32_t line(Span span) const { return lines_[span.begin].line; }
-  std::vector<SourceLine> take_lines() { return std::move(lines_); }
+  std::vector<SourceLine> take_lines() {
+    numbers_.clear();
+    return std::exchange(lines_, {});
+  }
 
  private:
   Span place_of(const std::string& file, std::uint32_t line);

@@ -67,7 +67,7 @@ std::optional<std::string_view> Answers::special_model(const MethodPlace& place)
   const auto with = [&](std::string_view prefix) {
     return model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor);
   };
-  if (const auto open = has_input_ && stubs_.is_on() ? with("open") : std::nullopt) {
+  if (const auto open = is_symbolic() && stubs_.is_on() ? with("open") : std::nullopt) {
     const auto strict = hierarchy_.method("java/lang/StrictMath", m.name, m.descriptor);
     if (!strict || strict->method->code) return open;
   }

@@ -14,20 +14,19 @@ namespace heapsum::lower {
 
 namespace {
 
-// A boolean of models/texts/identity.txt, which the pooled classes have.
-constexpr std::string_view kIsShared = "is-shared";
 // In bytes: what a default stack of 1 MB leaves for frames, and the fixed part of an interpreted frame.
 constexpr unsigned kStackRoom = 920'000, kFrameHeader = 88;
 
 }  // namespace
 
 World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool makes_stubs,
-             bool has_input, bool is_first)
+             bool has_input, bool is_first, bool is_stored)
     : hierarchy(path, language_super),
       assumed(facts_of_code),
-      fields(hierarchy, assumed, classes, is_first),
-      part{hierarchy, assumed,   remarks,  classes,         fields,
-           methods,   has_input, is_first, is_about_runtime},
+      fields(hierarchy, assumed, classes, is_first, is_stored),
+      methods(hierarchy, classes, places, program, is_stored),
+      part{hierarchy, assumed,   remarks,  classes,          fields,
+           methods,   has_input, is_first, is_about_runtime, is_stored},
       stubs(part, shared, makes_stubs),
       makes_stubs_(makes_stubs) {}
 

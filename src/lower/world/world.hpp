@@ -24,10 +24,14 @@
 
 namespace heapsum::lower {
 
+// A boolean of models/texts/identity.txt, which the pooled classes have.
+inline constexpr std::string_view kIsShared = "is-shared";
+inline constexpr std::uint32_t kSureStack = 10'000;  // calls that a JVM's stack surely has room for
+
 struct World {
   /// `is_first`: no call came before the entry's.
   World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool makes_stubs,
-        bool has_input, bool is_first);
+        bool has_input, bool is_first, bool is_stored = false);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
@@ -47,7 +51,7 @@ struct World {
   Remarks remarks{};
   Classes classes{hierarchy};
   Fields fields;
-  Methods methods{hierarchy, classes, places, program};
+  Methods methods;
   bool is_about_runtime = false;
   const Part part;
   ArrayClasses arrays{part};
@@ -84,7 +88,7 @@ struct World {
 
   bool makes_stubs_;  // the program gets a verdict
   std::set<const classfile::Method*> reached_{};
-  std::uint32_t stack_ = 10'000;  // calls that a JVM's stack surely has room for
+  std::uint32_t stack_ = kSureStack;
 };
 
 }  // namespace heapsum::lower

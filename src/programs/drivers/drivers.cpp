@@ -5,19 +5,19 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include <heapsum/assumptions/facts.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jvm/javac.hpp>
+#include <heapsum/lower/store.hpp>
 #include <heapsum/programs/java_home.hpp>
 
 #include "../contracts/contracts.hpp"
-#include "../read.hpp"
 #include "planner.hpp"
 
 namespace heapsum::programs {
@@ -28,21 +28,31 @@ constexpr int kMostCompilations = 4;
 constexpr const char* kRefused = "javac refuses the calls that were generated for it";
 
 struct Driver {
-  std::string package{}, obstacle{};
+  std::string package{}, name{}, obstacle{};
   Script script{};
   std::vector<DriverLine> source{};
 };
 
-std::string driver_class(std::size_t wish) { return fmt::format("{}{}", kDriver, wish); }
+struct LinkedTarget {
+  Target target{};
+  lower::Store::Link link{};
+};
+
+/// The store has the drivers of all batches, so the name of one depends on its code alone.
+std::string driver_class(const Driver& driver) {
+  std::string all = driver.package;
+  for (const DriverLine& line : driver_source(driver.script, {})) all += line.text + '\n';
+  return fmt::format("{}{:016x}", kDriver, std::hash<std::string>{}(all));
+}
 
 /// Each driver has a source file of its own, so that an error of javac names it.
 std::vector<std::string> write_sources(const std::vector<Driver>& drivers,
                                        const std::string& folder) {
   std::vector<std::string> files;
-  for (std::size_t i = 0; i < drivers.size(); ++i) {
-    const Driver& d = drivers[i];
-    if (!d.obstacle.empty()) continue;
-    files.push_back(fmt::format("{}/{}.java", folder, driver_class(i)));
+  std::set<std::string> names;
+  for (const Driver& d : drivers) {
+    if (!d.obstacle.empty() || !names.insert(d.name).second) continue;
+    files.push_back(fmt::format("{}/{}.java", folder, d.name));
     std::ostringstream out;
     if (!d.package.empty()) out << "package " << classfile::java_name(d.package) << "; ";
     for (const DriverLine& line : d.source) out << line.text << '\n';
@@ -62,16 +72,17 @@ bool remove_refused(const std::string& output, std::vector<Driver>& drivers) {
     const std::size_t suffix = line.rfind(kSuffix, error);
     if (error == std::string::npos || name == std::string::npos || suffix == std::string::npos)
       continue;
-    std::size_t wish = drivers.size();
     std::size_t number = 0;
-    std::from_chars(&line[name + kDriver.size()], &line[error], wish);
     std::from_chars(&line[suffix + kSuffix.size()], &line[error], number);
-    if (wish >= drivers.size() || number == 0 || number > drivers[wish].source.size()) continue;
-    any = true;
-    if (DriverLine& refused = drivers[wish].source[number - 1]; refused.is_optional)
-      refused.text = "if (true) return false;";
-    else
-      drivers[wish].obstacle = kRefused;
+    for (Driver& d : drivers) {
+      if (line.compare(name, suffix - name, d.name) != 0 || number == 0 || number > d.source.size())
+        continue;
+      any = true;
+      if (DriverLine& refused = d.source[number - 1]; refused.is_optional)
+        refused.text = "if (true) return false;";
+      else
+        d.obstacle = kRefused;
+    }
   }
   return any;
 }
@@ -109,7 +120,7 @@ struct Drivers::Content {
   std::optional<cage::Scratch> scratch{};
   JavaPlace place{};
   std::vector<ClausePlace> clauses{};
-  std::optional<classfile::ClassPath> classes{};
+  std::shared_ptr<lower::Store> store{};
 };
 
 Drivers::Drivers(std::unique_ptr<Content> content) : content_(std::move(content)) {}
@@ -124,7 +135,8 @@ Result<std::unique_ptr<Drivers>, std::string> Drivers::make(Api& api, const Java
     Driver driver{driver_package(wish.owner)};
     if (auto script = Planner(api, uses, wish).script()) {
       driver.script = std::move(script).value();
-      driver.source = driver_source(driver.script, driver_class(content->drivers.size()));
+      driver.name = driver_class(driver);
+      driver.source = driver_source(driver.script, driver.name);
     } else {
       driver.obstacle = script.error();
     }
@@ -134,9 +146,9 @@ Result<std::unique_ptr<Drivers>, std::string> Drivers::make(Api& api, const Java
   const auto folder = compile_all(content->drivers, place, content->scratch->path(), patience);
   if (!folder) return Failure{folder.error()};
   content->place = {folder.value() + ":" + place.class_path, place.home};
-  auto classes = classfile::ClassPath::open(content->place.class_path, place.home);
-  if (!classes) return Failure{render(classes.error())};
-  content->classes.emplace(std::move(classes).value());
+  content->store = place.store;
+  if (auto wrong = place.store->add(folder.value(), place.class_path, place.home))
+    return Failure{*std::move(wrong)};
   return std::unique_ptr<Drivers>(new Drivers(std::move(content)));
 }
 
@@ -150,27 +162,19 @@ const std::string& Drivers::obstacle(std::size_t wish) const {
 
 const JavaPlace& Drivers::place() const { return content_->place; }
 
-/// The driver builds all objects itself, so it needs no facts about inputs. An entry named main is a first call.
-Result<Target, std::string> Drivers::target(std::size_t wish, const lower::Demand& demand) const {
-  const std::string& package = content_->drivers[wish].package;
-  assumptions::Facts none(*content_->classes, {}, {});
-  lower::Start start;
-  start.entry = fmt::format("{}{}{}.main", classfile::java_name(package),
-                            package.empty() ? "" : ".", driver_class(wish));
-  start.unfit = syntax::Unfit::nothing;
-  start.keeps_output = false;
-  start.makes_stubs = true;
-  start.facts = &none;
-  auto made = lower::lower_on_demand(*content_->classes, start, demand);
-  if (!made) return Failure{made.error()};
-  lower::OnDemand lowered = std::move(made).value();
-  Wanted wanted;
-  wanted.purpose = Purpose::judge;
-  Target target = java_target(wanted, std::move(lowered.lowered));
-  target.deferred = std::move(lowered.deferred);
+std::shared_ptr<const Target> Drivers::target(std::size_t wish) const {
+  const Driver& driver = content_->drivers[wish];
+  const auto linked = std::make_shared<LinkedTarget>();
+  Target& target = linked->target;
+  target.purpose = Purpose::judge;
   target.clauses = content_->clauses;
-  set_duties(target.program, target.clauses);
-  return target;
+  linked->link =
+      content_->store->link(driver.package + (driver.package.empty() ? "" : "/") + driver.name,
+                            target.program, target.java.emplace(), [&target] {
+                              if (!target.clauses.empty())
+                                set_duties(target.program, target.clauses);
+                            });
+  return {linked, &target};
 }
 
 std::vector<std::string> Drivers::java(std::size_t wish, const Value& value,

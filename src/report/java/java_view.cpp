@@ -66,7 +66,7 @@ std::string JavaView::class_text(const std::string& name) const {
   }
   std::ranges::replace(text, '/', '.');
   const auto lowered = lowered_classes_.find(name);
-  if (lowered == lowered_classes_.end()) return text.substr(simple);
+  if (lowered == lowered_classes_.end() || names_.are_shared) return text.substr(simple);
   std::string_view spelled = lowered->second;
   if (spelled.starts_with("Class-")) spelled.remove_prefix(std::string_view("Class-").size());
   if (spelled.size() <= name.size() - simple) return text.substr(simple);

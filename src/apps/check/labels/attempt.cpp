@@ -23,61 +23,63 @@ constexpr std::uint32_t kDeepestStack = 100, kMostIterations = 1100;
 // The work of lowering is about proportional to the size of its result.
 constexpr Work kWorkOfExpression = 2;
 
-std::set<std::string> libraries_of(const programs::Target& target, const Attempt& attempt) {
-  std::set<std::string> all;
-  for (const auto& [lowered, name] : target.java->classes)
-    if (attempt.is_library && !classfile::is_of_the_runtime(name) && attempt.is_library(name))
-      all.insert(name);
-  return all;
-}
-
-Attempted result_of(CheckedMethod found, const programs::Target& target) {
-  Attempted all{.defects = std::move(found.defects),
-                .unconfirmed = std::move(found.unconfirmed),
-                .is_stopped = found.is_stopped,
-                .is_bounded = found.left_out_by.any()};
-  if (found.unsupported.empty()) return all;
+std::string obstacle_in(const CheckedMethod& found, const programs::Target& target) {
+  if (found.unsupported.empty()) return {};
   const auto where =
       report::DescribedPlaces(target.program, target.java)[*found.unsupported.begin()];
-  all.obstacle = fmt::format("{}: {}", report::shown(where), where.text);
-  return all;
+  return fmt::format("{}: {}", report::shown(where), where.text);
+}
+
+struct Hunted {
+  Attempted result;
+  std::set<syntax::ExprId> unsupported{};
+};
+
+Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt) {
+  auto made = task::task_of(target, attempt.how);
+  if (!made) return {{.obstacle = made.error()}};
+  task::Task task = std::move(made).value();
+  task.deadline = attempt.deadline;
+  task.bounds.stack = std::min(task.bounds.stack, kDeepestStack);
+  task.bounds.forced_rounds = std::min(task.bounds.forced_rounds, kMostIterations);
+  hunt.is_wanted = attempt.is_wanted;
+  hunt.is_library = attempt.is_library;
+  task::Reporter silent({}, 1);
+  CheckedMethod found =
+      check_method(task, {attempt.java, attempt.patience, kLongestReplay, {}, &hunt}, {}, silent);
+  const bool is_late = attempt.deadline && task::Clock::now() >= *attempt.deadline;
+  return {
+      {.defects = std::move(found.defects),
+       .unconfirmed = std::move(found.unconfirmed),
+       .complete = found.ended - (hunt.is_driver ? found.returned_false : 0),
+       .is_stopped = found.is_stopped || is_late,
+       .is_bounded = found.left_out_by.any(),
+       .obstacle = obstacle_in(found, target),
+       .work = found.work - task::kWorkOfSetup + kWorkOfExpression * target.program.exprs.size()},
+      found.unsupported};
 }
 
 Attempted explored_on_demand(const Lowering& lowering, lower::Demand& demand,
-                             const Attempt& attempt, Hunt hunt) {
+                             const Attempt& attempt) {
   demand.deadline = attempt.deadline;
   demand.cancel = attempt.how.budget.cancel;
-  task::Reporter silent({}, 1);
   Work work = 0;
   std::uint64_t complete = 0;
   for (int n = 1;; ++n) {
     const auto target = lowering(demand);
     if (!target) return {.obstacle = target.error().substr(0, target.error().find('\n'))};
-    auto made = task::task_of(target.value(), attempt.how);
-    if (!made) return {.obstacle = made.error()};
-    task::Task task = std::move(made).value();
-    task.deadline = attempt.deadline;
-    task.bounds.stack = std::min(task.bounds.stack, kDeepestStack);
-    task.bounds.forced_rounds = std::min(task.bounds.forced_rounds, kMostIterations);
-    hunt.may_widen = n < kMostLowerings;
-    const Java java{attempt.java, attempt.patience, kLongestReplay,
-                    libraries_of(target.value(), attempt), &hunt};
-    CheckedMethod found = check_method(task, java, {}, silent);
-    work += found.work - task::kWorkOfSetup + kWorkOfExpression * task.program().exprs.size();
-    complete = std::max(complete, found.ended - (hunt.is_driver ? found.returned_false : 0));
-    if (hunt.may_widen && demand.widen(target.value().deferred, found.unsupported)) continue;
-    Attempted all = result_of(std::move(found), target.value());
-    all.work = work;
-    all.complete = complete;
-    all.is_stopped |= attempt.deadline && task::Clock::now() >= *attempt.deadline;
-    return all;
+    const bool may_widen = n < kMostLowerings;
+    Hunted found = hunt_in(target.value(), attempt, {.may_widen = may_widen});
+    found.result.work = work += found.result.work;
+    found.result.complete = complete = std::max(complete, found.result.complete);
+    if (!may_widen || !demand.widen(target.value().deferred, found.unsupported))
+      return std::move(found.result);
   }
 }
 
-Attempted within_memory(const Lowering& lowering, lower::Demand& demand, const Attempt& attempt,
-                        const Hunt& hunt) {
+Attempted within_memory(const std::function<Attempted()>& attempt) {
   try {
-    return explored_on_demand(lowering, demand, attempt, hunt);
+    return attempt();
   } catch (const std::bad_alloc&) {
     return {.is_stopped = true, .obstacle = "memory ran out"};
   }
@@ -86,16 +88,16 @@ Attempted within_memory(const Lowering& lowering, lower::Demand& demand, const A
 }  // namespace
 
 Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const Attempt& attempt) {
-  return within_memory(lowering, demand, attempt, {.is_wanted = attempt.is_wanted});
+  return within_memory([&] { return explored_on_demand(lowering, demand, attempt); });
 }
 
-Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish, lower::Demand& demand,
+Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish,
                          const Attempt& attempt) {
   Attempt on_values = attempt;
   on_values.how.limits.symbolic_null = on_values.how.limits.symbolic_alias = false;
-  Attempted all =
-      within_memory([&](const lower::Demand& d) { return drivers.target(wish, d); }, demand,
-                    on_values, {.is_wanted = attempt.is_wanted, .is_driver = true});
+  on_values.how.merge = explore::Merge::none;
+  Attempted all = within_memory(
+      [&] { return hunt_in(*drivers.target(wish), on_values, {.is_driver = true}).result; });
   for (report::Defect& d : all.defects) {
     const auto value = [&](const std::string& parameter) {
       for (const auto& [name, text] : d.input->java->assignments)
