@@ -33,9 +33,11 @@ TEST(ProgramStore, CodeThatIsLinkedLateBehavesAsOnAJvm) {
     if (line.ends_with("// bug")) expected.insert(number);
   }
   std::set<int> found;
-  for (const json& f : findings(""))
+  const json all = findings("");
+  for (const json& f : all)
     if (f["label"] == "bug") found.insert(f["where"]["line"].get<int>());
   EXPECT_EQ(found, expected);
+  EXPECT_EQ(all.dump().find("new String("), std::string::npos) << all;
 }
 
 TEST(ProgramStore, LowersNoBodyTwiceForAllThreadsAndRounds) {

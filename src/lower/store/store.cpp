@@ -78,6 +78,7 @@ class ProgramLibrary final : public syntax::Library {
     const syntax::MethodId id(of.index());
     const StoredBody stored = code_->body(id);
     if (const Job* job = code_->job(id)) note_unknown(job->place);
+    if (stored) note_pooling(*stored);
     return stored ? stored : tables_.body(id);
   }
 
@@ -89,8 +90,15 @@ class ProgramLibrary final : public syntax::Library {
   void note_field(const std::string& in, const std::string& owner, const std::string& name) {
     if (std::string java = world_.fields.java_name(owner, name); !java.empty())
       names_.fields.try_emplace({in, name}, JavaNames::Member{owner, std::move(java)});
-    else if (name == kIsShared)
-      names_.stands_for.try_emplace({in, name}, JavaNames::Member{owner, {}});
+  }
+
+  /// Reports tell pooled strings from others only if the program does.
+  void note_pooling(const Body& body) {
+    for (const syntax::Expr& e : body.exprs)
+      if (const auto* read = std::get_if<syntax::ReadField>(&e.node);
+          read && read->field == kIsShared)
+        names_.stands_for.try_emplace({std::string(syntax::kString), read->field},
+                                      JavaNames::Member{std::string(kString), {}});
   }
 
   void note_unknown(const MethodPlace& place) {

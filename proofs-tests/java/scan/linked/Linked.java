@@ -82,6 +82,10 @@ public class Linked {
     return 1 / (Partial.size - 5); // bug
   }
 
+  public static int length(String s) {
+    return 1 / s.length(); // bug
+  }
+
   public static int left() {
     return 1 / Left.Cell.zero; // bug
   }

@@ -17,6 +17,7 @@ namespace heapsum::check {
 namespace {
 
 constexpr std::chrono::seconds kLongestReplay{10};
+constexpr Work kLeastEffort = 20;
 constexpr int kMostLowerings = 8;
 // An endless run on known values has to be cut within the limit on work, or nobody looks at it.
 constexpr std::uint32_t kDeepestStack = 100, kMostIterations = 1100;
@@ -42,6 +43,10 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
   task.deadline = attempt.deadline;
   task.bounds.stack = std::min(task.bounds.stack, kDeepestStack);
   task.bounds.forced_rounds = std::min(task.bounds.forced_rounds, kMostIterations);
+  // One hard query must not take several times the work of a brief attempt.
+  if (const auto work = attempt.how.budget.work(); work && hunt.is_driver)
+    task.effort = static_cast<unsigned>(
+        std::clamp<Work>(*work / task::kWorkOfEffort + 1, kLeastEffort, task.effort));
   hunt.is_wanted = attempt.is_wanted;
   hunt.is_library = attempt.is_library;
   task::Reporter silent({}, 1);
