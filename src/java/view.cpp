@@ -91,7 +91,7 @@ std::string JavaView::class_text(const std::string& name) const {
   }
   std::ranges::replace(text, '/', '.');
   const auto lowered = lowered_classes_.find(name);
-  if (lowered == lowered_classes_.end()) return text.substr(simple);
+  if (lowered == lowered_classes_.end() || names_.are_shared) return text.substr(simple);
   const std::size_t kept = lower::kept_characters(lowered->second);
   if (kept <= name.size() - simple) return text.substr(simple);
   return kept <= name.size() - package ? text.substr(package) : text;
