@@ -97,8 +97,8 @@ class Reader {
                   std::initializer_list<const char*> known) {
     for (const auto& [key, unused] : object.items())
       if (std::find(known.begin(), known.end(), key) == known.end())
-        return fail(
-            fmt::format("{}: unknown key '{}'; known are {}", place, key, fmt::join(known, ", ")));
+        return fail(fmt::format("{}: unknown key '{}'; known are {}", place, key,
+                                fmt::join(known.begin(), known.end(), ", ")));
     return true;
   }
 

@@ -217,8 +217,9 @@ class Z3Core::Session {
   /// Z3 says why it stopped as it likes, and may stop a moment before the time is up.
   [[nodiscard]] std::string reason(const z3::solver& solver, const Allowance& allowance) const {
     const std::string said = solver.reason_unknown();
-    const bool stopped = said == "canceled" || said == "timeout" ||
-                         said.starts_with("interrupted") || said.starts_with("max. resource");
+    const bool stopped = said.ends_with("canceled") || said == "no reason given" ||
+                         said == "timeout" || said.starts_with("interrupted") ||
+                         said.starts_with("max. resource");
     if (!stopped && !allowance.over()) return said;
     const bool late = allowance.left_ms().value_or(kNoTimeout) <= kMoment;
     const bool other = allowance.cancelled() || allowance.out_of_memory();

@@ -104,7 +104,8 @@ class ProfileReader {
       if (std::ranges::find(known, key.text) != known.end()) continue;
       const std::string_view meant = nearest(key.text, {known.begin(), known.end()});
       return fail(key, fmt::format("'{}' is not known here", key.text),
-                  meant.empty() ? fmt::format("the known keys are {}", fmt::join(known, ", "))
+                  meant.empty() ? fmt::format("the known keys are {}",
+                                              fmt::join(known.begin(), known.end(), ", "))
                                 : fmt::format("did you mean '{}'?", meant));
     }
     return true;
