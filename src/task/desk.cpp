@@ -169,9 +169,13 @@ explore::Result Desk::search(const explore::Budget& budget, const explore::Hooks
   return result;
 }
 
+Config Desk::settled(Config ended) {
+  explore::settle(ended, terms_, *settler_);
+  return ended;
+}
+
 report::PathFinding Desk::describe(const Config& ended, report::Formulas formulas) {
-  Config shown = ended;
-  explore::settle(shown, terms_, *settler_);
+  const Config shown = settled(ended);
   if (formulas == report::Formulas::whole && !task_.input)
     return report::describe_whole(places_, terms_, ended, shown);
   return report::describe(places_, terms_, 0, shown);

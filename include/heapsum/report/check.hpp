@@ -73,10 +73,15 @@ struct Defect {
   std::string label_reason{};  // "a deliberate throw"
   java::Scenario scenario{};
   std::string fingerprint{};  // of a finding of `scan`
+  // Only if `condition` is shortened: the condition with Formulas::whole, and its graph as JSON text.
+  std::vector<std::string> whole_condition{};
+  std::string graph{};
 
   /// Only `scan` reports these.
   [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }
 };
+
+std::string json_text(const PathGraph& graph);
 
 struct Property {
   OutcomeKind kind = OutcomeKind::assertion_failure;

@@ -64,6 +64,12 @@ PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::ui
 /// The same with Formulas::whole, and without a number. `shown` is the state after explore::settle.
 PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms,
                            const semantics::Config& ended, const semantics::Config& shown);
+/// The same, and the heap of the path's first state. Both refer to one graph.
+std::pair<PathFinding, HeapPicture> describe_whole(DescribedPlaces& places,
+                                                   const guard::Terms& terms,
+                                                   const semantics::Config& ended,
+                                                   const semantics::Config& shown,
+                                                   const semantics::Config& start);
 
 /// A value in a state of a concrete run.
 std::string describe(const DescribedPlaces& places, const guard::Terms& terms,

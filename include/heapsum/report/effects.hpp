@@ -47,6 +47,7 @@ struct EffectsFindings {
   Head head;
   std::vector<PathEffects> paths;
   Tail tail;
+  std::vector<PathEffects> whole_paths{};  // the same with Formulas::whole, if that was asked for
 };
 
 /// `ended`: with its heap.

@@ -44,6 +44,8 @@ class Desk {
   [[nodiscard]] const guard::Terms& terms() const { return terms_; }
   [[nodiscard]] guard::Terms& terms() { return terms_; }
   [[nodiscard]] solver::Solver& solver() { return *solver_; }
+  /// Without the cases that the path rules out.
+  semantics::Config settled(semantics::Config ended);
   /// For people; the path has no number and no witness yet.
   report::PathFinding describe(const semantics::Config& ended,
                                report::Formulas formulas = report::Formulas::shortened);

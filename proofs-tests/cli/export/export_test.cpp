@@ -63,6 +63,34 @@ TEST(JsonGraph, TakesThePlaceOfWhatTextCutsOff) {
   EXPECT_EQ(JsonSchema("findings.schema.json").complaint(findings(program)), "");
 }
 
+TEST(JsonGraph, CompletesTheFormulasOfEffects) {
+  const std::string program = "proofs-tests/bench/aliasing/reverse.javalite";
+  const auto report =
+      nlohmann::json::parse(heapsum({"effects", program, "--k", "6", "--format", "json"}).out);
+  EXPECT_NE(report.dump().find(" #"), std::string::npos);
+  for (const auto& path : report["paths"]) {
+    EXPECT_EQ((path["condition"].dump() + path["objects"].dump()).find("..."), std::string::npos);
+    EXPECT_TRUE(path.contains("graph"));
+  }
+  EXPECT_EQ(JsonSchema("effects.schema.json").complaint(report), "");
+}
+
+TEST(JsonGraph, CompletesTheConditionOfADefect) {
+  const ScratchFile program(R"((((class Main ()
+    ((bool mix [int x] [int y] (var int i := 0 in (begin
+      (while (i < 60) (begin (x := ((x ^ y) + x)) (i := (i + 1))))
+      (assert (x != 0))
+      true))))))
+    (Main mix)))",
+                            ".javalite");
+  const auto report = nlohmann::json::parse(
+      heapsum({"check", program.name(), "--unwind", "70", "--format", "json"}).out);
+  const auto& defect = report.at("defects").at(0);
+  EXPECT_EQ(defect["condition"].dump().find("..."), std::string::npos);
+  EXPECT_GT(defect.at("graph").at("nodes").size(), 60U);
+  EXPECT_EQ(JsonSchema("check.schema.json").complaint(report), "");
+}
+
 TEST(SmtExport, HasAVersionAndTheSameBytesOnTwoThreads) {
   const std::string text = heapsum({"run", kUnion, "--format", "smt2"}).out;
   EXPECT_TRUE(text.starts_with("; heapsum summary, format version 1\n"));

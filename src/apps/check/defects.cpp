@@ -161,6 +161,17 @@ class Confirmer {
     return found;
   }
 
+  void add_whole_condition(report::Defect& d, const Config& path) {
+    const auto is_shortened = [](const std::string& text) {
+      return text.find("...") != std::string::npos;
+    };
+    if (std::ranges::none_of(d.condition, is_shortened)) return;
+    report::PathFinding whole = desk_.describe(path, report::Formulas::whole);
+    if (!whole.graph) return;
+    d.whole_condition = std::move(whole.condition);
+    d.graph = report::json_text(*whole.graph);
+  }
+
   report::Defect described(const Site& site, const Config& path) {
     const report::PathFinding found = finding_of(path);
     report::Defect d{.kind = found.outcome,
@@ -180,6 +191,7 @@ class Confirmer {
     std::erase_if(d.decisions, [&](const report::Decision& step) {
       return task::as_written(task_.target, step.where).text != step.where.text;
     });
+    if (java_.hunt == nullptr) add_whole_condition(d, path);
     d.call = d.entry;
     if (java_.hunt == nullptr)
       d.call += fmt::format("({})", fmt::join(parameters(found.heap), ", "));
@@ -211,6 +223,7 @@ class Confirmer {
     report::Defect d = described(site, path);
     d.kind = site.kind;
     d.condition = {"the input is this counterexample"};
+    d.graph.clear();
     fails_on(d, input);
     d.replayed_on = "the concrete machine";
     d.cause = cause_at(*explored_.places.java(), input, stack);

@@ -18,13 +18,13 @@ namespace {
 using semantics::Config;
 
 /// The heap of the path before its first step, as far as the path knows it.
-report::HeapPicture at_start(const Config& ended, task::Desk& desk) {
+Config at_start(const Config& ended, task::Desk& desk) {
   Config start = desk.machine().start_again(ended);
   start.ends({.kind = semantics::OutcomeKind::cut, .bound = semantics::Bound::inputs});
-  return desk.describe(start).heap;
+  return desk.settled(start);
 }
 
-/// Desk::describe removes the cases that the path rules out, and with them the mark of references that were only read.
+/// Desk::settled removes the cases that the path rules out, and with them the mark of references that were only read.
 void mark_unwritten(report::HeapPicture& settled, const report::HeapPicture& unsettled) {
   std::set<std::pair<std::string, std::string>> unwritten;
   for (const report::ObjectPicture& object : unsettled.objects)
@@ -50,10 +50,20 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {
     if (++number != settings.only_path.value_or(number)) return;
     if (ended.outcome().kind == semantics::OutcomeKind::excluded) return;
-    report::PathFinding path = desk.describe(ended);
-    path.number = number;
-    mark_unwritten(path.heap, report::describe(places, desk.terms(), number, ended).heap);
-    made.paths.push_back(report::effects(at_start(ended, desk), std::move(path)));
+    const Config shown = desk.settled(ended), start = at_start(ended, desk);
+    const auto described = [&](const Config& c) {
+      return report::describe(places, desk.terms(), number, c);
+    };
+    const report::HeapPicture unsettled = described(ended).heap;
+    const auto effects_of = [&](std::pair<report::PathFinding, report::HeapPicture> both) {
+      both.first.number = number;
+      mark_unwritten(both.first.heap, unsettled);
+      return report::effects(both.second, std::move(both.first));
+    };
+    made.paths.push_back(effects_of({described(shown), described(start).heap}));
+    if (settings.with_whole_paths && !task.input)
+      made.whole_paths.push_back(
+          effects_of(report::describe_whole(places, desk.terms(), ended, shown, start)));
   };
   made.tail = task::explored(task, {}, hooks);
   return made;

@@ -166,4 +166,17 @@ PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms, c
   return path;
 }
 
+std::pair<PathFinding, HeapPicture> describe_whole(DescribedPlaces& places,
+                                                   const guard::Terms& terms, const Config& ended,
+                                                   const Config& shown, const Config& start) {
+  Naming at_end(places.program(), terms, shown, places.java());
+  Naming at_start(places.program(), terms, start, places.java());
+  GraphBuilder graph(places.program(), at_end, ended);
+  at_end.refer_to(graph);
+  at_start.refer_to(graph);
+  std::pair both{path_in_words(places, at_end, shown), picture(places.program(), at_start, start)};
+  both.first.graph = std::make_shared<const PathGraph>(graph.take());
+  return both;
+}
+
 }  // namespace heapsum::report

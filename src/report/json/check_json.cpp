@@ -11,13 +11,16 @@ namespace heapsum::report {
 
 using nlohmann::json;
 
+std::string json_text(const PathGraph& graph) { return text_of(part(graph)); }
+
 json to_json(const Defect& d) {
   json result = {{"kind", d.is_endless_loop() ? title(d) : std::string(word(d.kind))},
                  {"where", part(d.where)},
                  {"entry", d.entry},
                  {"call", d.call},
-                 {"condition", d.condition},
+                 {"condition", d.graph.empty() ? d.condition : d.whole_condition},
                  {"decisions", part(d.decisions)}};
+  if (!d.graph.empty()) result["graph"] = json::parse(d.graph);
   if (!d.exception.empty()) result["exception"] = d.exception;
   if (d.thrown_at) result["thrown_at"] = part(*d.thrown_at);
   if (d.input) result["input"] = part(*d.input);

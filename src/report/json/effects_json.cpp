@@ -54,6 +54,7 @@ json effects_json(const PathEffects& p) {
   if (p.path.outcome == OutcomeKind::returned) made["value"] = p.path.value;
   if (!p.path.exception.empty()) made["exception"] = p.path.exception;
   if (!p.path.bound.empty()) made["bound"] = p.path.bound;
+  if (p.path.graph) made["graph"] = part(*p.path.graph);
   if (p.path.where) made["where"] = part(*p.path.where);
   return made;
 }
@@ -63,7 +64,8 @@ json effects_json(const PathEffects& p) {
 void write_json(const EffectsFindings& findings, std::ostream& out) {
   const Head& head = findings.head;
   json paths = json::array();
-  for (const PathEffects& p : findings.paths) paths.push_back(effects_json(p));
+  for (const PathEffects& p : findings.whole_paths.empty() ? findings.paths : findings.whole_paths)
+    paths.push_back(effects_json(p));
   const json document{{"schema_version", 1},
                       {"tool", {{"name", "heapsum"}, {"version", head.tool_version}}},
                       {"subject", {{"file", head.file}, {"entry", head.entry}}},

@@ -18,6 +18,7 @@ namespace heapsum::effects {
 struct Settings {
   task::Settings how{};
   std::optional<std::uint64_t> only_path{};  // unset: all
+  bool with_whole_paths = false;
 };
 
 /// Each field is read before it is written over, so that what it held is known.

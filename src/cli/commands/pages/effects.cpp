@@ -32,6 +32,7 @@ int run_effects(const options::Effects& options) {
     return complain(task.error(), kUsage);
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
+  for (const auto& to : opened.value()) how.with_whole_paths |= to.kind == options::Format::json;
   const MemoryLimit memory(task::memory_of(how.how.budget));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
