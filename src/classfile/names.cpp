@@ -81,7 +81,7 @@ std::string escaped(std::string_view text) {
                      text.size() > kNameBytes ? "..." : "");
 }
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   return fmt::format("\"{}\"{}", whole_escaped(start_of(text, kQuotedBytes)),
                      text.size() > kQuotedBytes ? "..." : "");
 }

@@ -20,6 +20,8 @@ std::string with_article(std::string_view noun);
 /// For people: what does not print as Java escapes; a text of more than 400 bytes is cut.
 std::string escaped(std::string_view text);
 /// The same in double quotes, cut after 80 bytes.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
+/// A reference, so that argument-dependent lookup does not find std::quoted.
+inline constexpr auto& quoted = in_quotes;
 
 }  // namespace heapsum::classfile

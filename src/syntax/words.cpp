@@ -91,7 +91,7 @@ std::string shown(std::string_view word) {
   return out;
 }
 
-std::string quoted(std::string_view word) { return fmt::format("'{}'", shown(word)); }
+std::string in_quotes(std::string_view word) { return fmt::format("'{}'", shown(word)); }
 
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& candidates) {
   const std::string_view meant = nearest(word, candidates);

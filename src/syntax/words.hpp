@@ -25,7 +25,9 @@ constexpr std::string_view kProgramShape =
 
 /// The word as a message may show it: shortened if long, bytes that do not print as \x escapes.
 [[nodiscard]] std::string shown(std::string_view word);
-[[nodiscard]] std::string quoted(std::string_view word);
+[[nodiscard]] std::string in_quotes(std::string_view word);
+/// A reference, so that argument-dependent lookup does not find std::quoted.
+inline constexpr auto& quoted = in_quotes;
 
 /// "did you mean 'next'?" if a candidate is close to the word, else empty.
 [[nodiscard]] std::string did_you_mean(std::string_view word,
