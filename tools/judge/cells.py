@@ -23,6 +23,15 @@ class Root:
     is_private: bool = False
 
 
+def shallow_copy(b: Builder, shape: Shape, e: str) -> tuple[Lines, str]:
+    """Returns statements, and a variable with a holder that shares its content with `e`."""
+    name = b.fresh("x")
+    if shape.type.endswith("[]") and b.chance(0.6):
+        made = shape.type.replace("[]", "[1]", 1)
+        return [f"{shape.type} {name} = new {made};", f"System.arraycopy({e}, 0, {name}, 0, 1);"], name
+    return [f"{shape.type} {name} = {b.fill(b.pick(shape.copies or ['#e']), e=e)};"], name
+
+
 def descend(scope: Scope, start: tuple[Shape, str], steps: int, is_guarded: bool, at: AtShape) -> Lines:
     """Reads down through `steps` holders. With guards, no read fails."""
     b, (shape, expression) = scope.b, start
@@ -33,11 +42,12 @@ def descend(scope: Scope, start: tuple[Shape, str], steps: int, is_guarded: bool
             lines = at(inner, shape, name)
         else:
             assert shape.inner
-            read = b.fill(b.pick(shape.reads), e=name)
+            copying, holder = shallow_copy(b, shape, name) if b.chance(0.15) else ([], name)
+            read = b.fill(b.pick(shape.reads), e=holder)
             if steps == 1 and shape.inner.type == "Object" and not shape.inner.inner and b.chance(0.6):
-                lines = at(inner, shape.inner, read)
+                lines = copying + at(inner, shape.inner, read)
             else:
-                lines = descend(inner, (shape.inner, read), steps - 1, is_guarded, at)
+                lines = copying + descend(inner, (shape.inner, read), steps - 1, is_guarded, at)
         if is_guarded and not shape.is_primitive():
             lines = block(f"if ({' && '.join(filter(None, [f'{name} != null', b.fill(shape.present, e=name)]))})", lines)
         return lines if name == e else [f"{shape.type} {name} = {e};", *lines]

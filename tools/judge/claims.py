@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """What heapsum claims of a program, and which observations on a JVM contradict that."""
-import json
 import re
-import subprocess
-from collections.abc import Sequence
-from dataclasses import dataclass, field
-from pathlib import Path
+from dataclasses import dataclass
 from typing import Any
 
-from jvm import Fact, Failure, JudgeError, Observed
+from asking import Request
+from findings import Finding
+from heapsum import Answer
+from jvm import Fact, Failure, Observed
 
 KINDS = {
     "java.lang.NullPointerException": "null dereference", "java.lang.ArithmeticException": "division by zero",
@@ -18,33 +17,16 @@ KINDS = {
 }
 CLAUSE_KINDS = {"precondition": {"precondition failure"}, "assert": {"assertion failure"},
                 "postcondition or invariant": {"postcondition failure", "invariant failure"}}
-WORK = 400_000
-SECONDS_WITHOUT_COUNTED_WORK = 1
-SECONDS_OF_A_HANG = 600
 
 
 @dataclass(frozen=True)
-class Finding:
-    """A wrong claim. Two findings are the same if they differ only in lines and sequences."""
-
-    kind: str  # safe, pass, unlisted, fact or crash
-    subject: str
-    thrown: str = ""
-    detail: str = field(default="", compare=False)
-    sequence: int = field(default=-1, compare=False)
-    fact: Fact | None = field(default=None, compare=False)
-
-    def __str__(self) -> str:
-        return f"{self.kind}: {self.subject}{f' fails with {self.thrown}' if self.thrown else ''}{self.detail}"
-
-
-@dataclass
 class Claims:
-    """The JSON report of `heapsum check`. It is empty if heapsum refused the program or crashed."""
+    request: Request
+    answer: Answer
 
-    report: dict[str, Any] = field(default_factory=dict)
-    refusal: str = ""
-    crash: str = ""
+    @property
+    def report(self) -> dict[str, Any]:
+        return self.answer.report
 
     def methods(self) -> list[dict[str, Any]]:
         return list(self.report.get("methods", []))
@@ -59,12 +41,12 @@ class Claims:
         owner = re.split(r"[.$]", failure.owner)[-1]
         name = owner if failure.method == "<init>" else failure.method
         entries = [(one["entry"].split(".")[-2:], one) for one in self.methods()]
-        nested = failure.owner.removeprefix("p.")
+        nested = failure.owner.partition(".")[2]
         labels = {owner, owner + "Stub", nested, nested.replace("$", "-"), re.split(r"\$(?=\D)", nested)[-1]}
         own = [one for entry, one in entries if entry[0] in labels and entry[-1] == name]
         # A method of an abstract class may be listed under a subclass. Generated names with a number are not reused.
         inherited = [one for entry, one in entries if entry[-1] == name and name[-1].isdigit()]
-        return own or (inherited if owner.startswith(("Front", "Source", "Base")) else [])
+        return own or (inherited if owner.startswith(("Front", "Source", "Base", "Peer", "App")) else [])
 
     def _is_listed(self, failure: Failure) -> bool:
         owner = failure.owner.replace("$", ".")
@@ -89,17 +71,17 @@ class Claims:
         return bool(here) and all(one["standing"] in ("pass", "not reached") for one in here)
 
     def _contradiction(self, failure: Failure) -> tuple[str, str] | None:
-        if not re.match(r"p\.(?!Peer)", failure.owner):
-            return None  # The method is in another file than the checked one.
+        if not self.request.covers(failure):
+            return None
         if failure.method == "values":
             return None  # javac wrote it. It fails only if the enum's initialiser does, and then all its methods do.
         verdicts = [one["verdict"] for one in self._entries(failure)]
         is_checked = bool(verdicts) and len(verdicts) >= failure.overloads
         if not is_checked and self._is_listed(failure):
             return None
-        if self.report["verdict"] == "safe" and not is_checked:
+        if self.answer.is_positive and not is_checked:
             return "unlisted", "; the file is safe, and the method is neither checked nor listed as not checked"
-        if is_checked and all(one == "safe" for one in verdicts):
+        if is_checked and (self.answer.is_positive or all(one == "safe" for one in verdicts)):
             return "safe", "; heapsum calls the method safe"
         is_excluded = failure.lines and all(self._is_excluded_at(line, failure) for line in failure.lines)
         if is_excluded and (is_checked or failure.origin == "clause"):
@@ -110,31 +92,10 @@ class Claims:
 
     def findings(self, seen: Observed) -> list[Finding]:
         if not self.report:
-            return [Finding("crash", self.crash)] if self.crash else []
+            return [Finding("crash", self.answer.crash)] if self.answer.crash else []
         found = [Finding("fact", str(fact), "", " does not hold", sequence, fact) for fact, sequence in seen.broken.items()]
         for failure, sequence in seen.failures.items():
             if wrong := self._contradiction(failure):
                 where = f" at line {', '.join(map(str, failure.lines))}" if failure.lines else ""
                 found.append(Finding(wrong[0], failure.name(), failure.thrown, where + wrong[1], sequence))
         return list(dict.fromkeys(found))
-
-
-class Heapsum:
-    def __init__(self, binary: str) -> None:
-        self._command = [binary, "check", "--replay", "off", "-j", "1", "--report", "json"]
-        # The first release cannot count work, so its results on a program that reaches the limit depend on the clock.
-        counts_work = "--max-work" in subprocess.run([binary, "check", "--help"], capture_output=True, text=True).stdout
-        self._command += ["--max-work", str(WORK)] if counts_work else ["--timeout", str(SECONDS_WITHOUT_COUNTED_WORK)]
-
-    def check(self, subject: Path, options: Sequence[str]) -> Claims:
-        try:
-            done = subprocess.run([*self._command, *options, subject], capture_output=True, text=True, timeout=SECONDS_OF_A_HANG)
-        except subprocess.TimeoutExpired:
-            return Claims(crash=f"heapsum did not end in {SECONDS_OF_A_HANG} seconds")
-        if done.returncode in (0, 5, 10):
-            return Claims(json.loads(done.stdout))
-        if done.returncode == 1:
-            raise JudgeError(f"heapsum does not accept the judge's command:\n{done.stderr}")
-        if done.returncode == 2:
-            return Claims(refusal=done.stderr.strip().partition("\n")[0])
-        return Claims(crash=f"heapsum ended with status {done.returncode}")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Generates a program with JML from a seed. Its state is ints; most clauses are right, and monitor.py can evaluate all."""
+"""Generates a program with JML from a seed. Most clauses are right, and monitor.py can evaluate all."""
 from dataclasses import replace
 
 from source import Builder, JavaClass, Lines, Program, block, simple
@@ -23,6 +23,16 @@ UPDATES = [
     ("#f = 0;", ["#f == 0"]), ("#f = 1;", ["#f == 1"]), ("#f += #p;", ["#f == \\old(#f + #p)", "#f - \\old(#f) == #p"]),
 ]
 INVARIANTS = ["#f > 0", "#f >= 0", "#f != 0", "#f >= 0 && #f <= 100", "#f + 1 > 1"]
+# Here #l is a link to another object of the class #T, and #s is a static field.
+LINKED_INVARIANTS = ["#f > 0", "#f != 0", "#l == null || #l.#f >= #f", "#l == null || #l.#f > 0", "#f > #s"]
+LINKED_UPDATES = ["o.#f = a;", "o.#f = a;", "if (a > 0) o.#f = a;", "o.#l = null;", "if (a < o.#f) o.#f = a;", "o.#f = 1;",
+                  "if (a < o.#f) #s = a;"]
+# The head of a method #m, the statements that give it an object o and an int a, and those that end it.
+WRITERS: list[tuple[str, Lines, Lines]] = [
+    ("void #m(int a)", ["#T o = this;"], []), ("void #m(int a)", ["#T o = #l;"], []), ("void #m(#T o)", ["int a = #f;"], []),
+    ("static void #m(#T o)", ["int a = 0;"], []), ("static #T #m(int a)", ["#T o = new #T();"], ["return o;"]),
+    ("void #m(int a)", ["#T o = new #T();"], ["#l = o;"]),
+]
 
 
 def parameter_name(b: Builder) -> str:
@@ -47,7 +57,19 @@ def computation(b: Builder, result: str, p: str) -> Lines:
                          [f"if (!({test})) r = r + 0;", "else", f"  //@ assert {claim};", f"  {change}"],
                          block(f"if ({test})", [f"//@ assert {claim};", change])])
         lines += [b.pick(["int share = 10 / r;", f"assert r == 1 || !({test});", f"assert r == 1 || {test};", "r = r + 0;"])]
+    if b.chance(0.15):
+        claim = b.pick(["r + 1 > r", f"10 / {p} < 11", "10 % r < 11"])
+        lines += [*block("try", [f"//@ assert {claim};", "r = r + 0;"]), *block("catch (RuntimeException e)", ["r = r + 0;"])]
     return [*lines, "return r;"]
+
+
+def ghost_statements(b: Builder, field: str) -> Lines:
+    """Returns statements that a JVM does not run. Their variable may have the name of a field."""
+    if b.chance(0.7):
+        return []
+    name = b.pick([field, field, b.fresh("g")])
+    declaration, assignment = f"//@ ghost int {name} = 1;", f"//@ set {name} = 2;"
+    return b.pick([[declaration], [declaration, assignment]] + [[assignment]] * (name == field))
 
 
 def function_contract(b: Builder, p: str) -> tuple[str, Lines]:
@@ -78,7 +100,50 @@ def add_state(b: Builder, cls: JavaClass) -> None:
         (update, promises), p = b.pick(UPDATES), parameter_name(b)
         head = f"{static if b.chance(0.7) else ''}void {b.fresh('set')}(int {p})"
         cls.add(*clauses(b, promises, f=field, p=p), *block(head, [b.fill(update, f=field, p=p)]))
-    cls.add(*block(f"int {b.fresh('share')}(int a)", [f"return {b.pick([f'a / {field}', field])};"]))
+    result = b.pick([f"a / {field}", f"a / {field}", field])
+    cls.add(*block(f"int {b.fresh('share')}(int a)", [*ghost_statements(b, field), f"return {result};"]))
+
+
+def add_linked_state(b: Builder, cls: JavaClass) -> None:
+    """Adds an invariant that may read another object or a static field, and methods that write to any object in reach."""
+    own, field, link, limit = simple(cls.name), b.fresh("v"), b.fresh("next"), b.fresh("limit")
+    is_array = b.chance(0.2)
+    cls.add(f"private final int[] {field} = {{1}};" if is_array else f"private int {field} = 1;")
+    cls.add(f"private /*@ nullable @*/ {own} {link};")
+    cls.add(f"private static int {limit};")
+    parts = {"f": field + "[0]" * is_array, "l": link, "s": limit, "T": own}
+    invariant = b.fill(b.pick(LINKED_INVARIANTS), **parts)
+    if b.chance(0.4):
+        helper = f"{b.fresh('valid')}()"
+        cls.add(f"private /*@ pure helper @*/ boolean {helper} {{ return {invariant}; }}")
+        invariant = helper
+    cls.add(f"//@ invariant {invariant};")
+    cls.add(*block(f"void {b.fresh('link')}({own} o)", [b.fill(b.pick(["#l = o;", "if (o.#f >= #f) #l = o;"]), **parts)]))
+    for _ in range(b.pick([1, 2])):
+        head, before, after = b.pick(WRITERS)
+        updates = [b.pick(LINKED_UPDATES) for _ in range(b.pick([1, 1, 2]))]
+        body = [*before, *block("if (o != null)", updates), *after]
+        name = b.fresh("set")
+        cls.add(*(b.fill(line, m=name, **parts) for line in block(head, body)))
+
+
+def add_framed_state(b: Builder, cls: JavaClass) -> None:
+    """Adds a method with a true frame, perhaps an override, and callers that depend on what it reads or writes."""
+    field, cells, name = b.fresh("v"), b.fresh("cells"), b.fresh("step")
+    frame = b.pick(["\\nothing", field, "this.*", "this.*"])
+    cls.add(f"int {field};")
+    cls.add(f"private final /*@ nullable @*/ int[] {cells};")
+    setup = [f"{cells} = new int[1];", *[f"{name}();"] * b.chance(0.5)]
+    cls.add(*block(f"{simple(cls.name)}()", b.random.sample(setup, len(setup))))
+    writes = [] if frame == "\\nothing" else [f"{field} = {b.pick([0, 1])};"]
+    cls.add(f"//@ assignable {frame};", *block(f"int {name}()", [*writes, f"return {b.pick(['1', f'{cells}.length'])};"]))
+    used = cls
+    if b.chance(0.6):
+        used, field = b.declare("Unit", "class", f" extends {cls.name}"), b.fresh("v")
+        used.add(f"int {field};")
+        used.add(*block(f"int {name}()", [*([f"{field} = 0;"] if frame == "this.*" else writes), "return 1;"]))
+    calls = [f"o.{field} = 1;", f"(({b.pick([cls, cls, used]).name}) o).{name}();", f"return 10 / o.{field};"]
+    cls.add(*block(f"static int {b.fresh('call')}({used.name} o)", calls))
 
 
 def add_override(b: Builder) -> None:
@@ -99,10 +164,11 @@ def add_override(b: Builder) -> None:
 def contract_program(seed: int) -> Program:
     b = Builder(seed)
     add_function(b, b.app)
+    is_modular = b.chance(0.3)
     for _ in range(b.pick([2, 3, 4])):
-        kind = b.pick(["state", "state", "function", "override"])
-        if kind == "override":
+        if b.chance(0.2):
             add_override(b)
         else:
-            (add_state if kind == "state" else add_function)(b, b.declare("Unit"))
-    return replace(b.program(), release=17, has_contracts=True, options=("--modular",) if b.chance(0.3) else ())
+            kinds = [add_state, add_state, add_function, add_linked_state, add_linked_state] + [add_framed_state] * 2 * is_modular
+            b.pick(kinds)(b, b.declare("Unit"))
+    return replace(b.program(), release=17, has_contracts=True, options=("--modular",) if is_modular else ())

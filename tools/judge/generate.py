@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Generates a program from a seed."""
+import random
 from dataclasses import replace
 
 from cells import Cell, add_transient_cell
+from families import family_program
 from owners import Owner
 from relations import add_relation
-from source import Builder, Program
+from source import APP, Builder, Program
 
 
 def plain_program(seed: int) -> Program:
@@ -23,3 +25,22 @@ def plain_program(seed: int) -> Program:
                 add_relation(owner)
         owner.finish()
     return replace(b.program(), options=() if b.chance(0.1) else ("--bounds", "fixed"))
+
+
+def with_idle_clause(program: Program) -> Program:
+    """Adds JML that says nothing, and so must not hide a failure."""
+    lines = program.files[APP]
+    end = lines.index("}")
+    files = {**program.files, APP: [*lines[:end], "  //@ ensures true;", "  static void idle() { }", *lines[end:]]}
+    return replace(program, files=files, options=(*program.options, "--nullable-by-default"))
+
+
+def program_to_check(seed: int) -> Program:
+    choices = random.Random(f"generator {seed}")
+    program = plain_program(seed) if choices.random() < 0.5 else family_program(seed, methods=8, risk=0.6)
+    return with_idle_clause(program) if choices.random() < 0.1 else program
+
+
+def program_to_change(seed: int) -> Program:
+    choices = random.Random(f"generator {seed}")
+    return plain_program(seed) if choices.random() < 0.15 else family_program(seed, methods=choices.choice([2, 3]), risk=0)

@@ -73,7 +73,7 @@ def container(b: Builder, inner: Shape) -> Shape:
     mapping = Shape(
         "Map<String, #T>", bad=["new HashMap<String, #T>()"], present='#e.containsKey("a")',
         makes=[b.pick([f"new HashMap<String, #T>({one})", f"new TreeMap<String, #T>({one})",
-                       'Map.<String, #T>of("a", #v)', one])],
+                       'Map.<String, #T>of("a", #v)', 'Map.<String, #T>ofEntries(Map.<String, #T>entry("a", #v))', one])],
         reads=['#e.get("a")', "#e.values().iterator().next()"], damages=["#e.clear();", "#e.keySet().clear();"],
         stores=['#e.put("a", #v);', "#e.entrySet().iterator().next().setValue(#v);", '#e.replace("a", #v);'],
         copies=["new HashMap<String, #T>(#e)", "Collections.<String, #T>unmodifiableMap(#e)"],

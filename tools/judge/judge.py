@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Judges `heapsum check` by a JVM, on generated Java programs and random call sequences.
+"""Judges `heapsum check` and `heapsum equiv` by a JVM, on generated Java programs and random call sequences.
 
 What fails on the JVM must not be pass, not reached or safe, and the facts that heapsum calls proved must hold.
-Program i has the seed S + i, so `--seed S+i --programs 1` repeats it. Exit codes: 0 no finding, 1 findings, 2 an error.
+Versions that differ on the JVM must not be equivalent. Without --mode, the seeds take the modes in turn.
+Program i has the seed S + i, so `--seed S+i --programs 1` with the same --mode repeats it.
+Exit codes: 0 no finding, 1 findings, 2 an error.
 """
 import argparse
 import itertools
@@ -15,12 +17,35 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from claims import Claims, Finding, Heapsum
+from changes import NEW, changed_lines, version
 from contracts import contract_program
-from generate import plain_program
-from jvm import JudgeError, Jvm, Observed, build_driver, write_sources
-from session import Case, Session
-from source import APP
+from equivalence import EquivSession
+from findings import Case, Finding, Judgement
+from generate import program_to_change, program_to_check
+from heapsum import Heapsum
+from jvm import NEW_FOLDER, JudgeError, Jvm, build_driver, write_sources
+from session import CheckSession
+from source import Lines
+
+GENERATORS = {"check": program_to_check, "contracts": contract_program, "equiv": program_to_change}
+# A program with JML costs most, since heapsum has to compile it.
+TURNS = ["check", "equiv", "check", "equiv", "contracts"]
+
+
+def listing(case: Case) -> Lines:
+    text = []
+    for path, lines in case.program.files.items():
+        if not path.endswith("Replay.java"):
+            text += [f"-- {path}", *(f"{i:4} {line}" for i, line in enumerate(lines, 1) if not line.startswith("import "))]
+    return [*text, f"-- heapsum {' '.join(case.command)} (javac -source {case.program.release})", "-- calls",
+            *(f"     {one}" for one in case.calls)]
+
+
+def cause_of(case: Case) -> tuple[str, ...]:
+    """The findings of one kind in one class, or of one change, usually have one cause."""
+    one = case.finding
+    owner = one.fact.owner if one.fact else one.subject.rpartition(".")[0]
+    return one.kind, owner, *(line for line, _ in changed_lines(case.program))
 
 
 class Campaign:
@@ -41,62 +66,59 @@ class Campaign:
         is_over = time.monotonic() >= self._end if self.options.minutes else seed >= self.options.seed + self.options.programs
         return None if is_over or self._is_stopped else seed
 
-    def _count(self, seed: int, claims: Claims, seen: Observed, findings: list[Finding]) -> None:
+    def _count(self, seed: int, result: Judgement) -> None:
         with self._lock:
-            self.counts.update(programs=1, calls=seen.calls, failing=len({one.name() for one in seen.failures}),
-                               checked=len(claims.methods()), safe=sum(one["verdict"] == "safe" for one in claims.methods()),
-                               facts=len(claims.facts()), unevaluated=len(seen.unevaluated), refused=bool(claims.refusal))
-            self.findings.update(one.kind for one in findings)
-            for line in [*map(str, findings), *sorted(f"cannot evaluate the {one}" for one in seen.unevaluated)]:
+            self.counts.update(result.counts, programs=1)
+            self.findings.update(case.finding.kind for case, _ in result.cases)
+            for line in [*(f"{case.finding} ({' '.join(case.command)})" for case, _ in result.cases), *result.notes]:
                 print(f"seed {seed}: {line}", flush=True)
-            if claims.refusal:
-                print(f"seed {seed}: heapsum refuses the program: {claims.refusal}", flush=True)
 
     def _may_shrink(self, finding: Finding) -> bool:
         with self._lock:
             self.counts[f"shrunk {finding.kind}"] += 1
             return bool(self.counts[f"shrunk {finding.kind}"] <= self.options.shrink)
 
-    def _show(self, seed: int, number: int, case: Case) -> None:
-        text = [f"==== seed {seed}, shrunk: {case.finding}"]
-        for path, lines in case.program.files.items():
-            if not path.endswith("Replay.java"):
-                text += [f"-- {path}", *(f"{i:4} {line}" for i, line in enumerate(lines, 1) if not line.startswith("import "))]
-        subject = APP if case.program.has_contracts else f"p/App.class (javac -source {case.program.release})"
-        text += [f"-- heapsum check {' '.join([*case.program.options, subject])}", "-- calls",
-                 *(f"     {one}" for one in case.calls)]
-        with self._lock:
-            print(*text, sep="\n", flush=True)
-        if self.options.keep:
-            write_sources(self.options.keep / f"{seed}-{number}", {**case.program.files, "finding.txt": text})
+    def _keep(self, name: str, case: Case) -> None:
+        folder = self.options.keep / name
+        write_sources(folder, {"finding.txt": [str(case.finding), *listing(case)]})
+        write_sources(folder / "source", case.program.files)
+        if any(changed_lines(case.program)):
+            write_sources(folder / NEW_FOLDER / "source", version(case.program, NEW).files)
 
-    def _judge(self, session: Session, seed: int) -> None:
-        program = contract_program(seed) if self.options.contracts else plain_program(seed)
-        claims, seen = session.judge(program, seed)
-        findings = claims.findings(seen)
-        self._count(seed, claims, seen, findings)
-        # The findings of one kind in one class usually have one cause.
-        distinct = {(one.kind, one.fact.owner if one.fact else one.subject.rpartition(".")[0]): one for one in reversed(findings)}
-        for number, finding in enumerate(filter(self._may_shrink, distinct.values()), 1):
-            self._show(seed, number, session.shrink(program, finding))
+    def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
+        mode = self.options.mode or TURNS[seed % len(TURNS)]
+        program = GENERATORS[mode](seed)
+        session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if mode == "equiv" else CheckSession(heapsum, jvm)
+        result = session.judge(program, seed)
+        self._count(seed, result)
+        distinct = {cause_of(case): (case, shrink) for case, shrink in reversed(result.cases)}
+        for number, (case, shrink) in enumerate(distinct.values(), 1):
+            if self._may_shrink(case.finding):
+                case = shrink()
+                with self._lock:
+                    print(f"==== seed {seed}, shrunk: {case.finding}", *listing(case), sep="\n", flush=True)
+            if self.options.keep:
+                self._keep(f"{seed}-{number}", case)
 
     def work(self, driver: Path, folder: Path) -> None:
-        session = Session(Heapsum(self.options.binary), Jvm(driver, folder))
+        heapsum, jvm = Heapsum(self.options.binary), Jvm(driver, folder)
         try:
             while (seed := self._next_seed()) is not None:
-                self._judge(session, seed)
+                self._judge(heapsum, jvm, seed)
         except JudgeError as error:
             raise JudgeError(f"seed {seed}: {error}") from error
         finally:
             self._is_stopped = True
-            session.jvm.close()
+            jvm.close()
 
     def summary(self) -> str:
         kinds = ", ".join(f"{count} {kind}" for kind, count in sorted(self.findings.items()))
         counts = self.counts
         return (f"judge: {counts['programs']} programs ({counts['refused']} refused), {counts['calls']} calls, "
                 f"{counts['failing']} failing methods, {counts['safe']} safe methods of {counts['checked']} checked, "
-                f"{counts['facts']} proved facts ({counts['unevaluated']} not evaluated), "
+                f"{counts['facts']} proved facts ({counts['unevaluated']} not evaluated), {counts['narrowed']} narrowed checks, "
+                f"{counts['pairs']} pairs ({counts['different']} called different, {counts['equivalent']} called equivalent, "
+                f"{counts['uncovered']} of these differ beyond the bounds or the target), "
                 f"{self.findings.total()} findings{f' ({kinds})' if kinds else ''}")
 
 
@@ -113,10 +135,11 @@ def main() -> int:
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
-    parser.add_argument("--contracts", action="store_true", help="generate programs with JML")
+    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, or equiv")
+    parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")
-    parser.add_argument("--keep", type=Path, metavar="DIR", help="write the shrunk findings into this folder")
+    parser.add_argument("--keep", type=Path, metavar="DIR", help="write the findings into this folder")
     options = parser.parse_args()
     campaign = Campaign(options)
     try:

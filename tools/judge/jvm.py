@@ -10,6 +10,8 @@ from pathlib import Path
 from monitor import monitored
 from source import APP, Lines, Program
 
+NEW_FOLDER = "new"
+
 
 class JudgeError(Exception):
     """The judge cannot do its work. This says nothing about heapsum."""
@@ -33,7 +35,7 @@ class Failure:
     method: str
     overloads: int  # how many non-private methods of the class have this name
     thrown: str
-    origin: str  # program, library, initialiser or clause
+    origin: str  # program, library, initialiser, clause, or result: a returned reference to a method of the JDK
     lines: tuple[int, ...]  # in the checked file: the innermost line of the program, or the false clauses
 
     def name(self) -> str:
@@ -49,6 +51,18 @@ class Observed:
     broken: dict[Fact, int] = field(default_factory=dict)
     unevaluated: set[Fact] = field(default_factory=set)
     calls: int = 0
+
+
+@dataclass(frozen=True)
+class Difference:
+    """Calls after which a caller sees something else in the new version than in the old."""
+
+    sequence: int
+    calls_on_one_object: int | None  # if they are a constructor and calls on its object
+    has_long_input: bool
+    old: str
+    new: str
+    java: Lines
 
 
 def build_driver(classes: Path) -> None:
@@ -71,7 +85,7 @@ class Jvm:
 
     def __init__(self, driver: Path, folder: Path) -> None:
         self.folder = folder
-        self.classes = folder / "classes"
+        self._compiled: dict[str, Program] = {}
         self._process = subprocess.Popen(
             ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-OmitStackTraceInFastThrow", "-Xmx512m", "-Xss512k",
              "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", driver, "driver.Driver"],
@@ -81,9 +95,9 @@ class Jvm:
         self._process.kill()
         self._process.communicate()
 
-    def _ask(self, command: str, *fields: object) -> list[list[str]]:
+    def _ask(self, command: str, *fields: object, inside: str = "") -> list[list[str]]:
         assert self._process.stdin and self._process.stdout
-        print(command, self.classes, *fields, sep="\t", file=self._process.stdin, flush=True)
+        print(command, self.folder / inside / "classes", *fields, sep="\t", file=self._process.stdin, flush=True)
         replies = []
         while (line := self._process.stdout.readline()) != "end\n":
             if not line:
@@ -91,18 +105,31 @@ class Jvm:
             replies.append(line.rstrip("\n").split("\t"))
         return replies
 
-    def compile(self, program: Program) -> str:
-        """Makes the program the current one, and returns javac's errors."""
-        shutil.rmtree(self.folder, ignore_errors=True)
-        self.classes.mkdir(parents=True)
-        sources = write_sources(self.folder / "source", program.files)
-        if program.has_contracts:
-            sources = write_sources(self.folder / "monitored", {**program.files, APP: monitored(program.files[APP])})
-        return "\n".join(reply[1] for reply in self._ask("compile", program.release, *sources))
+    def compile(self, program: Program, inside: str = "") -> str:
+        """Makes the program the current one, or in NEW_FOLDER its new version. Returns javac's errors."""
+        if self._compiled.pop(inside, None) != program:
+            folder = self.folder / inside
+            for part in ("source", "monitored", "classes"):
+                shutil.rmtree(folder / part, ignore_errors=True)
+            (folder / "classes").mkdir(parents=True)
+            sources = write_sources(folder / "source", program.files)
+            if program.has_contracts:
+                sources = write_sources(folder / "monitored", {**program.files, APP: monitored(program.files[APP])})
+            if errors := self._ask("compile", program.release, *sources, inside=inside):
+                return "\n".join(reply[1] for reply in errors)
+        self._compiled[inside] = program
+        return ""
 
-    def subject(self, program: Program) -> Path:
-        """Returns the file that heapsum checks."""
-        return self.folder / "source" / APP if program.has_contracts else self.classes / APP.replace(".java", ".class")
+    def load(self, program: Program) -> None:
+        if errors := self.compile(program):
+            raise JudgeError(f"a generated program does not compile:\n{errors}")
+
+    def begin(self, program: Program) -> None:
+        """Loads a program, and forgets the files and the sequences of the one before."""
+        shutil.rmtree(self.folder, ignore_errors=True)
+        self._compiled.clear()
+        self._ask("forget")
+        self.load(program)
 
     def _observe(self, command: str, numbers: Sequence[int], facts: Sequence[Fact]) -> Observed:
         seen = Observed()
@@ -129,6 +156,17 @@ class Jvm:
 
     def minimise(self, sequence: int, facts: Sequence[Fact]) -> Lines:
         return [reply[1] for reply in self._ask("minimise", sequence, *flattened(facts))]
+
+    def _differences(self, command: str, *numbers: int) -> list[Difference]:
+        replies = self._ask(command, self.folder / NEW_FOLDER / "classes", *numbers)
+        return [Difference(int(sequence), None if calls == "-1" else int(calls), is_long == "true", old, new, java)
+                for _, sequence, calls, is_long, old, new, *java in replies]
+
+    def compare(self, seed: int, sequences: int) -> list[Difference]:
+        return self._differences("compare", seed, sequences)
+
+    def compare_again(self, sequence: int) -> list[Difference]:
+        return self._differences("contrast", sequence)
 
     def confirm(self) -> str:
         """Runs p.Replay of the current program, and returns what it throws."""

@@ -11,6 +11,7 @@ from source import Lines, depth_of
 
 CLASS = re.compile(r"\b(class|interface) (\w+)(?:<T>)?(?: (?:extends|implements) (?:\w+\.)*(\w+))?")
 METHOD = re.compile(r" *((?:\w+ )*)(\w+)\((?:[\w.]+ (\w+))?\)( \{|;)$")
+HELPER = re.compile(r"helper @\*/ boolean (\w+\(\)) \{ return (.*); \}")
 CLAUSE = re.compile(r" *//@ (static invariant|\w+) ?(.*?);?$")
 
 
@@ -47,7 +48,8 @@ def end_of(lines: Lines, at: int) -> int:
 
 
 def read_classes(lines: Lines) -> dict[str, Class]:
-    classes = {}
+    """Replaces an invariant that calls a helper by the helper's expression."""
+    classes, helpers = {}, dict(HELPER.findall("\n".join(lines)))
     for at, line in enumerate(lines):
         head = CLASS.search(line)
         if not head:
@@ -56,7 +58,8 @@ def read_classes(lines: Lines) -> dict[str, Class]:
         pending: list[Clause] = []
         for i in (i for i in range(at + 1, end_of(lines, at)) if depth_of(lines[i]) == depth_of(line) + 2):
             if clause := CLAUSE.match(lines[i]):
-                (cls.invariants if "invariant" in clause[1] else pending).append(Clause(i + 1, clause[1], clause[2]))
+                text = helpers.get(clause[2], "true") if clause[2].endswith("()") else clause[2]
+                (cls.invariants if "invariant" in clause[1] else pending).append(Clause(i + 1, clause[1], text))
             elif method := METHOD.match(lines[i]):
                 cls.methods[method[2]] = Method(i, method[1].split(), method[3], pending)
                 pending = []
@@ -70,11 +73,8 @@ def entry(cls: Class, name: str, method: Method, inherited: Method | None) -> st
     if method.parameter:
         calls.append(f'parameter("{method.parameter}", {method.parameter})')
     for invariant in cls.invariants:
-        is_of_class = invariant.keyword.startswith("static")
-        if is_of_class and name != "<clinit>" or not is_static and name != cls.name:
-            calls.append(f"assumes({invariant.literal()})")
-        if is_of_class or not is_static:
-            calls.append(f"keeps({invariant.line}, {invariant.literal()})")
+        if name == ("<clinit>" if invariant.keyword.startswith("static") else cls.name):
+            calls.append(f"establishes({invariant.line}, {invariant.literal()})")
     for case in (one.clauses for one in (inherited, method) if one):
         if any(one.keyword in ("requires", "ensures") for one in case):
             required = " && ".join(f"({one.text})" for one in case if one.keyword == "requires")
@@ -87,13 +87,13 @@ def monitor_body(lines: Lines, out: Lines, method: Method) -> None:
     end = end_of(lines, method.at)
     for i in range(method.at + 1, end):
         out[i] = re.sub(r"^( *)return (.*);$", r"\1return c$.exit(\2);", out[i])
-        if clause := CLAUSE.match(lines[i]):
+        if (clause := CLAUSE.match(lines[i])) and clause[1] == "assert":
             out[i] = f"c$.asserts({i + 1}, {json.dumps(clause[2])}, r);"
             if depth_of(lines[i]) > depth_of(lines[i - 1]) and not lines[i - 1].endswith("{"):
                 # The assertion belongs to the statement after it, which stays the body of the `if` or `else`.
                 out[i] = "{ " + out[i]
                 out[i + 1] += " }"
-    if "int" not in method.modifiers:
+    if not lines[end - 1].lstrip().startswith("return "):
         out[end] = "c$.exit(0); }"
 
 

@@ -18,8 +18,12 @@ class Program:
 
     files: dict[str, Lines]
     release: int = 17
-    has_contracts: bool = False
-    options: tuple[str, ...] = ()
+    has_contracts: bool = False  # that the driver has to evaluate
+    options: tuple[str, ...] = ()  # of `check`
+    is_shallow: bool = False  # no method follows more than four references, or iterates more than four times
+
+    def has_jml(self) -> bool:
+        return any("//@" in line for line in self.files[APP])
 
 
 def block(head: str, body: Sequence[str], tail: str = "}") -> Lines:

@@ -25,7 +25,9 @@ final class Catalog {
       "Entry.getValue()", "Entry.setValue(Object)", "Optional.get()", "Supplier.get()", "Runnable.run()",
       "Consumer.accept(Object)", "AtomicReference.get()", "AtomicReference.set(Object)", "AtomicInteger.set(int)",
       "ThreadLocal.get()", "ThreadLocal.set(Object)", "StringBuilder.setLength(int)", "BitSet.clear()",
-      "Throwable.initCause(Throwable)", "IntBuffer.put(int)");
+      "Throwable.initCause(Throwable)", "IntBuffer.put(int)", "IntSupplier.getAsInt()", "IntBinaryOperator.applyAsInt(int,int)",
+      "OutputStream.write(int)", "Writer.write(int)", "Writer.flush()", "OutputStreamWriter.getEncoding()", "ReentrantLock.isFair()",
+      "Locale.getLanguage()", "Random.nextInt()");
 
   /** A method as it is seen on a receiver's static type. */
   record Operation(Executable member, List<Ty> parameters, Ty result) {}
@@ -35,6 +37,8 @@ final class Catalog {
   final List<Executable> members = new ArrayList<>();
   /** Enum constants and other static final objects. Arrays and JDK containers are left out: callers do not write them. */
   final List<Field> constants = new ArrayList<>();
+  /** Public fields, but no static references. No generator lets a static field reach an object with a public field. */
+  final List<Field> fields = new ArrayList<>();
   private final Map<Ty, List<Operation>> operations = new HashMap<>();
 
   Catalog(Program program) throws ClassNotFoundException {
@@ -50,6 +54,7 @@ final class Catalog {
         int flags = field.getModifiers();
         boolean isPlain = Program.owns(field.getType()) || field.getName().startsWith("NIL");
         if (Modifier.isStatic(flags) && Modifier.isFinal(flags) && Ty.isVisible(flags, type) && isPlain) constants.add(field);
+        if (Modifier.isPublic(flags) && (!Modifier.isStatic(flags) || field.getType().isPrimitive())) fields.add(field);
       }
     }
   }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Evaluates the JML clauses of one call. The monitored copy of a program (monitor.py) calls it. */
 public final class Clauses {
@@ -29,6 +30,17 @@ public final class Clauses {
 
   private record Clause(int line, String text) {}
 
+  /** An invariant of a constructed object, or of an initialised class if the object is null. */
+  private record Invariant(Class<?> owner, Object object, Clause clause) {
+    boolean isBroken() {
+      return !Condition.parse(clause.text).holds(Condition.fields(owner, object));
+    }
+  }
+
+  /** The invariants of all objects of the current run. Each call may assume them, and has to keep them. */
+  private static final List<Invariant> LIVE = new ArrayList<>();
+
+  private final List<Invariant> established = new ArrayList<>();
   private final Class<?> owner;
   private final Object receiver;
   private final Map<String, Object> parameters = new HashMap<>();
@@ -41,6 +53,8 @@ public final class Clauses {
   public Clauses(Class<?> owner, Object receiver) {
     this.owner = owner;
     this.receiver = receiver;
+    LIVE.removeIf(one -> one.owner.getClassLoader() != owner.getClassLoader());
+    if (LIVE.stream().anyMatch(Invariant::isBroken)) throw new Outside();
   }
 
   /** References are non-null by default. */
@@ -50,13 +64,9 @@ public final class Clauses {
     return this;
   }
 
-  public Clauses assumes(String invariant) {
-    if (!Condition.parse(invariant).holds(values())) throw new Outside();
-    return this;
-  }
-
-  public Clauses keeps(int line, String invariant) {
-    promised.add(new Clause(line, invariant));
+  /** The invariant has to hold from the end of this constructor or initializer on. */
+  public Clauses establishes(int line, String invariant) {
+    established.add(new Invariant(owner, receiver, new Clause(line, invariant)));
     return this;
   }
 
@@ -89,10 +99,12 @@ public final class Clauses {
     if (!Condition.parse(condition).holds(values)) throw new Broken("assert", false, List.of(line));
   }
 
-  public int exit(int result) {
+  public <T> T exit(T result) {
     Map<String, Object> values = values();
     values.put("\\result", Condition.number(result));
-    List<Integer> lines = promised.stream().filter(one -> !Condition.parse(one.text).holds(values)).map(Clause::line).toList();
+    LIVE.addAll(established);
+    List<Integer> lines = Stream.concat(promised.stream().filter(one -> !Condition.parse(one.text).holds(values)),
+        LIVE.stream().filter(Invariant::isBroken).map(Invariant::clause)).map(Clause::line).distinct().toList();
     if (!lines.isEmpty()) throw new Broken("postcondition or invariant", true, lines);
     return result;
   }

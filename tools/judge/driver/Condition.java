@@ -21,7 +21,7 @@ final class Condition {
 
   private interface Term extends Function<Map<String, Object>, Object> {}
 
-  /** A null dereference or a division by zero, which makes the condition false. */
+  /** A null dereference, an index out of bounds or a division by zero, which makes the condition false. */
   private static final class Undefined extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
@@ -169,7 +169,16 @@ final class Condition {
       String field = name();
       all = values -> select(object.apply(values), field);
     }
-    return all;
+    if (!accept("[")) return all;
+    Term array = all;
+    Term index = binary(0);
+    expect("]");
+    return values -> element(array.apply(values), whole(index.apply(values)).intValueExact());
+  }
+
+  private static Object element(Object array, int index) {
+    if (array == null || index < 0 || index >= Array.getLength(array)) throw new Undefined();
+    return number(Array.get(array, index));
   }
 
   private static Object select(Object object, String field) {

@@ -4,6 +4,7 @@ package driver;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -27,11 +30,18 @@ import javax.tools.ToolProvider;
  * replay   CLASSES SEQUENCE FACTS          EVENT
  * minimise CLASSES SEQUENCE FACTS          java STATEMENT; the sequence is replaced by the shorter one
  * confirm  CLASSES                         threw CLASS, if p.Replay.main does
+ * compare  CLASSES NEW SEED SEQUENCES      difference SEQUENCE CALLS IS-LONG OLD NEW STATEMENT...
+ * contrast CLASSES NEW SEQUENCE            the same, for a known sequence
+ * forget   CLASSES                         nothing; the numbers of sequences start again
  * </pre>
  */
 public final class Driver {
   /** The steps that lead to an event. */
   private record Sequence(List<Step> steps, String event) {}
+
+  /** Each run replaces System.out and System.err. */
+  private static final PrintStream REPLIES = System.out;
+  private static final int MOST_DIFFERENCES = 6;
 
   private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
   private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
@@ -40,12 +50,14 @@ public final class Driver {
   private Driver() {}
 
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    PrintStream errors = System.err;
+    Thread.currentThread().setUncaughtExceptionHandler((thread, thrown) -> thrown.printStackTrace(errors));
     Driver driver = new Driver();
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       List<String> fields = List.of(line.split("\t"));
       driver.serve(fields.get(0), Path.of(fields.get(1)), fields.subList(2, fields.size()));
-      System.out.println("end");
+      REPLIES.println("end");
     }
   }
 
@@ -57,6 +69,9 @@ public final class Driver {
           new HashSet<>());
       case "minimise" -> minimise(Program.read(classes), Integer.parseInt(fields.get(0)), facts(fields, 1));
       case "confirm" -> confirm(Program.read(classes));
+      case "compare" -> compare(versions(classes, fields), Long.parseLong(fields.get(1)), Integer.parseInt(fields.get(2)));
+      case "contrast" -> contrast(versions(classes, fields), sequences.get(Integer.parseInt(fields.get(1))).steps);
+      case "forget" -> sequences.clear();
       default -> throw new IllegalArgumentException("unknown command " + command);
     }
   }
@@ -73,11 +88,10 @@ public final class Driver {
         "-source", release, "-target", release, "-d", classes.toString());
     StringWriter messages = new StringWriter();
     if (compiler.getTask(messages, files, null, options, null, files.getJavaFileObjectsFromStrings(sources)).call()) return;
-    messages.toString().lines().forEach(line -> System.out.println("error\t" + line.replace('\t', ' ')));
+    messages.toString().lines().forEach(line -> REPLIES.println("error\t" + line.replace('\t', ' ')));
   }
 
   private void search(Program program, long seed, int count, List<Fact> facts) throws ClassNotFoundException {
-    sequences.clear();
     Catalog catalog = new Catalog(program);
     Random random = new Random(seed);
     Set<String> seen = new HashSet<>();
@@ -88,13 +102,37 @@ public final class Driver {
       report(run, seen);
       calls += run.calls;
     }
-    System.out.println("calls\t" + calls);
+    REPLIES.println("calls\t" + calls);
+  }
+
+  private static Versions versions(Path classes, List<String> fields) throws IOException {
+    return new Versions(Program.read(classes), Program.read(Path.of(fields.get(0))));
+  }
+
+  private void compare(Versions versions, long seed, int count) throws ClassNotFoundException {
+    Catalog catalog = new Catalog(versions.before());
+    Random random = new Random(seed);
+    int known = sequences.size();
+    for (int i = 0; i < count && sequences.size() < known + MOST_DIFFERENCES; i++) {
+      Run run = new Run(versions.before(), List.of());
+      new Search(catalog, run, random).explore();
+      contrast(versions, run.steps);
+    }
+  }
+
+  private void contrast(Versions versions, List<Step> steps) {
+    Versions.Difference found = versions.leastDifference(steps);
+    if (found == null) return;
+    String seen = Stream.of(found.was(), found.is()).map(one -> one.replaceAll("[^ -~]", "?")).collect(Collectors.joining("\t"));
+    REPLIES.println("difference\t" + sequences.size() + "\t" + found.callsOnOneObject() + "\t" + found.hasLongInput() + "\t" + seen
+        + "\t" + String.join("\t", found.run().toJava()));
+    sequences.add(new Sequence(found.run().steps, seen));
   }
 
   private void report(Run run, Set<String> seen) {
     run.events.forEach((event, length) -> {
       if (!seen.add(event)) return;
-      System.out.println(event + "\t" + sequences.size());
+      REPLIES.println(event + "\t" + sequences.size());
       sequences.add(new Sequence(run.steps.subList(0, length), event));
     });
   }
@@ -115,7 +153,7 @@ public final class Driver {
       if (run.events.containsKey(event)) steps = run.steps.subList(0, run.events.get(event));
     }
     sequences.set(number, new Sequence(steps, event));
-    replay(program, steps, facts).toJava().forEach(line -> System.out.println("java\t" + line));
+    replay(program, steps, facts).toJava().forEach(line -> REPLIES.println("java\t" + line));
   }
 
   private static void confirm(Program program) throws ReflectiveOperationException {
@@ -123,7 +161,7 @@ public final class Driver {
       program.load().loadClass("p.Replay").getMethod("main", String[].class).invoke(null, (Object) new String[0]);
     } catch (InvocationTargetException e) {
       Throwable thrown = e.getCause();
-      System.out.println("threw\t" + (thrown instanceof Clauses.Broken ? thrown.getMessage() : thrown.getClass().getName()));
+      REPLIES.println("threw\t" + (thrown instanceof Clauses.Broken ? thrown.getMessage() : thrown.getClass().getName()));
     }
   }
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package driver;
 
+import java.io.ByteArrayOutputStream;
+import java.io.StringWriter;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,7 +74,8 @@ final class Heap {
       else if (object instanceof Optional<?> optional) all.add(optional.orElse(null));
       else if (object instanceof AtomicReference<?> reference) all.add(reference.get());
       else if (object instanceof Throwable thrown) all.add(thrown.getCause());
-      else if (object instanceof StringBuilder || object instanceof AtomicInteger || object instanceof BitSet) {
+      else if (object instanceof ByteArrayOutputStream bytes) all.add(new Content(Arrays.toString(bytes.toByteArray())));
+      else if (object instanceof StringBuilder || object instanceof StringWriter || object instanceof AtomicInteger || object instanceof BitSet) {
         all.add(new Content(object.toString()));
       } else if (object.getClass().isArray()) {
         for (int i = 0; i < Array.getLength(object); i++) all.add(new Content(Array.get(object, i)));

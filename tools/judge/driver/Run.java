@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package driver;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -27,6 +29,11 @@ final class Run {
   private final ClassLoader loader;
   private final Map<Step, Object> results = new LinkedHashMap<>();
   private final Map<Fact, List<Object>> snapshots = new HashMap<>();
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+  private final PrintStream out = new PrintStream(printed);
+  private final PrintStream err = new PrintStream(errors);
+  private Throwable lastThrown;
   private boolean hasUnfinishedObjects;
   private boolean isOver;
 
@@ -49,23 +56,53 @@ final class Run {
     return type.getClassLoader() == null ? type : Class.forName(type.getName(), false, loader);
   }
 
+  Field load(Field field) throws ReflectiveOperationException {
+    Field found = load(field.getDeclaringClass()).getDeclaredField(field.getName());
+    found.setAccessible(true);
+    return found;
+  }
+
   Object invoke(Executable member, Object[] inputs) throws ReflectiveOperationException {
     Class<?> owner = load(member.getDeclaringClass());
     Class<?>[] types = member.getParameterTypes();
     for (int i = 0; i < types.length; i++) types[i] = load(types[i]);
     Object[] arguments = Arrays.copyOfRange(inputs, inputs.length - types.length, inputs.length);
     if (!Arrays.stream(arguments).allMatch(one -> Values.isUsual(one, 4))) throw new IllegalArgumentException();
-    Executable found = member instanceof Method ? owner.getDeclaredMethod(member.getName(), types)
-        : owner.getDeclaredConstructor(types);
+    Executable found = member instanceof Method ? resolve(owner, member.getName(), types) : owner.getDeclaredConstructor(types);
+    boolean isWithdrawn = Modifier.isPublic(member.getModifiers()) && !Modifier.isPublic(found.getModifiers());
+    if (isWithdrawn || Modifier.isPrivate(found.getModifiers())) throw new IllegalAccessException();
     found.setAccessible(true);
     calls++;
     if (found instanceof Constructor<?> constructor) return constructor.newInstance(arguments);
     return ((Method) found).invoke(Catalog.needsReceiver(member) ? inputs[0] : null, arguments);
   }
 
+  /** Another version of the class may inherit the method. */
+  private static Method resolve(Class<?> owner, String name, Class<?>[] types) throws NoSuchMethodException {
+    try {
+      return owner.getDeclaredMethod(name, types);
+    } catch (NoSuchMethodException e) {
+      if (owner.getSuperclass() == null) throw e;
+      return resolve(owner.getSuperclass(), name, types);
+    }
+  }
+
+  /** Executes the step, and returns its outcome, the output and the state of all results. Returns nothing if it is left out. */
+  List<String> observe(Step step) {
+    int known = steps.size();
+    boolean returns = execute(step);
+    if (steps.size() == known) return List.of();
+    List<String> all = new ArrayList<>(
+        List.of(returns ? "returns" : "throws " + lastThrown.getClass().getName(), "out: " + printed, "err: " + errors));
+    all.addAll(Snapshot.of(results.values()));
+    return all;
+  }
+
   /** Tells whether the step has a result. A step is left out if its inputs or its member do not exist in this run. */
   boolean execute(Step step) {
     if (isOver || !step.inputs().stream().allMatch(results::containsKey)) return false;
+    System.setOut(out);
+    System.setErr(err);
     try {
       results.put(step, step.action().apply(this, step.inputs().stream().map(results::get).toArray()));
       steps.add(step);
@@ -93,6 +130,7 @@ final class Run {
   }
 
   private void record(Step step, Throwable thrown) {
+    lastThrown = thrown;
     if (thrown instanceof Clauses.Outside || thrown instanceof VirtualMachineError) {
       // heapsum trusts that nobody goes on after these. A refused outermost call has changed nothing.
       isOver = thrown instanceof VirtualMachineError
@@ -113,6 +151,9 @@ final class Run {
       Executable callee = step.callee();
       if (thrown instanceof Error && callee != null && Program.owns(callee.getDeclaringClass())) {
         failure(callee.getDeclaringClass().getName(), callee instanceof Method ? callee.getName() : "<init>", name, "initialiser", "");
+      } else if (callee != null && Catalog.needsReceiver(callee) && isReturnedFunction(step.inputs().get(0))) {
+        Executable source = step.inputs().get(0).callee();
+        failure(source.getDeclaringClass().getName(), source.getName(), name, "result", "");
       }
       return;
     }
@@ -126,6 +167,13 @@ final class Run {
     boolean hasLines = !origin.equals("initialiser") && frames.stream().allMatch(one -> "App.java".equals(one.getFileName()));
     failure(entry.getClassName(), entry.getMethodName(), name, origin,
         hasLines ? frames.stream().map(one -> Integer.toString(one.getLineNumber())).collect(Collectors.joining(",")) : "");
+  }
+
+  /** Tells whether the step called a method that returned a function of its own class, with a type that lets a caller apply it. */
+  private boolean isReturnedFunction(Step step) {
+    Class<?> type = results.get(step).getClass();
+    return step.callee() instanceof Method method && method.getReturnType().isInterface()
+        && type.getName().startsWith(method.getDeclaringClass().getName() + "$$Lambda");
   }
 
   private void failure(String owner, String method, String thrown, String origin, String lines) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,13 +45,14 @@ final class Search {
     if (catalog.members.isEmpty()) return;
     Class<?> focus = pick(catalog.members).getDeclaringClass();
     List<Executable> near = catalog.members.stream()
-        .filter(one -> one.getDeclaringClass() == focus || one.getDeclaringClass().getEnclosingClass() == focus
+        .filter(one -> one.getDeclaringClass().isAssignableFrom(focus) || one.getDeclaringClass().getEnclosingClass() == focus
             && !focus.getName().equals("p.App")).toList();
     for (int i = 0; i < CALLS && !run.isOver(); i++) {
       int before = pool.size();
       call(pick(chance(0.85) ? near : catalog.members), 0);
       if (pool.size() > before && chance(0.6)) poke(chance(0.6) ? pool.get(pool.size() - 1) : pick(pool.subList(before, pool.size())));
       if (!pool.isEmpty() && chance(0.2)) poke(pick(pool));
+      if (!catalog.fields.isEmpty() && chance(0.15)) access(pick(catalog.fields));
     }
   }
 
@@ -73,14 +75,24 @@ final class Search {
     return IntStream.range(from, to).mapToObj(i -> "%" + i).collect(Collectors.joining(", "));
   }
 
+  private Step receiver(Class<?> owner, int depth) {
+    Ty wanted = Ty.filled(owner, Ty.ANY);
+    List<Step> known = pool.stream().filter(one -> one.type().isAssignableTo(wanted)).toList();
+    Step found = known.isEmpty() || chance(0.08) ? ofProgram(wanted, depth + 1) : chance(0.5) ? known.get(known.size() - 1) : pick(known);
+    return run.valueOf(found) == null ? null : found;
+  }
+
+  /** Returns the same object, or one that is built like it and so may be equal to it. */
+  private Step repeat(Step input) {
+    boolean isRebuilt = input.inputs().isEmpty() && chance(0.4);
+    return isRebuilt ? add(new Step(input.type(), input.java(), input.inputs(), input.callee(), input.action())) : input;
+  }
+
   private Step call(Executable member, int depth) {
     Class<?> owner = member.getDeclaringClass();
     if (!Catalog.needsReceiver(member)) return call(Catalog.operation(member, Ty.filled(owner, Ty.OBJECT)), null, depth);
-    Ty wanted = Ty.filled(owner, Ty.ANY);
-    List<Step> known = pool.stream().filter(one -> one.type().isAssignableTo(wanted)).toList();
-    Step receiver = known.isEmpty() || chance(0.08) ? ofProgram(wanted, depth + 1)
-        : chance(0.5) ? known.get(known.size() - 1) : pick(known);
-    if (receiver == null || run.valueOf(receiver) == null) return null;
+    Step receiver = receiver(owner, depth);
+    if (receiver == null) return null;
     List<Catalog.Operation> named = catalog.operationsOf(receiver.type()).stream()
         .filter(one -> one.member().getName().equals(member.getName())).toList();
     return named.isEmpty() ? null : call(pick(named), receiver, depth);
@@ -92,9 +104,11 @@ final class Search {
     if (receiver != null) inputs.add(receiver);
     boolean isJdk = !Program.owns(member.getDeclaringClass());
     for (Ty parameter : operation.parameters()) {
+      List<Step> fitting = inputs.stream().filter(one -> pool.contains(one) && one.type().isAssignableTo(parameter)).toList();
       boolean isKey = isJdk && member.getDeclaringClass() == Map.class && inputs.size() == 1;
       if (isKey && Ty.of(String.class).isAssignableTo(parameter)) inputs.add(add(Step.literal(Ty.of(String.class), "\"a\"", "a")));
       else if (isJdk && parameter.raw() == int.class) inputs.add(add(Values.index(chance(0.75) ? 0 : 1)));
+      else if (!isJdk && !fitting.isEmpty() && chance(0.3)) inputs.add(repeat(pick(fitting)));
       else inputs.add(obtain(parameter, depth + 1));
     }
     if (inputs.contains(null)) return null;
@@ -109,13 +123,36 @@ final class Search {
     Step at = start;
     for (int i = 0; i < 6 && at != null && chance(0.9); i++) {
       Step next = pokeOnce(at);
-      if (next != null && !next.type().raw().isPrimitive() && run.valueOf(next) != null && !isAtom(run.valueOf(next))) at = next;
+      if (next != null && !next.type().raw().isPrimitive() && run.valueOf(next) != null && !Values.isAtom(run.valueOf(next))) at = next;
     }
   }
 
-  private static boolean isAtom(Object value) {
-    return value instanceof Number && value.getClass().getPackageName().equals("java.lang") || value instanceof String
-        || value instanceof Boolean || value instanceof Character;
+  /** Reads a public field, or assigns one of an object. */
+  private void access(Field field) {
+    Ty type = Ty.of(field.getType());
+    if (Modifier.isStatic(field.getModifiers())) {
+      readStatic(field, type);
+      return;
+    }
+    Step owner = receiver(field.getDeclaringClass(), 0);
+    if (owner == null) return;
+    if (Modifier.isFinal(field.getModifiers())) {
+      Step read = add(new Step(type, "%0." + field.getName(), List.of(owner), null, (in, values) -> in.load(field).get(values[0])));
+      if (pool.contains(read)) poke(read);
+      return;
+    }
+    Step value = obtain(type, 1);
+    if (value == null) return;
+    add(new Step(Ty.of(void.class), "%0." + field.getName() + " = %1", List.of(owner, value), null, (in, values) -> {
+      in.load(field).set(values[0], values[1]);
+      return null;
+    }));
+  }
+
+  private Step readStatic(Field field, Ty type) {
+    // The parentheses keep the read a statement of its own.
+    String java = "(" + Ty.of(field.getDeclaringClass()) + "." + field.getName() + ")";
+    return add(new Step(type, java, List.of(), null, (in, values) -> in.load(field).get(null)));
   }
 
   private Step pokeOnce(Step at) {
@@ -155,7 +192,7 @@ final class Search {
     if (!wanted.equals(Ty.NULL) && !chance(0.1)) {
       List<Step> known = pool.stream()
           .filter(one -> one.type().isAssignableTo(wanted) && Values.isUsual(run.valueOf(one), DEEPEST)).toList();
-      Step found = !known.isEmpty() && chance(0.5) ? pick(known) : depth > DEEPEST ? null : create(wanted, depth);
+      Step found = !known.isEmpty() && chance(0.5) ? repeat(pick(known)) : depth > DEEPEST ? null : create(wanted, depth);
       if (found != null && Values.isUsual(run.valueOf(found), DEEPEST)) return found;
     }
     return add(Step.literal(Ty.NULL, "null", null));
@@ -166,6 +203,8 @@ final class Search {
     Ty[] arguments = wanted.arguments().stream().map(Ty::bound).toArray(Ty[]::new);
     if (raw.isArray()) return array(raw.getComponentType(), depth);
     if (!Values.implementations(raw).isEmpty()) return collection(Ty.of(pick(Values.implementations(raw)), arguments), depth);
+    List<Step> sink = Values.sink(raw, random).stream().map(this::add).toList();
+    if (!sink.isEmpty()) return sink.get(sink.size() - 1);
     if (raw == Optional.class) {
       return wrap(Ty.of(raw, arguments), "Optional.<" + arguments[0] + ">ofNullable(%0)", depth,
           (in, values) -> Optional.ofNullable(values[0]));
@@ -216,8 +255,7 @@ final class Search {
     for (Field field : catalog.constants) {
       Ty type = Ty.resolve(field.getGenericType(), Map.of());
       if (!type.isAssignableTo(wanted)) continue;
-      sources.add(() -> add(new Step(type, Ty.of(field.getDeclaringClass()) + "." + field.getName(), List.of(), null,
-          (in, values) -> Heap.read(in.load(field.getDeclaringClass()).getDeclaredField(field.getName()), null))));
+      sources.add(() -> readStatic(field, type));
     }
     for (Executable member : catalog.members) {
       if (member instanceof Method method) {

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package driver;
 
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.math.BigInteger;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -44,6 +50,7 @@ final class Values {
   static Step primitive(Class<?> type, Random random) {
     int number = INTS[random.nextInt(INTS.length)];
     if (type == int.class) return index(number);
+    if (type == short.class || type == byte.class) return Step.literal(Ty.of(type), "(byte) " + number, (byte) number);
     if (type == long.class) return Step.literal(Ty.of(type), number + "L", (long) number);
     if (type == double.class) return Step.literal(Ty.of(type), number + ".0", (double) number);
     if (type == boolean.class) return Step.literal(Ty.of(type), Boolean.toString(number == 0), number == 0);
@@ -58,6 +65,7 @@ final class Values {
         make(String.class, "\"\"", () -> ""),
         make(String.class, "\"0\"", () -> "0"),
         make(String.class, "new String(\"a\")", () -> new String("a")),
+        make(String.class, "\"abcdefghijkl\"", () -> "abcdefghijkl"),
         make(Integer.class, "Integer.valueOf(0)", () -> 0),
         make(Integer.class, "Integer.valueOf(1)", () -> 1),
         make(Integer.class, "Integer.valueOf(-1)", () -> -1),
@@ -80,6 +88,25 @@ final class Values {
         make(BitSet.class, "new BitSet()", BitSet::new),
         make(Exception.class, "new Exception()", Exception::new),
         make(Exception.class, "new Exception(new Error())", () -> new Exception(new Error())));
+  }
+
+  /** Tells whether the value is a string or a box. */
+  static boolean isAtom(Object value) {
+    return value instanceof Number && value.getClass().getPackageName().equals("java.lang") || value instanceof String
+        || value instanceof Boolean || value instanceof Character;
+  }
+
+  /** Returns the steps that build a writer or a stream of the type, or none. The first step's object shows what was written. */
+  static List<Step> sink(Class<?> type, Random random) {
+    if (type == Writer.class || type == PrintWriter.class) {
+      Step text = make(StringWriter.class, "new java.io.StringWriter()", StringWriter::new);
+      return type == Writer.class ? List.of(text) : List.of(text, new Step(Ty.of(type), "new java.io.PrintWriter(%0)", List.of(text), null,
+          (run, inputs) -> new PrintWriter((Writer) inputs[0])));
+    }
+    if (type != OutputStream.class) return List.of();
+    Step bytes = make(ByteArrayOutputStream.class, "new java.io.ByteArrayOutputStream()", ByteArrayOutputStream::new);
+    return random.nextBoolean() ? List.of(bytes) : List.of(bytes, new Step(Ty.of(type), "new java.io.BufferedOutputStream(%0)",
+        List.of(bytes), null, (run, inputs) -> new BufferedOutputStream((OutputStream) inputs[0])));
   }
 
   /** Tells whether the value is, and contains, only collections and iterators that heapsum takes for possible inputs. */
