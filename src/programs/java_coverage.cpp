@@ -87,7 +87,7 @@ bool is_idle(const classfile::ClassFile& c, const classfile::Method& m) {
 /// The method stands for JML, and the user's source does not have it. `source` may be null.
 bool is_woven_in(const Contracted* source, const classfile::Method& m) {
   if (source == nullptr) return false;
-  if (m.name.find('$') != std::string_view::npos && !m.name.starts_with("lambda$")) return true;
+  if (std::ranges::count(m.name, '$') > (m.name.starts_with("lambda$") ? 2 : 0)) return true;
   return std::ranges::all_of(m.code->line_numbers, [&](const classfile::LineNumber& n) {
     return source->woven.clause(n.line) != nullptr;
   });
@@ -149,7 +149,8 @@ bool JavaSubject::is_of_file(const std::string& name) {
 std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
   std::vector<Hidden> all;
   for (const assumptions::HiddenEntry& entry : facts().hidden_entries())
-    if (is_of_file(entry.owner) && can_fail(*classes_.find(entry.owner).value(), *entry.method))
+    if (is_of_file(entry.owner) && !is_woven_in(contracts_of(entry.owner), *entry.method) &&
+        can_fail(*classes_.find(entry.owner).value(), *entry.method))
       all.push_back({entry.owner, fmt::format("{}{}", entry.method->name, entry.method->descriptor),
                      entry.has_captures});
   return all;
