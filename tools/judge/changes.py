@@ -81,14 +81,14 @@ def reshaped(files: Files, choices: random.Random) -> Files:
 
 
 def changes(program: Program, choices: random.Random) -> Iterator[Program]:
-    """Yields one change by each rule that applies, in random order. So a rare construct is changed as often as a common one."""
+    """Yields one change by each rule that applies. Rules with few matches tend to come first, or they would seldom be tried."""
     rules = [swapped(program.files), *(rewritten(program.files, *one) for one in REWRITES)]
-    choices.shuffle(rules)
-    for edits in filter(None, map(list, rules)):
+    applicable = [found for rule in rules if (found := list(rule))]
+    for edits in sorted(applicable, key=lambda edits: choices.random() * len(edits) ** 0.4):
         path, at, lines = choices.choice(edits)
         old = program.files
         new = {**old, path: [*old[path][:at], *lines, *old[path][at + len(lines):]]}
-        if choices.random() < 0.35:
+        if choices.random() < 0.45:
             new = reshaped(new, choices)
         if choices.random() < 0.3:
             old, new = new, old

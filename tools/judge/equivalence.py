@@ -15,10 +15,10 @@ from shrink import NUMBERED, shrink
 from source import Program
 
 CHANGES = 5
-SEQUENCES = 60
+SEQUENCES = 40
 # The flags of the CI job in docs/equiv.md.
 CI_FLAGS = ["--accept", "k,unwind,arrays,calls"]
-TARGETS = {CLASSES: 12, CLASS_FILE: 12, JAR: 4, SOURCE_FILE: 1, SOURCES: 1}
+TARGETS = {CLASSES: 24, CLASS_FILE: 24, JAR: 8, SOURCE_FILE: 1, SOURCES: 1}
 
 
 def command(target: str, flags: list[str]) -> list[str]:

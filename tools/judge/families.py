@@ -7,7 +7,7 @@ from routes import Value, signature
 from source import Builder, JavaClass, Lines, Program, block, simple
 
 FEATURES = ["overrides", "overrides", "callbacks", "identity", "values", "links", "arrays", "statics", "initializers", "strings",
-            "sinks", "printing", "monitors", "recursion", "control", "copies", "products"]
+            "sinks", "sinks", "printing", "monitors", "recursion", "control", "copies", "products"]
 # Objects that a method may return. #i is an int, and #o is the caller's stream.
 PRODUCTS = [
     ("IntBinaryOperator", ["Math::floorMod", "Math::addExact", "Math::max", "(m, n) -> m / #i", "(m, n) -> m + n"]),
