@@ -8,7 +8,7 @@ from pathlib import Path
 
 if "--help" in sys.argv:
     sys.exit(0)
-source = (Path(sys.argv[-1]).parents[2] / "source/p/App.java").read_text()
+source = Path("source/p/App.java").read_text()
 app = source[:source.index("\n}\n")]
 facts = [("invariant", "this is not Java")]
 for declaration, field in re.findall(r"^  (\w.*?) (f\d+)(?: =|;)", app, re.M):
@@ -23,3 +23,4 @@ print(json.dumps({
     "assumptions": {"proved": [{"class": "p.App", "predicate": kind, "condition": text} for kind, text in facts],
                     "not_checked": []},
 }))
+sys.exit(5)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A JVM judges the verdicts of `check` on generated programs (tools/judge).
+// A JVM judges the verdicts of `check` and `equiv` on generated programs (tools/judge).
 #include <regex>
 #include <string>
 
@@ -24,7 +24,7 @@ int count_of(const ToolRun& run, const std::string& words) {
 
 TEST(JvmJudge, WhatFailsOnAJvmIsNeverSafeAndProvedFactsHold) {
   HS_NEEDS_JDK();
-  const ToolRun run = run_judge("--binary heapsum --seed 1001 --programs 25 --shrink 1");
+  const ToolRun run = run_judge("--binary heapsum --mode check --seed 26 --programs 25 --shrink 1");
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_EQ(count_of(run, "refused"), 0) << run.out;
   EXPECT_EQ(count_of(run, "not evaluated"), 0) << run.out;
@@ -42,10 +42,20 @@ TEST(JvmJudge, AClauseThatFailsOnAJvmNeverPasses) {
   EXPECT_GE(count_of(run, "safe methods"), 8);
 }
 
+TEST(JvmJudge, VersionsThatDifferOnAJvmAreNeverEquivalent) {
+  HS_NEEDS_JDK();
+  const ToolRun run = run_judge("--binary heapsum --mode equiv --seed 3 --programs 6 --shrink 1");
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_EQ(count_of(run, "refused"), 0) << run.out;
+  EXPECT_GE(count_of(run, "called different"), 5);
+  EXPECT_GE(count_of(run, "called equivalent"), 1);
+}
+
 TEST(JvmJudge, FindsTheWrongClaimsOfACheckerThatBelievesEverything) {
   HS_NEEDS_JDK();
   const ToolRun run = run_judge(
-      "--binary proofs-tests/java/judge/credulous.py --seed 238 --programs 15 --shrink 1");
+      "--binary proofs-tests/java/judge/credulous.py --mode check --seed 238 --programs 15 "
+      "--shrink 1");
   EXPECT_EQ(run.exit_code, 1) << run.out << run.err;
   for (const char* words :
        {"shrunk: safe: p.App.", "shrunk: unlisted: ", "shrunk: fact: ", "fact: invariant of p.App",
