@@ -122,6 +122,9 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
                              (escape.is_own(id) && escape.is_compared(id));
     if (is_shared && is_compared && site.type != kObject) all.insert(site.type);
   }
+  // Integer stands for the classes whose objects can be equal without being identical.
+  if (at ? escape.may_separate_equal_inputs(*at) && !owner.starts_with("heapsum/") : is_by_identity)
+    all.emplace("java/lang/Integer");
   return all;
 }
 

@@ -32,7 +32,17 @@ Escape::Escape(OwnCode& code, const IsOver& is_over)
   for (const Constraints::Comparison& comparison : all_.comparisons) {
     compare(comparison, comparison.left, comparison.right);
     compare(comparison, comparison.right, comparison.left);
+    equates_inputs_ |= comparison.is_by_equals && all_.graph.has(comparison.left, kOutside) &&
+                       all_.graph.has(comparison.right, kOutside);
   }
+}
+
+bool Escape::may_separate_equal_inputs(const At& at) const {
+  return equates_inputs_ &&
+         std::ranges::any_of(all_.comparisons, [&](const Constraints::Comparison& c) {
+           return c.at == at && all_.graph.has(c.left, kOutside) &&
+                  all_.graph.has(c.right, kOutside);
+         });
 }
 
 const Klass* Escape::initialiser_of(const OwnMethod& m) const {

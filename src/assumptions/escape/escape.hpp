@@ -41,6 +41,8 @@ class Escape {
   [[nodiscard]] std::set<SiteId> compared_at(const At& at) const;
   /// Returns the sites that the JDK may compare so.
   [[nodiscard]] const std::set<SiteId>& compared_by_library() const { return by_library_; }
+  /// The reference comparison may tell two objects of callers apart, which a call of `equals` may take for the same.
+  [[nodiscard]] bool may_separate_equal_inputs(const At& at) const;
 
  private:
   void mark_written(Node node, const classfile::Field* field, const Klass* by);
@@ -55,6 +57,7 @@ class Escape {
       marked_{};  // the same, by site
   std::map<std::pair<const OwnMethod*, std::size_t>, std::set<SiteId>> compared_at_{};
   std::set<SiteId> by_library_{};
+  bool equates_inputs_ = false;
 };
 
 }  // namespace heapsum::assumptions
