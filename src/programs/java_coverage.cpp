@@ -8,6 +8,8 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/java_subject.hpp>
 
+#include "contracts/contracts.hpp"
+
 namespace heapsum::programs {
 
 namespace {
@@ -82,6 +84,30 @@ bool is_idle(const classfile::ClassFile& c, const classfile::Method& m) {
          });
 }
 
+/// The method stands for JML, and the user's source does not have it. `source` may be null.
+bool is_woven_in(const Contracted* source, const classfile::Method& m) {
+  if (source == nullptr) return false;
+  if (std::ranges::count(m.name, '$') > (m.name.starts_with("lambda$") ? 2 : 0)) return true;
+  return std::ranges::all_of(m.code->line_numbers, [&](const classfile::LineNumber& n) {
+    return source->woven.clause(n.line) != nullptr;
+  });
+}
+
+/// A woven class has a contract method for each method that it inherits, with its type arguments in the descriptor.
+std::string inherited_entry(const classfile::ClassFile& heir, const classfile::Method& m) {
+  const std::string name = fmt::format("{}{}", m.name, jml::kContract);
+  std::vector<std::string> namesakes;
+  for (const classfile::Method& other : heir.methods) {
+    if (other.name != name || other.flags.is_synthetic() ||
+        other.type->parameters.size() != m.type->parameters.size())
+      continue;
+    namesakes.push_back(name + std::string(other.descriptor));
+    if (other.descriptor == m.descriptor) return namesakes.back();
+  }
+  return m.signature && namesakes.size() == 1 ? namesakes[0]
+                                              : fmt::format("{}{}", m.name, m.descriptor);
+}
+
 }  // namespace
 
 bool can_fail(const classfile::ClassFile& c, const classfile::Method& m) {
@@ -123,7 +149,7 @@ bool JavaSubject::is_of_file(const std::string& name) {
 std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
   std::vector<Hidden> all;
   for (const assumptions::HiddenEntry& entry : facts().hidden_entries())
-    if (is_of_file(entry.owner) && contracts_of(entry.owner) == nullptr &&
+    if (is_of_file(entry.owner) && !is_woven_in(contracts_of(entry.owner), *entry.method) &&
         can_fail(*classes_.find(entry.owner).value(), *entry.method))
       all.push_back({entry.owner, fmt::format("{}{}", entry.method->name, entry.method->descriptor),
                      entry.has_captures});
@@ -133,15 +159,14 @@ std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
 std::vector<JavaSubject::Hidden> JavaSubject::inheriting(const lower::JavaNames& entry) {
   std::vector<Hidden> all;
   const auto file = classes_.find(entry.entry_owner);
-  if (!wanted_.all_classes || entry.entry_is_static || has_contracts() || !file ||
-      file.value() == nullptr)
-    return all;
+  if (!wanted_.all_classes || entry.entry_is_static || !file || file.value() == nullptr) return all;
+  const std::string name = shown_method(entry.entry_method, entry.entry_owner);
   for (const classfile::Method& m : file.value()->methods) {
-    if (m.name != entry.entry_method || m.descriptor != entry.entry_descriptor) continue;
+    if (m.name != name || m.descriptor != entry.entry_descriptor) continue;
     for (const std::string& sub : facts().other_receivers(entry.entry_owner, m)) {
       const auto is_captured = [](const classfile::Field& f) { return f.name.starts_with("val$"); };
-      all.push_back({sub, entry.entry_method + entry.entry_descriptor,
-                     std::ranges::any_of(classes_.find(sub).value()->fields, is_captured)});
+      const classfile::ClassFile& heir = *classes_.find(sub).value();
+      all.push_back({sub, inherited_entry(heir, m), std::ranges::any_of(heir.fields, is_captured)});
     }
   }
   return all;
@@ -150,7 +175,7 @@ std::vector<JavaSubject::Hidden> JavaSubject::inheriting(const lower::JavaNames&
 std::vector<std::string> JavaSubject::methods_beyond(
     const std::set<const classfile::Method*>& reached) {
   std::vector<std::string> all;
-  if (!wanted_.entry.empty() || !wanted_.all_classes || has_contracts()) return all;
+  if (!wanted_.entry.empty() || !wanted_.all_classes) return all;
   classfile::Hierarchy hierarchy(classes_,
                                  [](std::string_view) { return std::optional<std::string>(); });
   const auto may_fail = [](const classfile::Klass* k) {
@@ -163,7 +188,9 @@ std::vector<std::string> JavaSubject::methods_beyond(
     if (!is_of_file(name)) continue;
     const classfile::ClassFile& file = *classes_.find(name).value();
     for (const classfile::Method& m : file.methods) {
-      if (!m.code || reached.contains(&m) || is_generated(file, m)) continue;
+      if (!m.code || reached.contains(&m) || is_generated(file, m) ||
+          is_woven_in(contracts_of(name), m))
+        continue;
       if ((!is_idle(file, m) && can_fail(file, m)) ||
           (may_initialise(file, m) && std::ranges::any_of(hierarchy.above_of(name), may_fail)))
         all.push_back(fmt::format("{}.{}", classfile::java_name(name), m.name));

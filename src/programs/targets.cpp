@@ -139,6 +139,12 @@ Result<Target, std::string> JavaSubject::target(const std::string& entry, syntax
   auto made = on_demand(entry, unfit, demand, Callees::as_wanted);
   if (!made) return Failure{made.error()};
   lower::OnDemand part = std::move(made).value();
+  if (lower::JavaNames& names = part.lowered.names; names.entry_method.ends_with(jml::kContract)) {
+    const std::string from = declaring_class(classes_, names.entry_owner,
+                                             shown_method(names.entry_method, names.entry_owner),
+                                             names.entry_descriptor);
+    if (!from.empty()) names.entry_declared_in = from;
+  }
   const bool by_contract = !part.lowered.program.by_contract.empty();
   std::vector<std::string> gaps = not_checked(part.lowered);
   ContractFacts contracts = contract_facts(part.lowered);

@@ -84,7 +84,10 @@ TEST(JmlObligations, OfCodeWithoutANameAreSaidNotToBeChecked) {
   Runnable later() { return this::clear; }
   void other() { if (peer != null && peer != this) peer.width = 0; }
 })");
-  EXPECT_EQ(found["verdict"], "inconclusive");
+  // later().run() breaks the invariant.
+  EXPECT_EQ(found["verdict"], "violation");
+  for (const nlohmann::json& m : found["methods"])
+    EXPECT_EQ(m["verdict"] == "violation", m["entry"] == "T.clear") << m.dump(1);
   for (const char* reason :
        {":5: not checked: that this lambda meets the contract of T$Source.next",
         ":6: not checked: that this method meets the contract of T$Source.next",

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Wrong claims that the JVM judge found, each as a small program with its right answer.
+#include <filesystem>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include <gtest/gtest.h>
 
@@ -98,6 +101,86 @@ TEST(JudgeFindings, TheElementsOfAnArrayThatOnlyACastNamesHaveClasses) {
   })",
                                             {"--timeout", "0", "--entry", "m"});
   EXPECT_EQ(standing_of_divisions(found), "fail") << found.dump(1);
+}
+
+/// Returns the verdicts of the entries with this name, one after the other.
+std::string verdict_of(const nlohmann::json& report, const std::string& entry) {
+  std::string all;
+  for (const nlohmann::json& m : report["methods"])
+    if (m["entry"] == entry) all += m["verdict"].get<std::string>();
+  return all;
+}
+
+int exit_code_of(const std::string& target, std::vector<std::string> options = {}) {
+  options.insert(options.begin(), {"check", target, "--timeout", "0", "--replay", "off"});
+  return heapsum(options).exit_code;
+}
+
+TEST(JudgeFindings, TwoObjectsOfTheInputMayBeEqualWithoutBeingIdentical) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(class T<E> {
+    private E held;
+    void hold(E e) { held = e; }
+    static void direct(Object a, Object b) { if (a != null && a.equals(b)) assert a == b; }
+    void field(E e) { assert java.util.Objects.equals(e, held) == (e == held); }
+    static void library(Object a, Object b) { if (a != b) assert !java.util.Collections.singletonList(a).contains(b); }
+    static void converse(Object a, Object b) { if (a != null && a == b) assert a.equals(b); }
+  })",
+                                            {"--timeout", "0"});
+  for (const char* entry : {"T.direct", "T.field", "T.library"})
+    EXPECT_EQ(verdict_of(found, entry), "violation") << entry;
+  EXPECT_EQ(verdict_of(found, "T.converse"), "safe");
+}
+
+TEST(JudgeFindings, AChosenMethodIsCheckedOnSubclassesWithAndWithoutJml) {
+  HS_NEEDS_JDK();
+  for (const std::string clause : {"", "/*@ requires n > 0; @*/"}) {
+    const ScratchFolder folder;
+    const std::string file =
+        folder.write("T.java", "class T { int parts() { return 1; } " + clause +
+                                   " int share(int n) { return n / parts(); } } class None extends "
+                                   "T { int parts() { return 0; } }");
+    EXPECT_EQ(exit_code_of(file, {"--include", "T.share"}), 10) << clause;
+    EXPECT_EQ(exit_code_of(file, {"--entry", "T.share"}), 10) << clause;
+    EXPECT_EQ(exit_code_of(file, {"--class", "T"}), 10) << clause;
+    EXPECT_EQ(exit_code_of(file, {"--exclude", "None"}), 0) << clause;
+    const nlohmann::json found = checked_java(content(file), {"--timeout", "0", "--replay", "off"});
+    EXPECT_EQ(verdict_of(found, "T.share"), "inconclusive") << clause;
+    EXPECT_EQ(verdict_of(found, "None.share"), "violation") << clause;
+  }
+}
+
+TEST(JudgeFindings, ASubclassInAnotherFileInheritsAMethodWithItsContract) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("T.java", R"(class T {
+    int parts() { return 1; }
+    //@ requires n > 0;
+    //@ ensures \result > 0;
+    int share(int n) { return 1 / n + parts(); }
+  })");
+  for (const auto& [parts, exit_code] : {std::pair("2", 0), std::pair("0", 10)}) {
+    const std::filesystem::path other = folder.write(
+        "U.java", std::string("class U extends T { int parts() { return ") + parts + "; } }");
+    EXPECT_EQ(exit_code_of(file), exit_code) << parts;
+    EXPECT_EQ(exit_code_of(other.parent_path()), exit_code) << parts;
+  }
+}
+
+TEST(JudgeFindings, JmlHidesNeitherReturnedFunctionsNorUncalledMethods) {
+  HS_NEEDS_JDK();
+  const std::string members = R"(
+    private int parts = 1;
+    java.util.function.IntUnaryOperator share() { return n -> parts / n; }
+    private static int unused(int n) { return 1 / n; } })";
+  const nlohmann::json found =
+      checked_java("class T { /*@ ensures true; @*/ void m() { }" + members, {"--timeout", "0"});
+  EXPECT_EQ(found["verdict"], "violation");
+  ASSERT_EQ(found["assumptions"]["not_checked"].size(), 1U) << found["assumptions"];
+  EXPECT_EQ(found["assumptions"]["not_checked"][0]["method"], "T.unused");
+  EXPECT_EQ(checked_java("class T { /*@ invariant parts > 0; @*/" + members,
+                         {"--timeout", "0"})["verdict"],
+            "inconclusive");
 }
 
 }  // namespace

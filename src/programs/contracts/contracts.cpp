@@ -8,7 +8,9 @@
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/class_files.hpp>
 
@@ -142,7 +144,21 @@ std::string with_contract(const std::string& entry, classfile::ClassPath& classe
     if (parameters_of(m.descriptor) == parameters_of(e.descriptor))
       return fmt::format("{}.{}{}", classfile::java_name(e.of), name, m.descriptor);
   }
-  return entry;
+  // A subclass that was not woven inherits the contract with the method.
+  const std::string from = declaring_class(classes, e.of, e.method, e.descriptor);
+  if (from.empty() || from == e.of || declaring_class(classes, from, name, e.descriptor) != from)
+    return entry;
+  return fmt::format("{}.{}{}", classfile::java_name(e.of), name, e.descriptor);
+}
+
+std::string declaring_class(classfile::ClassPath& classes, const std::string& of,
+                            std::string_view method, std::string_view descriptor) {
+  classfile::Hierarchy hierarchy(classes,
+                                 [](std::string_view) { return std::optional<std::string>(); });
+  auto place = hierarchy.method(of, method, descriptor);
+  if (place && is_visibility_bridge(*place->owner->file, *place->method))
+    place = hierarchy.method(place->owner->super, method, descriptor);
+  return place ? place->owner->name : "";
 }
 
 std::string shown_method(const std::string& method, const std::string& internal_class) {

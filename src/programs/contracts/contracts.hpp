@@ -54,6 +54,10 @@ void number_lines(Contracted& source, const std::string& folder);
 /// What runs instead of "p.C.m" or "p.C.m(I)V", so that its contract is looked at; the same, where it has none.
 std::string with_contract(const std::string& entry, classfile::ClassPath& classes);
 
+/// Returns the class whose source has the method that `of` declares or inherits, or an empty name.
+std::string declaring_class(classfile::ClassPath& classes, const std::string& of,
+                            std::string_view method, std::string_view descriptor);
+
 /// What javac said about the clauses of the source and of its related ones. Empty: it said nothing about a clause.
 std::string complaints(std::string_view said, const Contracted& source);
 

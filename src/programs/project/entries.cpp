@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "entries.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -48,12 +49,28 @@ void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into) 
       into.left_out.push_back(
           {Entry{m.owner, m.entry}.shown(),
            "callers can reach it, but the local variables that its object captures are not known"});
-    else
+    else if (std::ranges::count(into.methods, Entry{m.owner, m.entry}) == 0)
       into.methods.push_back({m.owner, m.entry});
 }
 
+void add_returned(JavaSubject& java, const std::vector<JavaSubject::Hidden>& methods,
+                  Entries& into) {
+  const bool limits_inputs = std::ranges::any_of(java.clauses(), [](const ClausePlace& c) {
+    return duty_of(c.text) == syntax::Duty::invariant ||
+           duty_of(c.text) == syntax::Duty::precondition;
+  });
+  for (const JavaSubject::Hidden& m : methods) {
+    const std::string whole = fmt::format("{}.{}", classfile::java_name(m.owner), m.entry);
+    if (limits_inputs && with_contract(whole, java.classes()) == whole)
+      into.left_out.push_back(
+          {Entry{m.owner, m.entry}.shown(),
+           "callers can reach it, but the JML that it may assume is not known"});
+    else
+      add_hidden({m}, into);
+  }
+}
+
 void add_inherited(JavaSubject& java, Entries& into) {
-  if (java.has_contracts()) return;
   std::set<std::string> indexed;
   std::map<Entry, const classfile::Method*> on_objects;
   for (std::size_t n = 0; n < into.methods.size(); ++n) {

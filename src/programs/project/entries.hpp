@@ -14,6 +14,9 @@ void add_declared(JavaSubject& java, Entries& into);
 /// The same for the other classes of its file. A program with symbolic values starts in its main, and nowhere else.
 void add_declared_of_file(JavaSubject& java, Entries& into);
 void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into);
+/// Adds the methods behind returned objects. One without a contract is left out if JML may limit its inputs.
+void add_returned(JavaSubject& java, const std::vector<JavaSubject::Hidden>& methods,
+                  Entries& into);
 /// Adds each method once more for the subclasses on whose objects it may behave differently.
 void add_inherited(JavaSubject& java, Entries& into);
 

@@ -12,6 +12,8 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
 
@@ -56,6 +58,7 @@ struct Project::Content {
   std::string open_single(const std::string& of_class);
   std::string open_many(const std::string& of_class);
   Result<const Unit*, std::string> unit_with_contracts(const CatalogFile& file);
+  std::string join_subtypes();
   std::string choose(const std::string& of_class);
 
   [[nodiscard]] const Home* home_of(const std::string& name) const {
@@ -76,8 +79,10 @@ struct Project::Content {
   [[nodiscard]] std::unique_ptr<JavaSubject> of_file(const std::string& name) const {
     const Home* home = is_single ? nullptr : home_of(name);
     const Unit& unit = unit_of(name);
-    const bool is_plain = home != nullptr && unit.base == base;
-    return unit.base->sibling(name, is_plain ? home->file.classes : unit.classes);
+    const bool is_plain = home != nullptr && (unit.base == base || home_of(unit.first) != home);
+    return unit.base->sibling(name, is_plain            ? home->file.classes
+                                    : unit.base == base ? unit.classes
+                                                        : unit.base->beside());
   }
   [[nodiscard]] Entries selected(Entries all) const {
     std::erase_if(all.methods, [&](const Entry& e) { return !selection.has(e.owner, e.method); });
@@ -157,8 +162,42 @@ Result<const Unit*, std::string> Project::Content::unit_with_contracts(const Cat
   auto opened = JavaSubject::open(alone, subject, std::move(scratch));
   if (!opened) return Failure{opened.error()};
   const std::shared_ptr<JavaSubject> woven = std::move(opened).value();
-  const Unit* unit = &units.emplace_back(Unit{woven, woven->name(), woven->beside()});
+  std::vector<std::string> inputs = woven->beside();
+  if (const Unit& plain = unit_of(file.name); plain.classes.size() <= kMostBeside)
+    for (const std::string& name : plain.classes)
+      if (std::ranges::count(inputs, name) == 0) inputs.push_back(name);
+  const Unit* unit = &units.emplace_back(Unit{woven, woven->name(), std::move(inputs)});
   return unit;
+}
+
+/// A file without JML goes into the unit of a woven supertype, since the methods that it inherits have their contracts there.
+std::string Project::Content::join_subtypes() {
+  std::map<std::string, const Unit*> woven;
+  for (const auto& [name, home] : homes_by_class)
+    if (home->unit->base != base) woven.emplace(name, home->unit);
+  if (woven.empty()) return {};
+  classfile::Hierarchy hierarchy(base->classes(),
+                                 [](std::string_view) { return std::optional<std::string>(); });
+  const auto unit_of_supertype = [&](const Home& home) -> const Unit* {
+    for (const std::string& name : home.file.classes)
+      for (const classfile::Klass* above : hierarchy.above_of(name))
+        if (const auto at = woven.find(above->name);
+            at != woven.end() && std::ranges::count(at->second->classes, name) > 0)
+          return at->second;
+    return nullptr;
+  };
+  for (Home& home : homes) {
+    const Unit* inherited = home.unit->base == base ? unit_of_supertype(home) : nullptr;
+    if (inherited == nullptr) continue;
+    if (!has_own_contracts(home.file.name)) {
+      home.unit = inherited;
+      continue;
+    }
+    const auto own = unit_with_contracts(home.file);
+    if (!own) return own.error();
+    if (own.value() != nullptr) home.unit = own.value();
+  }
+  return {};
 }
 
 std::string Project::Content::open_many(const std::string& of_class) {
@@ -197,6 +236,7 @@ std::string Project::Content::open_many(const std::string& of_class) {
     if (!own) return own.error();
     if (own.value() != nullptr) home->unit = own.value();
   }
+  if (std::string wrong = join_subtypes(); !wrong.empty()) return wrong;
   std::ranges::sort(classes);
   std::ranges::sort(files);
   return choose(of_class);
@@ -285,10 +325,21 @@ Entries Project::entries(const std::string& file) const {
     std::erase_if(hidden, [&](const auto& m) {
       return !c.is_single && c.home_of(m.owner) != c.home_of(file);
     });
-    add_hidden(hidden, all);
+    add_returned(*java, hidden, all);
   }
+  // A chosen method counts on the objects of each subclass that the user has not excluded.
+  all = c.selected(std::move(all));
   add_inherited(*java, all);
-  return c.selected(std::move(all));
+  const auto is_listed_with_its_file = [&](const Entry& e) {
+    return java->has_contracts() && !c.is_one_class && &c.unit_of(e.owner) != &c.unit_of(file) &&
+           c.selection.is_all() && c.has_own_contracts(e.owner) &&
+           is_nameable_outside(*file_of(java->classes(), e.owner));
+  };
+  std::erase_if(all.methods, [&](const Entry& e) {
+    return c.selection.excludes(e.owner, e.method) || is_listed_with_its_file(e);
+  });
+  std::erase_if(all.left_out, [&](const LeftOut& m) { return c.selection.excludes(m.entry, ""); });
+  return all;
 }
 
 std::vector<std::string> Project::methods_beyond(

@@ -31,20 +31,26 @@ std::vector<std::string> globs_of(const std::vector<std::string>& patterns) {
   return all;
 }
 
+bool matches_any(const std::vector<std::string>& globs, std::string_view internal_class,
+                 std::string_view method) {
+  const std::string name =
+      with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, method.find('('))));
+  return std::ranges::any_of(
+      globs, [&](const std::string& glob) { return fnmatch(glob.c_str(), name.c_str(), 0) == 0; });
+}
+
 }  // namespace
 
 Selection::Selection(const Wanted& wanted)
     : include_(globs_of(wanted.include)), exclude_(globs_of(wanted.exclude)) {}
 
 bool Selection::has(std::string_view internal_class, std::string_view method) const {
-  if (is_all()) return true;
-  const std::string name =
-      with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, method.find('('))));
-  const auto matches = [&](const std::string& glob) {
-    return fnmatch(glob.c_str(), name.c_str(), 0) == 0;
-  };
-  return (include_.empty() || std::ranges::any_of(include_, matches)) &&
-         std::ranges::none_of(exclude_, matches);
+  return (include_.empty() || matches_any(include_, internal_class, method)) &&
+         !excludes(internal_class, method);
+}
+
+bool Selection::excludes(std::string_view internal_class, std::string_view method) const {
+  return !exclude_.empty() && matches_any(exclude_, internal_class, method);
 }
 
 bool Selection::has(const classfile::ClassFile& file) const {

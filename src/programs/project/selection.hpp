@@ -19,6 +19,8 @@ class Selection {
   [[nodiscard]] bool is_all() const { return include_.empty() && exclude_.empty(); }
   /// `method` may have a descriptor.
   [[nodiscard]] bool has(std::string_view internal_class, std::string_view method) const;
+  /// A pattern of --exclude matches.
+  [[nodiscard]] bool excludes(std::string_view internal_class, std::string_view method) const;
   /// Some method of the class is selected.
   [[nodiscard]] bool has(const classfile::ClassFile& file) const;
   /// Some method of a class that is not compiled may be selected, if its source has these words.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <heapsum/assumptions/ground.hpp>
+#include <heapsum/jml/weave.hpp>
 
 namespace heapsum::check {
 
@@ -26,15 +27,18 @@ void include_subclasses(const programs::Targets& targets,
   if (!targets.java) return;
   std::map<std::string, std::size_t> declared;
   const auto key = [](const std::string& of, const lower::JavaNames& java) {
-    return of + "." + java.entry_method + java.entry_descriptor;
+    return of + "." + java.entry_method.substr(0, java.entry_method.find(jml::kContract)) +
+           java.entry_descriptor;
   };
+  for (std::size_t n = 0; n < targets.methods.size(); ++n)
+    if (const auto& java = targets.methods[n].java)
+      declared.emplace(key(java->entry_owner, *java), n);
   for (std::size_t n = 0; n < targets.methods.size(); ++n) {
     if (!targets.methods[n].java) continue;
     const lower::JavaNames& java = *targets.methods[n].java;
     const auto base = java.entry_declared_in == java.entry_owner
                           ? declared.end()
                           : declared.find(key(java.entry_declared_in, java));
-    declared.emplace(key(java.entry_owner, java), n);
     if (base == declared.end() || methods[n].verdict == Verdict::safe ||
         methods[base->second].verdict == Verdict::violation)
       continue;
