@@ -3,6 +3,7 @@
 
 Both versions are kept in one program, whose changed lines read `old //=> new`, so the shrinker deletes from both at once.
 """
+import math
 import random
 import re
 from collections.abc import Iterator
@@ -84,7 +85,7 @@ def changes(program: Program, choices: random.Random) -> Iterator[Program]:
     """Yields one change by each rule that applies. Rules with few matches tend to come first, or they would seldom be tried."""
     rules = [swapped(program.files), *(rewritten(program.files, *one) for one in REWRITES)]
     applicable = [found for rule in rules if (found := list(rule))]
-    for edits in sorted(applicable, key=lambda edits: choices.random() * len(edits) ** 0.4):
+    for edits in sorted(applicable, key=lambda edits: choices.random() * math.pow(len(edits), 0.4)):
         path, at, lines = choices.choice(edits)
         old = program.files
         new = {**old, path: [*old[path][:at], *lines, *old[path][at + len(lines):]]}
