@@ -77,7 +77,7 @@ ToolRun testgen_with(const std::string& signals, const ScratchFolder& folder) {
   return shell(
       fmt::format(": > {1}/err; heapsum testgen {0} --mode lazy --cover paths -o {1} --timeout 0 "
                   "--progress always "
-                  "2> {1}/err & await '[0-9]{{5}} paths' {1}/err; {2}; wait $!",
+                  "2> {1}/err & await '[0-9]{{6}} paths' {1}/err; {2}; wait $!",
                   kLongLazy, folder.path(), signals));
 }
 

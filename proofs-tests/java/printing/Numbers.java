@@ -15,7 +15,7 @@ public class Numbers {
           + Math.max(x, -0.0) + " " + Math.min(0.0, x) + " " + Math.signum(x) + " " + Math.abs(x) + " " + Math.hypot(x, 3) + " " + StrictMath.cbrt(x));
       System.out.println(Double.doubleToRawLongBits(x) + " " + Double.longBitsToDouble(Double.doubleToLongBits(x) + 1) + " " + Double.hashCode(x)
           + " " + Float.floatToIntBits((float) x) + " " + Float.intBitsToFloat(Float.floatToRawIntBits((float) x) ^ 1) + " " + Math.nextDown((float) x)
-          + " " + (float) Math.sqrt((float) x) + " " + Math.pow(x, 3));
+          + " " + (float) Math.sqrt((float) x) + " " + StrictMath.pow(x, 3));
     }
     System.out.println(Math.floorMod(-3, 5) + " " + Math.floorDiv(-3, 5) + " " + Math.pow(2, 10) + " " + Math.exp(0) + " " + Math.abs(-7L) + " "
         + Math.toRadians(180.0) + " " + Math.multiplyHigh(1L << 62, 8L));

@@ -135,13 +135,12 @@ class Makers {
           wanted, [&](const Defect* d) { return d->made_by.empty() && is_same(*d, by_calls); });
     };
     const auto is_open = [](const Defect* d) { return d->made_by.empty(); };
-    lower::Demand demand{.instructions = lower::kFirstInstructions};
     bool is_whole = true;
     for (std::size_t n = first; n < first + levels_ && std::ranges::any_of(wanted, is_open); ++n) {
       if (!drivers.obstacle(n).empty()) continue;
       is_whole &= left.work() != 0 && (!attempt_.deadline || Clock::now() < *attempt_.deadline);
       if (!is_whole) break;
-      const Attempted found = attempt_driver(drivers, n, demand, attempt_);
+      const Attempted found = attempt_driver(drivers, n, attempt_);
       left.spend(found.work);
       is_whole &= !found.is_stopped;
       for (Defect* d : wanted) take_calls(*d, found.defects);

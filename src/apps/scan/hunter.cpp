@@ -76,9 +76,8 @@ Found Hunter::search(const Search& search, task::Deadline deadline) {
                                                search.batch.begin());
     const std::string& obstacle = with->drivers->obstacle(wish);
     attempt.java = java_ ? &*java_ : nullptr;
-    found.attempted = obstacle.empty()
-                          ? check::attempt_driver(*with->drivers, wish, demand, attempt)
-                          : check::Attempted{.obstacle = obstacle};
+    found.attempted = obstacle.empty() ? check::attempt_driver(*with->drivers, wish, attempt)
+                                       : check::Attempted{.obstacle = obstacle};
   }
   found.extent = {demand.instructions, std::move(demand.needed)};
   found.is_over_memory = settings_.budget.memory != nullptr && settings_.budget.memory->is_passed();

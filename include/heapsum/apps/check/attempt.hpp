@@ -44,10 +44,5 @@ Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const 
 /// Explores a driver. The defects come with their statements in `java` and their calls in `made_by`.
 Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish,
                          const Attempt& attempt);
-/// A driver is linked as it runs, and needs no demand.
-inline Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish,
-                                lower::Demand& /*unused*/, const Attempt& attempt) {
-  return attempt_driver(drivers, wish, attempt);
-}
 
 }  // namespace heapsum::check
