@@ -70,15 +70,16 @@ class Claims:
                 return False
         return bool(here) and all(one["standing"] in ("pass", "not reached") for one in here)
 
-    def _rests_on_refuted_contract(self, failure: Failure) -> bool:
-        """A modular verdict claims nothing if the same report shows a violation in a callee that it replaced."""
-        refuted = {one["entry"] for one in self.methods() if one["verdict"] == "violation"}
-        return not self.answer.is_positive and any(
-            refuted.intersection(one.get("options", {}).get("by_contract", [])) - {one["entry"]}
-            for one in self._entries(failure))
+    def _rests_on_unproved_contract(self, failure: Failure) -> bool:
+        """A modular verdict claims nothing if it says that it trusts a callee which is a violation or was not selected."""
+        verdicts = {one["entry"]: one["verdict"] for one in self.methods()}
+        trusted = {word for fact in self.report.get("assumptions", {}).get("trusted", []) if fact["name"] == "jml-contract"
+                   for word in fact["sentence"].split()}
+        return any(callee in trusted and verdicts.get(callee) in (None, "violation")
+                   for one in self._entries(failure) for callee in one.get("options", {}).get("by_contract", []))
 
     def _contradiction(self, failure: Failure) -> tuple[str, str] | None:
-        if not self.request.covers(failure) or self._rests_on_refuted_contract(failure):
+        if not self.request.covers(failure) or self._rests_on_unproved_contract(failure):
             return None
         if failure.method == "values":
             return None  # javac wrote it. It fails only if the enum's initialiser does, and then all its methods do.
