@@ -60,6 +60,18 @@ TEST(Equiv, TheOrderOfAllocationMakesNoDifference) {
   EXPECT_EQ(compared_case("Two")["verdict"], "equivalent");
 }
 
+TEST(Equiv, AConditionMayComeFromAnArrayThatOnlyTheOldVersionAllocates) {
+  HS_NEEDS_JDK();
+  const ScratchFolder before, after;
+  const auto source = [](const std::string& index) {
+    return "class Last { static int of(int[] a) { int i = a[" + index +
+           "]; return (new int[1])[i]; } }";
+  };
+  const ToolRun run = heapsum({"equiv", before.write("Last.java", source("a.length - 1")),
+                               after.write("Last.java", source("a.length"))});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+}
+
 TEST(Equiv, ALoopAndARecursionAreEquivalentOnlyWithinAcceptedBounds) {
   HS_NEEDS_JDK();
   EXPECT_EQ(compared_case("Turn", {"--accept", "k,unwind"})["verdict"], "equivalent within bounds");

@@ -173,6 +173,10 @@ std::string Naming::symbolic(const semantics::SymbolicReference& s) const {
 std::string Naming::operand(const semantics::Reference& r) const {
   if (r.is_certain() && r.location().is_symbolic())
     return path(config_.inputs.symbolic[r.location().index()].name);
+  // In `equiv`, an event may be about an object that the other version allocated.
+  if (r.is_certain() && r.location().is_object() && !r.location().is_input() &&
+      r.location().index() >= config_.heap.made_count())
+    return {};
   if (r.is_certain()) return object(r.location());
   return r.origin() ? path(r.origin()) : std::string();
 }
