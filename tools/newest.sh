@@ -30,8 +30,8 @@ inside javac -version
 rows="$(grep -E '^(lazy|summary),[0-9]+,[0-9]+$' README.md)"
 for row in $rows; do
   IFS=, read -r mode k paths <<<"$row"
-  expect "^$paths complete paths" run --mode "$mode" --k "$k" -q
+  cut="$(expect "^$paths complete paths.* cut$" run --mode "$mode" --k "$k" -q | awk '{ print $(NF - 1) }')"
   expect ",$mode,$k,([^,]*,){3}$paths," compare --modes "$mode" --k "$k" --format csv
-  [ "$k" -ne 3 ] || expect "\b$paths\b" diff --k "$k"
+  [ "$k" -ne 3 ] || expect "\b$((paths + cut)) (paths )?of $mode" diff --k "$k"
 done
 echo "newest: run, diff and compare give the README's path counts"
