@@ -33,11 +33,13 @@ Row Rows::split(Split how) {
   if (how.kind != Split::Kind::comparison && first_split(how.unknown) == index)
     after_first_split_.set(how.unknown.code(), index + 1);
   splits_.push_back(how);
-  rows_.resize(rows_.size() + how.count, {index, constraint(how.parent)});
-  live_.resize(words_for(rows_.size()));
-  live_[how.parent / kWordBits] &= ~bit_of(how.parent);
-  for (Row child = how.first; child < rows_.size(); ++child)
-    live_[child / kWordBits] |= bit_of(child);
+  const Data data{index, constraint(how.parent)};
+  drop(how.parent);
+  for (Row child = how.first; child < how.first + how.count; ++child) {
+    rows_.push_back(data);
+    if (child % kWordBits == 0) live_.push_back(0);
+    live_.back() |= bit_of(child);
+  }
   skip_dead_words();
   return how.first;
 }

@@ -92,35 +92,29 @@ void Truths::inherit(const Entry& from, const FormulaNode& n) {
       from.kind == Entry::Kind::none ? rows_.first_split(unknown_of(n)) : from.splits;
   std::copy_n(words_.at(from.at), from.words(), value_.begin() + from.first_word);
   std::fill(value_.begin() + from.end_word, value_.end(), Bits{});
+  const Unknown unknown = unknown_of(n);
   for (const Split& split : rows_.splits().subspan(since)) {
-    const Bits& parent = value_[split.parent / kWordBits];
-    if ((parent.fails & bit_of(split.parent)) != 0) {
-      fill(&Bits::fails, split.first, split.count);
-    } else if ((parent.holds & bit_of(split.parent)) != 0) {
-      fill(&Bits::holds, split.first, split.count);
-    } else if (is_atom && split.kind != Split::Kind::comparison && split.unknown == unknown_of(n)) {
+    // No branch depends on the parent's value, which a processor cannot predict.
+    const Bits word = value_[split.parent / kWordBits];
+    const std::uint32_t shift = split.parent % kWordBits;
+    const Bits parent{0 - (word.holds >> shift & 1U), 0 - (word.fails >> shift & 1U)};
+    if (is_atom && split.unknown == unknown && split.kind != Split::Kind::comparison &&
+        parent.open() != 0)
       decide(split, n.kind == FormulaKind::pick ? n.b : 1);
-    }
+    else
+      fill(parent, split.first, split.count);
   }
   steps_ += rows_.splits().size() - since;
 }
 
-void Truths::fill(Word Bits::*side, Row first, std::uint32_t count) {
-  while (count > 0) {
-    const std::uint32_t shift = first % kWordBits, taken = std::min(count, kWordBits - shift);
-    value_[first / kWordBits].*side |= ~Word{0} >> (kWordBits - taken) << shift;
-    first += taken;
-    count -= taken;
-  }
-}
-
 /// Sets the truth of "the split's unknown has this value" in the children.
 void Truths::decide(const Split& split, std::uint32_t value) {
-  if (split.kind == Split::Kind::zero_test && value != 0) return fill(&Bits::fails, split.first, 1);
-  const std::uint32_t child = value - split.least;
-  fill(&Bits::fails, split.first, child);
-  fill(&Bits::holds, split.first + child, 1);
-  fill(&Bits::fails, split.first + child + 1, split.count - child - 1);
+  const bool stays_open = split.kind == Split::Kind::zero_test && value != 0;
+  fill(kAllFail, split.first, stays_open ? 1 : split.count);
+  if (stays_open) return;
+  const Row child = split.first + value - split.least;
+  value_[child / kWordBits].holds |= bit_of(child);
+  value_[child / kWordBits].fails &= ~bit_of(child);
 }
 
 bool Truths::is_decided() const {

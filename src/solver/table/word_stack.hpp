@@ -15,6 +15,8 @@ struct Bits {
   [[nodiscard]] Word open() const { return ~(holds | fails); }
 };
 
+inline constexpr Bits kAllHold{~Word{0}, 0}, kAllFail{0, ~Word{0}};
+
 class WordStack {
  public:
   [[nodiscard]] std::uint32_t size() const { return size_; }
@@ -25,7 +27,9 @@ class WordStack {
   void reserve(std::uint32_t count) {
     if (size_ % kChunk + count > kChunk) size_ += kChunk - size_ % kChunk;
     if (size_ / kChunk == chunks_.size()) chunks_.emplace_back(kChunk);
-    if (size_ < kChunk && chunks_[0].size() < size_ + count) chunks_[0].resize(size_ + count);
+    if (size_ >= kChunk || chunks_[0].size() >= size_ + count) return;
+    if (size_ > kFewWords) chunks_[0].reserve(kChunk);  // pages cost nothing until they are used
+    chunks_[0].resize(size_ + count);
   }
 
   [[nodiscard]] const Bits* at(std::uint32_t i) const {
@@ -34,7 +38,7 @@ class WordStack {
   Bits* top() { return chunks_[size_ / kChunk].data() + size_ % kChunk; }
 
  private:
-  static constexpr std::uint32_t kChunk = 1U << 16U;
+  static constexpr std::uint32_t kChunk = 1U << 16U, kFewWords = 512;
   std::vector<std::vector<Bits>> chunks_{1};
   std::uint32_t size_ = 0;
 };
