@@ -7,7 +7,6 @@
 
 #include "contracts/by_contract.hpp"
 #include "made/literals.hpp"
-#include "models/graft.hpp"
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -31,7 +30,7 @@ void lower_model(World& world, const Job& job, std::string_view text) {
   if (job.is_initialiser)
     body =
         fmt::format("(begin {} {})", world.initialisers.before_initialiser(*job.place.owner), body);
-  program.methods[job.id.index()].body = graft(program, body, where);
+  program.methods[job.id.index()].body = world.methods.grafted(body, where);
 }
 
 /// A path ends where it calls the method; an abstract one has nothing to call.
@@ -63,11 +62,6 @@ void lower_nothing(World& world, const Job& job) {
   end_at(
       world, job,
       fmt::format("the {} method {}", job.is_missing ? "missing" : "native", java_name(job.place)));
-}
-
-/// A body is only to be met by bytecode that fits together. What lambdas are made of was checked when it was made.
-std::optional<classfile::Complaint> ill_typed(World& world, const MethodPlace& place) {
-  return place.owner->is_made() ? std::nullopt : world.hierarchy.verify(place);
 }
 
 /// The model of Object.equals knows no stand-ins; its bytecode is lowered with them.
@@ -104,10 +98,8 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
     lower_nothing(world, job);
   else if (wish.is_deferred && wish.is_deferred(job))
     lower_deferred(world, job, resumption);
-  else if (const auto wrong = ill_typed(world, job.place))
-    return render(*wrong);
   else
-    lower_body(world, resumption.with_handlers(job));
+    return lower_body(world, job, resumption);
   return {};
 }
 
@@ -118,7 +110,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish) {
     if (wish.on_job) wish.on_job(*job);
     if (auto wrong = lower_job(world, *job, wish, resumption)) return wrong;
   }
-  resumption.finish();
+  if (!world.is_late()) resumption.finish();
   return {};
 }
 

@@ -27,7 +27,7 @@ std::optional<std::string> lower_all(World& world, const Wish& wish);
 /// The same for one of them.
 std::optional<std::string> lower_job(World& world, const Job& job, const Wish& wish,
                                      Resumption& resumption);
-/// Adds the body of a method with verified code to the program.
-void lower_body(World& world, const Job& job);  // method_body.cpp
+/// The same for one whose body is its bytecode (lowered_bodies.cpp).
+std::optional<std::string> lower_body(World& world, const Job& job, Resumption& resumption);
 
 }  // namespace heapsum::lower

@@ -3,13 +3,13 @@
 // expression over variables, and what has an effect stays there until the next effect, or a jump, needs it
 // in a variable. Blocks are executed until the types of all variables at their starts are known, and then once more:
 // what they gave last is the method's.
+#include "method_body.hpp"
+
 #include <ranges>
 
 #include <fmt/format.h>
 
-#include "counts.hpp"
 #include "instructions/instructions.hpp"
-#include "jobs.hpp"
 
 namespace heapsum::lower {
 
@@ -83,7 +83,7 @@ ExprId all_blocks(Body& b) {
   b.locals.become(b.locals.at_entry());
   b.stack.all().clear();
   const ExprId enters = b.flow.go(0);
-  if (!std::holds_alternative<syntax::Goto>(b.world.program[enters].node))
+  if (!std::holds_alternative<syntax::Goto>(b.result.exprs[enters.index()].node))
     all.blocks.insert(all.blocks.begin(), {"start", enters});
   return b.expr.add(std::move(all));
 }
@@ -99,54 +99,55 @@ ExprId in_variables(Body& b, ExprId body) {
   return body;
 }
 
-ExprId begun(Body& b, ExprId body) {
-  const std::string before =
-      b.method.job.is_constructor ? b.world.kept.begun(b.method.owner()) : std::string{};
-  if (before.empty()) return body;
-  const ExprId first = b.expr.grafted(before);
-  return b.expr.add(syntax::Begin{{first, body}});
+ExprId as_constructor(Body& b, ExprId body) {
+  const auto resolve = [](World& w, const MethodPlace& in) {
+    return code_of(w.kept.begun(*in.owner));
+  };
+  return b.expr.add(syntax::Begin{{b.expr.hole(b.symbols.hole("begun", resolve)), body}});
+}
+
+ExprId around_initialiser(const HoleSite& at, const Klass& of) {
+  World& world = at.world;
+  const auto code = [&](std::string text) { return code_of(std::move(text))(at); };
+  const Initialisers::Failing fails = world.initialisers.failing_initialiser(of);
+  const ExprId before = code(fails.before);
+  const ExprId above = code(world.initialisers.before_initialiser(of)), body = at.operands[0];
+  syntax::Begin all{{above, body}};
+  if (const std::string off = world.first_values.mark_statics(of, true); !off.empty())
+    all = {{code(off), above, body, code(world.first_values.mark_statics(of, false))}};
+  syntax::Try attempt{at.add(std::move(all)), {}, {}};
+  attempt.handlers.push_back(
+      {world.classes.type_name(object(std::string(kThrowable))), "thrown", code(fails.handler)});
+  return at.add(syntax::Begin{{before, at.add(std::move(attempt))}});
 }
 
 ExprId as_initialiser(Body& b, ExprId body) {
-  const Initialisers::Failing fails = b.world.initialisers.failing_initialiser(b.method.owner());
-  const ExprId before = b.expr.grafted(fails.before);
-  const ExprId above = b.expr.grafted(b.world.initialisers.before_initialiser(b.method.owner()));
-  syntax::Begin all{{above, body}};
-  if (const std::string off = b.world.first_values.mark_statics(b.method.owner(), true);
-      !off.empty())
-    all = {{b.expr.grafted(off), above, body,
-            b.expr.grafted(b.world.first_values.mark_statics(b.method.owner(), false))}};
-  syntax::Try attempt{b.expr.add(std::move(all)), {}, {}};
-  attempt.handlers.push_back({b.world.classes.type_name(object(std::string(kThrowable))), "thrown",
-                              b.expr.grafted(fails.handler)});
-  const ExprId guarded = b.expr.add(std::move(attempt));
-  return b.expr.add(syntax::Begin{{before, guarded}});
-}
-
-ExprId lowered_body(Body& b) {
-  syntax::Program& program = b.world.program;
-  b.locals.name_parameters();
-  const std::size_t mark = program.exprs.size();
-  b.flow.enter();
-  while (const auto next = b.flow.next()) {
-    if (b.world.is_late()) return b.expr.no_way("what there was no time for");
-    lowered_block(b, *next);
-  }
-  program.exprs.resize(mark, syntax::Expr{syntax::Null{}, {}});
-  b.variables.begin_pass();
-  b.locals.name_parameters();
-  b.expr.begin_last_pass();
-  const ExprId body = begun(b, in_variables(b, all_blocks(b)));
-  return b.method.job.is_initialiser ? as_initialiser(b, body) : body;
+  const auto resolve = [](World&, const MethodPlace& in) -> Filler {
+    return [of = in.owner](const HoleSite& at) { return around_initialiser(at, *of); };
+  };
+  return b.expr.hole(b.symbols.hole("initialiser", resolve), {body});
 }
 
 }  // namespace
 
-void lower_body(World& world, const Job& job) {
-  count_body(job, world.part.is_stored_);
-  Body b(world, job);
-  const ExprId body = lowered_body(b);
-  world.program.methods[job.id.index()].body = body;
+std::optional<RelocatableBody> relocatable_body(const MethodCode& method) {
+  Body b(method);
+  b.locals.name_parameters();
+  b.flow.enter();
+  while (const auto next = b.flow.next()) {
+    if (method.is_late()) return {};
+    lowered_block(b, *next);
+  }
+  b.variables.begin_pass();
+  b.result.parameters = b.locals.name_parameters();
+  b.expr.begin_last_pass();
+  const ExprId body = in_variables(b, all_blocks(b));
+  b.result.root = method.job.is_constructor   ? as_constructor(b, body)
+                  : method.job.is_initialiser ? as_initialiser(b, body)
+                                              : body;
+  b.result.exprs.shrink_to_fit();
+  b.result.symbols = b.symbols.take_resolvers();
+  return std::move(b.result);
 }
 
 }  // namespace heapsum::lower

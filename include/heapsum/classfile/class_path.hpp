@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <typeindex>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
@@ -50,8 +51,16 @@ class ClassPath {
   /// Returns the classes that the constants, fields and methods of the file name.
   std::set<std::string> classes_named_in(const ClassFile& file);
 
+  /// Returns the path's one object of the type, in which another module keeps what it has derived from the classes.
+  template <typename T>
+  T& derived() {
+    const auto make = []() -> std::shared_ptr<void> { return std::make_shared<T>(); };
+    return *static_cast<T*>(derived(typeid(T), make));
+  }
+
  private:
   struct Content;
+  void* derived(std::type_index type, std::shared_ptr<void> (*make)());
   explicit ClassPath(std::unique_ptr<Content> content);
 
   std::unique_ptr<Content> content_;

@@ -50,6 +50,34 @@ TEST(ProgramStore, LowersNoBodyTwiceForAllThreadsAndRounds) {
   EXPECT_EQ(counts.str(1), counts.str(2));
 }
 
+ToolRun check(const std::string& options) {
+  return shell(
+      "heapsum check proofs-tests/java/scan/relinked/Relinked.java --bounds fixed --replay off "
+      "--format json " +
+      options);
+}
+
+TEST(ProgramStore, LowersNoBodyTwiceForAllMethodsOfACheck) {
+  HS_NEEDS_JDK();
+  const ToolRun run = check("--stats -j 4");
+  std::smatch counts;
+  ASSERT_TRUE(
+      std::regex_search(run.err, counts, std::regex(R"(symbolic inputs: (\d+) \((\d+) distinct)")))
+      << run.err;
+  EXPECT_EQ(counts.str(1), counts.str(2));
+}
+
+TEST(ProgramStore, ASharedBodyGetsTheNamesAndInitializersOfEachProgram) {
+  HS_NEEDS_JDK();
+  const json report = json::parse(check("-j 1").out);
+  std::set<std::string> failing;
+  for (const json& method : report.at("methods")) {
+    EXPECT_NE(method.at("verdict"), "inconclusive") << method;
+    if (method.at("verdict") == "violation") failing.insert(method.at("entry").get<std::string>());
+  }
+  EXPECT_EQ(failing, (std::set<std::string>{"Other.wrong"}));
+}
+
 TEST(ProgramStore, AFindingDoesNotDependOnWhatWasLoweredBefore) {
   HS_NEEDS_JDK();
   const json all = findings("--replay off -j 1");

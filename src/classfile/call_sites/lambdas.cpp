@@ -108,9 +108,19 @@ class Maker {
 
 }  // namespace
 
+std::ptrdiff_t index_in(const ClassFile& file, const Method& method) {
+  const Method* first = file.methods.data();
+  if (!std::less{}(&method, first) && std::less{}(&method, first + file.methods.size()))
+    return &method - first;
+  const auto is_original = [&](const Method& m) {
+    return m.name == method.name && m.descriptor == method.descriptor;
+  };
+  return std::ranges::find_if(file.methods, is_original) - file.methods.begin();
+}
+
 LambdaSite lambda_site(const ClassFile& file, const Method& method, const Instruction& i) {
   return {file, constant_of<InvokeDynamic>(file, i),
-          fmt::format("{}$$Lambda${}${}", file.name, &method - file.methods.data(), i.pc),
+          fmt::format("{}$$Lambda${}${}", file.name, index_in(file, method), i.pc),
           method.code->line_of(i.pc).value_or(0)};
 }
 

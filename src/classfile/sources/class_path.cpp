@@ -144,6 +144,7 @@ struct ClassPath::Content {
   std::unordered_map<std::string, Result<ClassPtr, Complaint>> known;
   std::map<const ClassFile*, std::multimap<std::string_view, const Method*>> methods;
   std::map<const ClassFile*, std::set<std::string>> named;
+  std::map<std::type_index, std::shared_ptr<void>> derived;
   std::recursive_mutex mutex;  // for all of the above: libzip is not thread-safe
 
   std::optional<Complaint> open_runtime_once();
@@ -192,6 +193,13 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
     content->places.push_back(std::move(place).value());
   }
   return ClassPath(std::move(content));
+}
+
+void* ClassPath::derived(std::type_index type, std::shared_ptr<void> (*make)()) {
+  const std::lock_guard lock(content_->mutex);
+  std::shared_ptr<void>& one = content_->derived[type];
+  if (!one) one = make();
+  return one.get();
 }
 
 void ClassPath::add_directory(std::string name) {

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "made/literals.hpp"
-#include "models/graft.hpp"
 
 namespace heapsum::lower {
 
@@ -22,8 +21,8 @@ syntax::Type::Kind conversion(Type::Kind to) {
 }  // namespace
 
 Expressions::ExprId Expressions::add(syntax::Node node) {
-  const ExprId id(program_.exprs.size());
-  program_.exprs.push_back({std::move(node), span_});
+  const ExprId id(body_.exprs.size());
+  body_.exprs.push_back({std::move(node), span_});
   return id;
 }
 
@@ -93,27 +92,38 @@ Value Expressions::coerced(const Value& v, const Type& to) {
   }
   if (to.is_int() && to.kind != Type::Kind::boolean) return as_int(v);
   if (to.kind == Type::Kind::object && from == Type::Kind::object &&
-      !method_.world.hierarchy.is_below(v.type.of, to.of)) {
+      !method_.hierarchy.is_below(v.type.of, to.of)) {
     if (v.type.of.starts_with('[') && is_above_arrays(to.of)) {
       const ExprId first = use(v), ends = no_way("an array as a " + classfile::java_name(to.of));
       return made(to, Value::How::effect, syntax::Begin{{first, ends}}, {&v});
     }
-    const std::string name = method_.world.classes.type_name(to);
+    const std::string name = method_.symbols.type_name(to);
     return made(to, Value::How::effect, syntax::Cast{name, use(v)}, {&v});
   }
   return v;
 }
 
-Expressions::ExprId Expressions::grafted(const std::string& javalite) {
-  return graft(program_, javalite, span_);
+Expressions::ExprId Expressions::hole(SymbolId symbol, std::vector<ExprId> operands) {
+  const ExprId at = add(syntax::Begin{std::move(operands)});
+  if (is_last_) body_.holes.emplace(at, symbol);
+  return at;
+}
+
+Value Expressions::through(SymbolId symbol, const Value& v) {
+  Value result{v.type, Value::How::effect, {}, hole(symbol, {use(v)})};
+  result.reads_what(v);
+  result.generic = v.generic;
+  may_throw_ = true;
+  return result;
 }
 
 Expressions::ExprId Expressions::no_way(const std::string& what) {
-  World& world = method_.world;
-  if (is_last_)
-    world.remarks.unsupported(what, fmt::format("{} ({}:{})", java_name(method_.job.place),
-                                                method_.file().source_file.value_or("?"),
-                                                span_.end == 0 ? 0 : world.places.line(span_)));
+  if (is_last_) {
+    const std::string where = fmt::format("{} ({}:{})", java_name(method_.job.place),
+                                          method_.file().source_file.value_or("?"), line_);
+    method_.symbols.note(fmt::format("unsupported {} {}", line_, what),
+                         [what, where](World& w) { w.remarks.unsupported(what, where); });
+  }
   return add(syntax::Unsupported{literal_of(what)});
 }
 
@@ -121,7 +131,7 @@ Expressions::ExprId Expressions::decision(const syntax::If& made_here) {
   const ExprId at = add(made_here);
   const std::string_view in = method_.declared().name;
   if (is_last_ && !in.ends_with("$contract") && !in.ends_with("$mock"))
-    method_.world.remarks.decides(at);
+    body_.decisions.push_back(at);
   return at;
 }
 
@@ -135,7 +145,13 @@ Expressions::ExprId Expressions::called(const Value& on, const std::string& name
 }
 
 void Expressions::go_to(const classfile::Instruction& i) {
-  span_ = method_.world.places.span(method_.owner(), method_.code().line_of(i.pc).value_or(0));
+  line_ = method_.code().line_of(i.pc).value_or(0);
+  span_ = method_.symbols.line(line_);
+}
+
+void Expressions::begin_last_pass() {
+  body_.exprs.clear();
+  is_last_ = true;
 }
 
 }  // namespace heapsum::lower

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "method_code.hpp"
+#include "relocatable.hpp"
 #include "value.hpp"
 
 namespace heapsum::lower {
@@ -16,12 +17,14 @@ class Expressions {
  public:
   using ExprId = syntax::ExprId;
 
-  explicit Expressions(const MethodCode& method)
-      : method_(method), program_(method.world.program) {}
+  Expressions(const MethodCode& method, RelocatableBody& body) : method_(method), body_(body) {}
 
   ExprId add(syntax::Node node);
   ExprId number(std::int64_t n, bool is_long = false);
-  ExprId grafted(const std::string& javalite);
+  /// Code that each program makes for itself.
+  ExprId hole(SymbolId symbol, std::vector<ExprId> operands = {});
+  /// The value as the only operand of a hole that gives it back.
+  Value through(SymbolId symbol, const Value& v);
   /// An expression that is an end of the path.
   ExprId no_way(const std::string& what);
   /// A branch of the bytecode.
@@ -47,7 +50,7 @@ class Expressions {
   /// Expressions are at the line of this instruction from here on.
   void go_to(const classfile::Instruction& i);
   /// What is made from here on stays; before, types were looked for.
-  void begin_last_pass() { is_last_ = true; }
+  void begin_last_pass();
   [[nodiscard]] bool is_last_pass() const { return is_last_; }
 
   void begin_block() { may_throw_ = false; }
@@ -57,8 +60,9 @@ class Expressions {
 
  private:
   const MethodCode& method_;
-  syntax::Program& program_;
+  RelocatableBody& body_;
   Span span_{};
+  std::uint32_t line_ = 0;
   bool is_last_ = false, may_throw_ = false;
 };
 

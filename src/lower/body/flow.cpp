@@ -57,7 +57,7 @@ Type Flow::joined(const Type& a, const Type& b) {
   if (!a.is_reference() || !b.is_reference()) return {};
   if (a.kind == Type::Kind::null) return b;
   if (b.kind == Type::Kind::null) return a;
-  return object(method_.world.hierarchy.join(a.of, b.of));
+  return object(method_.hierarchy.join(a.of, b.of));
 }
 
 /// What is known here is known at the start of the block.
@@ -86,7 +86,7 @@ void Flow::merge(std::size_t block, const std::vector<Type>& stack) {
 void Flow::keep_for_handlers() {
   for (const classfile::ExceptionHandler* h : block_->handlers) {
     const std::string caught(h->catch_type.value_or(kThrowable));
-    if (const std::string wrong = method_.world.classes.wrong_class(caught); !wrong.empty())
+    if (const std::string wrong = method_.wrong_class(caught); !wrong.empty())
       return stack_.unsupported("a handler of " + wrong);
     const std::size_t target = blocks_.at.at(method_.code().index_of(h->handler_pc));
     merge(target, {object(caught)});
@@ -158,8 +158,8 @@ Flow::ExprId Flow::in_handlers(ExprId body) {
     const std::string into = variables_.of({Slot::Kind::stack, 0, to.stack[0]});
     body_of.push_back(expr_.add(syntax::Assign{into, expr_.add(syntax::Variable{thrown})}));
     body_of.push_back(expr_.add(syntax::Goto{label(h->handler_pc)}));
-    attempt.handlers.push_back({method_.world.classes.type_name(object(caught)), thrown,
-                                expr_.add(syntax::Begin{body_of})});
+    attempt.handlers.push_back(
+        {method_.symbols.type_name(object(caught)), thrown, expr_.add(syntax::Begin{body_of})});
   }
   return expr_.add(std::move(attempt));
 }

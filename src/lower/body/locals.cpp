@@ -24,14 +24,15 @@ Locals::Locals(const MethodCode& method, Expressions& expressions, Operands& sta
   }
 }
 
-void Locals::name_parameters() {
-  syntax::Method& m = method_.world.program.methods[method_.job.id.index()];
+std::vector<std::string> Locals::name_parameters() {
+  std::vector<std::string> names;
   std::size_t at = method_.declared().flags.is_static() ? 0 : 1;
-  for (std::size_t i = 0; i < m.parameters.size(); ++i) {
+  for (const classfile::FieldType& type : method_.declared().type->parameters) {
     const Local& l = at_entry_[at];
-    m.parameters[i].name = variables_.parameter({Slot::Kind::local, at, l.type, l.hint});
-    at += method_.declared().type->parameters[i].slots();
+    names.push_back(variables_.parameter({Slot::Kind::local, at, l.type, l.hint}));
+    at += type.slots();
   }
+  return names;
 }
 
 std::string Locals::name(std::size_t index, const Local& l) {
@@ -55,7 +56,6 @@ void Locals::load(std::size_t index) {
 
 /// How the source declares the local variable, which holds a value of type `flow` from there on.
 Local Locals::declared_at(std::size_t index, classfile::Pc pc, const Type& flow) {
-  World& world = method_.world;
   for (const classfile::LocalVariable& v : method_.code().local_variables) {
     if (v.index != index || pc < v.start_pc || pc >= std::uint32_t{v.start_pc} + v.length) continue;
     const Type type = type_of(v.type);
@@ -65,11 +65,11 @@ Local Locals::declared_at(std::size_t index, classfile::Pc pc, const Type& flow)
     const bool fits =
         type.kind == Type::Kind::object &&
         (flow.kind == Type::Kind::null ||
-         (flow.kind == Type::Kind::object && world.hierarchy.is_below(flow.of, type.of)));
+         (flow.kind == Type::Kind::object && method_.hierarchy.is_below(flow.of, type.of)));
     const bool is_number =
         type.is_int() && type.kind != Type::Kind::boolean && flow.kind == Type::Kind::boolean;
     if (is_number) return {{Type::Kind::integer}, hint};
-    if (is_bool || (fits && world.classes.wrong_class(type.of).empty())) return {type, hint};
+    if (is_bool || (fits && method_.wrong_class(type.of).empty())) return {type, hint};
     return {flow, hint};
   }
   return {flow, ""};

@@ -24,7 +24,7 @@ class Locals {
 
   /// The receiver and the parameters; nothing else holds anything.
   [[nodiscard]] const std::vector<Local>& at_entry() const { return at_entry_; }
-  void name_parameters();
+  std::vector<std::string> name_parameters();
 
   [[nodiscard]] const std::vector<Local>& all() const { return locals_; }
   void become(std::vector<Local> all) { locals_ = std::move(all); }

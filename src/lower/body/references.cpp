@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "references.hpp"
 
+#include <array>
+
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"
@@ -8,16 +10,81 @@
 
 namespace heapsum::lower {
 
+namespace {
+
+/// Equal types have equal keys.
+std::string key_of_type(const GenericType& type) {
+  std::string key = fmt::format("{};{} {:d}{:d}{:d}{:d}<", type.name, type.dimensions,
+                                type.is_variable, type.is_open, type.is_bound, type.of_elements);
+  for (const GenericType& argument : type.arguments) key += key_of_type(argument);
+  return key + ">";
+}
+
+/// Compares values of the two types, of which one may stand for a shared object.
+Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
+                     const std::array<std::string, 2>& types) {
+  std::set<std::string> classes = world.assumed.shared_at(in.owner->name, *in.method, pc);
+  for (const std::string& of : types)
+    if (is_pooled(of) && !classfile::is_of_the_runtime(in.owner->name)) classes.insert(of);
+  std::erase_if(classes, [&](const std::string& of) {
+    return of.starts_with('[') || !world.hierarchy.is_below(of, types[0]) ||
+           !world.hierarchy.is_below(of, types[1]);
+  });
+  if (classes.empty())
+    return [](const HoleSite& at) { return at.add(syntax::Equal{at.operands[0], at.operands[1]}); };
+  for (const std::string& of : classes) world.mentioned.also(of);
+  std::string pooled;
+  for (const std::string& of : classes)
+    if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)
+      pooled += world.models.resolved(fmt::format(
+          "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
+          of));
+  return call_of(world.shared.same(classes, pooled));
+}
+
+struct KeyedCollection {
+  std::string type, source_type, keys;
+
+  [[nodiscard]] std::string key() const {
+    return fmt::format("keys {};{};{}", type, source_type, keys);
+  }
+
+  Filler operator()(World& world) const {
+    if (keys == kObject) {
+      if (world.keys.is_ordered(source_type)) world.stubs.may_be_given("java/lang/Comparable");
+      return {};
+    }
+    world.stubs.may_be_given(keys);
+    world.mentioned.also(keys);
+    return call_of(world.keys.noting(type, keys));
+  }
+};
+
+/// It runs once all symbols of the body are resolved, so it sees the classes that they reach.
+syntax::ExprId exclude_classes(const HoleSite& at, const Type& type, const GenericType& generic) {
+  World& world = at.world;
+  syntax::ExprId value = at.operands[0];
+  for (const std::string& name : world.classes.own_subtypes(generic.name)) {
+    const Klass& k = world.hierarchy.find(name);
+    if (k.file == nullptr || k.is_made() || !world.generics.excludes(generic, k)) continue;
+    value = at.call(world.fitting.promised_not(name), std::array{value});
+    if (type.of != kObject) value = at.add(syntax::Cast{world.classes.type_name(type), value});
+  }
+  return value;
+}
+
+}  // namespace
+
 bool References::is_missing(const std::string& name) {
-  const std::string wrong = method_.world.classes.wrong_class(name);
+  const std::string wrong = method_.wrong_class(name);
   if (!wrong.empty()) stack_.unsupported(wrong);
   return !wrong.empty();
 }
 
 Value References::constant_for(const Value& v) {
-  if (v.type.kind != Type::Kind::object) return v;
-  const auto method = method_.world.shared.constant_for(v.type.of);
-  return method ? expr_.invoked(*method, v.type, {v}) : v;
+  if (v.type.kind != Type::Kind::object || !method_.may_be_shared(v.type.of)) return v;
+  const auto resolve = [of = v.type.of](World& w) { return call_of(w.shared.constant_for(of)); };
+  return expr_.through(method_.symbols.hole("shared " + v.type.of, resolve), v);
 }
 
 /// A string of the input may be the one of the pool.
@@ -27,56 +94,45 @@ std::optional<Value> References::same_string(const Value& a, const Value& b) {
       (a.type.of != string && b.type.of != string) ||
       classfile::is_of_the_runtime(method_.owner().name))
     return {};
-  const Member by{
-      method_.world.classes.home(string).name,
-      method_.world.models.called(string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z")};
+  const Member by =
+      method_.symbols.model({string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z"});
   return expr_.invoked(by, kBoolean, {a, b});
 }
 
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
-  World& world = method_.world;
-  if (world.part.is_stored_) return same_string(a, b);
-  if (!world.entry.has_input() || a.type.kind != Type::Kind::object ||
+  if (method_.is_of_driver()) return same_string(a, b);
+  if (!method_.has_input() || a.type.kind != Type::Kind::object ||
       b.type.kind != Type::Kind::object)
     return {};
   const auto is_resolved = [&](const std::string& of) {
-    return of.starts_with('[') || world.shared.constant_for(of) ||
-           (!classfile::is_of_the_runtime(of) && !world.hierarchy.find(of).is_interface());
+    return of.starts_with('[') || method_.may_be_shared(of);
   };
   if (is_resolved(a.type.of) && is_resolved(b.type.of)) return {};
-  std::set<std::string> classes =
-      world.assumed.shared_at(method_.owner().name, method_.declared(), pc);
-  for (const std::string& of : {a.type.of, b.type.of})
-    if (is_pooled(of) && !classfile::is_of_the_runtime(method_.owner().name)) classes.insert(of);
-  std::erase_if(classes, [&](const std::string& of) {
-    return of.starts_with('[') || !world.hierarchy.is_below(of, a.type.of) ||
-           !world.hierarchy.is_below(of, b.type.of);
-  });
-  if (classes.empty()) return {};
-  for (const std::string& of : classes) world.mentioned.also(of);
-  std::string pooled;
-  for (const std::string& of : classes)
-    if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)
-      pooled += world.models.resolved(fmt::format(
-          "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
-          of));
-  return expr_.invoked(world.shared.same(classes, pooled), kBoolean, {a, b});
+  const SymbolId symbol = method_.symbols.hole(
+      fmt::format("same {} {};{}", pc, a.type.of, b.type.of),
+      [pc, types = std::array{a.type.of, b.type.of}](World& w, const MethodPlace& in) {
+        return comparison_of(w, in, pc, types);
+      });
+  Value same{kBoolean, Value::How::effect, {}, expr_.hole(symbol, {expr_.use(a), expr_.use(b)})};
+  same.reads_what(a);
+  same.reads_what(b);
+  expr_.may_throw();
+  return same;
 }
 
 void References::start(const std::string& owner) {
   // An object of the input is there before anything was initialised.
   const classfile::Method& m = method_.declared();
-  const bool is_on_input =
-      method_.world.entry.has_input() && !m.flags.is_static() && m.name != "<init>";
-  const std::string code =
-      method_.world.initialisers.started(owner, is_on_input ? "" : method_.owner().name);
-  if (code.empty() || !started_.insert(owner).second) return;
+  const bool is_on_input = method_.has_input() && !m.flags.is_static() && m.name != "<init>";
+  const std::string in = is_on_input ? "" : method_.owner().name;
+  if (!started_.insert(owner).second || !method_.may_start(owner, in)) return;
   expr_.may_throw();
-  stack_.emit(expr_.grafted(code));
+  const auto resolve = [owner, in](World& w) { return code_of(w.initialisers.started(owner, in)); };
+  stack_.emit(expr_.hole(method_.symbols.hole("start " + owner, resolve)));
 }
 
 void References::start(const classfile::MethodRef& ref) {
-  const auto place = method_.world.hierarchy.method(ref);
+  const auto place = method_.hierarchy.method(ref);
   if (place) start(place->owner->name);
 }
 
@@ -86,7 +142,7 @@ std::string References::base_below(std::size_t depth, const Type& type) {
   if (base.how != Value::How::variable) {
     if (base.how == Value::How::constant)
       base = expr_.made(type, Value::How::pure,
-                        syntax::Cast{method_.world.classes.type_name(type), expr_.use(base)}, {});
+                        syntax::Cast{method_.symbols.type_name(type), expr_.use(base)}, {});
     stack_[i] = base;
     stack_.spill(i);
     base = stack_[i];
@@ -97,39 +153,61 @@ std::string References::base_below(std::size_t depth, const Type& type) {
 Value References::with_keys_noted(const Value& v, bool of_lists) {
   const std::string keys = TypeArguments(method_).keys_of(v, of_lists);
   if (keys.empty()) return v;
-  if (keys == kObject) {
-    if (method_.world.keys.is_ordered(v.generic->name))
-      method_.world.stubs.may_be_given("java/lang/Comparable");
-    return v;
-  }
-  method_.world.stubs.may_be_given(keys);
-  method_.world.mentioned.also(keys);
-  return expr_.invoked(method_.world.keys.noting(v.type.of, keys), v.type, {v});
+  const KeyedCollection collection{v.type.of, v.generic->name, keys};
+  return expr_.through(method_.symbols.hole(collection.key(), collection), v);
+}
+
+Value References::with_elements_noted(const Value& v, const FieldPlace& place) {
+  const std::string keys = TypeArguments(method_).keys_of(v, true);
+  if (keys.empty()) return v;
+  const KeyedCollection collection{v.type.of, v.generic->name, keys};
+  const MemberName field(place);
+  const auto resolve = [collection, field](World& w) {
+    return w.first_values.without_null(field.field_in(w)) != 0 ? collection(w) : Filler{};
+  };
+  return expr_.through(method_.symbols.hole(field.key(collection.key()), resolve), v);
+}
+
+Value References::without_excluded(const Value& v) {
+  if (v.type.kind != Type::Kind::object || !TypeArguments(method_).may_exclude(v)) return v;
+  const auto resolve = [type = v.type, generic = v.generic](World&) -> Filler {
+    return [type, generic](const HoleSite& at) { return exclude_classes(at, type, *generic); };
+  };
+  const std::string key = fmt::format("excluded {};{}", v.type.of, key_of_type(*v.generic));
+  return expr_.through(method_.symbols.hole(key, resolve), v);
 }
 
 Value References::taken(const Value& v) {
   if (!says_arguments(v.generic) || !TypeArguments(method_).is_generic(v)) return v;
-  return expr_.invoked(method_.world.instantiations.noting(v.type.of, v.generic), v.type, {v});
+  const Member by =
+      method_.symbols.member(fmt::format("taken {};{}", v.type.of, key_of_type(*v.generic)),
+                             [of = v.type.of, generic = v.generic](World& w) {
+                               return w.instantiations.noting(of, generic);
+                             });
+  return expr_.invoked(by, v.type, {v});
 }
 
 Value References::stored(const Value& v) {
   if (!TypeArguments(method_).is_generic(v)) return v;
-  return expr_.invoked(method_.world.instantiations.sparing(v.type.of), v.type, {v});
+  const auto resolve = [of = v.type.of](World& w) { return w.instantiations.sparing(of); };
+  return expr_.invoked(method_.symbols.member("stored " + v.type.of, resolve), v.type, {v});
 }
 
 Value References::receiver_for(const Value& v, const classfile::MethodRef& ref) {
-  const auto by =
-      v.type.kind == Type::Kind::object ? method_.world.shared.receiver_for(ref) : std::nullopt;
-  if (!by) return v;
-  const Type type = object(std::string(ref.owner.name));
-  Value resolved = expr_.invoked(*by, type, {expr_.coerced(v, type)});
-  resolved.generic = v.generic;
+  if (v.type.kind != Type::Kind::object) return v;
+  const MemberName name(ref);
+  const auto resolve = [name](World& w) { return call_of(w.shared.receiver_for(name.method())); };
+  const Type type = object(name.owner);
+  Value resolved =
+      expr_.through(method_.symbols.hole(name.key("receiver"), resolve), expr_.coerced(v, type));
+  resolved.type = type;
+  resolved.generic = TypeArguments(method_).of(v);
   return resolved;
 }
 
 Value References::received(const Value& v, const Type& type) {
   if (v.type.kind != Type::Kind::null) return expr_.coerced(v, type);
-  const std::string name = method_.world.classes.type_name(type);
+  const std::string name = method_.symbols.type_name(type);
   return expr_.made(type, Value::How::pure, syntax::Cast{name, expr_.use(v)}, {&v});
 }
 
@@ -139,7 +217,7 @@ Value References::no_array(const Value& of, const std::string& type) {
   const syntax::ExprId given = expr_.use(v), tested = expr_.use(v), value = expr_.use(v);
   const syntax::ExprId none = expr_.add(syntax::Equal{given, expr_.add(syntax::Null{})});
   const syntax::ExprId is_object =
-      expr_.add(syntax::InstanceOf{tested, method_.world.classes.class_of_objects()});
+      expr_.add(syntax::InstanceOf{tested, method_.symbols.class_of_objects()});
   const syntax::ExprId ends = expr_.no_way("an array as a " + classfile::java_name(type));
   const syntax::ExprId known = expr_.add(syntax::Or{none, is_object});
   return expr_.made(v.type, Value::How::effect, syntax::If{known, value, ends}, {&v});

@@ -38,6 +38,10 @@ class References {
   Value no_array(const Value& of, const std::string& type);
   /// The collection, which is told the class of its keys. `of_lists`: a list is told that of its elements.
   Value with_keys_noted(const Value& v, bool of_lists);
+  /// The same for what was read from the field, in the programs where that is known to hold no null.
+  Value with_elements_noted(const Value& v, const FieldPlace& place);
+  /// The value, which is assumed to have no class that its type arguments rule out.
+  Value without_excluded(const Value& v);
   /// The value, which may come from the input, and notes its type arguments (generics/instantiations.hpp).
   Value taken(const Value& v);
   /// The value, which the program puts where it may be taken from as another type.

@@ -17,17 +17,16 @@ bool is_bridge(const classfile::Method& m) {
 
 /// The runtime's code moves values of all types alike.
 bool TypeArguments::is_followed() const {
-  return method_.world.entry.has_input() && !method_.owner().is_made() &&
+  return method_.has_input() && !method_.owner().is_made() &&
          !classfile::is_of_the_runtime(method_.owner().name);
 }
 
 std::vector<Generic> TypeArguments::parameters() const {
-  return is_followed() ? method_.world.generics.parameters(method_.job.place)
-                       : std::vector<Generic>{};
+  return is_followed() ? method_.generics.parameters(method_.job.place) : std::vector<Generic>{};
 }
 
 Generic TypeArguments::self() const {
-  return is_followed() ? method_.world.generics.self(method_.owner()) : nullptr;
+  return is_followed() ? method_.generics.self(method_.owner()) : nullptr;
 }
 
 Generic TypeArguments::local(std::size_t index, classfile::Pc pc, const Generic& flow) const {
@@ -43,14 +42,14 @@ Generic TypeArguments::local(std::size_t index, classfile::Pc pc, const Generic&
 }
 
 Generic TypeArguments::field(const Generic& holder, const FieldPlace& place) const {
-  return is_followed() ? method_.world.generics.field(holder, place) : nullptr;
+  return is_followed() ? method_.generics.field(holder, place) : nullptr;
 }
 
 Generic TypeArguments::result(const Generic& on, const std::vector<Generic>& given,
                               const classfile::MethodRef& ref) const {
   if (!is_followed()) return {};
-  const auto place = method_.world.hierarchy.method(ref);
-  return place ? method_.world.generics.result(on, given, *place) : nullptr;
+  const auto place = method_.hierarchy.method(ref);
+  return place ? method_.generics.result(on, given, *place) : nullptr;
 }
 
 Generic TypeArguments::of(const Value& v) const {
@@ -61,61 +60,49 @@ Generic TypeArguments::of(const Value& v) const {
 bool TypeArguments::promises_elements(const Value& all, const std::string& of,
                                       const std::string& target) const {
   if (!is_followed()) return false;
-  World& world = method_.world;
-  const auto iterator = world.hierarchy.method(of, "iterator", "()Ljava/util/Iterator;");
-  const auto next = world.hierarchy.method("java/util/Iterator", "next", "()Ljava/lang/Object;");
+  const auto iterator = method_.hierarchy.method(of, "iterator", "()Ljava/util/Iterator;");
+  const auto next = method_.hierarchy.method("java/util/Iterator", "next", "()Ljava/lang/Object;");
   if (!iterator || !next) return false;
   Value element{object(std::string(kObject))};
   element.generic =
-      world.generics.result(world.generics.result(this->of(all), {}, *iterator), {}, *next);
+      method_.generics.result(method_.generics.result(this->of(all), {}, *iterator), {}, *next);
   return promises(element, target);
 }
 
 std::string TypeArguments::keys_of(const Value& v, bool of_lists) const {
-  World& world = method_.world;
   const Generic& type = v.generic;
   if (!is_followed() || v.type.kind != Type::Kind::object || !type || type->dimensions > 0 ||
       type->arguments.empty() ||
-      !(world.keys.may_have_keys(type->name) ||
+      !(method_.may_have_keys(type->name) ||
         (of_lists && classfile::is_of_the_runtime(type->name) &&
-         world.hierarchy.is_below(type->name, "java/util/List"))))
+         method_.hierarchy.is_below(type->name, "java/util/List"))))
     return {};
-  const std::string bound = world.generics.bound(
+  const std::string bound = method_.generics.bound(
       std::make_shared<const GenericType>(type->arguments[0]), method_.job.place);
-  return bound.empty() || !world.classes.wrong_class(bound).empty() ? "" : bound;
+  return bound.empty() || !method_.wrong_class(bound).empty() ? "" : bound;
 }
 
 bool TypeArguments::is_generic(const Value& v) const {
   return is_followed() && v.type.kind == Type::Kind::object && !v.type.of.starts_with('[') &&
-         method_.world.generics.is_generic(method_.world.hierarchy.find(v.type.of));
+         method_.generics.is_generic(method_.hierarchy.find(v.type.of));
 }
 
-std::vector<std::string> TypeArguments::excluded(const Value& v) const {
-  std::vector<std::string> all;
-  if (!is_followed() || !v.generic || v.generic->arguments.empty() || v.generic->dimensions > 0)
-    return all;
-  World& world = method_.world;
-  for (const std::string& name : world.classes.own_subtypes(v.generic->name)) {
-    const Klass& k = world.hierarchy.find(name);
-    if (k.file != nullptr && !k.is_made() && world.generics.excludes(*v.generic, k))
-      all.push_back(name);
-  }
-  return all;
+bool TypeArguments::may_exclude(const Value& v) const {
+  return is_followed() && v.generic && !v.generic->arguments.empty() && v.generic->dimensions == 0;
 }
 
 bool TypeArguments::are_comparable(const Value& a, const Value& b) const {
   return is_followed() && is_same(a.generic, b.generic) &&
-         method_.world.generics.is_comparable(a.generic, method_.job.place);
+         method_.generics.is_comparable(a.generic, method_.job.place);
 }
 
 bool TypeArguments::promises(const Value& v, const std::string& target) const {
-  World& world = method_.world;
-  if (v.type.kind != Type::Kind::object || !world.entry.has_input()) return false;
+  if (v.type.kind != Type::Kind::object || !method_.has_input()) return false;
   if (method_.owner().is_lambda()) return true;
   if (!is_followed()) return false;
   if (is_bridge(method_.declared())) return true;
-  const std::string bound = world.generics.bound(v.generic, method_.job.place);
-  return !bound.empty() && world.hierarchy.is_below(bound, target);
+  const std::string bound = method_.generics.bound(v.generic, method_.job.place);
+  return !bound.empty() && method_.hierarchy.is_below(bound, target);
 }
 
 }  // namespace heapsum::lower

@@ -35,8 +35,8 @@ class TypeArguments {
   [[nodiscard]] std::string keys_of(const Value& v, bool of_lists) const;
   /// The value is an object of a class with type variables.
   [[nodiscard]] bool is_generic(const Value& v) const;
-  /// The classes of the program that the value has not, by its type arguments.
-  [[nodiscard]] std::vector<std::string> excluded(const Value& v) const;
+  /// The value has type arguments, which may rule out classes of the program.
+  [[nodiscard]] bool may_exclude(const Value& v) const;
   /// Both have one type variable as their type, whose values can be compared with each other.
   [[nodiscard]] bool are_comparable(const Value& a, const Value& b) const;
 

@@ -18,7 +18,7 @@ std::string wish(const Slot& slot) {
 
 std::string Variables::key(const Slot& slot) {
   return fmt::format("{} {} {} {}", static_cast<int>(slot.kind), slot.index,
-                     classes_.type_name(slot.type), slot.hint);
+                     symbols_.type_name(slot.type), slot.hint);
 }
 
 void Variables::begin_pass() {
@@ -37,7 +37,7 @@ std::string Variables::of(const Slot& slot) {
   std::string& name = known_[k];
   if (!name.empty()) return name;
   name = names_.of(k, {wish(slot)});
-  declared_.push_back({name, classes_.type_name(slot.type), slot.type.kind});
+  declared_.push_back({name, symbols_.type_name(slot.type), slot.type.kind});
   return name;
 }
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "java/types.hpp"
-#include "program/classes.hpp"
 #include "program/names.hpp"
+#include "symbols.hpp"
 
 namespace heapsum::lower {
 
@@ -28,7 +28,7 @@ class Variables {
     Type::Kind kind;
   };
 
-  explicit Variables(Classes& classes) : classes_(classes) {}
+  explicit Variables(Symbols& symbols) : symbols_(symbols) {}
 
   /// Forgets all.
   void begin_pass();
@@ -42,7 +42,7 @@ class Variables {
  private:
   std::string key(const Slot& slot);
 
-  Classes& classes_;
+  Symbols& symbols_;
   Names names_{};
   std::map<std::string, std::string> known_{};
   std::vector<Declared> declared_{};

@@ -30,6 +30,20 @@ syntax::HeapPart part_named(std::string_view method) {
 
 std::string variable_of(const Value& v) { return std::get<syntax::Variable>(v.node).name; }
 
+/// Adds to the claim that no call by contract has assigned all objects of a class, but for the exempt ones.
+syntax::ExprId with_none_marked(const HoleSite& at, const std::vector<std::string>& exempt) {
+  syntax::ExprId claim = at.operands[0];
+  for (const std::string& marked : marked_classes(at.world)) {
+    const auto covers = [&](const std::string& of) {
+      return at.world.hierarchy.is_below(marked, of);
+    };
+    if (std::ranges::any_of(exempt, covers)) continue;
+    const std::string unmarked = fmt::format("(not {})", is_marked(at.world, marked));
+    claim = at.add(syntax::And{code_of(unmarked)(at), claim});
+  }
+  return claim;
+}
+
 }  // namespace
 
 bool Frames::instruction(const classfile::Instruction& i, const classfile::MethodRef& ref) {
@@ -40,17 +54,14 @@ bool Frames::instruction(const classfile::Instruction& i, const classfile::Metho
   if (!asks && !makes_part(ref)) return false;
   if (!asks) return part(ref, i.opcode != classfile::Opcode::invokestatic), true;
   stack_.drop(stack_.pop());
-  syntax::Node claim = syntax::Unchanged{std::exchange(parts_, {})};
-  for (const std::string& marked : marked_classes(method_.world)) {
-    const auto covers = [&](const std::string& of) {
-      return method_.world.hierarchy.is_below(marked, of);
-    };
-    if (std::ranges::any_of(classes_, covers)) continue;
-    const std::string unmarked = fmt::format("(not {})", is_marked(method_.world, marked));
-    claim = syntax::And{expr_.grafted(unmarked), expr_.add(claim)};
-  }
-  classes_.clear();
-  stack_.push(expr_.made({Type::Kind::boolean}, Value::How::effect, std::move(claim), {}));
+  const Value claim =
+      expr_.made(kBoolean, Value::How::effect, syntax::Unchanged{std::exchange(parts_, {})}, {});
+  const auto resolve = [exempt = std::exchange(classes_, {})](World&) -> Filler {
+    return [exempt](const HoleSite& at) { return with_none_marked(at, exempt); };
+  };
+  stack_.push(expr_.through(
+      method_.symbols.hole(fmt::format("frame {} {}", i.pc, expr_.is_last_pass()), resolve),
+      claim));
   return true;
 }
 
@@ -72,7 +83,7 @@ void Frames::part(const classfile::MethodRef& ref, bool on_object) {
     name_field(made, of.of, behind.substr(behind.find('$') + 1));
   }
   if (ref.name.starts_with("objects$")) {
-    made.object = method_.world.classes.type_name(of);
+    made.object = method_.symbols.type_name(of);
     made.of_class = true;
     classes_.push_back(of.of);
   }
@@ -87,11 +98,11 @@ void Frames::part(const classfile::MethodRef& ref, bool on_object) {
 
 /// As Java finds it: the nearest of that name.
 void Frames::name_field(syntax::Exempt& part, const std::string& in, std::string_view name) {
-  for (const Klass* k = &method_.world.hierarchy.find(in); k->file != nullptr;
-       k = &method_.world.hierarchy.find(k->super))
+  for (const Klass* k = &method_.hierarchy.find(in); k->file != nullptr;
+       k = &method_.hierarchy.find(k->super))
     for (const classfile::Field& f : k->file->fields) {
       if (f.name != name) continue;
-      const Member member = method_.world.fields.field({k, &f});
+      const Member member = method_.symbols.field({k, &f});
       part.field = member.name;
       part.of_class = f.flags.is_static();
       if (part.of_class) part.object = member.owner;

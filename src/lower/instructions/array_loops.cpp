@@ -48,7 +48,7 @@ syntax::ExprId nested_arrays(Body& b, const std::string& type, std::span<const V
 }  // namespace
 
 syntax::NewArray new_array(Body& b, const std::string& type, const Value& length) {
-  return {{b.world.classes.type_name(object(type)), {}}, b.expr.use(length)};
+  return {{b.symbols.type_name(object(type)), {}}, b.expr.use(length)};
 }
 
 /// No length may be negative, not even one of arrays that there are none of.
@@ -74,8 +74,7 @@ void new_arrays(Body& b, const Instruction& i) {
 /// Where an array that is declared so is one of exactly that class.
 bool copy_array(Body& b, const MethodRef& ref) {
   const std::string type(ref.owner.name);
-  if (!type.starts_with('[') || ref.name != "clone" || !is_exact(b.world.hierarchy, type))
-    return false;
+  if (!type.starts_with('[') || ref.name != "clone" || !is_exact(b.hierarchy, type)) return false;
   const Value popped = b.refs.received(b.stack.pop(), object(type));
   b.stack.spill_effects();
   const Value from = b.stack.in_variable(popped);

@@ -51,12 +51,12 @@ void write_element(Body& b, Opcode op) {
   // What does not fit is stored as into an array of Object: whether it may be is seen then.
   const Value& stores = b.stack.below_top(0);
   const bool fits = stores.type.kind != Type::Kind::object ||
-                    b.world.hierarchy.is_below(stores.type.of, name_of(element_of(of)));
+                    b.hierarchy.is_below(stores.type.of, name_of(element_of(of)));
   if (!fits) of = widened_below(b, 2);
   const std::string element = name_of(element_of(of));
   if (op == Opcode::aastore && !classfile::is_of_the_runtime(b.method.owner().name) &&
       element[0] != '[')
-    b.world.arrays.stores_into(element);
+    b.symbols.note("stores " + element, [element](World& w) { w.arrays.stores_into(element); });
   const std::string array = b.refs.base_below(2, object(of));
   const Value v = b.refs.stored(b.stack.pop());
   const Value index = b.expr.as_int(b.stack.pop());

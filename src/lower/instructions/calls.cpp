@@ -13,9 +13,13 @@ namespace {
 /// Whoever checks a method against its contract runs what the method does.
 std::optional<Member> own_body(Body& b, const MethodRef& ref) {
   const bool is_check = b.method.declared().name == fmt::format("{}$contract", ref.name);
-  if (!is_check || b.world.by_contract.empty() || ref.owner.name != b.method.owner().name)
+  if (!is_check || !b.method.calls_by_contract() || ref.owner.name != b.method.owner().name)
     return {};
-  return b.world.calls.own(ref);
+  const MemberName name(ref);
+  Member own = b.symbols.member(name.key("own"), [name](World& w) {
+    return w.calls.own(name.method()).value_or(Member{.wrong = "a method without a body"});
+  });
+  return own.wrong.empty() ? std::optional(std::move(own)) : std::nullopt;
 }
 
 /// It keeps its type in the source.
@@ -23,14 +27,6 @@ Value with_source_type(Body& b, const Value& v, const Type& to) {
   Value fitted = b.expr.coerced(v, to);
   fitted.generic = b.types.of(v);
   return fitted;
-}
-
-Value without_excluded(Body& b, Value v) {
-  for (const std::string& of : b.types.excluded(v)) {
-    const Member by = b.world.fitting.promised_not(of);
-    v = with_source_type(b, b.expr.invoked(by, object(std::string(kObject)), {v}), v.type);
-  }
-  return v;
 }
 
 /// What is given to it is evaluated before.
@@ -73,16 +69,16 @@ bool call_instruction(Body& b, const Instruction& i) {
     for (Value& v : values) v = b.refs.with_keys_noted(v, true);
   if (ref.name == "<init>") return construct(b, ref, values), true;
   if (replace_call(b, ref, values)) return true;
-  Member m = b.world.calls.call(ref, of_class                            ? CallKind::of_class
-                                     : i.opcode == Opcode::invokespecial ? CallKind::of_this_class
-                                                                         : CallKind::on_object);
+  Member m = b.symbols.call(ref, of_class                            ? CallKind::of_class
+                                 : i.opcode == Opcode::invokespecial ? CallKind::of_this_class
+                                                                     : CallKind::on_object);
   if (const auto own = own_body(b, ref)) m = *own;
   if (!m.wrong.empty()) return no_call(b, m.wrong, values), true;
   if (!of_class && i.opcode != Opcode::invokespecial) dispatch(b, ref);
   if (m.takes_receiver) values.insert(values.begin(), b.stack.pop());
   Value on = b.expr.holder(m);
   if (!of_class && !m.takes_receiver) {
-    const Value popped = without_excluded(b, b.stack.pop());
+    const Value popped = b.refs.without_excluded(b.stack.pop());
     on = b.refs.received(popped, object(std::string(ref.owner.name)));
     on.generic = b.types.of(popped);
     on = b.refs.with_keys_noted(on, ref.name == "sort" || ref.name == "stream");
@@ -109,7 +105,7 @@ void call_member(Body& b, const MethodRef& ref, const Value& on, const Member& m
 
 void call_virtual(Body& b, const MethodRef& ref, const Value& on,
                   const std::vector<Value>& values) {
-  const Member m = b.world.calls.call(ref, CallKind::on_object);
+  const Member m = b.symbols.call(ref, CallKind::on_object);
   if (!m.wrong.empty()) return no_call(b, m.wrong, values);
   call_member(b, ref, on, m, values);
 }
@@ -130,9 +126,9 @@ void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values) 
   const Value on = b.stack.pop();
   const std::string of(ref.owner.name);
   const bool is_standard =
-      language_class(of).has_value() && of != kString && b.world.hierarchy.find(of).file == nullptr;
+      language_class(of).has_value() && of != kString && b.hierarchy.find(of).file == nullptr;
   Member m;
-  if (!is_standard) m = b.world.calls.constructor(ref);
+  if (!is_standard) m = b.symbols.constructor(ref);
   if (!m.wrong.empty()) return no_call(b, m.wrong, values);
   if (is_standard)
     for (const Value& v : values) b.stack.drop(v);
@@ -141,7 +137,7 @@ void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values) 
     return;
   }
   const Type type = object(of);
-  const syntax::ExprId made_here = b.expr.add(syntax::New{b.world.classes.type_name(type)});
+  const syntax::ExprId made_here = b.expr.add(syntax::New{b.symbols.type_name(type)});
   Value object = {type, Value::How::effect, {}, made_here};
   object.is_assertion = is_assert(b.method, on.type.made_at);
   if (!is_standard) object.expr = b.expr.called(object, m.name, values);

@@ -85,15 +85,19 @@ void push_constant(Body& b, const classfile::Constant& c) {
 }
 
 void push_class(Body& b, const std::string& of) {
-  const syntax::ExprId made = b.expr.grafted(b.world.constants.class_object(of));
+  const auto resolve = [of](World& w) { return code_of(w.constants.class_object(of)); };
+  const syntax::ExprId made = b.expr.hole(b.symbols.hole("class " + of, resolve));
   b.stack.push({object("java/lang/Class"), Value::How::effect, {}, made});
 }
 
 void push_text(Body& b, std::string_view literal) {
   const Type type = object(std::string(kString));
-  if (b.world.hierarchy.find(type.of).file == nullptr)
+  if (b.hierarchy.find(type.of).file == nullptr)
     return b.stack.push(b.expr.constant(type, syntax::Text{literal_of(literal)}));
-  b.stack.push({type, Value::How::effect, {}, b.expr.grafted(b.world.constants.text(literal))});
+  const std::string text(literal);
+  const auto resolve = [text](World& w) { return code_of(w.constants.text(text)); };
+  b.stack.push(
+      {type, Value::How::effect, {}, b.expr.hole(b.symbols.hole("text " + text, resolve))});
 }
 
 bool push_known_field(Body& b, const classfile::FieldRef& ref) {

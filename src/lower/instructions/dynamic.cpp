@@ -111,22 +111,24 @@ void concatenation(Body& b, const classfile::InvokeDynamic& site) {
 /// A call of the static method that is made up for the call site.
 void call_made(Body& b, const LambdaSite& at, std::unique_ptr<MadeClass> (*make)(const LambdaSite&),
                std::string_view what) {
-  const Klass* k = b.world.hierarchy.made(at.name);
-  if (k == nullptr) {
-    auto made = make(at);
-    if (made == nullptr) return b.stack.unsupported(fmt::format("{} that is made otherwise", what));
-    k = &b.world.hierarchy.add(std::move(made));
-  }
+  b.symbols.note("made " + at.name, [at, make](World& w) {
+    if (w.hierarchy.made(at.name) != nullptr) return;
+    if (auto made = make(at)) w.hierarchy.add(std::move(made));
+  });
+  const Klass* k = b.hierarchy.made(at.name);
+  if (k == nullptr) return b.stack.unsupported(fmt::format("{} that is made otherwise", what));
   const MethodRef ref = first_method(*k);
   const std::vector<Value> values = pop_arguments(b, ref.type->parameters);
-  const Member m = b.world.calls.call(ref, CallKind::of_class);
+  const Member m = b.symbols.call(ref, CallKind::of_class);
   call_member(b, ref, b.expr.holder(m), m, values);
 }
 
 /// A new object of the call site's own class.
 void push_lambda(Body& b, const Instruction& i) {
   const LambdaSite site = lambda_site(b.method.file(), b.method.declared(), i);
-  const Klass* k = lambda_klass(b.world.hierarchy, site);
+  // A call site points into a file of the class path, which outlives the body.
+  b.symbols.note("made " + site.name, [site](World& w) { lambda_klass(w.hierarchy, site); });
+  const Klass* k = b.hierarchy.made(site.name);
   if (k == nullptr) return b.stack.unsupported(std::get<std::string>(lambda_types(site)));
   const MethodRef ref = first_method(*k);
   push_new(b, ref, i.pc, pop_arguments(b, ref.type->parameters));
@@ -151,7 +153,7 @@ bool dynamic_instruction(Body& b, const Instruction& i) {
   if (bootstrap.owner.name == kRecords)
     return call_made(b, {in, site, name, line}, record_method, "a method of a record"), true;
   if (bootstrap.owner.name == kSwitches) {
-    const std::string own = fmt::format("{}${}${}", name, b.method.job.id.index(), i.pc);
+    const std::string own = fmt::format("{}${}${}", name, index_in(in, b.method.declared()), i.pc);
     return call_made(b, {in, site, own, line}, switch_method, "a switch on patterns"), true;
   }
   b.stack.unsupported(fmt::format("invokedynamic by {}.{}",

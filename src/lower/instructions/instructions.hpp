@@ -17,13 +17,15 @@ using classfile::Instruction, classfile::MethodRef, classfile::Opcode;
 
 /// The parts of a method's body. Each uses only those above it.
 struct Body {
-  Body(World& of, const Job& job) : world(of), method{of, job} {}
+  explicit Body(const MethodCode& of) : method(of) {}
 
-  World& world;
-  MethodCode method;
+  const MethodCode& method;
+  Symbols& symbols = method.symbols;
+  Hierarchy& hierarchy = method.hierarchy;
+  RelocatableBody result{};
   Blocks blocks = blocks_of(method.declared());
-  Variables variables{world.classes};
-  Expressions expr{method};
+  Variables variables{symbols};
+  Expressions expr{method, result};
   Operands stack{expr, variables};
   TypeArguments types{method};
   Locals locals{method, expr, stack, variables};
@@ -82,7 +84,6 @@ void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values);
 bool is_assert(const MethodCode& method, classfile::Pc made_at);
 
 // modelled_calls.cpp
-Member member_of(Body& b, const ModelName& model);
 void call_model(Body& b, const MethodRef& ref, const ModelName& m,
                 const std::vector<Value>& values);
 /// These call a model in the place of the method, or return false. For the first the arguments are still on the stack.

@@ -63,7 +63,7 @@ void give_back(Body& b, const Instruction& i) {
   const syntax::ExprId value = b.expr.fitted(v, wanted);
   if (v.type.kind != Type::Kind::object || v.type == wanted) return b.stack.finish(value);
   // The types of all that is returned must have something in common.
-  const syntax::TypeName type{b.world.classes.type_name(wanted), {}};
+  const syntax::TypeName type{b.symbols.type_name(wanted), {}};
   b.stack.finish(
       b.expr.add(syntax::Let{type, "result", value, b.expr.add(syntax::Variable{"result"})}));
 }

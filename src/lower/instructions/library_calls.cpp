@@ -22,11 +22,11 @@ void narrow_result(Body& b, const MethodRef& ref, const std::vector<Value>& valu
       0x1p-48;  // at least 16 ulps, which covers the error of the C library too
   const std::string strict = "java/lang/StrictMath";
   const auto function = kFunctions.find(ref.name);
-  if (function == kFunctions.end() || !b.world.part.is_symbolic() ||
+  if (function == kFunctions.end() || !b.method.is_symbolic() ||
       (ref.owner.name != strict && ref.owner.name != "java/lang/Math"))
     return;
   const auto* given = std::get_if<syntax::Decimal>(&values[0].node);
-  const auto original = b.world.hierarchy.method(strict, ref.name, ref.descriptor);
+  const auto original = b.hierarchy.method(strict, ref.name, ref.descriptor);
   if (values[0].how != Value::How::constant || given == nullptr || !original ||
       original->method->code)
     return;
@@ -46,7 +46,7 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
       {"toString", "deepToString", "equals", "deepEquals", "hashCode", "deepHashCode", "hash",
        "copyOf", "copyOfRange", "sort", "stream", "binarySearch", "format", "printf", "join", "of",
        "requireNonNull"});
-  if (b.world.part.is_stored_) return;
+  if (b.method.is_of_driver()) return;
   if (!classfile::is_of_the_runtime(ref.owner.name) || std::ranges::count(kReaders, ref.name) > 0)
     return;
   const auto& parameters = ref.type->parameters;
@@ -54,9 +54,12 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
   for (std::size_t n = 0; n < parameters.size(); word += parameters[n++].slots()) {
     const std::string of = b.stack.below_top(parameters.size() - 1 - n).type.of;
     const bool is_target = ref.name == "arraycopy" ? n == 2 : parameters[n].is_array();
-    if (is_target && of.starts_with("[L") &&
-        b.world.assumed.may_be_input(b.method.declared(), i.pc, word))
-      b.world.arrays.stores_into(name_of(element_of(of)));
+    if (!is_target || !of.starts_with("[L")) continue;
+    b.symbols.note(fmt::format("may store {} {} {}", i.pc, word, of),
+                   [of, word, pc = i.pc](World& w, const MethodPlace& in) {
+                     if (w.assumed.may_be_input(*in.method, pc, word))
+                       w.arrays.stores_into(name_of(element_of(of)));
+                   });
   }
 }
 
@@ -64,7 +67,7 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
 void make_message(Body& b, const MethodRef& ref) {
   if (ref.owner.name != "java/lang/AssertionError" || ref.name != "<init>" ||
       ref.descriptor != "(Ljava/lang/Object;)V" || b.stack.below_top(0).type.of == kString ||
-      b.world.hierarchy.find(std::string(kString)).file == nullptr)
+      b.hierarchy.find(std::string(kString)).file == nullptr)
     return;
   if (const Type& on = b.stack.below_top(1).type;
       on.kind == Type::Kind::fresh && is_assert(b.method, on.made_at))
@@ -72,7 +75,7 @@ void make_message(Body& b, const MethodRef& ref) {
   b.stack.spill_effects();
   const Value given = b.stack.below_top(0) = b.stack.in_variable(b.stack.below_top(0));
   const Member by =
-      member_of(b, {std::string(kString), "valueOf", "(Ljava/lang/Object;)Ljava/lang/String;"});
+      b.symbols.model({std::string(kString), "valueOf", "(Ljava/lang/Object;)Ljava/lang/String;"});
   b.stack.emit(b.expr.invoked(by, object(std::string(kString)), {given}).expr);
 }
 
@@ -86,8 +89,9 @@ void assume_comparable(Body& b, const MethodRef& ref) {
     return;
   const Member by =
       is_of_objects
-          ? b.world.fitting.comparable()
-          : member_of(b, {std::string(kEnum), "assume-one", "(Ljava/lang/Enum;Ljava/lang/Enum;)V"});
+          ? b.symbols.member("comparable", [](World& w) { return w.fitting.comparable(); })
+          : b.symbols.model(
+                {std::string(kEnum), "assume-one", "(Ljava/lang/Enum;Ljava/lang/Enum;)V"});
   b.stack.spill_effects();
   for (const std::size_t depth : {1U, 0U})
     b.stack.below_top(depth) = b.stack.in_variable(b.stack.below_top(depth));
@@ -97,18 +101,17 @@ void assume_comparable(Body& b, const MethodRef& ref) {
 /// The receiver is on top of the stack.
 void dispatch(Body& b, const MethodRef& ref) {
   const std::string of(ref.owner.name);
-  const auto place = b.world.hierarchy.method(of, ref.name, ref.descriptor);
-  if (!b.world.entry.has_input() || of.starts_with('[') || !place ||
-      place->method->flags.is_private())
+  const auto place = b.hierarchy.method(of, ref.name, ref.descriptor);
+  if (!b.method.has_input() || of.starts_with('[') || !place || place->method->flags.is_private())
     return;
-  const classfile::ClassFile* file = b.world.hierarchy.find(of).file;
+  const classfile::ClassFile* file = b.hierarchy.find(of).file;
   const bool is_own =
       !classfile::is_of_the_runtime(of) && file != nullptr && !of.starts_with("heapsum/Jml");
   const bool is_open = is_own ? !file->flags.is_final() && !file->flags.is_enum() &&
                                     file->permitted_subclasses.empty()
                               : of == kObject || of == "java/lang/Comparable";
   if (is_open && !place->method->flags.is_final())
-    b.world.remarks.trust(assumptions::Trust::closed_world, classfile::java_name(of));
+    b.symbols.trust(assumptions::Trust::closed_world, classfile::java_name(of));
   if (!place->method->flags.is_final()) b.stack.push(b.refs.receiver_for(b.stack.pop(), ref));
 }
 

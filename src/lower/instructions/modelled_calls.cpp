@@ -36,7 +36,7 @@ bool call_instead(Body& b, const MethodRef& ref, const ModelName& m) {
 /// Methods of the language's classes.
 bool of_language_class(Body& b, const MethodRef& ref) {
   if (copy_array(b, ref)) return true;
-  const bool is_language = b.world.hierarchy.find(std::string(kString)).file == nullptr;
+  const bool is_language = b.hierarchy.find(std::string(kString)).file == nullptr;
   if (!is_language && ref.owner.type.is_array() && ref.name == "clone" &&
       ref.descriptor == "()Ljava/lang/Object;")
     return call_instead(b, ref,
@@ -53,11 +53,10 @@ bool hashed_in_table(Body& b, const MethodRef& ref, const std::vector<Value>& va
   const bool is_table = table == "java/util/HashMap" || table == "java/util/IdentityHashMap";
   if (ref.name != "hash" || !is_table || b.method.declared().flags.is_static()) return false;
   Value asks = b.expr.variable(object(in), "this");
-  if (!b.world.hierarchy.is_below(in, table)) {
-    if (!b.world.hierarchy.field(in, "this$0", fmt::format("L{};", table))) return false;
-    const std::string outer =
-        b.world.models.resolved(fmt::format("{{field {} this$0 L{};}}", in, table));
-    asks = b.expr.field(object(table), asks, outer);
+  if (!b.hierarchy.is_below(in, table)) {
+    const auto outer = b.hierarchy.field(in, "this$0", fmt::format("L{};", table));
+    if (!outer) return false;
+    asks = b.expr.field(object(table), asks, b.symbols.field(*outer).name);
   }
   std::vector<Value> all{asks};
   all.insert(all.end(), values.begin(), values.end());
@@ -85,7 +84,7 @@ bool copied_by_type(Body& b, const MethodRef& ref) {
   const ModelName copy{std::string(ref.owner.name), "arraycopy",
                        fmt::format("({}ILjava/lang/Object;II)V",
                                    from.of.size() == 2 ? from.of : "[Ljava/lang/Object;")};
-  return b.world.hierarchy.find(copy.owner).file != nullptr && call_instead(b, ref, copy);
+  return b.hierarchy.find(copy.owner).file != nullptr && call_instead(b, ref, copy);
 }
 
 /// list.toArray(new T[0]), where the types of the source promise that the elements fit (docs/differs.md, D28).
@@ -95,7 +94,7 @@ bool made_an_array(Body& b, const Instruction& i, const MethodRef& ref) {
       !classfile::is_of_the_runtime(ref.owner.name))
     return false;
   const std::string owner(ref.owner.name), collection = "java/util/Collection";
-  const std::string of = b.world.hierarchy.is_below(owner, collection) ? collection : owner;
+  const std::string of = b.hierarchy.is_below(owner, collection) ? collection : owner;
   const ModelName fitting{"java/util/Arrays", "toArray",
                           fmt::format("(L{};{}", of, ref.descriptor.substr(1))};
   if (!model(fitting.owner, fitting.name, fitting.descriptor)) return false;
@@ -112,14 +111,9 @@ bool made_an_array(Body& b, const Instruction& i, const MethodRef& ref) {
 
 }  // namespace
 
-Member member_of(Body& b, const ModelName& model) {
-  std::string name = b.world.models.called(model.owner, model.name, model.descriptor);
-  return {b.world.classes.home(model.owner).name, std::move(name), {}};
-}
-
 void call_model(Body& b, const MethodRef& ref, const ModelName& m,
                 const std::vector<Value>& values) {
-  const Member called = member_of(b, m);
+  const Member called = b.symbols.model(m);
   call_member(b, ref, b.expr.holder(called), called, values);
 }
 

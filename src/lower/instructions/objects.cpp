@@ -22,15 +22,34 @@ bool is_assertions_off(const classfile::FieldRef& ref) {
 /// Where the field is, or nothing and an end of the block.
 std::optional<FieldPlace> field_place(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
-  const auto place = b.world.hierarchy.field(std::string(ref.owner.name), ref.name, ref.descriptor);
+  const auto place = b.hierarchy.field(std::string(ref.owner.name), ref.name, ref.descriptor);
   std::string wrong;
   if (!place || place->field->flags.is_static() != of_class)
     wrong = fmt::format("the field {}.{}", classfile::java_name(ref.owner.type), ref.name);
   else
-    wrong = b.world.fields.field(*place).wrong;
+    wrong = b.symbols.field(*place).wrong;
   if (wrong.empty()) return place;
   b.stack.unsupported(wrong);
   return {};
+}
+
+/// Assumes the facts about a field. Its operands are the value and, unless the field is static, the object.
+SymbolId facts_hole(Body& b, const FieldPlace& place) {
+  const MemberName name(place);
+  return b.symbols.hole(name.key("facts"),
+                        [name](World& w) { return call_of(w.kept.read(name.field_in(w))); });
+}
+
+Value read_with_facts(Body& b, const FieldPlace& place, const Value& base) {
+  const Type type = type_of(place.field->type);
+  const std::string name = b.symbols.field(place).name;
+  const SymbolId facts = facts_hole(b, place);  // also notes what the field may hold
+  if (!b.method.may_have_facts(place)) return b.expr.field(type, base, name);
+  if (!base.is_simple()) b.stack.spill_effects();
+  const Value holder = b.stack.in_variable(base);
+  Value held = b.expr.field(type, holder, name);
+  held.expr = b.expr.hole(facts, {held.expr, b.expr.use(holder)});
+  return held;
 }
 
 void get_field(Body& b, const Instruction& i, bool of_class) {
@@ -42,7 +61,7 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
       return push_class(b, name);
   const auto place = field_place(b, i, of_class);
   if (!place) return;
-  const Member member = b.world.fields.field(*place);
+  const Member member = b.symbols.field(*place);
   const Type type = type_of(place->field->type);
   const auto typed = [&](Value v, const Generic& holder) {
     v.generic = b.types.field(holder, *place);
@@ -50,39 +69,51 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
   };
   if (of_class && place->field->constant_value && place->field->flags.is_final())
     return push_constant(b, place->owner->file->pool[*place->field->constant_value]);
+  const MemberName field(*place);
   if (!b.method.job.is_initialiser || place->owner != &b.method.owner())
-    b.world.fields.is_read(*place);
+    b.symbols.note(field.key("read"), [field](World& w) { w.fields.is_read(field.field_in(w)); });
   if (of_class) {
     b.refs.start(place->owner->name);
     Value v = b.expr.field(type, b.expr.holder(member), member.name);
-    if (const auto kept = b.world.kept.read(*place)) v = b.expr.invoked(*kept, type, {v});
+    v = b.expr.through(facts_hole(b, *place), v);
     const bool is_own = v.type.kind == Type::Kind::object && v.type.of == place->owner->name &&
                         place->field->flags.is_final();
     return b.stack.push(typed(is_own ? v : b.refs.constant_for(v), {}));
   }
-  if (const std::string asked = before_read(b.method.world, place->owner->name); !asked.empty())
-    b.stack.emit(b.expr.grafted(asked));
+  if (b.method.calls_by_contract()) {
+    const auto resolve = [of = field.owner](World& w) { return code_of(before_read(w, of)); };
+    b.stack.emit(b.expr.hole(b.symbols.hole("before read " + field.owner, resolve)));
+  }
   const Value popped = b.stack.pop();
   const Value base = b.refs.received(popped, object(std::string(ref.owner.name)));
   // Of a string of the input it is assumed that it is well formed: its methods of these names do.
   if (ref.owner.name == kString && (ref.name == "value" || ref.name == "coder")) {
-    const std::string by = b.world.models.called(std::string(kString), std::string(ref.name),
-                                                 fmt::format("(){}", ref.descriptor));
+    const std::string by = b.symbols.model({field.owner, field.name, "()" + field.descriptor}).name;
     return b.stack.push({type, Value::How::effect, {}, b.expr.called(base, by, {}), base.reads});
   }
-  const auto kept = b.world.kept.read(*place);
-  if (kept) b.stack.spill_effects();
-  const Value holder = kept ? b.stack.in_variable(base) : base;
-  Value held = b.expr.field(type, holder, member.name);
-  if (kept) held = b.expr.invoked(*kept, type, {held, holder});
-  held = typed(b.refs.constant_for(held), b.types.of(popped));
-  b.stack.push(b.world.first_values.without_null(*place) != 0 ? b.refs.with_keys_noted(held, true)
-                                                              : held);
+  const Value held = b.refs.constant_for(read_with_facts(b, *place, base));
+  b.stack.push(b.refs.with_elements_noted(typed(held, b.types.of(popped)), *place));
 }
 
+/// `base` is a variable, or empty for a static field.
 void mark_assigned(Body& b, const FieldPlace& place, const std::string& base) {
-  if (const std::string mark = b.world.first_values.mark(place); !mark.empty())
-    b.stack.emit(b.expr.add(syntax::WriteField{base, {}, mark, b.expr.add(syntax::Boolean{true})}));
+  const MemberName name(place);
+  const auto resolve = [name, base](World& w) -> Filler {
+    const FieldPlace field = name.field_in(w);
+    const std::string mark = w.first_values.mark(field);
+    if (mark.empty()) return {};
+    return [mark, of = base.empty() ? w.fields.field(field).owner : base](const HoleSite& at) {
+      return at.add(syntax::WriteField{of, {}, mark, at.add(syntax::Boolean{true})});
+    };
+  };
+  b.stack.emit(b.expr.hole(b.symbols.hole(name.key("assigned " + base), resolve)));
+}
+
+void note_starts_empty(Body& b, const MemberName& name) {
+  b.symbols.note(name.key("empty"), [name](World& w) {
+    const FieldPlace place = name.field_in(w);
+    w.fields.starts_empty(w.fields.field(place), place.field->type);
+  });
 }
 
 void put_field(Body& b, const Instruction& i, bool of_class) {
@@ -90,17 +121,17 @@ void put_field(Body& b, const Instruction& i, bool of_class) {
   if (of_class && is_assertions_off(ref)) return b.stack.drop(b.stack.pop());
   const auto place = field_place(b, i, of_class);
   if (!place) return;
-  const Member member = b.world.fields.field(*place);
+  const Member member = b.symbols.field(*place);
   const Type type = type_of(place->field->type);
   b.expr.may_throw();
   if (of_class) {
     b.refs.start(place->owner->name);
     if (b.method.job.is_initialiser && place->owner == &b.method.owner())
-      b.world.fields.starts_empty(member, place->field->type);
+      note_starts_empty(b, MemberName(*place));
     const Value v = b.refs.stored(b.stack.pop());
     b.stack.emit(
         b.expr.add(syntax::WriteField{member.owner, {}, member.name, b.expr.fitted(v, type)}));
-    return mark_assigned(b, *place, member.owner);
+    return mark_assigned(b, *place, {});
   }
   const std::string base = b.refs.base_below(1, object(std::string(ref.owner.name)));
   const Value v = b.refs.stored(b.stack.pop());
@@ -111,26 +142,28 @@ void put_field(Body& b, const Instruction& i, bool of_class) {
 
 /// The value, of which the types of the source promise that it is of the type.
 Value promised(Body& b, const Value& v, const Type& type) {
-  b.world.remarks.trust(assumptions::Trust::type_arguments);
-  return b.expr.invoked(b.world.fitting.promised(type.of), object(std::string(kObject)), {v});
+  b.symbols.trust(assumptions::Trust::type_arguments);
+  const Member by = b.symbols.member("promised " + type.of,
+                                     [of = type.of](World& w) { return w.fitting.promised(of); });
+  return b.expr.invoked(by, object(std::string(kObject)), {v});
 }
 
 void class_test(Body& b, const Instruction& i) {
   const Type type = object(std::string(b.method.named<classfile::ClassConstant>(i).name));
   if (b.refs.is_missing(type.of)) return;
-  if (!classfile::is_of_the_runtime(b.method.owner().name)) b.world.stubs.may_be_given(type.of);
+  if (!classfile::is_of_the_runtime(b.method.owner().name)) b.symbols.may_be_given(type.of);
   Value v = b.stack.pop();
   if (is_above_arrays(type.of) && may_be_array(v.type)) v = b.refs.no_array(v, type.of);
   if (i.opcode == Opcode::checkcast) {
     if (v.type.kind == Type::Kind::null) return b.stack.push(v);
-    const bool is_tested = !b.world.hierarchy.is_below(v.type.of, type.of);
+    const bool is_tested = !b.hierarchy.is_below(v.type.of, type.of);
     const bool is_promised = is_tested && b.types.promises(v, type.of);
     const Generic known = is_tested && !is_promised ? nullptr : v.generic;
     v = b.refs.constant_for(b.expr.coerced(is_promised ? promised(b, v, type) : v, type));
     v.generic = known;
     return b.stack.push(is_promised ? b.refs.taken(v) : v);
   }
-  const std::string name = b.world.classes.type_name(type);
+  const std::string name = b.symbols.type_name(type);
   b.stack.push(
       b.expr.made(kBoolean, Value::How::pure, syntax::InstanceOf{b.expr.use(v), name}, {&v}));
 }

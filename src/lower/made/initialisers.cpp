@@ -31,13 +31,27 @@ bool has_default_methods(const Klass& interface) {
 
 }  // namespace
 
+/// Code of class `in` runs only after the initialiser of `k` has started.
+bool Initialisers::has_started(const Klass& k, const std::string& in) {
+  return k.name == in || (!in.empty() && hierarchy_.is_below(in, k.name) &&
+                          (!k.is_interface() || has_default_methods(k)));
+}
+
+bool Initialisers::may_start(const std::string& owner, const std::string& in) {
+  const Klass& k = hierarchy_.find(owner);
+  if (k.file == nullptr || has_started(k, in)) return false;
+  if (k.is_interface()) return has_initialiser_that_runs(hierarchy_, k);
+  return std::ranges::any_of(hierarchy_.above_of(owner), [&](const Klass* one) {
+    return (!one->is_interface() || has_default_methods(*one)) && !has_started(*one, in) &&
+           has_initialiser_that_runs(hierarchy_, *one);
+  });
+}
+
 std::string Initialisers::started(const std::string& owner, const std::string& in) {
   const Klass& k = hierarchy_.find(owner);
   if (k.file == nullptr) return {};
-  const bool is_running = owner == in || (!in.empty() && hierarchy_.is_below(in, owner) &&
-                                          (!k.is_interface() || has_default_methods(k)));
   const bool is_first = !first_.empty() && !k.is_interface() && hierarchy_.is_below(first_, owner);
-  if (is_running || is_first) return {};
+  if (has_started(k, in) || is_first) return {};
   if (!has_initialiser_that_runs(hierarchy_, k))
     return k.is_interface() ? "" : started_above(k, in);
   const auto place = hierarchy_.method(owner, "<clinit>", "()V");

@@ -24,7 +24,9 @@ class Initialisers : Part {
   /// Runs the initialiser of the class if that did not happen; empty where it has none, where code of class `in` shows
   /// that it did, or where the program begins with it.
   std::string started(const std::string& owner, const std::string& in);
-  /// The same for code outside of all classes, as an expression.
+  /// `started` is not empty, unless the program begins with the class.
+  bool may_start(const std::string& owner, const std::string& in);
+  /// `started` for code outside of all classes, as an expression.
   std::string started_or_null(const std::string& owner);
   /// The program begins with the initialiser of this class, and of those above it.
   void begins_with(const std::string& of) { first_ = of; }
@@ -33,6 +35,7 @@ class Initialisers : Part {
   Failing failing_initialiser(const Klass& k);
 
  private:
+  bool has_started(const Klass& k, const std::string& in);
   std::string started_above(const Klass& k, const std::string& in);
 
   EarlierCalls& earlier_calls_;

@@ -39,14 +39,16 @@ Member SharedObjects::resolver(const std::string& of) {
               {{}, fmt::format("(L{};)V", of), type, [this, of] { return resolver_body(of); }});
 }
 
+bool SharedObjects::may_be_shared(const std::string& of) {
+  return has_input_ && !of.starts_with('[') &&
+         (enum_of(of) != nullptr ||
+          (!classfile::is_of_the_runtime(of) && !hierarchy_.find(of).is_interface()));
+}
+
 std::optional<Member> SharedObjects::constant_for(const std::string& of) {
-  if (!has_input_ || of.starts_with('[')) return {};
+  if (!may_be_shared(of)) return {};
   const auto is_below = [&](const std::string& c) { return hierarchy_.is_below(c, of); };
-  const bool is_own_class =
-      !classfile::is_of_the_runtime(of) && !hierarchy_.find(of).is_interface();
-  if (enum_of(of) == nullptr &&
-      !(is_own_class && std::ranges::any_of(facts_.shared_classes(), is_below)))
-    return {};
+  if (enum_of(of) == nullptr && std::ranges::none_of(facts_.shared_classes(), is_below)) return {};
   return resolvers_[classes_.reach(of).as.name] = resolver(of);
 }
 

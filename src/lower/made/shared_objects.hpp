@@ -22,6 +22,8 @@ class SharedObjects : Part {
 
   /// Returns the method that resolves a value of this class; nothing if no such value is a stand-in.
   std::optional<Member> constant_for(const std::string& of);
+  /// There are facts with which constant_for returns a method.
+  bool may_be_shared(const std::string& of);
   /// Returns the method that resolves the receiver of a call through an interface or a class of the JDK.
   std::optional<Member> receiver_for(const classfile::MethodRef& ref);
   /// Returns the variable, resolved if constant_for was asked for its type, a class of Javalite.

@@ -152,9 +152,13 @@ syntax::Method& Methods::add_method(std::string_view in, const std::string& writ
   return m;
 }
 
+syntax::ExprId Methods::grafted(const std::string& text, Span where) {
+  return hierarchy_.path().derived<ParsedTexts>().graft(program_, text, where);
+}
+
 void Methods::add_texts() {
   for (const auto& [id, owner, text] : take_texts()) {
-    const syntax::ExprId body = graft(program_, text, program_[id].where);
+    const syntax::ExprId body = grafted(text, program_[id].where);
     program_.methods[id.index()].body = body;
   }
 }

@@ -96,6 +96,8 @@ class Methods {
                        const std::function<std::string(std::string_view)>& resolved);
   /// Bodies that are texts wait until no method is being lowered: that may be done twice.
   void add_texts();
+  /// Adds an expression that is written in Javalite (models/graft.hpp).
+  syntax::ExprId grafted(const std::string& text, Span where);
   struct Text {
     syntax::MethodId id;
     std::string owner, body;

@@ -20,6 +20,7 @@ class Answers : Part {
 
   /// Methods that a pattern names answer anything too.
   void also(std::vector<std::string> patterns) { patterns_ = std::move(patterns); }
+  [[nodiscard]] const std::vector<std::string>& added_patterns() const { return patterns_; }
   [[nodiscard]] bool is_unknown(const MethodPlace& place) const;
   /// What the method does where it answers anything, in Javalite with things of Java in braces.
   std::optional<std::string> text(const MethodPlace& place);

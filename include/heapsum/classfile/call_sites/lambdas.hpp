@@ -42,6 +42,8 @@ std::unique_ptr<MadeClass> record_method(const LambdaSite& at);  // records.cpp
 /// none that javac makes of Java 21 to 25.
 std::unique_ptr<MadeClass> switch_method(const LambdaSite& at);  // switches.cpp
 
+/// Returns the number of the method in its file. It may be a copy of the one there.
+std::ptrdiff_t index_in(const ClassFile& file, const Method& method);
 /// Returns the site of an invokedynamic instruction, with a class name that depends only on the class file.
 LambdaSite lambda_site(const ClassFile& file, const Method& method, const Instruction& i);
 /// Returns the site's class, which is added to the hierarchy once; null if the site describes no lambda.
