@@ -75,37 +75,50 @@ std::size_t CaseTable::row_limit() const {
   return std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
 }
 
-bool CaseTable::split_until_decided(Formula f) {
+/// Lists a split for each row in which f is open. Returns false as soon as they would give more than `most` live rows.
+bool CaseTable::plan_splits(Formula f, std::size_t most) {
   constexpr std::size_t kRowsPerLiveRow = 16;  // dead rows take room too
+  const Truth truth = truths_.evaluate(f);
+  planned_.clear();
+  std::size_t live = rows_.live_count(), all = rows_.size();
+  bool fits = true;
+  rows_.for_each([&](std::uint32_t w) { return fits ? truth[w].open() : 0; },
+                 [&](Row row) {
+                   const Obstacle obstacle = truths_.obstacle(f, row);
+                   const Split split = obstacle.kind == Obstacle::Kind::atom
+                                           ? split_on(terms_.node(obstacle.formula), row)
+                                           : Split{.parent = row};
+                   live += split.count - 1;
+                   fits = fits && obstacle.kind != Obstacle::Kind::large_term && live <= most &&
+                          all <= kRowsPerLiveRow * most;
+                   all += split.count;
+                   planned_.emplace_back(split, obstacle.formula);
+                 });
+  return fits;
+}
+
+bool CaseTable::split_until_decided(Formula f) {
   const std::size_t most = row_limit();
   // Rows with one constraint share its extensions, which are then solved once.
   std::unordered_map<std::uint64_t, ConstraintId> extended;
-  for (std::size_t live = rows_.live_count();;) {
-    const Truth truth = truths_.evaluate(f);
-    obstacles_.clear();
-    rows_.for_each([&](std::uint32_t w) { return truth[w].open(); },
-                   [&](Row row) { obstacles_.emplace_back(row, truths_.obstacle(f, row)); });
-    if (obstacles_.empty()) return true;
-    for (const auto& [row, obstacle] : obstacles_) {
-      if (obstacle.kind == Obstacle::Kind::large_term) return false;
-      const bool is_atom = obstacle.kind == Obstacle::Kind::atom;
-      const Split split =
-          is_atom ? split_on(terms_.node(obstacle.formula), row) : Split{.parent = row};
-      live += split.count - 1;
-      if (live > most || rows_.size() > kRowsPerLiveRow * most) return false;
+  while (plan_splits(f, most)) {
+    if (planned_.empty()) return true;
+    rows_.begin_round();
+    for (const auto& [split, comparison] : planned_) {
       const Row first = rows_.split(split);
-      if (is_atom) continue;
-      const ConstraintId before = rows_.constraint(row);
+      if (split.kind != Split::Kind::comparison) continue;
+      const ConstraintId before = rows_.constraint(split.parent);
       const auto [at, is_new] =
-          extended.try_emplace(std::uint64_t{before} << 32U | obstacle.formula.code());
+          extended.try_emplace(std::uint64_t{before} << 32U | comparison.code());
       if (is_new) {
-        at->second = constraints_.with(before, obstacle.formula);
-        constraints_.with(before, !obstacle.formula);
+        at->second = constraints_.with(before, comparison);
+        constraints_.with(before, !comparison);
       }
       rows_.constrain(first, at->second);
       rows_.constrain(first + 1, at->second + 1);
     }
   }
+  return false;
 }
 
 /// A test for null leaves the object open.

@@ -52,6 +52,7 @@ class CaseTable {
   bool assume(std::size_t level, guard::Formula f);
   void truncate(std::size_t levels);
   [[nodiscard]] std::size_t row_limit() const;
+  bool plan_splits(guard::Formula f, std::size_t most);
   bool split_until_decided(guard::Formula f);
   [[nodiscard]] Split split_on(const guard::FormulaNode& atom, Row row) const;
   std::optional<guard::Verdict> find_model(const Truth& among);
@@ -63,7 +64,7 @@ class CaseTable {
   Constraints constraints_;
   Truths truths_;
   std::vector<Level> levels_;
-  std::vector<std::pair<Row, Obstacle>> obstacles_;
+  std::vector<std::pair<Split, guard::Formula>> planned_;
   std::vector<Row> candidates_;
   std::vector<std::pair<std::uint32_t, Word>> admitted_;  // the words that are not 0
 };

@@ -19,7 +19,7 @@ bool Truths::try_comparison(std::uint32_t node, const guard::FormulaNode& n) {
                    const Obstacle in_row = resolve(n, row);
                    if (in_row.kind != Obstacle::Kind::comparison) return;
                    if (const auto holds = constraints_.value(rows_.constraint(row), in_row.formula))
-                     fill(*holds ? kAllHold : kAllFail, row, 1);
+                     value_[row / kWordBits].*(*holds ? &Bits::holds : &Bits::fails) |= bit_of(row);
                  });
   store(node);
   return true;

@@ -6,6 +6,11 @@ namespace {
 
 std::size_t words_for(std::size_t rows) { return (rows + kWordBits - 1) / kWordBits; }
 
+bool are_of_one_group(const Split& a, const Split& b) {
+  return a.parent / kWordBits == b.parent / kWordBits && a.unknown == b.unknown &&
+         (a.kind == Split::Kind::comparison) == (b.kind == Split::Kind::comparison);
+}
+
 }  // namespace
 
 std::size_t Rows::first_split(Unknown u) const {
@@ -33,6 +38,10 @@ Row Rows::split(Split how) {
   if (how.kind != Split::Kind::comparison && first_split(how.unknown) == index)
     after_first_split_.set(how.unknown.code(), index + 1);
   splits_.push_back(how);
+  if (!group_ || !are_of_one_group(splits_[*group_], how)) group_ = index;
+  ++splits_[*group_].group_size;
+  splits_[*group_].group_parents |= bit_of(how.parent);
+  rows_[how.parent].first_child = how.first;
   const Data data{index, constraint(how.parent)};
   drop(how.parent);
   for (Row child = how.first; child < how.first + how.count; ++child) {

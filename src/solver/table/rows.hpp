@@ -35,6 +35,9 @@ struct Split {
   Row parent = 0;
   std::uint32_t count = 2, least = 0;
   Row first = 0;  // child
+  // A group is a sequence of splits of one round on one unknown, with rising parents in one word. Its first split describes it.
+  std::uint32_t group_size = 0;
+  Word group_parents = 0;
 };
 
 class Rows {
@@ -51,6 +54,7 @@ class Rows {
   /// The split that created a row other than row 0.
   [[nodiscard]] const Split& origin(Row row) const { return splits_[rows_[row].split]; }
   [[nodiscard]] ConstraintId constraint(Row row) const { return rows_[row].constraint; }
+  [[nodiscard]] Row first_child(Row split_row) const { return rows_[split_row].first_child; }
   [[nodiscard]] bool was_split_on(Row row, Unknown u) const;
 
   /// The words of the bit vector of live rows; those before the first are 0.
@@ -65,7 +69,9 @@ class Rows {
         visit(w * kWordBits + static_cast<Row>(std::countr_zero(left)));
   }
 
-  /// Returns the first child.
+  /// Formulas are evaluated between rounds of splits only.
+  void begin_round() { group_.reset(); }
+  /// Returns the first child. Within a round, parents must rise.
   Row split(Split how);
   void constrain(Row row, ConstraintId constraint) { rows_[row].constraint = constraint; }
   void drop(Row row) { live_[row / kWordBits] &= ~bit_of(row); }
@@ -83,6 +89,7 @@ class Rows {
   struct Data {
     std::uint32_t split = 0;
     ConstraintId constraint = 0;
+    Row first_child = 0;
   };
   void skip_dead_words();
 
@@ -91,6 +98,7 @@ class Rows {
   SparseTable<std::uint32_t> after_first_split_;  // by unknown; 0: no split
   std::vector<Word> live_{1}, saved_;
   std::uint32_t first_word_ = 0;
+  std::optional<std::uint32_t> group_;  // the first split of the last group of this round
 };
 
 }  // namespace heapsum::solver::table

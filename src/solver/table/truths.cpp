@@ -3,11 +3,42 @@
 
 #include <algorithm>
 
+#include "table/run_writer.hpp"
+
 namespace heapsum::solver::table {
 
 using guard::Formula;
 using guard::FormulaKind;
 using guard::FormulaNode;
+
+namespace {
+
+/// Sets the truth of "the split's unknown has this value" in the children.
+void decide(RunWriter& children, const Split& split, Bits parents, std::uint32_t value) {
+  const Bits parent = parents.spread(split.parent % kWordBits);
+  if (parent.open() == 0) return children.begin_run(split.first, parent);
+  children.begin_run(split.first, kAllFail);
+  if (split.kind == Split::Kind::zero_test && value != 0)
+    return children.begin_run(split.first + 1, {});
+  const std::uint32_t child = value - split.least;
+  children.begin_run(split.first + child, kAllHold);
+  if (child + 1 < split.count) children.begin_run(split.first + child + 1, kAllFail);
+}
+
+/// Neighbouring rows mostly agree, and only a parent that differs from the one before it costs a step.
+void copy_parents(RunWriter& children, const Split& group, const Rows& rows) {
+  const std::uint32_t w = group.parent / kWordBits;
+  const Bits word = children.word(w);
+  for (Word changed = group.group_parents; changed != 0;) {
+    const auto bit = static_cast<std::uint32_t>(std::countr_zero(changed));
+    const Bits parent = word.spread(bit);
+    children.begin_run(rows.first_child(w * kWordBits + bit), parent);
+    changed = ((word.holds ^ parent.holds) | (word.fails ^ parent.fails)) & group.group_parents &
+              ~Word{0} << bit;
+  }
+}
+
+}  // namespace
 
 Unknown unknown_of(const FormulaNode& atom) {
   return {atom.kind == FormulaKind::pick ? UnknownKind::choice : UnknownKind::boolean, atom.a};
@@ -92,29 +123,23 @@ void Truths::inherit(const Entry& from, const FormulaNode& n) {
       from.kind == Entry::Kind::none ? rows_.first_split(unknown_of(n)) : from.splits;
   std::copy_n(words_.at(from.at), from.words(), value_.begin() + from.first_word);
   std::fill(value_.begin() + from.end_word, value_.end(), Bits{});
+  const std::span<const Split> splits = rows_.splits().subspan(since);
+  if (splits.empty()) return;
   const Unknown unknown = unknown_of(n);
-  for (const Split& split : rows_.splits().subspan(since)) {
-    // No branch depends on the parent's value, which a processor cannot predict.
-    const Bits word = value_[split.parent / kWordBits];
-    const std::uint32_t shift = split.parent % kWordBits;
-    const Bits parent{0 - (word.holds >> shift & 1U), 0 - (word.fails >> shift & 1U)};
-    if (is_atom && split.unknown == unknown && split.kind != Split::Kind::comparison &&
-        parent.open() != 0)
-      decide(split, n.kind == FormulaKind::pick ? n.b : 1);
-    else
-      fill(parent, split.first, split.count);
+  const std::uint32_t value = n.kind == FormulaKind::pick ? n.b : 1;
+  RunWriter children(value_, splits[0].first);
+  for (std::size_t i = 0; i < splits.size(); i += splits[i].group_size) {
+    const Split& group = splits[i];
+    if (is_atom && group.unknown == unknown && group.kind != Split::Kind::comparison) {
+      const Bits parents = children.word(group.parent / kWordBits);
+      for (const Split& split : splits.subspan(i, group.group_size))
+        decide(children, split, parents, value);
+    } else {
+      copy_parents(children, group, rows_);
+    }
   }
-  steps_ += rows_.splits().size() - since;
-}
-
-/// Sets the truth of "the split's unknown has this value" in the children.
-void Truths::decide(const Split& split, std::uint32_t value) {
-  const bool stays_open = split.kind == Split::Kind::zero_test && value != 0;
-  fill(kAllFail, split.first, stays_open ? 1 : split.count);
-  if (stays_open) return;
-  const Row child = split.first + value - split.least;
-  value_[child / kWordBits].holds |= bit_of(child);
-  value_[child / kWordBits].fails &= ~bit_of(child);
+  children.finish();
+  steps_ += splits.size();
 }
 
 bool Truths::is_decided() const {

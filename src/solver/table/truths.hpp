@@ -96,17 +96,6 @@ class Truths {
   bool try_node(Task task);
   bool try_conjunction(std::uint32_t node, const guard::FormulaNode& n);
   void inherit(const Entry& from, const guard::FormulaNode& n);
-  void fill(Bits with, Row first, std::uint32_t count) {
-    while (count > 0) {
-      const std::uint32_t shift = first % kWordBits, taken = std::min(count, kWordBits - shift);
-      const Word rows = ~Word{0} >> (kWordBits - taken) << shift;
-      value_[first / kWordBits].holds |= with.holds & rows;
-      value_[first / kWordBits].fails |= with.fails & rows;
-      first += taken;
-      count -= taken;
-    }
-  }
-  void decide(const Split& split, std::uint32_t value);
   [[nodiscard]] bool is_decided() const;
   void store(std::uint32_t node, Entry::Kind open = Entry::Kind::open);
   void store_words(std::uint32_t node, Entry::Kind open, const auto& value_of);

@@ -13,6 +13,10 @@ namespace heapsum::solver::table {
 struct Bits {
   Word holds = 0, fails = 0;
   [[nodiscard]] Word open() const { return ~(holds | fails); }
+  /// Returns the value of one row in all 64 places.
+  [[nodiscard]] Bits spread(std::uint32_t bit) const {
+    return {0 - (holds >> bit & 1U), 0 - (fails >> bit & 1U)};
+  }
 };
 
 inline constexpr Bits kAllHold{~Word{0}, 0}, kAllFail{0, ~Word{0}};
