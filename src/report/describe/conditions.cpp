@@ -8,9 +8,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/describe.hpp>
-
-#include "java/java_names.hpp"
 
 namespace heapsum::report {
 
@@ -198,7 +197,7 @@ class Conditions {
 std::string method_name(const syntax::Program& program, const Naming& naming, syntax::MethodId id) {
   const syntax::Method& m = program[id];
   return fmt::format("{}.{}", naming.type(m.owner),
-                     naming.java() != nullptr ? java_member(program, m.name) : m.name);
+                     naming.java() != nullptr ? lower::source_member(program, m.name) : m.name);
 }
 
 std::string class_name(const syntax::Program& program, const Naming& naming, const Event& e) {

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "java/java_names.hpp"
+#include <heapsum/lower/origin.hpp>
 
 namespace heapsum::report {
 
@@ -131,7 +131,7 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
   if (p.constant) return {program_.constants[*p.constant].literal, {}, 0};
   if (!p.base) {
     const std::string& root = program_[program_.entry].local_names[p.root.index()];
-    return {java_ != nullptr ? java_variable(root) : root, {}, 0};
+    return {java_ != nullptr ? lower::source_variable(root) : root, {}, 0};
   }
   std::string field = syntax::field_name(program_, p.owner, p.field);
   if (java_ != nullptr && p.base->call == 0) {

@@ -11,9 +11,10 @@
 
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/settled.hpp>
+#include <heapsum/java/reader.hpp>
+#include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
 
-#include "java/java_values.hpp"
 #include "least.hpp"
 
 namespace heapsum::report {
@@ -153,7 +154,7 @@ class Naming {
   guard::Settled settled_;
   GraphBuilder* graph_ = nullptr;
   mutable std::size_t cuts_ = 0;
-  std::optional<JavaValues> values_{};
+  std::optional<java::Reader> values_{};
   std::map<const semantics::AccessPath*, bool>
       is_latin_{};                           // by string, as the path condition says
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far

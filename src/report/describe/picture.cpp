@@ -7,12 +7,11 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/match.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/unknown.hpp>
 #include <heapsum/syntax/print.hpp>
-
-#include "java/java_names.hpp"
 
 namespace heapsum::report {
 
@@ -34,7 +33,8 @@ class Painter {
     if (program_.has_this())
       root("this", {naming_.type(program_.entry_owner), FieldKind::reference}, (*config_.roots)[0]);
     for (std::size_t i = 0; i < entry.parameters.size(); ++i)
-      root(java_ != nullptr ? java_variable(entry.parameters[i].name) : entry.parameters[i].name,
+      root(java_ != nullptr ? lower::source_variable(entry.parameters[i].name)
+                            : entry.parameters[i].name,
            shape(entry.parameters[i].type), (*config_.roots)[i + 1]);
     if (has_result(naming_, config_)) root("result", shape(entry.result), config_.outcome().value);
     if (program_.statics)

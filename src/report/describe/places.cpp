@@ -9,10 +9,10 @@
 
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/lower/lower.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/print.hpp>
 
-#include "java/java_names.hpp"
 #include "java/java_text.hpp"
 #include "java/nodes.hpp"
 
@@ -30,7 +30,7 @@ JavaExpression expression(const syntax::Program& program, const JavaView* java, 
     shown.text = written->second;
   } else if (!is_of_java(program, at)) {
     shown.text = syntax::print(program, at);
-  } else if (!is_in_model(program, at) || as<syntax::Unsupported>(program, at) != nullptr) {
+  } else if (!lower::is_in_model(program, at) || as<syntax::Unsupported>(program, at) != nullptr) {
     shown = java_text(program, java, at);
   }
   shown.text = abbreviated(std::move(shown.text), kLongestText);
@@ -48,7 +48,8 @@ PlaceInSource located(const syntax::Program& program, ExprId at, std::string tex
 bool is_in_generated_handler(const syntax::Program& program, ExprId at) {
   std::vector<std::pair<ExprId, bool>> pending;  // and whether it is in a handler
   for (const syntax::Method& method : program.methods)
-    if (kind_of_call(method.name) == JavaCall::initialiser)
+    if (method.kind == syntax::Method::Kind::of_class && method.parameters.empty() &&
+        lower::role_by_name(method.name) == lower::MethodRole::initialiser)
       pending.emplace_back(method.body, false);
   while (!pending.empty()) {
     const auto [next, is_in_handler] = pending.back();

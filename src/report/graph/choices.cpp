@@ -3,10 +3,10 @@
 // target, so the last target is "none of the others". That it really is the content goes into the path's bounds.
 #include <algorithm>
 
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/numbers.hpp>
 
 #include "graph_builder.hpp"
-#include "java/java_names.hpp"
 
 namespace heapsum::report {
 
@@ -153,9 +153,10 @@ GraphBuilder::Index GraphBuilder::cell(Location holder, syntax::FieldSlot slot) 
 GraphBuilder::Index GraphBuilder::parameter(syntax::LocalSlot slot) {
   if (slot.index() == 0) return nodes_.add(typed({.kind = Kind::parameter, .name = "this"}, {}));
   const syntax::Parameter& p = program_[program_.entry].parameters[slot.index() - 1];
-  return nodes_.add(typed(
-      {.kind = Kind::parameter, .name = naming_.java() != nullptr ? java_variable(p.name) : p.name},
-      p.type.resolved));
+  return nodes_.add(
+      typed({.kind = Kind::parameter,
+             .name = naming_.java() != nullptr ? lower::source_variable(p.name) : p.name},
+            p.type.resolved));
 }
 
 }  // namespace heapsum::report

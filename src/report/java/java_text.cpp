@@ -10,11 +10,11 @@
 
 #include <heapsum/base/float_text.hpp>
 #include <heapsum/java/literal.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/java_operators.hpp>
 #include <heapsum/syntax/operators.hpp>
 
 #include "java_flow.hpp"
-#include "java_names.hpp"
 #include "nodes.hpp"
 #include "source_names.hpp"
 
@@ -226,7 +226,7 @@ class JavaText {
     if (e.method != "toString") return {};
     std::vector<ExprId> parts;
     const auto* call = as<Invoke>(e.object);
-    for (; call != nullptr && java_member(program_, call->method) == "append";
+    for (; call != nullptr && lower::source_member(program_, call->method) == "append";
          call = as<Invoke>(call->object))
       parts.insert(parts.begin(), call->arguments[0]);
     const auto* made = call == nullptr ? nullptr : made_by(call->object);

@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/java_view.hpp>
 
-#include "java_names.hpp"
 #include "nodes.hpp"
 
 namespace heapsum::report {
@@ -27,19 +27,20 @@ class SourceNames {
   /// A variable, or the class of a static member.
   std::string variable(const std::string& name) {
     if (!name.empty() && name[0] >= 'A' && name[0] <= 'Z') return type(name);
-    std::string written = java_variable(name);
+    std::string written = lower::source_variable(name);
     saw_internal_ |= written.ends_with('$');  // of the code that checks contracts
     return written;
   }
 
   std::string field(const std::string& name) {
-    std::string written = java_ != nullptr ? java_->field_named(name) : java_member(program_, name);
+    std::string written =
+        java_ != nullptr ? java_->field_named(name) : lower::source_member(program_, name);
     saw_internal_ |= written.empty() || written.starts_with('$');
     return written.empty() ? std::string(lower::stem_of_name(name)) : written;
   }
 
   std::string method(const syntax::Invoke& call) {
-    std::string written = java_member(program_, call.method);
+    std::string written = lower::source_member(program_, call.method);
     if (java_ != nullptr)
       saw_internal_ |= java_->internal_name(program_[call.target].owner).starts_with("heapsum/Jml");
     if (!is_generated(call)) return written;
@@ -58,7 +59,7 @@ class SourceNames {
     const syntax::Method& callee = program_[call.target];
     return callee.kind != syntax::Method::Kind::abstract &&
            lower::is_in_model(program_, callee.body) &&
-           java_member(program_, call.method).find('$') != std::string::npos;
+           lower::source_member(program_, call.method).find('$') != std::string::npos;
   }
 
   const syntax::Program& program_;
