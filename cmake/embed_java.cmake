@@ -1,20 +1,23 @@
 # Each src/PATH.java is part of the program: `#include <embedded/PATH.java.inc>` is its text, as a string literal.
 file(GLOB_RECURSE java_sources RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS src/*.java)
+list(FILTER java_sources EXCLUDE REGEX "^models/")
 foreach(source IN LISTS java_sources)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS src/${source})
   file(READ src/${source} java_text)
   file(CONFIGURE OUTPUT generated/embedded/${source}.inc CONTENT "R\"heapsum_java(@java_text@)heapsum_java\"\n" @ONLY)
 endforeach()
-# <embedded/lower/models.inc> is a list of string literals, one for each file of models.
-file(GLOB model_files CONFIGURE_DEPENDS src/lower/models/texts/*.txt)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${model_files})
-set(models "")
-foreach(source IN LISTS model_files)
-  file(READ ${source} model_text)
-  string(APPEND models "R\"heapsum_models(${model_text})heapsum_models\",\n")
-endforeach()
-file(CONFIGURE OUTPUT generated/embedded/lower/models.inc CONTENT "@models@" @ONLY)
 
-foreach(room jml jvm lower programs)
+# The models are one generated file, so that a change of one compiles no other C++.
+find_program(HEAPSUM_JAVAC javac HINTS $ENV{JAVA_HOME}/bin REQUIRED)
+file(GLOB_RECURSE model_files CONFIGURE_DEPENDS src/models/*.java src/lower/models/texts/*.txt)
+file(CONFIGURE OUTPUT generated/model_files.txt CONTENT "${model_files}")  # changes when a model is deleted
+add_custom_command(OUTPUT embedded_models.cpp
+  COMMAND ${CMAKE_COMMAND} -DOUT=embedded_models.cpp -DROOT=${PROJECT_SOURCE_DIR} -DJAVAC=${HEAPSUM_JAVAC}
+          -P ${PROJECT_SOURCE_DIR}/cmake/compile_models.cmake
+  DEPENDS ${model_files} ${PROJECT_BINARY_DIR}/generated/model_files.txt cmake/compile_models.cmake)
+target_sources(heapsum_models PRIVATE ${PROJECT_BINARY_DIR}/embedded_models.cpp)
+set_source_files_properties(${PROJECT_BINARY_DIR}/embedded_models.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+
+foreach(room jml jvm programs)
   target_include_directories(heapsum_${room} PRIVATE ${PROJECT_BINARY_DIR}/generated)
 endforeach()

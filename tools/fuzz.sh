@@ -15,7 +15,7 @@ compile() {
     -lfmt -lzip -o "build/fuzz/${target}_fuzz"
 }
 
-# Writes each src/PATH.java as a string literal, as cmake/embed_java.cmake does.
+# Writes each src/PATH.java as a string literal and compiles the models, as cmake/embed_java.cmake does.
 embed_java() {
   local source literal
   for source in src/**/*.java; do
@@ -23,6 +23,9 @@ embed_java() {
     mkdir -p "$(dirname "$literal")"
     { printf 'R"heapsum_java('; cat "$source"; echo ')heapsum_java"'; } > "$literal"
   done
+  cmake -DOUT=build/fuzz/generated/models.cpp -DROOT="$PWD" -DJAVAC=javac -P cmake/compile_models.cmake
+  "$compiler" -std=c++20 -c -Isrc/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
+  objects+=(build/fuzz/generated/models.o)
 }
 
 # Prints the named modules and all that they may include, by docs/rooms.txt.

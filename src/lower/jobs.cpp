@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/models/models.hpp>
+
 #include "contracts/by_contract.hpp"
 #include "made/literals.hpp"
 #include "models/graft.hpp"
@@ -96,7 +98,7 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
            contract != nullptr && !job.is_own)
     lower_contract(world, job, *contract);
   else if (const auto text = text_of(job.place.owner->name, m.name, m.descriptor);
-           text && !compares_shared_objects(world, job.place))
+           text && !models::is_model(m.flags) && !compares_shared_objects(world, job.place))
     lower_model(world, job, *text);
   else if (const auto answers = world.stubs.text(job.place))
     lower_model(world, job, *answers);

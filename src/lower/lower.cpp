@@ -9,6 +9,7 @@
 
 #include <heapsum/classfile/overriding.hpp>
 #include <heapsum/lower/origins.hpp>
+#include <heapsum/models/models.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -141,8 +142,10 @@ bool begins_between_calls(const Start& start, const classfile::Method& entry) {
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
                                                      Wish wish) {
-  World world(classes, *start.facts, start.makes_stubs, !start.is_main,
-              is_main(parts(start.entry)));
+  const bool is_raw = start.is_library_raw || classfile::is_of_the_runtime(parts(start.entry).of);
+  const auto selection = is_raw ? models::Selection::required : models::Selection::all;
+  World world(models::applied_to(classes, selection), *start.facts, start.makes_stubs,
+              !start.is_main, is_main(parts(start.entry)));
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};

@@ -43,6 +43,12 @@ class ClassPath {
   /// The same as bytes, which are not kept.
   Search bytes_of(std::string_view class_name);
 
+  /// Takes a class of the path, or null if it has none of the name, and returns the class to use in its place.
+  using Rewrite = std::shared_ptr<const ClassFile> (*)(std::string_view name,
+                                                       const std::shared_ptr<const ClassFile>&);
+  /// Returns a view whose find() rewrites each class once. It lives as long as this path.
+  ClassPath& rewritten(Rewrite rewrite);
+
   // Each method of a class is lowered by itself, and must not cost a pass over the class. So these are remembered for the
   // classes that find() has returned.
   /// Returns the overloads, in the order of the file.

@@ -94,7 +94,7 @@ Search find_in(const Place& place, std::string_view class_name) {
   return std::visit([&](const auto& p) { return p.find(class_name); }, place);
 }
 
-using ClassPtr = std::unique_ptr<const ClassFile>;
+using ClassPtr = std::shared_ptr<const ClassFile>;
 
 Result<ClassPtr, Complaint> read_found(const Search& search, std::string_view class_name) {
   if (!search) return Failure{search.error()};
@@ -105,7 +105,7 @@ Result<ClassPtr, Complaint> read_found(const Search& search, std::string_view cl
   if (read.value().name != class_name)
     return complaint(found.place, fmt::format("expected the class {}, found {}", quoted(class_name),
                                               quoted(read.value().name)));
-  return std::make_unique<const ClassFile>(std::move(read).value());
+  return std::make_shared<const ClassFile>(std::move(read).value());
 }
 
 void add_named_classes(const FieldType& type, std::set<std::string>& all) {
@@ -144,9 +144,16 @@ struct ClassPath::Content {
   std::unordered_map<std::string, Result<ClassPtr, Complaint>> known;
   std::map<const ClassFile*, std::multimap<std::string_view, const Method*>> methods;
   std::map<const ClassFile*, std::set<std::string>> named;
+  std::map<Rewrite, ClassPath> views;
+  Content* viewed = nullptr;  // a view has no places of its own
+  Rewrite rewrite = nullptr;
   std::recursive_mutex mutex;  // for all of the above: libzip is not thread-safe
 
   std::optional<Complaint> open_runtime_once();
+  Content& root() { return viewed == nullptr ? *this : viewed->root(); }
+  Search bytes_of(std::string_view class_name);
+  Result<ClassPtr, Complaint> load(std::string_view class_name);
+  const Result<ClassPtr, Complaint>& find(std::string_view class_name);
   [[nodiscard]] bool owns(const ClassFile& file) const {
     const auto at = known.find(std::string(file.name));
     return at != known.end() && at->second && at->second.value().get() == &file;
@@ -167,14 +174,33 @@ std::optional<Complaint> ClassPath::Content::open_runtime_once() {
   return std::nullopt;
 }
 
-Search ClassPath::bytes_of(std::string_view class_name) {
+Search ClassPath::Content::bytes_of(std::string_view class_name) {
   const bool is_name = is_class_name(class_name) && class_name.find('\0') == std::string_view::npos;
   if (!is_name) return std::optional<FoundClass>();
-  const std::lock_guard lock(content_->mutex);
-  if (const auto wrong = content_->open_runtime_once()) return Failure{*wrong};
-  for (const Place& place : content_->places)
+  const std::lock_guard lock(mutex);
+  if (const auto wrong = open_runtime_once()) return Failure{*wrong};
+  for (const Place& place : places)
     if (Search found = find_in(place, class_name); !found || found.value()) return found;
   return std::optional<FoundClass>();
+}
+
+Result<ClassPtr, Complaint> ClassPath::Content::load(std::string_view class_name) {
+  if (viewed == nullptr) return read_found(bytes_of(class_name), class_name);
+  const auto& found = viewed->find(class_name);
+  if (!found) return found;
+  return rewrite(class_name, found.value());
+}
+
+const Result<ClassPtr, Complaint>& ClassPath::Content::find(std::string_view class_name) {
+  std::string key(class_name);
+  const std::lock_guard lock(mutex);
+  auto at = known.find(key);
+  if (at == known.end()) at = known.emplace(std::move(key), load(class_name)).first;
+  return at->second;
+}
+
+Search ClassPath::bytes_of(std::string_view class_name) {
+  return content_->root().bytes_of(class_name);
 }
 
 Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
@@ -195,19 +221,22 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
 }
 
 void ClassPath::add_directory(std::string name) {
-  const std::lock_guard lock(content_->mutex);
-  content_->places.emplace_back(Directory{std::move(name)});
+  const std::lock_guard lock(content_->root().mutex);
+  content_->root().places.emplace_back(Directory{std::move(name)});
 }
 
 Result<const ClassFile*, Complaint> ClassPath::find(std::string_view class_name) {
-  std::string key(class_name);
+  const auto& found = content_->find(class_name);
+  if (!found) return Failure{found.error()};
+  return found.value().get();
+}
+
+ClassPath& ClassPath::rewritten(Rewrite rewrite) {
+  auto view = std::make_unique<Content>();
+  view->viewed = content_.get();
+  view->rewrite = rewrite;
   const std::lock_guard lock(content_->mutex);
-  auto at = content_->known.find(key);
-  if (at == content_->known.end())
-    at =
-        content_->known.emplace(std::move(key), read_found(bytes_of(class_name), class_name)).first;
-  if (!at->second) return Failure{at->second.error()};
-  return at->second.value().get();
+  return content_->views.try_emplace(rewrite, ClassPath(std::move(view))).first->second;
 }
 
 std::vector<const Method*> ClassPath::methods_named(const ClassFile& file, std::string_view name) {

@@ -6,6 +6,8 @@
 #include <span>
 #include <string>
 
+#include <heapsum/models/models.hpp>
+
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -98,17 +100,20 @@ constexpr auto kModelledFields =
 }  // namespace
 
 bool is_modelled(const FieldPlace& place) {
+  if (models::is_model(place.field->flags)) return true;
   return std::ranges::any_of(kModelledFields, [&](const ModelledField& f) {
     return f.owner == place.owner->name && f.name == place.field->name;
   });
 }
 
 bool is_modelled(const MethodPlace& place) {
+  if (models::is_model(place.method->flags)) return true;
   return model(place.owner->name, place.method->name, place.method->descriptor).has_value();
 }
 
 bool has_body(const MethodPlace& place) {
-  return place.method->code.has_value() || is_modelled(place);
+  return place.method->code.has_value() ||
+         model(place.owner->name, place.method->name, place.method->descriptor);
 }
 
 bool is_not_initialised(const Klass& k) {

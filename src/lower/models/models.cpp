@@ -6,16 +6,13 @@
 #include <string>
 
 #include <heapsum/lower/origins.hpp>
+#include <heapsum/models/models.hpp>
 
 #include "braces.hpp"
 
 namespace heapsum::lower {
 
 namespace {
-
-constexpr std::string_view kFiles[] = {
-#include <embedded/lower/models.inc>
-};
 
 using ModelTexts = std::map<std::string, std::string, std::less<>>;
 
@@ -47,7 +44,7 @@ void read(std::string_view file, ModelTexts& all) {
 
 ModelTexts read() {
   ModelTexts all;
-  for (const std::string_view file : kFiles) read(file, all);
+  for (const std::string_view file : models::javalite_files()) read(file, all);
   return all;
 }
 

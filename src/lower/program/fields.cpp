@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/models/models.hpp>
+
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 
@@ -82,6 +84,9 @@ syntax::Class& Fields::holder_of(const FieldPlace& place) {
 std::string Fields::name(const FieldPlace& place) {
   const std::string& owner = place.owner->name;
   const Key key{owner, std::string(place.field->name)};
+  if (models::is_model(place.field->flags) && key.second.ends_with('$'))
+    return added(owner, key.second.substr(0, key.second.size() - 1) + '!',
+                 std::string(place.field->descriptor), place.field->flags.is_static());
   if (const auto at = names_.find(key); at != names_.end()) return at->second;
   std::string wish = member_name(place.field->name);
   if (is_taken(owner, wish)) wish += "-" + classes_.reach(owner).as.name;
@@ -110,7 +115,7 @@ JavaNames::Member member_of(const assumptions::Path& path) {
 }
 
 void Fields::is_read(const FieldPlace& place) {
-  if (read_.insert(place.field).second && place.field->flags.is_static())
+  if (read_.insert(place.field->name.data()).second && place.field->flags.is_static())
     statics_read_.push_back({place.owner->name, place.field});
 }
 

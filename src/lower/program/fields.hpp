@@ -47,7 +47,9 @@ class Fields {
   [[nodiscard]] bool passes_over() const { return passes_over_; }
   /// Notes a read by code other than the initialiser of the field's class.
   void is_read(const FieldPlace& place);
-  [[nodiscard]] bool reads(const classfile::Field* field) const { return read_.contains(field); }
+  [[nodiscard]] bool reads(const classfile::Field* field) const {
+    return read_.contains(field->name.data());
+  }
   [[nodiscard]] const std::vector<assumptions::FieldName>& statics_read() const {
     return statics_read_;
   }
@@ -118,7 +120,8 @@ class Fields {
   std::map<Key, JavaNames::Member> left_{};           // by earlier calls, by Javalite's names
   std::set<Key> always_left_{};
   std::set<Empty> empty_{};
-  std::set<const classfile::Field*> read_{};
+  // A field of a modelled class is a copy of the library's, and shares the address of its name.
+  std::set<const char*> read_{};
   std::vector<assumptions::FieldName> statics_read_{};
   std::set<std::string> types_{}, own_types_{};
   bool is_first_, is_stored_, passes_over_ = false;

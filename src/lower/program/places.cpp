@@ -12,7 +12,11 @@ std::string source_of(const Klass& k) {
 
 }  // namespace
 
-Span Places::span(const Klass& in, std::uint32_t line) { return place_of(source_of(in), line); }
+Span Places::span(const Klass& in, std::uint32_t line) {
+  if (line == 0 && classfile::is_of_the_runtime(in.name) && !in.is_made())
+    return model_span(in.name);
+  return place_of(source_of(in), line);
+}
 
 Span Places::model_span(const std::string& of) {
   if (of.starts_with('#')) return place_of("(model)", 0);

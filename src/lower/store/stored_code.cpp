@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/models/models.hpp>
+
 #include "made/literals.hpp"
 #include "models/graft.hpp"
 #include "models/models.hpp"
@@ -30,7 +32,8 @@ std::string generated_key(const std::string& owner, const std::string& name) {
 StoredCode::StoredCode(classfile::ClassPath path)
     : path_(std::move(path)),
       no_facts_(path_, {}, {}),
-      world_(path_, no_facts_, /*makes_stubs=*/true, /*has_input=*/false, /*is_first=*/true,
+      world_(models::applied_to(path_, models::Selection::all), no_facts_, /*makes_stubs=*/true,
+             /*has_input=*/false, /*is_first=*/true,
              /*is_stored=*/true) {
   world_.fields.pass_over();
   const std::string object(kObject);
@@ -71,6 +74,7 @@ const std::vector<syntax::Field>& StoredCode::fields_of(const std::string& of) {
   std::vector<syntax::Field> all;
   const auto add = [&](const std::string& name, const std::string& descriptor) {
     const std::string written = world_.fields.added(of, name, descriptor, false);
+    if (std::ranges::count(all, written, &syntax::Field::name) > 0) return;
     all.push_back(
         *std::ranges::find(world_.classes.home(of).fields, written, &syntax::Field::name));
     all.back().is_ghost = is_ghost_name(written);

@@ -1,0 +1,44 @@
+# Compiles the Java models below ROOT with JAVAC, and writes OUT, a C++ file with their class files and the Javalite models.
+set(folder ${ROOT}/src/models)
+get_filename_component(classes ${OUT}.classes ABSOLUTE)
+file(GLOB_RECURSE sources ${folder}/*.java)
+file(REMOVE_RECURSE ${classes})
+# The classes have no line numbers, which a report would take for lines of the library's source.
+execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
+                        -g:source,vars -proc:none -Xlint:-options -d ${classes}
+                        --patch-module java.base=${folder}/required:${folder}/faster ${sources}
+                COMMAND_ERROR_IS_FATAL ANY)
+
+function(string_literal path result)
+  file(READ ${path} digits HEX)
+  string(REGEX REPLACE "(..)" "\\\\x\\1" escapes "${digits}")
+  set(${result} "\"${escapes}\"sv" PARENT_SCOPE)
+endfunction()
+
+file(GLOB_RECURSE class_files RELATIVE ${classes} ${classes}/*.class)
+foreach(class_file IN LISTS class_files)
+  string(REGEX REPLACE "\\.class$" "" name ${class_file})
+  string(REGEX REPLACE "\\$.*" "" outermost ${name})
+  set(is_required false)
+  if(EXISTS ${folder}/required/${outermost}.java)
+    set(is_required true)
+  endif()
+  string_literal(${classes}/${class_file} bytes)
+  string(APPEND java "{\"${name}\", ${is_required}, ${bytes}},\n")
+endforeach()
+
+file(GLOB texts ${ROOT}/src/lower/models/texts/*.txt)
+foreach(path IN LISTS texts)
+  file(READ ${path} text)
+  string(APPEND javalite "R\"heapsum_models(${text})heapsum_models\"sv,\n")
+endforeach()
+
+file(WRITE ${OUT} "#include \"embedded.hpp\"
+namespace heapsum::models {
+using namespace std::string_view_literals;
+constexpr EmbeddedClass kClasses[] = {\n${java}};
+constexpr std::string_view kTexts[] = {\n${javalite}};
+std::span<const EmbeddedClass> embedded_classes() { return kClasses; }
+std::span<const std::string_view> javalite_files() { return kTexts; }
+}
+")

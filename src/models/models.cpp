@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/models/models.hpp>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <heapsum/classfile/constant_table.hpp>
+#include <heapsum/classfile/read.hpp>
+
+#include "embedded.hpp"
+#include "overlay.hpp"
+
+namespace heapsum::models {
+
+namespace {
+
+using classfile::ClassFile;
+using SharedClass = std::shared_ptr<const ClassFile>;
+
+/// Returns p/C$Inner for p/C_Topic$Inner. An anonymous class keeps its name: the library may have one of that number.
+std::string target_of(std::string_view model) {
+  const std::size_t topic = model.find('_'), inner = std::min(model.find('$'), model.size());
+  const bool is_anonymous = model.find_first_of("123456789", inner) == model.rfind('$') + 1;
+  std::string name(model);
+  return topic > inner || is_anonymous ? name : name.erase(topic, inner - topic);
+}
+
+struct Catalog {
+  std::multimap<std::string, const EmbeddedClass*, std::less<>> by_target{};
+  std::map<std::string, std::string> targets_of_overlays{};
+};
+
+const Catalog& catalog() {
+  static const Catalog all = [] {
+    Catalog c;
+    for (const EmbeddedClass& model : embedded_classes()) {
+      const std::string target = target_of(model.name);
+      c.by_target.emplace(target, &model);
+      if (target != model.name) c.targets_of_overlays.emplace(model.name, target);
+    }
+    return c;
+  }();
+  return all;
+}
+
+ClassFile read_model(const EmbeddedClass& model) {
+  const std::string renamed =
+      classfile::with_class_names(model.bytes, catalog().targets_of_overlays);
+  const std::vector<std::uint8_t> bytes(renamed.begin(), renamed.end());
+  auto read = classfile::read_class(bytes, std::string(model.name) + ".class");
+  HS_CHECK(read);
+  return std::move(read).value();
+}
+
+/// A modelled class, and the files that own its names.
+struct Modelled {
+  classfile::MadeClass merged{};
+  std::vector<ClassFile> models{};
+};
+
+template <Selection selection>
+SharedClass with_models(std::string_view name, const SharedClass& library) {
+  const auto [first, end] = catalog().by_target.equal_range(name);
+  if (first == end) return library;
+  const auto result = std::make_shared<Modelled>();
+  if (library) result->merged.file = *library;
+  for (auto at = first; at != end; ++at) {
+    const EmbeddedClass& model = *at->second;
+    const bool is_whole =
+        model.name == name || (!library && name.find('$') != std::string_view::npos);
+    if ((selection == Selection::required && !model.is_required) || (!is_whole && !library))
+      continue;
+    const ClassFile& file = result->models.emplace_back(read_model(model));
+    if (is_whole)
+      mark_members(result->merged.file = file);
+    else
+      apply_overlay(result->merged, *library, file);
+  }
+  return result->models.empty() ? library : SharedClass(result, &result->merged.file);
+}
+
+}  // namespace
+
+classfile::ClassPath& applied_to(classfile::ClassPath& path, Selection selection) {
+  return path.rewritten(selection == Selection::all ? with_models<Selection::all>
+                                                    : with_models<Selection::required>);
+}
+
+}  // namespace heapsum::models
