@@ -8,6 +8,7 @@
 #include "ceks/control/forced.hpp"
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
+#include "intrinsics/intrinsics.hpp"
 #include "policies/policy.hpp"
 
 namespace heapsum::semantics::ceks {
@@ -51,8 +52,8 @@ Bound cuts_call(const Step& s, const Config& c, MethodId m) {
 // RULE   ceks/invoke-static                                  ours
 //   from   ⟨L R φ η v (C @ m v … * → k)⟩
 //   to     ⟨L R φ [x ↦ v]… e (pop η k)⟩
-void enter(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
-  if (s.program.linker != nullptr) link(s, c, m);
+//   also   ⟨L R φ η v′ k⟩ where m is an intrinsic, and v′ is what e returns, as one term or guarded set
+void activate(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
   if (const Bound bound = cuts_call(s, c, m); bound != Bound::none) {
     c.ends({.kind = OutcomeKind::cut, .where = k.at, .bound = bound});
     return s.fired(RuleId::ceks_invoke_cut, c);
@@ -63,6 +64,19 @@ void enter(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
   for (std::size_t i = 0; i < k.values.size(); ++i) c.env.put(LocalSlot(i), k.values[i]);
   c.eval(s.program[m].body);
   s.fired(call(s, k.at).of_class ? RuleId::ceks_invoke_static : RuleId::ceks_invoke, c);
+}
+
+void enter(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
+  if (s.program.linker != nullptr) link(s, c, m);
+  const intrinsics::Intrinsic* intrinsic = intrinsics::find(s.program, m);
+  if (intrinsic == nullptr) return activate(s, c, k, m);
+  const auto then = [&](Config& side, intrinsics::Returned result) {
+    if (!result) return activate(s, side, k, m);
+    side.yields(*std::move(result));
+    s.fired(RuleId::ceks_invoke_static, side);
+  };
+  const std::span<const Value> arguments(k.values.data() + 1, k.values.size() - 1);
+  intrinsics::apply(*intrinsic, {s, c, s.program[m], arguments}, k.at, std::cref(then));
 }
 
 // RULE   ceks/invoke-null                                    ours, design S6
