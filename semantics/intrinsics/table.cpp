@@ -73,6 +73,7 @@ constexpr auto kIntrinsics = std::to_array<Intrinsic>({
     {"isA",             "LLZ",   is_instance},
     {"isKnown",         "IZ",    is_literal},
     {"isKnown",         "JZ",    is_literal},
+    {"isKnown",         "FZ",    is_literal},
     {"isKnown",         "ZZ",    is_constant},
     {"most",            "II",    most},
     {"element",         "[II",   element},

@@ -37,6 +37,7 @@ public final class HeapsumIntrinsics {
   /** Returns true only for a literal. A model must compute the same result either way. */
   public static boolean isKnown(int n) { return false; }
   public static boolean isKnown(long n) { return false; }
+  public static boolean isKnown(double n) { return false; }
   public static boolean isKnown(boolean b) { return false; }
 
   /** Returns at least n, and a literal if the bounds on lengths give one. A model must compute the same result for any. */
