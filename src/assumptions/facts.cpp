@@ -128,6 +128,26 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
   return all;
 }
 
+bool Facts::may_compare_boxes(const std::string& in) {
+  if (classfile::is_of_the_runtime(in))
+    return in.starts_with("java/util/IdentityHashMap") ||
+           in.starts_with("java/util/concurrent/atomic/");
+  if (!parts_->code.is_own(in)) return !in.starts_with("heapsum/Jml");
+  // Streams and method references box without naming a box.
+  const auto boxes = [](const std::string& name) {
+    return name.starts_with("java/util/stream/") || name.ends_with("/LambdaMetafactory") ||
+           name.starts_with("java/util/Spliterator") || name == "java/lang/reflect/Array" ||
+           is_among(name,
+                    "java/lang/Integer java/lang/Long java/lang/Short java/lang/Byte "
+                    "java/lang/Character");
+  };
+  if (!parts_->may_box)
+    parts_->may_box = std::ranges::any_of(parts_->code.classes(), [&](const Klass* k) {
+      return std::ranges::any_of(parts_->code.hierarchy().path().classes_named_in(*k->file), boxes);
+    });
+  return *parts_->may_box;
+}
+
 bool Facts::may_be_input(const classfile::Method& method, classfile::Pc pc, std::size_t n) {
   const auto at = parts_->at(method, pc);
   return at && std::ranges::any_of(parts_->escape.operand(*at, n),

@@ -31,6 +31,7 @@ struct Facts::Parts {
   std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};
+  std::optional<bool> may_box{};
   std::optional<std::vector<InvariantAudit>> audits{};
 };
 

@@ -5,6 +5,8 @@
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/lower/origin.hpp>
 
+#include "hash_codes.hpp"
+
 namespace heapsum::java {
 
 namespace {
@@ -138,6 +140,7 @@ Heap heap_of(const JavaView& view, const semantics::InputHeap& heap) {
   all.objects.reserve(heap.objects.size());
   for (std::size_t n = 0; n < heap.objects.size(); ++n) all.objects.push_back(resolver.object(n));
   if (view.program().statics) all.statics = view.program().has_this() ? 1 : 0;
+  complete_hash_tables(view, all);
   return all;
 }
 

@@ -62,24 +62,31 @@ struct Modelled {
   std::vector<ClassFile> models{};
 };
 
+std::vector<const EmbeddedClass*> models_of(std::string_view name, Selection selection) {
+  std::vector<const EmbeddedClass*> all;
+  for (auto [at, end] = catalog().by_target.equal_range(name); at != end; ++at)
+    if (selection == Selection::all || at->second->is_required) all.push_back(at->second);
+  return all;
+}
+
 template <Selection selection>
 SharedClass with_models(std::string_view name, const SharedClass& library) {
-  const auto [first, end] = catalog().by_target.equal_range(name);
-  if (first == end) return library;
+  const std::string_view outermost = name.substr(0, name.find('$'));
+  const auto own = models_of(name, selection);
+  auto readers = models_of(outermost, selection);
+  std::erase_if(readers, [&](const EmbeddedClass* model) {
+    return !library || model->bytes.find(kReader) == std::string_view::npos;
+  });
+  if (own.empty() && readers.empty()) return library;
   const auto result = std::make_shared<Modelled>();
   if (library) result->merged.file = *library;
-  for (auto at = first; at != end; ++at) {
-    const EmbeddedClass& model = *at->second;
-    const bool is_whole =
-        model.name == name || (!library && name.find('$') != std::string_view::npos);
-    if ((selection == Selection::required && !model.is_required) || (!is_whole && !library))
-      continue;
-    const ClassFile& file = result->models.emplace_back(read_model(model));
-    if (is_whole)
-      mark_members(result->merged.file = file);
-    else
-      apply_overlay(result->merged, *library, file);
-  }
+  for (const EmbeddedClass* model : own)
+    if (model->name == name || (!library && name != outermost))
+      mark_members(result->merged.file = result->models.emplace_back(read_model(*model)));
+    else if (library)
+      apply_overlay(result->merged, *library, result->models.emplace_back(read_model(*model)));
+  for (const EmbeddedClass* model : readers)
+    redirect_reads(result->merged.file, result->models.emplace_back(read_model(*model)));
   return result->models.empty() ? library : SharedClass(result, &result->merged.file);
 }
 

@@ -28,6 +28,12 @@ AccessFlags with_code(AccessFlags flags) {
   return {static_cast<std::uint16_t>((flags.bits & ~kWithoutCode) | kModelFlag)};
 }
 
+std::vector<Constant> constants_of(const ClassFile& file) {
+  std::vector<Constant> all(file.pool.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = file.pool[PoolIndex(i)];
+  return all;
+}
+
 /// The overlay's constants and bootstrap methods go behind those of the class.
 class Merger {
  public:
@@ -37,9 +43,7 @@ class Merger {
         bootstraps_(static_cast<std::uint16_t>(into.file.bootstrap_methods.size())) {}
 
   void add_constants(const ClassFile& overlay) {
-    std::vector<Constant> all;
-    all.reserve(constants_ + overlay.pool.size());
-    for (std::size_t i = 0; i < constants_; ++i) all.push_back(into_.file.pool[PoolIndex(i)]);
+    std::vector<Constant> all = constants_of(into_.file);
     for (std::size_t i = 0; i < overlay.pool.size(); ++i)
       std::visit(match{[&](MethodHandle& c) { shift(c.reference); },
                        [&](Dynamic& c) { c.bootstrap_method += bootstraps_; },
@@ -116,6 +120,24 @@ void apply_overlay(MadeClass& into, const ClassFile& library, const ClassFile& o
       merger.add_native(method, library);
     else if (method.code && (method.name != "<init>" || method.flags.is_public()))
       merger.add_body(method);
+}
+
+void redirect_reads(ClassFile& into, const ClassFile& overlay) {
+  std::vector<Constant> constants = constants_of(into);
+  for (Method& method : into.methods) {
+    if (!method.code || is_model(method.flags)) continue;
+    for (Instruction& i : method.code->instructions) {
+      if (i.opcode != Opcode::getfield) continue;
+      const auto& field = into.pool.get<FieldRef>(std::get<PoolOperand>(i.operand).constant);
+      const Method* reader = find_member(overlay.methods, fmt::format("{}{}", kReader, field.name),
+                                         fmt::format("(){}", field.descriptor));
+      if (reader == nullptr || field.owner.name != overlay.name) continue;
+      i = {i.pc, Opcode::invokevirtual, PoolOperand{PoolIndex(constants.size())}};
+      constants.emplace_back(
+          MethodRef{field.owner, reader->name, reader->descriptor, reader->type, false});
+    }
+  }
+  into.pool = ConstantPool(std::move(constants), nullptr);
 }
 
 void mark_members(ClassFile& model) {

@@ -10,6 +10,10 @@ namespace heapsum::models {
 void apply_overlay(classfile::MadeClass& into, const classfile::ClassFile& library,
                    const classfile::ClassFile& overlay);
 
+/// Makes the library's code in `into` call each method read$f of the overlay where it reads the field f.
+void redirect_reads(classfile::ClassFile& into, const classfile::ClassFile& overlay);
+inline constexpr std::string_view kReader = "read$";
+
 /// Marks the members of a class that is a model as a whole.
 void mark_members(classfile::ClassFile& model);
 

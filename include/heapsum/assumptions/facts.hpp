@@ -149,6 +149,8 @@ class Facts {
   /// Returns the classes of the objects at a reference comparison that an input may be as well.
   std::set<std::string> shared_at(const std::string& owner, const classfile::Method& method,
                                   classfile::Pc pc);
+  /// False if no `==` in the class depends on the identity of two boxes that the program has made.
+  bool may_compare_boxes(const std::string& in);
   /// Word `n` of the instruction's operands may come from the input.
   bool may_be_input(const classfile::Method& method, classfile::Pc pc, std::size_t n);
   /// Returns the lambdas that may outlive the call that creates them.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the runtime makes up for records: equals, hashCode and toString of all components.
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include <heapsum/classfile/call_sites/assembler.hpp>
@@ -10,6 +11,7 @@ namespace heapsum::classfile {
 namespace {
 
 const std::string kStringBuilder = "java/lang/StringBuilder", kObjectsClass = "java/util/Objects";
+const std::string kRecord = "java/lang/Record";
 const FieldType kReference{TypeKind::reference, 0, kObject};
 
 /// The class that compares or hashes a value; empty for what is an int.
@@ -37,6 +39,25 @@ bool is_right(const LambdaSite& at) {
     if (getter == nullptr) return true;
     const auto* field = std::get_if<FieldRef>(&at.in.pool[getter->reference]);
     return field != nullptr && field->owner.name == at.in.name;
+  });
+}
+
+bool is_value(const FieldRef& component) {
+  constexpr auto kValues = std::to_array<std::string_view>(
+      {"Z", "B", "C", "S", "I", "J", "Ljava/lang/String;", "Ljava/lang/Integer;",
+       "Ljava/lang/Long;", "Ljava/lang/Character;"});
+  return std::ranges::count(kValues, component.descriptor) > 0;
+}
+
+/// The method only hands its parameters to a call site of its name.
+bool is_generated(const ClassFile& in, std::string_view name, std::string_view descriptor) {
+  return std::ranges::any_of(in.methods, [&](const Method& m) {
+    if (m.name != name || m.descriptor != descriptor || !m.code ||
+        m.code->instructions.size() != m.type->parameters.size() + 3)
+      return false;
+    const Instruction& call = m.code->instructions[m.type->parameters.size() + 1];
+    return call.opcode == Opcode::invokedynamic &&
+           in.pool.get<InvokeDynamic>(std::get<PoolOperand>(call.operand).constant).name == name;
   });
 }
 
@@ -80,6 +101,21 @@ class RecordMaker {
     return code_.jump(Opcode::ifne);
   }
 
+  /// Equality of such records is one formula, and hash tables rely on it (src/models, Record_Key.java).
+  [[nodiscard]] bool has_only_values() const {
+    return at_.in.super_name == kRecord && std::ranges::all_of(components_, is_value) &&
+           is_generated(at_.in, "equals", "(Ljava/lang/Object;)Z") &&
+           is_generated(at_.in, "hashCode", "()I");
+  }
+
+  void and_equal(const FieldRef& component) {
+    get(component, 0);
+    get(component, 2);
+    std::string type(component.type.is_reference() ? "Ljava/lang/Object;" : component.descriptor);
+    if (type == "B" || type == "C" || type == "S") type = "I";
+    code_.call(Opcode::invokestatic, kRecord, "andEqual", "(Z" + type + type + ")Z");
+  }
+
   void equals() {
     const auto record = pool_.class_of(std::string(at_.in.name));
     std::vector<std::size_t> differ;
@@ -89,8 +125,13 @@ class RecordMaker {
     code_.load(kReference, 1);
     code_.op(Opcode::checkcast, record);
     code_.op(Opcode::astore, Local{2});
-    for (const FieldRef& c : components_) differ.push_back(differs(c));
-    number(1);
+    if (has_only_values()) {
+      number(1);
+      for (const FieldRef& c : components_) and_equal(c);
+    } else {
+      for (const FieldRef& c : components_) differ.push_back(differs(c));
+      number(1);
+    }
     code_.op(Opcode::ireturn);
     for (const std::size_t jump : differ) code_.land(jump);
     number(0);
@@ -98,6 +139,10 @@ class RecordMaker {
   }
 
   void hash() {
+    if (has_only_values()) {
+      code_.load(kReference, 0);
+      code_.call(Opcode::invokestatic, kRecord, "markAsValue", "(Ljava/lang/Record;)V");
+    }
     number(0);
     for (const FieldRef& c : components_) {
       number(31);

@@ -8,6 +8,25 @@
 
 namespace heapsum::lower {
 
+namespace {
+
+/// Two objects may stand for one cached box (models/texts/identity.txt). Returns the method that tells, if both may be boxes.
+std::optional<Member> same_box(World& world, const std::string& in, const Type& a, const Type& b) {
+  const auto may_both_be = [&](std::string_view pooled) {
+    const std::string box(pooled);
+    return box != kString && world.hierarchy.is_below(box, a.of) &&
+           world.hierarchy.is_below(box, b.of);
+  };
+  if (!world.part.is_symbolic() || a.kind != Type::Kind::object || b.kind != Type::Kind::object ||
+      std::ranges::none_of(kPooled, may_both_be) || !world.assumed.may_compare_boxes(in))
+    return {};
+  return Member{world.classes.class_of_objects(),
+                world.models.called(std::string(kObjectMethods), "same-box",
+                                    "(Ljava/lang/Object;Ljava/lang/Object;)Z")};
+}
+
+}  // namespace
+
 bool References::is_missing(const std::string& name) {
   const std::string wrong = method_.world.classes.wrong_class(name);
   if (!wrong.empty()) stack_.unsupported(wrong);
@@ -35,7 +54,11 @@ std::optional<Value> References::same_string(const Value& a, const Value& b) {
 
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
   World& world = method_.world;
-  if (world.part.is_stored_) return same_string(a, b);
+  const auto of_boxes = same_box(world, method_.owner().name, a.type, b.type);
+  const auto as_boxes = [&] {
+    return of_boxes ? std::optional(expr_.invoked(*of_boxes, kBoolean, {a, b})) : std::nullopt;
+  };
+  if (world.part.is_stored_) return of_boxes ? as_boxes() : same_string(a, b);
   if (!world.entry.has_input() || a.type.kind != Type::Kind::object ||
       b.type.kind != Type::Kind::object)
     return {};
@@ -52,9 +75,10 @@ std::optional<Value> References::same_value(const Value& a, const Value& b, clas
     return of.starts_with('[') || !world.hierarchy.is_below(of, a.type.of) ||
            !world.hierarchy.is_below(of, b.type.of);
   });
-  if (classes.empty()) return {};
+  if (classes.empty()) return as_boxes();
   for (const std::string& of : classes) world.mentioned.also(of);
-  std::string pooled;
+  std::string pooled =
+      of_boxes ? fmt::format("({} @ {} p0 p1) ", of_boxes->owner, of_boxes->name) : "";
   for (const std::string& of : classes)
     if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)
       pooled += world.models.resolved(fmt::format(

@@ -12,9 +12,13 @@ namespace heapsum::lower {
 
 namespace {
 
-constexpr const char* kKeyed[] = {"java/util/LinkedHashMap", "java/util/LinkedHashSet",
-                                  "java/util/TreeMap", "java/util/TreeSet",
-                                  "java/util/PriorityQueue"};
+constexpr const char* kKeyed[] = {"java/util/LinkedHashMap",
+                                  "java/util/LinkedHashSet",
+                                  "java/util/TreeMap",
+                                  "java/util/TreeSet",
+                                  "java/util/PriorityQueue",
+                                  "java/util/Hashtable",
+                                  "java/util/concurrent/ConcurrentHashMap"};
 // Order and hash code of these never change. Those of other keys may have, and may be what is wrong with the program.
 constexpr std::string_view kValueClasses[] = {"java/lang/Integer",   "java/lang/Long",
                                               "java/lang/Short",     "java/lang/Byte",

@@ -69,9 +69,9 @@ bool is_stream_among(const Klass& k, std::span<const std::string_view> prefixes)
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
-    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap",
+    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap$Collection",
      "java/util/concurrent/CopyOnWriteArrayList", "java/util/EnumMap", "java/util/EnumSet",
-     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable",
+     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable$Enumerator",
      "java/util/IdentityHashMap", "java/util/WeakHashMap", "java/util/BitSet",
      "java/util/StringJoiner", "java/util/StringTokenizer"});
 

@@ -34,7 +34,7 @@ std::string ModelText::named(const std::vector<std::string>& words) {
 
 std::string ModelText::called(const std::string& of, const std::string& name,
                               const std::string& descriptor) {
-  const auto place = hierarchy_.method(of, name, descriptor);
+  const auto place = of.starts_with('#') ? std::nullopt : hierarchy_.method(of, name, descriptor);
   if (place && name == "<init>") return methods_.request_constructor(*place, of).name;
   if (place) {
     const bool is_virtual = !place->method->flags.is_static() && !place->method->flags.is_private();

@@ -152,7 +152,7 @@ std::string SharedObjects::stands_for(const std::string& variable, const std::st
 }
 
 Member SharedObjects::same(const std::set<std::string>& classes, const std::string& pooled) {
-  return late(fmt::format("#same {}", fmt::join(classes, " ")), "is-same",
+  return late(fmt::format("#same {} {}", fmt::join(classes, " "), pooled), "is-same",
               {{}, "(Ljava/lang/Object;Ljava/lang/Object;)V", "bool", [=, this] {
                  return same_body(classes, pooled);
                }});

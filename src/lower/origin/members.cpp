@@ -12,8 +12,10 @@ namespace heapsum::lower {
 namespace {
 
 constexpr auto kBookkeeping = std::to_array<std::string_view>(
-    {"bad-extent!", "counted!", "is-stale!", "keys!", "looked-at!", "made!", "made-by-program!",
-     "made-here!", "next-interned!", "number!", "owner!", "places!", "shared!", "without-null!"});
+    {"bad-extent!", "cache-slot!", "counted!",         "entries!",   "isScanned!",
+     "isValue!",    "numbering!",  "computing!",       "is-stale!",  "keys!",
+     "looked-at!",  "made!",       "made-by-program!", "made-here!", "next-interned!",
+     "number!",     "owner!",      "places!",          "shared!",    "without-null!"});
 
 /// Empty if Java has no such type.
 std::string array_name(const syntax::Program& program, const JavaNames& names,
@@ -87,6 +89,7 @@ FieldOrigin origin_of(const syntax::Program& program, const JavaNames& names, sy
     if (!c->extends) break;
   }
   if (name == "identity-hash") return {Role::identity_hash};
+  if (name.starts_with("has-read-")) return {Role::bookkeeping};
   return {std::ranges::count(kBookkeeping, name) > 0 ? Role::bookkeeping : Role::model};
 }
 

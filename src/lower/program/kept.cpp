@@ -28,7 +28,17 @@ std::optional<std::string_view> kept_model(const FieldPlace& field) {
 bool is_part(const FieldPlace& field) {
   const std::string name = fmt::format("{}.{}", field.owner->name, field.field->name);
   return name == "java/util/HashSet.map" || name == "java/util/TreeSet.m" ||
-         name == "java/util/HashMap.table";
+         name == "java/util/HashMap.table" || name == "java/util/Hashtable.table" ||
+         name == "java/util/Properties.map" ||
+         name == "java/util/concurrent/ConcurrentHashMap.table";
+}
+
+/// All keys and values of a hash table are as far away as its first node. The bound on arrays limits their number.
+bool is_in_entry(const FieldPlace& field) {
+  const std::string& of = field.owner->name;
+  return field.field->type.is_reference() &&
+         (of == "java/util/HashMap$Node" || of == "java/util/Hashtable$Entry" ||
+          of == "java/util/concurrent/ConcurrentHashMap$Node");
 }
 
 /// The collection gives it to nobody.
@@ -138,12 +148,12 @@ std::string Kept::length(const std::set<std::int32_t>& lengths) {
 }
 
 void Kept::note_part(const std::optional<FieldPlace>& field) {
-  if (!field || !is_sole(*field)) return;
+  if (!field || !(is_sole(*field) || is_in_entry(*field))) return;
   const std::string name = fields_.field(*field).name;
   for (syntax::Field& f : classes_.home(field->owner->name).fields)
     if (f.name == name) {
-      f.is_part = is_part(*field);
-      f.is_sole = are_collections_built();
+      f.is_part = is_part(*field) || is_in_entry(*field);
+      f.is_sole = is_sole(*field) && are_collections_built();
     }
 }
 
@@ -199,6 +209,14 @@ std::string Kept::library_condition(const FieldPlace& field) {
   const bool is_always_null = text->substr(text->find_first_not_of(" \n")).starts_with(kIsNull);
   if (field.field->type.is_reference() && !is_always_null) fields_.is_kept(field);
   note_part(field);
+  if (is_always_null)  // until the path caches a view there
+    return fmt::format(
+        "((p1 $ {0}) or ((p1 $ {0} := true) and {1}))",
+        fields_.added(field.owner->name,
+                      fmt::format("has-read-{}-{}!", classes_.home(field.owner->name).name,
+                                  field.field->name),
+                      "Z", false),
+        kIsNull);
   const std::string said = resolved(*text);
   constexpr std::string_view kObjects = "[Ljava/lang/Object;";
   return field.field->descriptor != kObjects

@@ -33,6 +33,11 @@ public final class HeapsumIntrinsics {
 
   /** Only the declared type of the second parameter counts. */
   public static boolean isA(Object o, String type) { return o instanceof String; }
+  public static boolean isA(Object o, Integer type) { return o instanceof Integer; }
+  public static boolean isA(Object o, Long type) { return o instanceof Long; }
+  public static boolean isA(Object o, Short type) { return o instanceof Short; }
+  public static boolean isA(Object o, Byte type) { return o instanceof Byte; }
+  public static boolean isA(Object o, Character type) { return o instanceof Character; }
 
   /** Returns true only for a literal. A model must compute the same result either way. */
   public static boolean isKnown(int n) { return false; }
