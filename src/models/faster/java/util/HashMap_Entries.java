@@ -45,7 +45,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     Node<K, V>[] given = uncheckedTable();
     int bins = given == null ? 0 : isKnown(given.length) ? given.length : 1;
     if (given != null) assume(given.length == bins);
-    HeapsumEntries.newTable(size);  // the bound on arrays is that on entries
+    Object bounded = new Node<?, ?>[size];  // the bound on arrays is that on entries
     entries$ = listed(bins);
     return true;
   }

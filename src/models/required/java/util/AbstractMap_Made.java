@@ -2,6 +2,8 @@
 package java.util;
 
 public abstract class AbstractMap_Made {
-  /** False for a map of the input. The constructor sets it (util.txt). */
+  /** False for a map of the input. */
   protected boolean made$;
+
+  public AbstractMap_Made() { made$ = true; }
 }
