@@ -62,7 +62,8 @@ void complete_hash_tables(const JavaView& view, Heap& heap) {
   for (Object& object : heap.objects)
     for (const TableClass& c : kTableClasses) {
       const Field* factor = object.field("loadFactor", c.table);
-      if (c.has_load_factor && object.field("table", c.table) != nullptr &&
+      if (c.has_load_factor && object.of != "java/util/Properties" &&
+          object.field("table", c.table) != nullptr &&
           (factor == nullptr || is_default(factor->value)))
         fill_in(object, c.table, "loadFactor",
                 {TypeKind::float_, std::bit_cast<std::int32_t>(0.75F)});

@@ -37,7 +37,7 @@ TEST(JavaInputs, NoDefectIsToldThatNeedsAMisplacedKey) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;
   const std::string source = folder.write("Keyed.java", R"(import java.util.*; class Keyed {
-  record Point(int x) implements Comparable<Point> { public int compareTo(Point o) { return Integer.compare(x, o.x); } }
+  record Point(int x) implements Comparable<Point> { public int hashCode() { return x; } public int compareTo(Point o) { return Integer.compare(x, o.x); } }
   static void points(HashMap<Point, String> m) { if (m != null && m.size() == 1) for (Point p : m.keySet()) assert m.containsKey(p); }
   static class Down implements Comparator<Integer> { public int compare(Integer a, Integer b) { return a == null || b == null ? 0 : b.compareTo(a); } }
   static void down(PriorityQueue<Integer> q) { if (q != null && q.comparator() instanceof Down && q.size() == 2) assert q.poll() >= q.poll(); }

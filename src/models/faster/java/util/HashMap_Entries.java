@@ -62,7 +62,11 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   final Node<K, V>[] read$table() {
     if (!isGuarded()) return table;
-    if (entries$.ordered == null && entries$.count > 0) entries$.sort(knownSize());
+    if (entries$.ordered == null && entries$.count > 0) {
+      int known = knownSize();
+      if (!made$ && known > 1) HeapsumKeys.leaveOutLargerTables();
+      entries$.sort(known);
+    }
     return entries$.ordered;
   }
 

@@ -49,9 +49,10 @@ abstract class Hashtable_Numbered<K, V> extends Dictionary_Made {
 
   final Entry[] read$table() {
     numbering().restoreOrder();
-    if (!made$)
-      for (Entry e = table[0]; e != null; e = e.next)
-        if (HeapsumKeys.isValue(e.key)) assume(e.hash == HeapsumNumbering.realCode(e.key));
+    if (made$) return table;
+    HeapsumKeys.leaveOutLargerTables();
+    for (Entry e = table[0]; e != null; e = e.next)
+      if (HeapsumKeys.isValue(e.key) && !(e.key instanceof Enum)) assume(e.hash == HeapsumNumbering.realCode(e.key));
     return table;
   }
 

@@ -28,6 +28,9 @@ public final class HeapsumKeys {
     return limit;
   }
 
+  /** An input has one bin, and a larger table may put a new key elsewhere. The bound on arrays cuts a path that stands for those. */
+  public static native void leaveOutLargerTables();
+
   /** Ends the path as unsupported. */
   public static native void unknownOrder();
 }

@@ -9,7 +9,7 @@ import static java.lang.HeapsumIntrinsics.*;
  */
 public abstract class HeapsumNumbering {
   private final boolean isOfInput;
-  private boolean isOrderSeen;
+  private boolean isOrderSeen, isChanged;
   private int serial;
   private Numbered first, last;
 
@@ -63,13 +63,15 @@ public abstract class HeapsumNumbering {
   /** Returns the hash code with which the table is to change the key's entry. */
   public final int codeOf(Object key) {
     int code = realCode(key);
+    isChanged = true;
+    if (isOfInput && isOrderSeen) HeapsumKeys.leaveOutLargerTables();
     if (!needsScan(key, code)) {
       if (serial > 0 && !isOfInput) restoreOrder();
       return code;
     }
     Map.Entry<?, ?> node = find(key);
     if (node != null) return storedCode(node);
-    if (isOrderSeen && !isOfInput) return code;
+    if (isOrderSeen) return code;
     Numbered added = new Numbered();
     added.key = key;
     if (serial == 0) first = added;
@@ -80,11 +82,11 @@ public abstract class HeapsumNumbering {
 
   public final void restoreOrder() {
     isOrderSeen = true;
+    if (isOfInput && isChanged) HeapsumKeys.leaveOutLargerTables();
     Numbered e = first;
     for (int i = 0; i < serial; i++, e = e.later) {
       Map.Entry<?, ?> node = find(e.key);
       if (node == null || storedCode(node) != e.number) continue;
-      if (isOfInput && size() > 1) HeapsumKeys.unknownOrder();
       move(node, realCode(e.key));
     }
     serial = 0;
