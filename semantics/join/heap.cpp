@@ -89,6 +89,14 @@ bool HeapJoin::join_fields(Location l, const Object& ours, const Object& theirs)
 //   also   a reference that one side has not initialised keeps l_un under that side's guard
 bool HeapJoin::join_field(Location l, FieldSlot f, const Value& a, const Value& b) {
   if (are_equal(a, b)) return true;
+  // The solver takes any number of cases of characters, and of the length of their array.
+  if (const ClassId of = c_.heap[l].of;
+      syntax::is_array(program_, of) &&
+      syntax::element_type(program_, of).kind == syntax::Type::Kind::character) {
+    const Value ours = known(l, f, a);
+    c_.heap.put(l, f, if_then_else(sides_.terms, sides_.sigma, ours, known(l, f, b)));
+    return true;
+  }
   auto both = sides_.joined(known(l, f, a), known(l, f, b));
   if (both) c_.heap.put(l, f, *std::move(both));
   return both.has_value();

@@ -2,6 +2,7 @@
 #include "join/values.hpp"
 
 #include <algorithm>
+#include <unordered_set>
 #include <vector>
 
 #include <heapsum/base/match.hpp>
@@ -15,10 +16,12 @@ constexpr std::size_t kMostCases = 8;
 /// Adds the cases of a term, as long as there are few.
 void add_cases(const guard::Terms& terms, NumberTerm t, std::vector<NumberTerm>& cases) {
   std::vector<NumberTerm> open{t};
+  std::unordered_set<std::uint32_t> seen;
   while (!open.empty() && cases.size() <= kMostCases) {
     const NumberTerm at = open.back();
     open.pop_back();
     if (!at.is_literal() && terms.node(at).kind == guard::NumberKind::if_then_else) {
+      if (!seen.insert(at.node()).second) continue;
       open.push_back(terms.node(at).left);
       open.push_back(terms.node(at).right);
     } else if (std::ranges::find(cases, at) == cases.end()) {

@@ -77,17 +77,22 @@ std::optional<String> Reader::string(std::size_t object) const {
   const Layout* layout = view_.layout(class_of_(object));
   if (layout == nullptr || layout->storage != Layout::Storage::characters) return {};
   const Cell bytes = get(object, layout->content);
-  const Cell coder = get(object, kCoder);
+  const bool has_chars = bytes.kind == Cell::Kind::object &&
+                         syntax::element_type(view_.program(), class_of_(bytes.object)).kind ==
+                             syntax::Type::Kind::character;
+  const Cell coder = has_chars ? Cell{Cell::Kind::null} : get(object, kCoder);
   const auto capacity = length(bytes);
   if (!capacity || coder.kind == Cell::Kind::unknown) return {};
   const std::size_t width = coder.number == 0 ? 1 : 2;
-  const auto size = layout->size.empty() ? *capacity / width : count(object, layout->size);
+  const auto size =
+      has_chars || layout->size.empty() ? *capacity / width : count(object, layout->size);
   if (!size || *size * width > *capacity) return {};
   String all{CodeUnits(*size), layout->kind == Layout::Kind::builder};
   for (std::size_t i = 0; i < *size * width; ++i) {
     const Cell cell = cell_({bytes.object, syntax::element_slot(i)});
     if (cell.kind != Cell::Kind::number) return {};
-    all.units[i / width] |= static_cast<char16_t>((cell.number & 0xff) << (8 * (i % width)));
+    all.units[i / width] |=
+        static_cast<char16_t>((cell.number & (has_chars ? 0xffff : 0xff)) << (8 * (i % width)));
   }
   return all;
 }

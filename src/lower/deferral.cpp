@@ -51,6 +51,8 @@ bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& rea
 bool Deferral::is_deferred(const Job& job) {
   if (demand_.cancel != nullptr && *demand_.cancel) return true;
   if (!demand_.instructions || job.place.owner->is_made()) return false;
+  // No path asks for these bodies, but induction runs them.
+  if (job.place.owner->name == "java/lang/HeapsumIntrinsics") return false;
   is_near_needed_.resize(program_.methods.size(), was_near_needed_);
   const classfile::Method& m = *job.place.method;
   std::string name = fmt::format("{}.{}{}", job.place.owner->name, m.name, m.descriptor);

@@ -59,6 +59,7 @@ class Merger {
       if (!known->flags.is_static()) known->flags.bits |= kModelFlag;
       return;
     }
+    std::erase_if(into_.file.fields, [&](const Field& f) { return f.name == field.name; });
     if (field.constant_value) shift(*field.constant_value);
     field.flags.bits |= kModelFlag;
     into_.file.fields.push_back(field);

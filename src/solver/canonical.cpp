@@ -11,6 +11,7 @@
 
 #include <heapsum/solver/chain.hpp>
 
+#include "bits/bit_core.hpp"
 #include "sat/arithmetic.hpp"
 #include "sat/sat_core.hpp"
 #include "support.hpp"
@@ -40,6 +41,7 @@ class Search {
       : terms_(&terms),
         limits_(limits),
         sat_(terms, limits, Reasoning::differences),
+        bits_(terms, limits),
         integers_(terms),
         z3_(terms, limits),
         evaluator_(terms) {
@@ -86,6 +88,11 @@ class Search {
   }
 
   Found solve() {
+    if (by_bits_) {
+      Found found = bits_.solve(question_, nullptr, bounds_);
+      by_bits_ = found.answer != Answer::unknown;
+      if (by_bits_) return found;
+    }
     if (by_orders_) return sat_.solve(question_, nullptr, bounds_);
     Found linear = integers_.solve(question_, bounds_);
     return linear.answer == Answer::unsat ? linear : z3_.solve(question_, bounds_);
@@ -165,11 +172,13 @@ class Search {
   const guard::Terms* terms_;
   Limits limits_;
   SatCore sat_;
+  BitCore bits_;
   IntegerCore integers_;
   Z3Core z3_;
   guard::Evaluator evaluator_;
   Question question_;
-  bool is_open_ = false;    // a query was too much work
+  bool is_open_ = false;  // a query was too much work
+  bool by_bits_ = true;
   bool by_orders_ = false;  // no arithmetic: the SAT core decides it
   std::vector<Bound> bounds_;
   std::vector<std::int64_t> values_;

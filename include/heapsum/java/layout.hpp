@@ -24,12 +24,12 @@ struct Layout {
     map
   };
   enum class Storage : std::uint8_t {
-    field,         // `content` is the value
-    characters,    // `content` has a byte for each; or two, the low one first, unless kCoder is 0
-    prefix,        // the first `size` elements of the array `content`
-    ring,          // the elements of the array `content` from index `first` up to `last`
-    chain,         // nodes with a kItem, from `first` by `link` to `last`
-    table,         // the array `content` has chains of entries, linked by kNextInBin
+    field,       // `content` is the value
+    characters,  // `content` has just them as chars; or a byte for each, or two unless kCoder is 0
+    prefix,      // the first `size` elements of the array `content`
+    ring,        // the elements of the array `content` from index `first` up to `last`
+    chain,       // nodes with a kItem, from `first` by `link` to `last`
+    table,       // the array `content` has chains of entries, linked by kNextInBin
     linked_table,  // a table whose entries also form a chain
     tree,          // entries below `content`, by kLeft and kRight
     keys           // the keys of the map `content`

@@ -22,4 +22,8 @@ Lengths lengths_in(const syntax::Program& program);
 /// Reads the entry of a target. `java` has its classes, and is null for Javalite.
 Lengths lengths_in(const Target& target, JavaSubject* java);
 
+/// Returns bounds on strings that admit the literals which the method compares with: the longest, and all of them in a row.
+Lengths literal_lengths_in(classfile::ClassPath& classes, const std::string& owner,
+                           const std::string& method);
+
 }  // namespace heapsum::programs

@@ -47,6 +47,8 @@ class Checker {
     const task::TaskNumbers slow =
         scheduler_.in_slices(task::all_tasks(targets_.size()), turns(&Checker::try_briefly));
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
+    if (is_java() && settings_.raised.arrays && !settings_.how.limits.max_string_length)
+      cover_literals();
     if (is_patient() || is_java()) raise_bounds(Until::defect);
     if (is_patient()) raise_bounds(Until::end);
     return std::move(checked_);
@@ -190,6 +192,52 @@ class Checker {
       // Only the rung that is kept counts, so that work remains for looking beyond defects.
       return Usage{m.work - std::min(m.work, before)};
     });
+  }
+
+  /// Tries strings that are as long as the literals of the code. Only a verdict replaces the result within the given bounds.
+  void cover_literals() {
+    task::TaskNumbers open = task::all_tasks(checked_.size());
+    std::erase_if(open, [&](std::size_t at) {
+      const CheckedMethod& m = checked_[at];
+      return m.is_stopped || !m.left_out_by.arrays || has_defect(m) ||
+             literal_lengths_of(at).empty();
+    });
+    scheduler_.round(open, [&](const Turn& turn) {
+      task::Rung rung{turn.applied_to(settings_.how), turn.deadline,
+                      kBriefInAll / std::max<Work>(open.size(), 2)};
+      Work spent = 0;
+      for (const std::uint32_t length : literal_lengths_of(turn.task)) {
+        if (rung.is_over() || has_defect(checked_[turn.task]) || *rung.most == 0) break;
+        rung.how.limits =
+            task::with_length(rung.how.limits, length, {.rounds = settings_.raised.rounds});
+        rung.how.limits.max_string_length = length;
+        Ladder ladder =
+            ladder_of(turn.task, rung, {.may_merge = settings_.may_merge_strings}, Until::defect);
+        CheckedMethod far = ladder.first();
+        spent += ladder.spent();
+        rung.how.budget.spend(ladder.spent());
+        *rung.most -= far.is_stopped ? *rung.most : std::min(*rung.most, ladder.spent());
+        if (far.method.verdict != Verdict::inconclusive) checked_[turn.task] = std::move(far);
+      }
+      release(turn.task);
+      return Usage{spent};
+    });
+  }
+
+  /// Returns those beyond the given bound.
+  programs::Lengths literal_lengths_of(std::size_t at) {
+    const programs::TargetList& list = targets_.list();
+    programs::Lengths all;
+    if (list.project) {
+      all = programs::literal_lengths_in(list.project->class_path(), list.methods[at].owner,
+                                         list.methods[at].method);
+    } else if (const auto target = targets_.target(at, {}); target && target.value()->java) {
+      const lower::JavaNames& names = *target.value()->java;
+      all = programs::literal_lengths_in(list.java->classes(), names.entry_owner,
+                                         names.entry_method + names.entry_descriptor);
+    }
+    all.erase(all.begin(), all.upper_bound(settings_.how.limits.max_array_length));
+    return all;
   }
 
   CheckedMethod climbed(std::size_t at, task::Rung given, Until until) {

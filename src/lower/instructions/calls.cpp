@@ -62,7 +62,7 @@ void constructed(Body& b, const Value& fresh, Value made_object) {
 bool call_instruction(Body& b, const Instruction& i) {
   if (!is_call(i.opcode)) return false;
   const auto& ref = b.method.named<MethodRef>(i);
-  if (b.frames.instruction(i, ref)) return true;
+  if (b.frames.instruction(i, ref) || switch_on_string(b, i)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
   note_stores(b, i, ref);
   make_message(b, ref);

@@ -89,6 +89,12 @@ void call_model(Body& b, const MethodRef& ref, const ModelName& m,
 bool replace_call(Body& b, const Instruction& i, const MethodRef& ref);
 bool replace_call(Body& b, const MethodRef& ref, const std::vector<Value>& values);
 
+// strings.cpp
+/// Replaces the call of hashCode in a switch on a string by calls of equals, or returns false.
+bool switch_on_string(Body& b, const Instruction& i);
+/// Replaces getfield or putfield of f by a call of a model's get$f or set$f, or returns false.
+bool access_by_model(Body& b, const Instruction& i);
+
 // library_calls.cpp
 void note_stores(Body& b, const Instruction& i, const MethodRef& ref);
 void make_message(Body& b, const MethodRef& ref);

@@ -35,6 +35,7 @@ std::optional<FieldPlace> field_place(Body& b, const Instruction& i, bool of_cla
 
 void get_field(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
+  if (!of_class && access_by_model(b, i)) return;
   if (of_class && is_assertions_off(ref)) return b.stack.push(b.expr.literal(0));
   if (of_class && push_known_field(b, ref)) return;
   if (of_class && ref.name == "TYPE" && ref.type.class_name == "java/lang/Class")
@@ -65,7 +66,8 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
   const Value popped = b.stack.pop();
   const Value base = b.refs.received(popped, object(std::string(ref.owner.name)));
   // Of a string of the input it is assumed that it is well formed: its methods of these names do.
-  if (ref.owner.name == kString && (ref.name == "value" || ref.name == "coder")) {
+  if (ref.owner.name == kString && (ref.name == "value" || ref.name == "coder") &&
+      ref.descriptor != "[C") {
     const std::string by = b.world.models.called(std::string(kString), std::string(ref.name),
                                                  fmt::format("(){}", ref.descriptor));
     return b.stack.push({type, Value::How::effect, {}, b.expr.called(base, by, {}), base.reads});
@@ -87,6 +89,7 @@ void mark_assigned(Body& b, const FieldPlace& place, const std::string& base) {
 
 void put_field(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
+  if (!of_class && access_by_model(b, i)) return;
   if (of_class && is_assertions_off(ref)) return b.stack.drop(b.stack.pop());
   const auto place = field_place(b, i, of_class);
   if (!place) return;

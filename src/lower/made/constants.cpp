@@ -23,22 +23,27 @@ Constants::Made Constants::make(const std::string& of, const std::string& body) 
 std::string Constants::text(std::string_view literal) {
   if (const auto at = texts_.find(literal); at != texts_.end()) return at->second;
   const std::vector<std::uint32_t> units = units_of(literal);
-  const bool is_latin = std::ranges::all_of(units, [](std::uint32_t u) { return u < 256; });
-  std::vector<std::uint32_t> bytes;
-  for (const std::uint32_t u : units) {
-    bytes.push_back(u & 0xffU);
-    if (!is_latin) bytes.push_back(u >> 8U);
-  }
+  const bool has_chars = fields_.has_modelled_strings();
+  const bool is_split =
+      !has_chars && std::ranges::any_of(units, [](std::uint32_t u) { return u > 0xffU; });
+  const std::string_view type = has_chars ? "char" : "byte";
   std::string fill;
-  for (std::size_t i = 0; i < bytes.size(); ++i)
-    fill += fmt::format("(v at {} := (byte {})) ", i, bytes[i]);
+  std::size_t length = 0;
+  const auto add = [&](std::uint32_t n) {
+    fill += fmt::format("(v at {} := ({} {})) ", length++, type, n);
+  };
+  for (const std::uint32_t u : units) {
+    add(is_split ? u & 0xffU : u);
+    if (is_split) add(u >> 8U);
+  }
+  fill += "(s $ {field java/lang/String value [B} := v) ";
+  if (!has_chars)
+    fill += fmt::format("(s $ {{field java/lang/String coder B}} := (byte {})) ", is_split ? 1 : 0);
   const std::string body = fields_.resolved(fmt::format(
-      "(var (array byte) v := (new (array byte) {}) in (var {{java/lang/String}} s := (new "
-      "{{java/lang/String}}) in (begin {} (s $ {{field java/lang/String value [B}} := v) (s $ "
-      "{{field java/lang/String coder B}} := (byte {})) (s $ {{field java/lang/String shared! Z}} "
-      ":= "
-      "true) (s $ {{field java/lang/String made-here! Z}} := true) s)))",
-      bytes.size(), fill, is_latin ? 0 : 1));
+      "(var (array {0}) v := (new (array {0}) {1}) in (var {{java/lang/String}} s := (new "
+      "{{java/lang/String}}) in (begin {2}(s $ {{field java/lang/String shared! Z}} := true) "
+      "(s $ {{field java/lang/String made-here! Z}} := true) s)))",
+      type, length, fill));
   return texts_[std::string(literal)] = make(std::string(kString), body).call;
 }
 

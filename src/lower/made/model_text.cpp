@@ -23,6 +23,11 @@ std::string ModelText::named(const std::vector<std::string>& words) {
   if (words[0] == "pool")
     return constants_.pool(called(std::string(kString), "equals", "(Ljava/lang/Object;)Z"));
   if (words[0] == "is-concrete") return is_symbolic() ? "false" : "true";
+  if (words[0] == "release") {
+    constexpr int kMajorOfJavaZero = 44;
+    return std::to_string(hierarchy_.find(std::string(kString)).file->major_version -
+                          kMajorOfJavaZero);
+  }
   if (words[0] == "class-of") return object_methods_.class_of_array();
   if (words[0] == "copy") return object_methods_.copy();
   if (words[0] == "like") return object_methods_.array_like();

@@ -11,6 +11,8 @@
 //   {call C name D}     a method or constructor
 //   {text T}            the constant "T"
 //   {pool}              the static method that gives the constant that equals a string, or null
+//   {coder x}           the coder of the string in a variable; 0 where its `value` has chars
+//   {release}           the version of the JDK, such as 17
 //   {is-concrete}       whether the program has no input
 //   {class-of}          the static method that gives the class of an array, or of an Object that is nothing else
 //   {copy}              the method that makes an object with the same fields

@@ -25,12 +25,12 @@ const syntax::Begin* steps_of_constant(const syntax::Program& program, syntax::E
   return node_if<syntax::Begin>(program, value);
 }
 
-/// The expression is (byte 7).
+/// The expression is (byte 7) or (char 7).
 char16_t written_byte(const syntax::Program& program, syntax::ExprId at) {
   const auto* converted = node_if<syntax::Convert>(program, at);
   const auto* n =
       converted == nullptr ? nullptr : node_if<syntax::Integer>(program, converted->operand);
-  return static_cast<char16_t>(n == nullptr ? 0 : n->value & 0xff);
+  return static_cast<char16_t>(n == nullptr ? 0 : n->value);
 }
 
 std::vector<char16_t> written_string(const syntax::Program& program, const syntax::Begin& steps) {

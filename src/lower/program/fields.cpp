@@ -30,6 +30,12 @@ bool is_runtimes_own(const FieldPlace& place) {
           is_only_made(of));
 }
 
+/// The characters of a modelled string or builder.
+bool is_content_of_string(const FieldPlace& place) {
+  return models::is_model(place.field->flags) && place.field->name == "value" &&
+         place.field->descriptor == "[C";
+}
+
 }  // namespace
 
 std::string empty_value(const FieldType& type) {
@@ -104,6 +110,7 @@ std::string Fields::name(const FieldPlace& place) {
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }
   all.push_back({std::move(type), wish, {}});
+  all.back().is_part = all.back().is_sole = is_content_of_string(place);
   if (is_static && has_first_value(place)) starts_empty({in.name, wish, {}}, place.field->type);
   return wish;
 }
@@ -176,6 +183,9 @@ std::string Fields::added(const std::string& in, const std::string& name_wanted,
       if (of_class) starts_empty({classes_.reach(in).as.name, written, {}}, place->field->type);
       return written;
     }
+  // Javalite models name the content of a string by the JDK's type.
+  if (descriptor == "[B" && !in.starts_with('#'))
+    if (const auto chars = hierarchy_.field(in, name_wanted, "[C")) return name(*chars);
   if (!add_name(in, name_wanted)) return name_wanted;
   const FieldType type = type_described(descriptor);
   std::string type_written = classes_.type_name(type);
@@ -203,6 +213,10 @@ void Fields::add_static(syntax::Class& in, const std::string& written, const Fie
   starts_empty({in.name, written, {}}, type);
 }
 
+bool Fields::has_modelled_strings() {
+  return hierarchy_.field(std::string(kString), "value", "[C").has_value();
+}
+
 std::string Fields::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) { return named(words); });
 }
@@ -210,6 +224,10 @@ std::string Fields::resolved(std::string_view text) {
 std::string Fields::named(const std::vector<std::string>& words) {
   if (words[0] == "field" || words[0] == "static")
     return added(words[1], words[2], words[3], words[0] == "static");
+  if (words[0] == "coder")
+    return has_modelled_strings() ? "0"
+                                  : fmt::format("({} $ {})", words[1],
+                                                added(std::string(kString), "coder", "B", false));
   if (words[0] == "input") {
     inputs_.emplace(words[1], words[2]);
     if (add_name(words[1], words[2]))

@@ -45,6 +45,8 @@ class Fields {
   /// From now on initialisers pass over what they cannot execute (initialisers/resumption.hpp).
   void pass_over() { passes_over_ = true; }
   [[nodiscard]] bool passes_over() const { return passes_over_; }
+  /// A string is an array of chars, and not the JDK's bytes with a coder.
+  bool has_modelled_strings();
   /// Notes a read by code other than the initialiser of the field's class.
   void is_read(const FieldPlace& place);
   [[nodiscard]] bool reads(const classfile::Field* field) const {

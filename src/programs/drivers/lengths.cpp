@@ -5,6 +5,7 @@
 #include <array>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include <heapsum/classfile/bytecode.hpp>
@@ -21,6 +22,9 @@ constexpr std::size_t kMostMethodsRead = 40;
 constexpr auto kComparing =
     std::to_array<std::string_view>({"equals", "equalsIgnoreCase", "contentEquals", "startsWith",
                                      "endsWith", "contains", "indexOf"});
+constexpr auto kSearching = std::to_array<std::string_view>(
+    {"lastIndexOf", "compareTo", "regionMatches", "split", "replace", "containsKey", "get",
+     "getOrDefault", "getProperty", "remove", "put", "add", "of", "asList"});
 
 void add_length(std::int64_t constant, Lengths& all) {
   if (constant >= 0 && constant <= kLongestNamed)
@@ -82,10 +86,23 @@ class LengthReader {
   Lengths found_{};
 };
 
-}  // namespace
+/// Returns the method that the instruction calls, or that its lambda does; else null.
+const classfile::MethodRef* callee_of(const classfile::ClassFile& file,
+                                      const classfile::Instruction& i) {
+  if (classfile::is_call(i.opcode)) return &called(file, i);
+  if (i.opcode != Opcode::invokedynamic) return nullptr;
+  const auto& site =
+      file.pool.get<classfile::InvokeDynamic>(std::get<classfile::PoolOperand>(i.operand).constant);
+  for (const classfile::PoolIndex argument :
+       file.bootstrap_methods[site.bootstrap_method].arguments)
+    if (const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[argument]))
+      return std::get_if<classfile::MethodRef>(&file.pool[handle->reference]);
+  return nullptr;
+}
 
-Lengths lengths_in(classfile::ClassPath& classes, const std::string& owner,
-                   const std::string& method) {
+/// Calls `read` with the class file and the code of the method, and of its nearest callees outside the JDK.
+void read_near_code(classfile::ClassPath& classes, const std::string& owner,
+                    const std::string& method, const auto& read) {
   classfile::Hierarchy hierarchy(classes,
                                  [](std::string_view) { return std::optional<std::string>(); });
   std::vector<classfile::MethodPlace> methods;
@@ -94,21 +111,76 @@ Lengths lengths_in(classfile::ClassPath& classes, const std::string& owner,
       for (const classfile::Method& m : k->file->methods)
         if (m.name == method || std::string(m.name).append(m.descriptor) == method)
           methods.push_back({k, &m});
-  Lengths all;
   for (std::size_t n = 0; n < std::min(methods.size(), kMostMethodsRead); ++n) {
     const auto [k, m] = methods[n];
     if (!m->code) continue;
-    all.merge(LengthReader(*k->file, *m->code).read());
+    read(*k->file, *m->code);
     for (const classfile::Instruction& i : m->code->instructions) {
-      if (!classfile::is_call(i.opcode)) continue;
-      const classfile::MethodRef& ref = called(*k->file, i);
-      if (ref.owner.type.is_array() || classfile::is_of_the_runtime(ref.owner.name)) continue;
-      const auto callee = hierarchy.method(ref);
+      const classfile::MethodRef* ref = callee_of(*k->file, i);
+      if (ref == nullptr || ref->owner.type.is_array() ||
+          classfile::is_of_the_runtime(ref->owner.name))
+        continue;
+      const auto callee = hierarchy.method(*ref);
       if (callee &&
           std::ranges::count(methods, callee->method, &classfile::MethodPlace::method) == 0)
         methods.push_back(*callee);
     }
   }
+}
+
+/// Adds the literals that one of the next two calls may compare, or take as keys.
+void add_compared_literals(const classfile::ClassFile& file, const classfile::Code& code,
+                           std::set<std::string>& all) {
+  std::vector<std::string> newer, older;
+  for (const classfile::Instruction& i : code.instructions) {
+    if (const auto* operand = std::get_if<classfile::PoolOperand>(&i.operand))
+      if (const auto* literal =
+              std::get_if<classfile::StringConstant>(&file.pool[operand->constant]))
+        newer.emplace_back(literal->text);
+    const std::string_view name = classfile::is_call(i.opcode) ? called(file, i).name : "";
+    if (!goes_on(i) || name.starts_with("print")) newer = older = {};
+    if (name.empty() || name == "valueOf") continue;
+    older.insert(older.end(), newer.begin(), newer.end());
+    if (std::ranges::count(kComparing, name) + std::ranges::count(kSearching, name) > 0)
+      all.insert(older.begin(), older.end());
+    older = std::exchange(newer, {});
+  }
+}
+
+}  // namespace
+
+Lengths lengths_in(classfile::ClassPath& classes, const std::string& owner,
+                   const std::string& method) {
+  Lengths all;
+  read_near_code(classes, owner, method, [&](const auto& file, const auto& code) {
+    all.merge(LengthReader(file, code).read());
+  });
+  return all;
+}
+
+Lengths literal_lengths_in(classfile::ClassPath& classes, const std::string& owner,
+                           const std::string& method) {
+  constexpr std::int64_t kLongestLiteral = 64, kLongestRow = 32;
+  std::set<std::string> literals;
+  bool reads_statics = false;
+  const auto read = [&](const classfile::ClassFile& file, const classfile::Code& code) {
+    add_compared_literals(file, code, literals);
+    reads_statics |= std::ranges::any_of(code.instructions, [&](const classfile::Instruction& i) {
+      return i.opcode == Opcode::getstatic && field_of(file, i).owner.name == owner &&
+             field_of(file, i).type.is_reference();
+    });
+  };
+  read_near_code(classes, owner, method, read);
+  if (reads_statics) read_near_code(classes, owner, "<clinit>", read);
+  std::int64_t longest = 0, row = 0;
+  for (const std::string& literal : literals) {
+    if (std::ssize(literal) > kLongestLiteral) continue;
+    longest = std::max(longest, std::ssize(literal));
+    row += std::ssize(literal);
+  }
+  Lengths all;
+  add_length(longest, all);
+  add_length(std::max(longest, std::min(row, kLongestRow)), all);
   return all;
 }
 

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "float_literal.hpp"
+#include "java/byte_strings.hpp"
 
 namespace heapsum::report {
 
@@ -270,7 +271,7 @@ HeapLiteral describe(const syntax::Program& program, const InputHeap& input) {
 }
 
 Result<InputHeap, std::string> resolve(const syntax::Program& program, const HeapLiteral& literal) {
-  return Resolver(program, literal).run();
+  return Resolver(program, with_modelled_strings(program, literal)).run();
 }
 
 }  // namespace heapsum::report

@@ -32,6 +32,16 @@ bool is_coder(const JavaField& field) {
   return field.name == java::kCoder && java::layout_of(field.owner) != nullptr;
 }
 
+bool has_chars(const syntax::Program& program, syntax::ClassId of) {
+  return syntax::is_array(program, of) &&
+         syntax::element_type(program, of).kind == syntax::Type::Kind::character;
+}
+
+bool is_characters(const JavaField& field) {
+  return with_content(field, LayoutKind::string) != nullptr ||
+         with_content(field, LayoutKind::builder) != nullptr;
+}
+
 }  // namespace
 
 void Naming::prepare_java() {
@@ -86,6 +96,12 @@ std::optional<Naming::PathText> Naming::inside_array(const AccessPath& p) const 
       return PathText{holder() + "." + array.name + ".length", {}, 0, Visibility::internal};
     return PathText{fmt::format("{}.get({})", holder(), syntax::element_index(p.field)), {}, 0};
   }
+  if (is_characters(array) && has_chars(program_, p.owner))
+    return PathText{
+        holder() +
+            (is_length ? ".length()" : fmt::format(".charAt({})", syntax::element_index(p.field))),
+        {},
+        0};
   const auto latin =
       with_content(array, LayoutKind::string) ? is_latin(p.base->base) : std::nullopt;
   if (!latin) return {};
@@ -125,7 +141,7 @@ std::optional<Naming::PathText> Naming::java_hop(const AccessPath& p,
   }
   if (syntax::is_array(program_, p.owner)) return inside_array(p);
   if (is_coder(field)) return of_holder("(", ".isLatin1() ? 0 : 1)");
-  if (with_content(field, LayoutKind::string) ||
+  if (with_content(field, LayoutKind::string) || (is_characters(field) && !java_->is_about_jdk()) ||
       (is_array_of_list(field) && !java_->is_about_jdk()))
     return of_holder("", "." + field.name, Visibility::backing);
   if (field.owner == java::kEnum && !p.base->statics) return of_holder("", "." + field.name + "()");
@@ -171,9 +187,9 @@ std::string Naming::enum_constant(const AccessPathPtr& p, std::int64_t ordinal) 
 std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool holds) const {
   if (java_ == nullptr) return {};
   const char* sign = holds ? "=" : "!=";
-  const auto is_character = [&](const std::string& character) {
+  const auto is_character = [&](const std::string& character, std::int64_t mask = 0xff) {
     return fmt::format("{} {} {}", character, sign,
-                       java::literal(java::Primitive{classfile::TypeKind::char_, value & 0xff},
+                       java::literal(java::Primitive{classfile::TypeKind::char_, value & mask},
                                      java::Style::report));
   };
   if (const std::string c = latin_character(t); !c.empty() && value >= -128 && value < 128)
@@ -182,6 +198,10 @@ std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool 
       !c.empty() && value >= 0 && value < 256)
     return is_character(c);
   const AccessPath* p = name_of(t);
+  if (p != nullptr && p->base && has_chars(program_, p->owner) && p->field != syntax::kLength &&
+      is_characters(last_field(*p->base)))
+    return is_character(
+        fmt::format("{}.charAt({})", path(p->base->base), syntax::element_index(p->field)), 0xffff);
   const JavaField field = p != nullptr ? last_field(*p) : JavaField{};
   if (is_coder(field)) {
     if (value != 0 && !holds) ++internals_shown_;  // no string is like that

@@ -7,6 +7,7 @@
 #include <heapsum/base/check.hpp>
 #include <heapsum/guard/model.hpp>
 
+#include "bits/bit_core.hpp"
 #include "layers.hpp"
 #include "limits.hpp"
 #include "parts/parts.hpp"
@@ -21,6 +22,7 @@ class SatLayer : public Layer {
   SatLayer(const guard::Terms& terms, const Limits& limits, Stats& stats)
       : core_(terms, limits, Reasoning::orders),
         of_differences_(terms, limits, Reasoning::differences),
+        bits_(terms, limits),
         parts_(terms, limits, stats.of_parts),
         limits_(limits),
         arithmetic_(terms),
@@ -29,10 +31,14 @@ class SatLayer : public Layer {
         counted_work_(&stats.counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    const Reasoning needed = arithmetic_.needed(q);
-    if (needed == Reasoning::arithmetic) return answer_by_parts(q);
-    Found found = (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
+    Found found = bits_.solve(q, q.path->model());
     count(found);
+    if (found.answer == guard::Answer::unknown) {
+      const Reasoning needed = arithmetic_.needed(q);
+      if (needed == Reasoning::arithmetic) return answer_by_parts(q);
+      found = (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
+      count(found);
+    }
     if (found.answer == guard::Answer::unsat) return unsat_verdict();
     if (found.answer == guard::Answer::unknown) return unknown_verdict(found.reason);
     guard::ModelPtr model = extended(q, found.values);
@@ -72,6 +78,7 @@ class SatLayer : public Layer {
 
   // Beside other arithmetic a difference stays whole: the core then sees that x - y < z and z < x - y contradict.
   SatCore core_, of_differences_;
+  BitCore bits_;
   Parts parts_;
   Limits limits_;
   Arithmetic arithmetic_;

@@ -80,6 +80,7 @@ Formula Equality::same_characters(Location a, Location b, ClassId of) {
   const LocationSet old_bytes = before_.reference(a, value), new_bytes = after_.reference(b, value);
   const Formula has_none =
       terms_.both(old_bytes.guard_of(Location::null()), new_bytes.guard_of(Location::null()));
+  if (!count) return terms_.either(has_none, same_bytes(old_bytes, new_bytes, {}));
   const NumberTerm bytes =
       terms_.if_then_else(terms_.equal(width, NumberTerm{}), length, terms_.add(length, length));
   return terms_.both(same_size, terms_.either(has_none, same_bytes(old_bytes, new_bytes, bytes)));
