@@ -98,7 +98,8 @@ MethodRole role_by_name(std::string_view method) {
   if (method.starts_with("constant-for-")) return MethodRole::of_enum;
   if (method.starts_with("kept-in-") || method.starts_with("promised-to-be-"))
     return MethodRole::kept;
-  if (method.starts_with("same-value")) return MethodRole::same_value;
+  if (method.starts_with("same-value") || method == "same-box" || method.starts_with("is-same"))
+    return MethodRole::same_value;
   if (is_numeral(without_prefix("constant-", method))) return MethodRole::constant;
   if (method.ends_with("-of-any")) return MethodRole::on_anything;
   return method.find("-of-") == std::string_view::npos ? MethodRole::method : MethodRole::of_super;
