@@ -20,9 +20,31 @@ std::string key_of_type(const GenericType& type) {
   return key + ">";
 }
 
+using ComparedTypes = std::array<std::string, 2>;
+
+/// Two objects may stand for one cached box (models/texts/identity.txt). Returns the method that tells, if both may be boxes.
+std::optional<Member> same_box(World& world, const std::string& in, const ComparedTypes& types) {
+  const auto may_both_be = [&](std::string_view pooled) {
+    const std::string box(pooled);
+    return box != kString && world.hierarchy.is_below(box, types[0]) &&
+           world.hierarchy.is_below(box, types[1]);
+  };
+  if (std::ranges::none_of(kPooled, may_both_be) || !world.assumed.may_compare_boxes(in)) return {};
+  return Member{world.classes.class_of_objects(),
+                world.models.called(std::string(kObjectMethods), "same-box",
+                                    "(Ljava/lang/Object;Ljava/lang/Object;)Z")};
+}
+
+syntax::ExprId same_reference(const HoleSite& at) {
+  return at.add(syntax::Equal{at.operands[0], at.operands[1]});
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
-                     const std::array<std::string, 2>& types) {
+                     const ComparedTypes& types) {
+  const auto of_boxes = same_box(world, in.owner->name, types);
+  Filler unshared = of_boxes ? call_of(of_boxes) : same_reference;
+  if (!world.entry.has_input()) return unshared;
   std::set<std::string> classes = world.assumed.shared_at(in.owner->name, *in.method, pc);
   for (const std::string& of : types)
     if (is_pooled(of) && !classfile::is_of_the_runtime(in.owner->name)) classes.insert(of);
@@ -30,10 +52,10 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
     return of.starts_with('[') || !world.hierarchy.is_below(of, types[0]) ||
            !world.hierarchy.is_below(of, types[1]);
   });
-  if (classes.empty())
-    return [](const HoleSite& at) { return at.add(syntax::Equal{at.operands[0], at.operands[1]}); };
+  if (classes.empty()) return unshared;
   for (const std::string& of : classes) world.mentioned.also(of);
-  std::string pooled;
+  std::string pooled =
+      of_boxes ? fmt::format("({} @ {} p0 p1) ", of_boxes->owner, of_boxes->name) : "";
   for (const std::string& of : classes)
     if (is_pooled(of) && world.hierarchy.find(of).file != nullptr)
       pooled += world.models.resolved(fmt::format(
@@ -100,8 +122,9 @@ std::optional<Value> References::same_string(const Value& a, const Value& b) {
 }
 
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
-  if (method_.is_of_driver()) return same_string(a, b);
-  if (!method_.has_input() || a.type.kind != Type::Kind::object ||
+  if (method_.is_of_driver())
+    if (auto same = same_string(a, b)) return same;
+  if (!method_.is_symbolic() || a.type.kind != Type::Kind::object ||
       b.type.kind != Type::Kind::object)
     return {};
   const auto is_resolved = [&](const std::string& of) {

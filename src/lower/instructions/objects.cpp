@@ -54,6 +54,7 @@ Value read_with_facts(Body& b, const FieldPlace& place, const Value& base) {
 
 void get_field(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
+  if (!of_class && access_by_model(b, i)) return;
   if (of_class && is_assertions_off(ref)) return b.stack.push(b.expr.literal(0));
   if (of_class && push_known_field(b, ref)) return;
   if (of_class && ref.name == "TYPE" && ref.type.class_name == "java/lang/Class")
@@ -87,7 +88,8 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
   const Value popped = b.stack.pop();
   const Value base = b.refs.received(popped, object(std::string(ref.owner.name)));
   // Of a string of the input it is assumed that it is well formed: its methods of these names do.
-  if (ref.owner.name == kString && (ref.name == "value" || ref.name == "coder")) {
+  if (ref.owner.name == kString && (ref.name == "value" || ref.name == "coder") &&
+      ref.descriptor != "[C") {
     const std::string by = b.symbols.model({field.owner, field.name, "()" + field.descriptor}).name;
     return b.stack.push({type, Value::How::effect, {}, b.expr.called(base, by, {}), base.reads});
   }
@@ -118,6 +120,7 @@ void note_starts_empty(Body& b, const MemberName& name) {
 
 void put_field(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
+  if (!of_class && access_by_model(b, i)) return;
   if (of_class && is_assertions_off(ref)) return b.stack.drop(b.stack.pop());
   const auto place = field_place(b, i, of_class);
   if (!place) return;

@@ -6,6 +6,8 @@
 #include <span>
 #include <string>
 
+#include <heapsum/models/models.hpp>
+
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -67,9 +69,9 @@ bool is_stream_among(const Klass& k, std::span<const std::string_view> prefixes)
 
 // Nothing says what their fields keep true.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
-    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap",
+    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap$Collection",
      "java/util/concurrent/CopyOnWriteArrayList", "java/util/EnumMap", "java/util/EnumSet",
-     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable",
+     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable$Enumerator",
      "java/util/IdentityHashMap", "java/util/WeakHashMap", "java/util/BitSet",
      "java/util/StringJoiner", "java/util/StringTokenizer"});
 
@@ -98,17 +100,20 @@ constexpr auto kModelledFields =
 }  // namespace
 
 bool is_modelled(const FieldPlace& place) {
+  if (models::is_model(place.field->flags)) return true;
   return std::ranges::any_of(kModelledFields, [&](const ModelledField& f) {
     return f.owner == place.owner->name && f.name == place.field->name;
   });
 }
 
 bool is_modelled(const MethodPlace& place) {
+  if (models::is_model(place.method->flags)) return true;
   return model(place.owner->name, place.method->name, place.method->descriptor).has_value();
 }
 
 bool has_body(const MethodPlace& place) {
-  return place.method->code.has_value() || is_modelled(place);
+  return place.method->code.has_value() ||
+         model(place.owner->name, place.method->name, place.method->descriptor);
 }
 
 bool is_not_initialised(const Klass& k) {

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/models/models.hpp>
+
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 
@@ -26,6 +28,12 @@ bool is_runtimes_own(const FieldPlace& place) {
   return classfile::is_of_the_runtime(of.name) &&
          (place.field->flags.is_static() || !of.file->flags.is_public() || of.is_made() ||
           is_only_made(of));
+}
+
+/// The characters of a modelled string or builder.
+bool is_content_of_string(const FieldPlace& place) {
+  return models::is_model(place.field->flags) && place.field->name == "value" &&
+         place.field->descriptor == "[C";
 }
 
 }  // namespace
@@ -82,6 +90,9 @@ syntax::Class& Fields::holder_of(const FieldPlace& place) {
 std::string Fields::name(const FieldPlace& place) {
   const std::string& owner = place.owner->name;
   const Key key{owner, std::string(place.field->name)};
+  if (models::is_model(place.field->flags) && key.second.ends_with('$'))
+    return added(owner, key.second.substr(0, key.second.size() - 1) + '!',
+                 std::string(place.field->descriptor), place.field->flags.is_static());
   if (const auto at = names_.find(key); at != names_.end()) return at->second;
   std::string wish = member_name(place.field->name);
   if (is_taken(owner, wish)) wish += "-" + classes_.reach(owner).as.name;
@@ -99,6 +110,7 @@ std::string Fields::name(const FieldPlace& place) {
     if (!classfile::is_of_the_runtime(owner)) own_types_.emplace(place.field->type.class_name);
   }
   all.push_back({std::move(type), wish, {}});
+  all.back().is_part = all.back().is_sole = is_content_of_string(place);
   if (is_static && has_first_value(place)) starts_empty({in.name, wish, {}}, place.field->type);
   return wish;
 }
@@ -110,7 +122,7 @@ JavaNames::Member member_of(const assumptions::Path& path) {
 }
 
 void Fields::is_read(const FieldPlace& place) {
-  if (read_.insert(place.field).second && place.field->flags.is_static())
+  if (read_.insert(place.field->name.data()).second && place.field->flags.is_static())
     statics_read_.push_back({place.owner->name, place.field});
 }
 
@@ -171,6 +183,9 @@ std::string Fields::added(const std::string& in, const std::string& name_wanted,
       if (of_class) starts_empty({classes_.reach(in).as.name, written, {}}, place->field->type);
       return written;
     }
+  // Javalite models name the content of a string by the JDK's type.
+  if (descriptor == "[B" && !in.starts_with('#'))
+    if (const auto chars = hierarchy_.field(in, name_wanted, "[C")) return name(*chars);
   if (!add_name(in, name_wanted)) return name_wanted;
   const FieldType type = type_described(descriptor);
   std::string type_written = classes_.type_name(type);
@@ -198,6 +213,10 @@ void Fields::add_static(syntax::Class& in, const std::string& written, const Fie
   starts_empty({in.name, written, {}}, type);
 }
 
+bool Fields::has_modelled_strings() {
+  return hierarchy_.field(std::string(kString), "value", "[C").has_value();
+}
+
 std::string Fields::resolved(std::string_view text) {
   return with_names(text, [&](const std::vector<std::string>& words) { return named(words); });
 }
@@ -205,6 +224,10 @@ std::string Fields::resolved(std::string_view text) {
 std::string Fields::named(const std::vector<std::string>& words) {
   if (words[0] == "field" || words[0] == "static")
     return added(words[1], words[2], words[3], words[0] == "static");
+  if (words[0] == "coder")
+    return has_modelled_strings() ? "0"
+                                  : fmt::format("({} $ {})", words[1],
+                                                added(std::string(kString), "coder", "B", false));
   if (words[0] == "input") {
     inputs_.emplace(words[1], words[2]);
     if (add_name(words[1], words[2]))
