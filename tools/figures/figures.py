@@ -13,7 +13,7 @@ from measuring import ROOT, Bench  # noqa: E402
 from ratios import TIMEOUT, Ratio, totals  # noqa: E402
 from tables import TABLES, textbook  # noqa: E402
 
-TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT}  # the default of each table
+TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "invariants": 20}  # the default of each table
 
 
 def parts_of(page: Path, name: str) -> tuple[str, str, str]:
@@ -65,7 +65,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("tables", nargs="*", metavar="TABLE", help=f"{', '.join(TIMEOUTS)} (default: all)")
     parser.add_argument("--only", default="", metavar="REGEX", help="measure and print the matching rows, and write nothing")
-    parser.add_argument("--timeout", type=int, metavar="SECONDS", help=f"the limit of a run (default 600; textbook: {TIMEOUT})")
+    parser.add_argument("--timeout", type=int, metavar="SECONDS", help="the limit of a run (the page gives the defaults)")
     parser.add_argument("--binary", type=Path, default=ROOT / "build/release/heapsum")
     parser.add_argument("--page", type=Path, default=ROOT / "docs/benchmarks.md")
     options = parser.parse_args()

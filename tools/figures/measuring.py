@@ -41,6 +41,8 @@ class Measurement:
     output: str
     seconds: float  # of the processor, child processes included
     killed: bool = False  # at its limit of processor time, so the output is incomplete
+    wall_seconds: float = 0
+    megabytes: int = 0  # the peak of the largest process
 
     @property
     def report(self) -> Any:
@@ -61,6 +63,7 @@ class Bench:
         """Ends the program if the command fails, so that no figure comes from a failed run."""
         environment = os.environ | {"XDG_CACHE_HOME": cache} if cache else None
         with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
+            begin = time.monotonic()
             process = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=out, stderr=errors)
             killed = limit > 0 and killed_after(process.pid, limit)
             _, status, usage = os.wait4(process.pid, 0)
@@ -69,7 +72,8 @@ class Bench:
             errors.seek(0)
             if process.returncode not in VERDICT_CODES and not killed:
                 sys.exit(f"{errors.read()}figures: error: exit code {process.returncode} of {' '.join(command)}")
-            return Measurement(out.read(), usage.ru_utime + usage.ru_stime, killed)
+            return Measurement(out.read(), usage.ru_utime + usage.ru_stime, killed, time.monotonic() - begin,
+                               usage.ru_maxrss // 1024)
 
     def heapsum(self, *words: str, cache: str = "") -> Measurement:
         limit = [] if "--timeout" in words else ["--timeout", str(self.timeout)]

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 
-from measuring import ROOT, Bench, Measurement, count
+from measuring import ROOT, Bench, Measurement, count, duration
 from ratios import Program, Ratio
 
 OBJECT = "Ljava/lang/Object;"
@@ -73,6 +73,20 @@ def merging(bench: Bench, cells: list[str]) -> list[str]:
     return [unmerged, paths_of(merged), merged.time]
 
 
+def workers(bench: Bench, cells: list[str]) -> list[str]:
+    words = [*shlex.split(code_in(cells[0])[0]), "--timeout", "0"]
+    one, two = (bench.heapsum(*words, "-j", jobs).wall_seconds for jobs in "12")
+    ranks = bench.measure("mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "2", f"{bench.binary}-mpi", *words, "-j", "1")
+    return [duration(one), f"{one / two:.1f}", f"{one / ranks.wall_seconds:.1f}"]
+
+
+def scans(bench: Bench, cells: list[str]) -> list[str]:
+    run = bench.heapsum("scan", f"/usr/share/java/{code_in(cells[0])[0]}.jar", "--timeout", "120", "-j", "2", "--format", "json")
+    public = [method for method in run.report["methods"] if method["public"]]
+    ran = sum(method["complete"] for method in public)
+    return [count(len(public)), f"{100 * ran // len(public)} %", count(run.report["counts"]["bug"]), str(run.megabytes)]
+
+
 def invariants(bench: Bench, cells: list[str]) -> list[str]:
     subject, size = code_in(cells[0])[0], int(cells[2])
     owner, method = subject.split(".")
@@ -100,7 +114,7 @@ def jdk(bench: Bench, cells: list[str]) -> list[str]:
 
     def cell(mode: str) -> str:
         run = bench.explore(f"java.util.{owner}", "--entry", method + OVERLOADED.get(subject, ""), "--k", cells[1],
-                            "--mode", mode, "--timeout", "30")
+                            "--mode", mode, "--timeout", "10")
         paths = run.report["stats"]["paths"]
         return f"{paths['complete']} + {paths['cut']}, " + (f"{run.time} s" if run.report["complete"] else "stopped")
 
@@ -148,4 +162,4 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
-    table.__name__: table for table in [policies, merging, invariants, jdk, concrete, commands, cache]}
+    table.__name__: table for table in [policies, workers, merging, invariants, jdk, scans, concrete, commands, cache]}
