@@ -14,7 +14,9 @@ import tempfile
 import threading
 import time
 from collections import Counter
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 from changes import NEW, changed_lines, version
@@ -24,12 +26,15 @@ from findings import Case, Finding, Judgement
 from generate import program_to_change, program_to_check
 from heapsum import Heapsum
 from jvm import NEW_FOLDER, JudgeError, Jvm, build_driver, write_sources
+from library import library_program
 from session import CheckSession
-from source import Lines
+from source import Lines, Program
 
-GENERATORS = {"check": program_to_check, "contracts": contract_program, "equiv": program_to_change}
+GENERATORS: dict[str, Callable[[int], Program]] = {
+    "check": program_to_check, "contracts": contract_program, "equiv": program_to_change,
+    "library": library_program, "library-equiv": partial(library_program, is_compared=True)}
 # A program with JML costs most, since heapsum has to compile it.
-TURNS = ["check", "equiv", "check", "equiv", "contracts"]
+TURNS = ["check", "equiv", "check", "equiv", "contracts", "library", "library", "library-equiv"]
 
 
 def listing(case: Case) -> Lines:
@@ -88,7 +93,7 @@ class Campaign:
     def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
         mode = self.options.mode or TURNS[seed % len(TURNS)]
         program = GENERATORS[mode](seed)
-        session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if mode == "equiv" else CheckSession(heapsum, jvm)
+        session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if mode.endswith("equiv") else CheckSession(heapsum, jvm)
         result = session.judge(program, seed)
         self._count(seed, result)
         distinct = {cause_of(case): (case, shrink) for case, shrink in reversed(result.cases)}
@@ -135,7 +140,7 @@ def main() -> int:
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
-    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, or equiv")
+    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, equiv, or these on strings and maps")
     parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")
