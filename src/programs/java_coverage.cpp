@@ -10,6 +10,8 @@
 
 #include "contracts/contracts.hpp"
 
+#include "subject.hpp"
+
 namespace heapsum::programs {
 
 namespace {
@@ -143,7 +145,8 @@ bool JavaSubject::is_of_file(const std::string& name) {
     return false;
   const bool is_beside = std::ranges::count(beside_, name) > 0 && other.value()->source_file &&
                          other.value()->source_file == own.value()->source_file;
-  return is_beside || name == name_ || name.starts_with(name_ + "$");
+  return (is_beside && !is_named_alone(wanted_, name_)) || name == name_ ||
+         name.starts_with(name_ + "$");
 }
 
 std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {

@@ -255,6 +255,7 @@ std::vector<std::string> JavaSubject::classes_of_file() {
   std::vector<std::string> all{name_};
   const auto own = classes_.find(name_);
   if (!own || own.value() == nullptr || classfile::is_of_the_runtime(name_)) return all;
+  if (is_named_alone(wanted_, name_)) return all;
   for (const std::string& name : beside_) {
     const auto found = classes_.find(name);
     if (name == name_ || !found || found.value() == nullptr) continue;

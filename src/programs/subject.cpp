@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <iterator>
 #include <optional>
+#include <sstream>
 
 #include <fmt/format.h>
 
@@ -12,6 +13,7 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/library.hpp>
+#include <heapsum/programs/project.hpp>
 
 #include "javac.hpp"
 #include "sources/neighbours.hpp"
@@ -120,14 +122,27 @@ Result<Subject, std::string> class_file(const Wanted& wanted) {
   return subject;
 }
 
-/// Where `java` looks for it.
+/// Where `java` looks for it. A verdict knows the classes of its folder, as it does for a class file.
 Result<Subject, std::string> named_class(const Wanted& wanted) {
   Subject subject{wanted.program, {}, {}};
   std::ranges::replace(subject.name, '.', '/');
+  if (!wanted.all_classes) return subject;
+  std::istringstream entries(wanted.class_path + ":");
+  for (std::string entry; subject.beside.empty() && std::getline(entries, entry, ':');) {
+    const fs::path file = fs::absolute(fs::path(entry) / (subject.name + ".class"));
+    if (std::error_code failed; fs::exists(file, failed))
+      subject.beside = classes_among(fs::directory_iterator(file.parent_path(), failed));
+  }
   return subject;
 }
 
 }  // namespace
+
+bool is_named_alone(const Wanted& wanted, const std::string& internal_name) {
+  std::string named = wanted.program;
+  std::ranges::replace(named, '.', '/');
+  return named == internal_name && !is_project(wanted);
+}
 
 bool comes_with_heapsum(const std::string& internal_name) {
   return internal_name.starts_with("heapsum/Jml") || is_of_library(internal_name);

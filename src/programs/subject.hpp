@@ -36,6 +36,8 @@ std::optional<ClassHead> class_in(const std::string& file);
 /// Returns the file itself if javac would read it as `text`, else a clean copy below `into`.
 std::string as_javac_reads_it(const std::string& file, const std::string& text,
                               const std::string& into);
+/// The user gave only this class's name, which does not ask for the methods of the classes beside it.
+bool is_named_alone(const Wanted& wanted, const std::string& internal_name);
 bool comes_with_heapsum(const std::string& internal_name);
 
 }  // namespace heapsum::programs

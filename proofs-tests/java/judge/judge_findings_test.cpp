@@ -183,5 +183,34 @@ TEST(JudgeFindings, JmlHidesNeitherReturnedFunctionsNorUncalledMethods) {
             "inconclusive");
 }
 
+TEST(JudgeFindings, AClassThatIsGivenByItsNameHasTheSubclassesOfItsFolder) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string file = folder.write("T.java", R"(class T {
+    int parts() { return 1; }
+    int own(int n) { return n / parts(); }
+    static int given(T t) { return t == null ? 0 : 1 / t.parts(); }
+  }
+  class None extends T { int parts() { return 0; } }
+  class Unrelated { static int half(int n) { return n / 2; } })");
+  ASSERT_EQ(shell("javac " + file).exit_code, 0);
+  const std::string classes = std::filesystem::path(file).parent_path();
+  EXPECT_EQ(exit_code_of("T", {"-cp", classes, "--include", "own"}), 10);
+  EXPECT_EQ(exit_code_of("T", {"-cp", classes, "--entry", "given"}), 10);
+  EXPECT_EQ(exit_code_of("Unrelated", {"-cp", classes}), 0);
+}
+
+TEST(JudgeFindings, AMethodIsComparedOnASubclassThatInheritsItThroughABridge) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const std::string head =
+      "public class T extends Base { int parts() { return 0; } } class Base { int parts() { return "
+      "1; } public int m() { return ";
+  EXPECT_EQ(heapsum({"equiv", folder.write("old/T.java", head + "1; } }"),
+                     folder.write("new/T.java", head + "parts(); } }"), "--timeout", "0"})
+                .exit_code,
+            10);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::judge_findings_test

@@ -122,6 +122,7 @@ std::string Project::Content::open_single(const std::string& of_class) {
   CatalogFile file{.name = base->name(), .shown = std::string(own.source_file.value_or(""))};
   const Home& home = homes.emplace_back(Home{std::move(file), &unit});
   std::set<std::string> all(unit.classes.begin(), unit.classes.end());
+  if (is_named_alone(wanted, base->name())) all.clear();
   all.insert(base->name());
   for (const classfile::InnerClass& nested : own.inner_classes)
     if (nested.inner.starts_with(base->name() + "$")) all.emplace(nested.inner);

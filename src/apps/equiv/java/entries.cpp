@@ -11,6 +11,19 @@
 
 namespace heapsum::equiv {
 
+namespace {
+
+/// javac gives a public class a bridge to each public method that it inherits from a package-private one.
+MemberName behind_bridges(JavaVersion& version, const MemberName& call) {
+  MemberName found = version.resolved(call);
+  const classfile::Method* m = version.declared(found);
+  if (m == nullptr || !is_visibility_bridge(*version.file(found.owner), *m)) return found;
+  return behind_bridges(version,
+                        {version.hierarchy.find(found.owner).super, call.name, call.descriptor});
+}
+
+}  // namespace
+
 bool is_nameable(const classfile::ClassFile& file) {
   return std::ranges::all_of(file.inner_classes, [&](const classfile::InnerClass& nested) {
     const bool is_around =
@@ -48,7 +61,7 @@ std::vector<std::string> receivers_of(const ClassFiles& files, const MemberName&
   std::erase_if(all, [&](const std::string& of) {
     const MemberName call{of, method.name, method.descriptor};
     const auto runs_it = [&](Side side) {
-      return files[side].resolved(call) == files[side].resolved(method);
+      return behind_bridges(files[side], call) == behind_bridges(files[side], method);
     };
     return !has_body(*files.before, call) || !has_body(*files.after, call) ||
            files.before->file(of)->flags.is_abstract() ||
