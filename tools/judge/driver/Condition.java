@@ -167,13 +167,27 @@ final class Condition {
     while (accept(".")) {
       Term object = all;
       String field = name();
-      all = values -> select(object.apply(values), field);
+      if (field.startsWith("contains") && accept("(")) {
+        expect("null");
+        expect(")");
+        all = values -> containsNull(object.apply(values), field);
+      } else {
+        all = values -> select(object.apply(values), field);
+      }
     }
     if (!accept("[")) return all;
     Term array = all;
     Term index = binary(0);
     expect("]");
     return values -> element(array.apply(values), whole(index.apply(values)).intValueExact());
+  }
+
+  /** Iterates, since some collections refuse to be asked for null. */
+  private static boolean containsNull(Object container, String method) {
+    Object elements = container instanceof Map<?, ?> map ? method.equals("containsKey") ? map.keySet() : map.values() : container;
+    if (elements == null) return false;
+    for (Object one : (Iterable<?>) elements) if (one == null) return true;
+    return false;
   }
 
   private static Object element(Object array, int index) {
