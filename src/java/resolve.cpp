@@ -110,8 +110,9 @@ class Resolver {
 GivenResults given_by(const Heap& input, const lower::JavaNames::Unknown& method) {
   GivenResults given{{method.owner, method.method, method.descriptor}};
   if (!input.statics || method.list.empty()) return given;
-  // The input chose only the last bit of such a result, and a JVM makes its own choice.
-  if (method.owner == "java/lang/Math" && method.method != "random") return given;
+  // A JVM computes these functions itself.
+  const bool is_math = method.owner == "java/lang/Math" || method.owner == "java/lang/StrictMath";
+  if (is_math && method.method != "random") return given;
   for (const Field& field : input.objects[*input.statics].fields) {
     const Object* first = input.find(field.value);
     if (first == nullptr || first->of != method.list) continue;

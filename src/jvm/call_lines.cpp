@@ -82,6 +82,10 @@ class Writer {
   void answers(const java::GivenResults& given) {
     const java::Method& of = given.method;
     if (of.owner.starts_with("java/lang/ref/")) return;  // no replay clears one
+    // The JVM has results of its own, on which the defect may show too.
+    if (of.owner == "java/time/Clock" ||
+        (of.owner == "java/lang/System" && of.name == "getProperty"))
+      return;
     std::string all;
     for (const java::Value& v : given.values) all += " " + text(v);
     if (classfile::is_of_the_runtime(of.owner) && !all.empty())

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "java/left_out.hpp"
+
 namespace heapsum::lower {
 
 namespace {
@@ -51,6 +53,7 @@ bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& rea
 bool Deferral::is_deferred(const Job& job) {
   if (demand_.cancel != nullptr && *demand_.cancel) return true;
   if (!demand_.instructions || job.place.owner->is_made()) return false;
+  if (computes_known_numbers(*job.place.owner)) return false;
   is_near_needed_.resize(program_.methods.size(), was_near_needed_);
   const classfile::Method& m = *job.place.method;
   std::string name = fmt::format("{}.{}{}", job.place.owner->name, m.name, m.descriptor);

@@ -8,7 +8,7 @@ class Logged {
   private static final Logger LOG = Logger.getLogger(Logged.class.getName());
   private static final ThreadLocal<String> LAST = new ThreadLocal<>();
   private static final Charset TEXT = StandardCharsets.UTF_8;
-  private static final java.time.Duration WAIT = java.time.Duration.ofSeconds(5L);
+  private static final java.io.File HOME = new java.io.File("home");
   private static final int AFTER = Integer.parseInt("7");
 
   static int half(int x, int y) { return x / y; }

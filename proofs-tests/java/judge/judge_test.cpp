@@ -51,6 +51,16 @@ TEST(JvmJudge, VersionsThatDifferOnAJvmAreNeverEquivalent) {
   EXPECT_GE(count_of(run, "called equivalent"), 1);
 }
 
+TEST(JvmJudge, WhatFailsOnStringsBoxesAndMapsIsNeverSafe) {
+  HS_NEEDS_JDK();
+  const ToolRun run =
+      run_judge("--binary heapsum --mode library --seed 10 --programs 5 --shrink 1");
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_EQ(count_of(run, "refused"), 0) << run.out;
+  EXPECT_EQ(count_of(run, "not evaluated"), 0) << run.out;
+  EXPECT_GE(count_of(run, "failing methods"), 12);
+}
+
 TEST(JvmJudge, FindsTheWrongClaimsOfACheckerThatBelievesEverything) {
   HS_NEEDS_JDK();
   const ToolRun run = run_judge(

@@ -16,6 +16,7 @@
 #include <heapsum/task/clauses.hpp>
 
 #include "java/failures.hpp"
+#include "java/other_numbers.hpp"
 #include "java/parting.hpp"
 #include "labels/cause.hpp"
 #include "labels/endless.hpp"
@@ -99,10 +100,17 @@ class Confirmer {
  private:
   report::Defect defect(const Site& site, const Config& path) {
     report::Defect d = described(site, path);
-    const auto input = desk_.input_of(path);
+    auto input = desk_.input_of(path);
     if (!input) {
       d.unconfirmed = "the solver found no input that takes the path";
       return d;
+    }
+    if (auto other = for_real_functions(site, *input, path)) {
+      input = std::move(other);
+      d.condition = {"the input is this counterexample"};
+      d.whole_condition.clear();
+      d.graph.clear();
+      d.decisions.clear();
     }
     explain(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
@@ -121,6 +129,16 @@ class Confirmer {
       d.unconfirmed =
           fmt::format("it assumes a result of {}, which only a JVM can confirm", function);
     return d;
+  }
+
+  /// The solver may have chosen results of Math that the functions do not have on its input.
+  std::optional<semantics::InputHeap> for_real_functions(const Site& site,
+                                                         const semantics::InputHeap& input,
+                                                         const Config& path) const {
+    if (inexact_functions(task_.target).empty() ||
+        contradiction(program_, input, site, path.steps + kMoreSteps).empty())
+      return {};
+    return with_other_numbers(task_.target, input, site, path.steps);
   }
 
   /// A model that the path has at hand is much cheaper than the smallest input.

@@ -74,7 +74,15 @@ bool is_pooled_class(std::string_view name) {
   return is_in(name, "java/lang/", "String Integer Long Short Byte Character Boolean");
 }
 
+bool is_logging_class(std::string_view name) {
+  return name == "java/util/logging/Logger" || is_in(name, "org/slf4j/", "Logger LoggerFactory") ||
+         is_in(name, "org/apache/commons/logging/", "Log LogFactory") ||
+         is_in(name, "org/apache/logging/log4j/", "Logger LogManager");
+}
+
 bool is_value_class(std::string_view name) {
+  if (name == "java/time/format/DateTimeFormatterBuilder") return false;
+  if (is_logging_class(name)) return true;
   return is_pooled_class(name) || is_in(name, "java/lang/", "Float Double Class") ||
          is_in(name, "java/math/", "BigInteger BigDecimal") || name.starts_with("java/time/") ||
          is_in(name, "java/", "util/regex/Pattern util/Locale nio/charset/Charset");
@@ -98,6 +106,9 @@ bool is_container(classfile::Hierarchy& hierarchy, const std::string& name) {
 Use use_of(classfile::Hierarchy& hierarchy, const std::string& owner,
            const classfile::MethodRef& ref) {
   if (owner.starts_with("heapsum/Jml")) return Use::looks;
+  if (is_logging_class(owner) &&
+      is_among(ref.name, "getLogger getLog trace debug info warn error fatal log"))
+    return Use::looks;
   if (!classfile::is_of_the_runtime(owner)) return Use::unknown;
   if (ref.name == "clone" && ref.type->parameters.empty()) return Use::reads;
   if (ref.name == "<init>") return use_of_constructor(hierarchy, owner, ref);
@@ -132,6 +143,8 @@ bool is_null_check(const classfile::MethodRef& ref) {
 bool never_returns_null(const classfile::MethodRef& ref) {
   const std::string_view owner = ref.owner.name, name = ref.name;
   if (owner.starts_with('[')) return name == "clone";
+  if (is_logging_class(owner)) return is_among(name, "getLogger getLog");
+  if (owner.starts_with("java/time/")) return name.starts_with("of") || name == "now";
   // String.valueOf returns what toString returns, which may be null.
   if (is_value_class(owner))
     return is_among(name, "valueOf compile format join") &&

@@ -29,6 +29,8 @@ bool never_returns_null(const classfile::MethodRef& ref);
 
 /// Objects of the class never change.
 bool is_value_class(std::string_view name);
+/// A logger or its factory. Their models keep no argument and have no state.
+bool is_logging_class(std::string_view name);
 /// Equal objects of the class may be one object: strings and cached boxes.
 bool is_pooled_class(std::string_view name);
 /// An input object of this JDK class is modelled as well formed.

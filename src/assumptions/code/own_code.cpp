@@ -8,6 +8,8 @@
 
 #include <heapsum/classfile/overriding.hpp>
 
+#include "library.hpp"
+
 namespace heapsum::assumptions {
 
 namespace {
@@ -71,6 +73,7 @@ void OwnCode::add_classes(const std::vector<std::string>& seeds) {
     waiting.pop_front();
     if (name.empty() || classfile::is_of_the_runtime(name) || name.starts_with("heapsum/Jml"))
       continue;
+    if (is_logging_class(name)) continue;
     if (size > kMostOwnInstructions && !nests.contains(top_level(name))) continue;
     if (!seen.insert(name).second || hierarchy_.find(name).file == nullptr) continue;
     const Klass& k = hierarchy_.find(name);

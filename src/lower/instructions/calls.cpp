@@ -88,7 +88,6 @@ bool call_instruction(Body& b, const Instruction& i) {
     on = b.refs.with_keys_noted(on, ref.name == "sort" || ref.name == "stream");
   }
   call_member(b, ref, on, m, values);
-  narrow_result(b, ref, values);
   return true;
 }
 

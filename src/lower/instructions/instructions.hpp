@@ -94,6 +94,5 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref);
 void make_message(Body& b, const MethodRef& ref);
 void assume_comparable(Body& b, const MethodRef& ref);
 void dispatch(Body& b, const MethodRef& ref);
-void narrow_result(Body& b, const MethodRef& ref, const std::vector<Value>& values);
 
 }  // namespace heapsum::lower

@@ -2,43 +2,10 @@
 // What a call implies beside running its method: for the classes of input objects, and for the facts that are trusted.
 #include <algorithm>
 #include <array>
-#include <bit>
-#include <cmath>
-#include <map>
 
 #include "instructions.hpp"
 
 namespace heapsum::lower {
-
-/// Math promises a result within 1 ulp of the exact one, or 2.5 for the hyperbolic functions. For a constant argument
-/// that narrows the symbolic result of a native function (models/texts/math.txt).
-void narrow_result(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
-  static const std::map<std::string_view, double (*)(double)> kFunctions{
-      {"sin", std::sin},     {"cos", std::cos},     {"tan", std::tan},   {"asin", std::asin},
-      {"acos", std::acos},   {"atan", std::atan},   {"log", std::log},   {"log10", std::log10},
-      {"log1p", std::log1p}, {"expm1", std::expm1}, {"sinh", std::sinh}, {"cosh", std::cosh},
-      {"tanh", std::tanh}};
-  constexpr double kMargin =
-      0x1p-48;  // at least 16 ulps, which covers the error of the C library too
-  const std::string strict = "java/lang/StrictMath";
-  const auto function = kFunctions.find(ref.name);
-  if (function == kFunctions.end() || !b.world.part.is_symbolic() ||
-      (ref.owner.name != strict && ref.owner.name != "java/lang/Math"))
-    return;
-  const auto* given = std::get_if<syntax::Decimal>(&values[0].node);
-  const auto original = b.world.hierarchy.method(strict, ref.name, ref.descriptor);
-  if (values[0].how != Value::How::constant || given == nullptr || !original ||
-      original->method->code)
-    return;
-  const double near = function->second(std::bit_cast<double>(given->bits));
-  if (!std::isnormal(near * kMargin)) return;
-  std::vector<Value> all{b.stack.pop()};
-  for (const double side : {-kMargin, kMargin}) {
-    const auto bits = std::bit_cast<std::int64_t>(near + side * std::abs(near));
-    all.push_back(b.expr.constant(all[0].type, syntax::Decimal{bits, FloatFormat::double_}));
-  }
-  call_model(b, ref, {strict, "within", "(DDD)D"}, all);
-}
 
 /// An input array may be one of a subclass, and the JDK may store into it.
 void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {

@@ -20,6 +20,8 @@ bool is_modelled(const MethodPlace& place);
 bool has_body(const MethodPlace& place);
 /// The initialiser of the class is not run, whatever it does.
 bool is_not_initialised(const Klass& k);
+/// A replay runs the code of this class where the path had a symbolic result of Math, so it cannot wait for a path to reach it.
+bool computes_known_numbers(const Klass& k);
 /// The JDK shares equal objects of the class: strings and cached boxes.
 bool is_pooled(std::string_view name);
 inline constexpr auto kPooled = std::to_array<std::string_view>(

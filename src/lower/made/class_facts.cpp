@@ -2,8 +2,10 @@
 #include "class_facts.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "shared_objects.hpp"
 
@@ -22,6 +24,13 @@ bool is_of_numbers(std::string_view name) {
 std::string component_name(const std::string& array) {
   const classfile::FieldType type = element_of(array);
   return type.is_reference() ? name_of(type) : classfile::java_name(type);
+}
+
+/// Cases stand in a row, since brackets nest only so deep.
+std::string fact_case(const std::string& class_object, const std::string& value) {
+  return fmt::format(
+      "(if (open and (p0 = {})) (begin (open := false) (found := {}) null) else null)",
+      class_object, value);
 }
 
 const char* truth(bool b) { return b ? "true" : "false"; }
@@ -75,6 +84,15 @@ std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) 
         "(if ((p1 = null) or (p1 instanceof {})) {} else (unsupported \"an array as a {}\"))",
         classes_.class_of_objects(), test, classfile::java_name(of));
   }
+  if (fact == "supertypes") {
+    if (is_array) return "null";
+    std::string all = " ";
+    for (const Klass* above : hierarchy_.above_of(of)) {
+      if (above->missing) return R"((unsupported "the supertypes of a missing class"))";
+      std::ranges::replace_copy(above->name + " ", std::back_inserter(all), '/', '.');
+    }
+    return constants_.text(all);
+  }
   if (fact == "component") return is_array ? constants_.class_object(component_name(of)) : "null";
   if (is_array)
     return fact == "superclass"  ? constants_.class_object(std::string(kObject))
@@ -122,7 +140,7 @@ bool ClassFacts::settle() {
          ++i) {
       const Constants::ClassObject object = constants_.class_objects()[i];
       const std::string tells = value_of(fact, object.of);
-      cases.push_back(fmt::format("(if (p0 = {}) {} else ", object.field, tells));
+      cases.push_back(fact_case(object.field, tells));
       more = true;
     }
   return more;
@@ -134,8 +152,8 @@ std::vector<std::string> ClassFacts::new_arrays() {
   for (const std::string& array : classes_.all_arrays())
     for (const Constants::ClassObject& object : constants_.class_objects())
       if (object.of == component_name(array))
-        cases.push_back(fields_.resolved(
-            fmt::format("(if (p0 = {}) (cast Object (new {{{}}} p1)) else ", object.field, array)));
+        cases.push_back(fact_case(
+            object.field, fields_.resolved(fmt::format("(cast Object (new {{{}}} p1))", array))));
   return cases;
 }
 
@@ -144,12 +162,13 @@ void ClassFacts::add_methods() {
     const auto at = cases_.find(std::string(form.fact));
     if (at == cases_.end()) continue;
     if (form.fact == kNewArray) at->second = new_arrays();
-    std::string body = "(if (p0 = null) (throw null) else ";
     const auto type = classfile::parse_method_descriptor(form.type);
     const std::string result = classes_.type_name(*type->returns);
-    for (const std::string& one : at->second) body += one;
-    body += fmt::format("(unsupported \"{} of a class that nothing names\")", form.fact);
-    body += std::string(at->second.size() + 1, ')');
+    const std::string body =
+        fmt::format(R"((var {} found := {} in (var bool open := true in (begin
+      (if (p0 = null) (throw null) else null) {}
+      (if open (unsupported "{} of a class that nothing names") else found)))))",
+                    result, empty_value(*type->returns), fmt::join(at->second, " "), form.fact);
     methods_.add_function(kObjectMethods, "class-" + at->first, type->parameters, result, body);
   }
 }

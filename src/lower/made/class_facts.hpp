@@ -27,6 +27,7 @@ inline constexpr FactForm kFacts[] = {{"constants", "(Ljava/lang/Class;)[Ljava/l
                                       {"superclass", "(Ljava/lang/Class;)Ljava/lang/Class;"},
                                       {"component", "(Ljava/lang/Class;)Ljava/lang/Class;"},
                                       {kNewArray, "(Ljava/lang/Class;I)Ljava/lang/Object;"},
+                                      {"supertypes", "(Ljava/lang/Class;)Ljava/lang/String;"},
                                       {"simple-name", "(Ljava/lang/Class;)Ljava/lang/String;"},
                                       {"canonical-name", "(Ljava/lang/Class;)Ljava/lang/String;"}};
 

@@ -183,7 +183,14 @@ std::string SharedObjects::same_body(const std::set<std::string>& classes,
     for (const Constants::ClassObject& object : constants_.class_objects())
       add(of, {object.of, "class"}, object.field);
   }
-  return fmt::format("(or (p0 = p1) {} {} false)", pooled, fmt::join(tests, " "));
+  // Each operand of an `or` counts as a level of nesting, so that many go into groups.
+  constexpr std::size_t kGroup = 200;
+  std::string all;
+  std::size_t count = 0;
+  for (const std::string& test : tests)
+    all += (++count % kGroup == 0 ? " false) (or " : " ") + test;
+  const std::string groups = fmt::format("(or (p0 = p1) {}{} false)", pooled, all);
+  return count < kGroup ? groups : fmt::format("(or {})", groups);
 }
 
 bool SharedObjects::settle() {

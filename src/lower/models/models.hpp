@@ -20,6 +20,7 @@
 // the body. A model "C instead-of-m D" is what the code of C and of its nested classes calls in the place of a method m of any class;
 // D has the receiver first, which may be null. A model "C native-m D" stands for m only in a JDK in which m is native.
 // A model "C open-m D" has all the results that a JVM may choose. It stands for m in a program that gets a verdict.
+// A model "C likely-m D" has one likely result. It stands for m in the drivers of a scan, which prove nothing.
 // A line "C keeps-state" declares that the fields of a new object of C determine all that a caller can observe of it.
 #pragma once
 

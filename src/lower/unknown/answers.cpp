@@ -9,6 +9,8 @@
 #include <fnmatch.h>
 
 #include "java/answer_list.hpp"
+#include "loggers.hpp"
+#include "math_functions.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
 
@@ -61,24 +63,33 @@ bool Answers::is_unknown(const MethodPlace& place) const {
   return is_named(patterns_, place.owner->name, name) && name != "<init>" && name != "<clinit>";
 }
 
-/// Returns the model "open-m" or "native-m" that applies. A function of Math is open already if StrictMath's is native.
-std::optional<std::string_view> Answers::special_model(const MethodPlace& place) {
+Purpose Answers::purpose() const {
+  if (is_stored_) return Purpose::bug_hunt;
+  if (!is_symbolic()) return Purpose::concrete_run;
+  return stubs_.is_on() ? Purpose::verdict : Purpose::exploration;
+}
+
+/// Returns the model that depends on the purpose or on the JDK, if one applies.
+std::optional<std::string> Answers::special_model(const MethodPlace& place) {
   const classfile::Method& m = *place.method;
-  const auto with = [&](std::string_view prefix) {
-    return model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor);
-  };
-  if (const auto open = is_symbolic() && stubs_.is_on() ? with("open") : std::nullopt) {
-    const auto strict = hierarchy_.method("java/lang/StrictMath", m.name, m.descriptor);
-    if (!strict || strict->method->code) return open;
-  }
-  return m.code ? std::nullopt : with("native");
+  if (auto text = math_model(hierarchy_, place, purpose())) return text;
+  if (auto text = logger_model(place, purpose())) return text;
+  for (const auto& [prefix, applies] :
+       {std::pair("likely", purpose() == Purpose::bug_hunt),
+        std::pair("open", is_symbolic() && stubs_.is_on()), std::pair("native", !m.code)})
+    if (applies)
+      if (const auto text =
+              model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor))
+        return std::string(*text);
+  return {};
 }
 
 std::optional<std::string> Answers::text(const MethodPlace& place) {
   const std::string& owner = place.owner->name;
   const classfile::Method& m = *place.method;
   const auto native = special_model(place);
-  const auto more = native && !is_unknown(place) ? native : model(owner, m.name, m.descriptor);
+  const auto more = native && !is_unknown(place) ? std::optional<std::string_view>(native)
+                                                 : model(owner, m.name, m.descriptor);
   if (more && more->find(kAnswer) != std::string_view::npos)
     return replaced(std::string(*more), kAnswer, next(place));
   if (native && more) return std::string(*more);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "made/stubs.hpp"
+#include "purpose.hpp"
 
 namespace heapsum::lower {
 
@@ -27,7 +28,8 @@ class Answers : Part {
   [[nodiscard]] const std::vector<JavaNames::Unknown>& asked() const { return asked_; }
 
  private:
-  std::optional<std::string_view> special_model(const MethodPlace& place);
+  [[nodiscard]] Purpose purpose() const;
+  std::optional<std::string> special_model(const MethodPlace& place);
   std::string next(const MethodPlace& place);
   const std::string& list_of(const MethodPlace& place);
 

@@ -42,6 +42,9 @@ constexpr Usual kUsual[] = {
     {"java/util/SortedMap", "java/util/TreeMap"},
     {"java/util/SortedSet", "java/util/TreeSet"},
     {"java/util/concurrent/locks/Lock", "java/util/concurrent/locks/ReentrantLock"},
+    {"org/apache/commons/logging/Log", "org/apache/commons/logging/impl/NoOpLog"},
+    {"org/apache/logging/log4j/Logger", "org/apache/logging/log4j/simple/SimpleLogger"},
+    {"org/slf4j/Logger", "org/slf4j/helpers/NOPLogger"},
 };
 
 }  // namespace
@@ -55,6 +58,8 @@ std::vector<std::string> Implementations::of(const std::string& type) const {
   if (const auto at = chosen_.find(type); at != chosen_.end()) return at->second;
   const auto usual = std::ranges::find(kUsual, type, &Usual::type);
   if (usual == std::end(kUsual)) return {};
+  if (!classfile::is_of_the_runtime(type) && hierarchy_.find(std::string(usual->first)).missing)
+    return {};
   std::vector<std::string> all{std::string(usual->first)};
   if (!usual->second.empty()) all.emplace_back(usual->second);
   return all;

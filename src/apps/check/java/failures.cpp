@@ -30,14 +30,19 @@ bool is_left_out(const programs::Target& target, const semantics::Outcome& outco
          (is_new || std::ranges::none_of(kErrors, is_wanted_as));
 }
 
-std::string invented_function(const programs::Target& target, const semantics::InputHeap& input,
-                              std::uint64_t most_steps) {
+std::map<std::string, std::string> inexact_functions(const programs::Target& target) {
   if (!target.java) return {};
-  std::map<std::string, std::string> functions;  // by the class of their results' list
+  std::map<std::string, std::string> functions;
   for (const auto& unknown : target.java->unknown)
     if ((unknown.owner == "java/lang/StrictMath" || unknown.owner == "java/lang/Math") &&
         unknown.method != "random")
       functions.emplace(unknown.list, "Math." + unknown.method);
+  return functions;
+}
+
+std::string invented_function(const programs::Target& target, const semantics::InputHeap& input,
+                              std::uint64_t most_steps) {
+  const auto functions = inexact_functions(target);
   if (functions.empty()) return {};
   for (const syntax::ExprId at : explore::evaluated(target.program, input, most_steps)) {
     const syntax::Expr& e = target.program[at];

@@ -2,6 +2,7 @@
 // What a failure of a lowered program means in Java.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -15,6 +16,9 @@ namespace heapsum::check {
 /// and an uncaught AssertionError is an assertion failure too.
 bool is_left_out(const programs::Target& target, const semantics::Outcome& outcome,
                  const std::set<semantics::OutcomeKind>& ignored);
+
+/// Returns the functions of Math that may take a result from the input, by the class of their results' list.
+std::map<std::string, std::string> inexact_functions(const programs::Target& target);
 
 /// Returns a function of Math whose result the run takes from the input instead of computing it, or an empty string.
 std::string invented_function(const programs::Target& target, const semantics::InputHeap& input,
