@@ -50,7 +50,10 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     return true;
   }
 
-  private boolean usesBins(int hash) { return !isGuarded() && isKnown(hash) && isKnown(threshold); }
+  /** The number of an object is symbolic only in a merged state, where it is one of a few literals. */
+  private boolean usesBins(int hash, Object key) {
+    return !isGuarded() && (isKnown(hash) && isKnown(threshold) || HeapsumKeys.isNumbered(key));
+  }
 
   private HeapsumEntries<K, V> listed(int bins) {
     HeapsumEntries<K, V> all = new HeapsumEntries<>(bins);
@@ -84,7 +87,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   public boolean isEmpty() { return size == 0; }
 
   final Node<K, V> find(int hash, Object key) {
-    if (!usesBins(hash)) return entries().find(hash, key);
+    if (!usesBins(hash, key)) return entries().find(hash, key);
     Node<K, V> node = table == null ? null : table[hash & table.length - 1];
     if (node instanceof HashMap.TreeNode<K, V> tree) return tree.getTreeNode(hash, key);
     while (node != null && !(node.hash == hash && (key == node.key || key != null && key.equals(node.key)))) node = node.next;
@@ -113,7 +116,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   public V remove(Object key) { return valueOf(removeNode(hash(key), key, null, false, true), null); }
 
   final V putVal(int hash, K key, V value, boolean onlyIfAbsent, boolean evicts) {
-    if (usesBins(hash)) return original$putVal(hash, key, value, onlyIfAbsent, evicts);
+    if (usesBins(hash, key)) return original$putVal(hash, key, value, onlyIfAbsent, evicts);
     HeapsumEntries<K, V> all = entries();
     Node<K, V> node = all.find(hash, key);
     boolean isNew = same(node, null);
@@ -151,7 +154,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   /** The methods that take a function enlarge the table before they look for the key. */
   final Node<K, V> findAfterGrowth(int hash, K key) {
-    if (!isGuarded() && !isKnown(threshold)) entries$ = entries();
+    if (!isKnown(threshold) && !usesBins(hash, key)) entries$ = entries();
     if (table == null) resize();
     else if (isGuarded()) grow(size > threshold);
     else if (size > threshold) resize();
@@ -160,7 +163,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   /** They add a key at the start of its bin. */
   final void prepend(int hash, K key, V value) {
-    if (usesBins(hash)) {
+    if (usesBins(hash, key)) {
       prependToBin(hash, key, value);
     } else {
       entries$ = entries();
@@ -184,7 +187,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   }
 
   final Node<K, V> removeNode(int hash, Object key, Object value, boolean matchesValue, boolean isMovable) {
-    if (usesBins(hash)) return original$removeNode(hash, key, value, matchesValue, isMovable);
+    if (usesBins(hash, key)) return original$removeNode(hash, key, value, matchesValue, isMovable);
     HeapsumEntries<K, V> all = entries();
     Node<K, V> node = all.find(hash, key);
     boolean isAbsent = same(node, null);

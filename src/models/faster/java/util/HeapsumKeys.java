@@ -13,6 +13,9 @@ public final class HeapsumKeys {
    */
   public static native boolean isValue(Object key);
 
+  /** True if a number stands for the identity hash of the key (docs/differs.md, D24). */
+  static native boolean isNumbered(Object key);
+
   public static boolean areEqual(Object value, Object other) {
     return value == null ? same(other, null) : value.equals(other);
   }

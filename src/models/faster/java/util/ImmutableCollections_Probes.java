@@ -39,7 +39,7 @@ class ImmutableCollections_Probes {
       if (!needsScan(element, isScanned$)) return original$probe(element);
       isScanned$ = true;
       int slot = scan(elements, 1, size, element);
-      return isKnown(slot) && slot == NEEDS_HASH ? original$probe(element) : slot;
+      return slot == NEEDS_HASH ? original$probe(element) : slot;
     }
   }
 
@@ -54,7 +54,7 @@ class ImmutableCollections_Probes {
       if (!needsScan(key, isScanned$)) return original$probe(key);
       isScanned$ = true;
       int slot = scan(table, 2, size, key);
-      return isKnown(slot) && slot == NEEDS_HASH ? original$probe(key) : slot;
+      return slot == NEEDS_HASH ? original$probe(key) : slot;
     }
   }
 }
