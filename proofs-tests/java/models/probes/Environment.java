@@ -17,6 +17,11 @@ public class Environment {
   // concrete only
   public static boolean property(String key) { return System.getProperty(key, "x") != null && System.getProperty("user.home") != null; }
 
+  // judges java/lang/StrictMath: IEEEremainder
+  // with: 7.5, 3
+  // concrete only
+  public static double remainder(double x, double y) { return StrictMath.IEEEremainder(x, y); }
+
   // judges java/nio/charset/Charset: forName name
   public static String charsets() {
     String all = "";
