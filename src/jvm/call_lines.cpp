@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/jdk_strings.hpp>
+
 #include "stub_classes.hpp"
 
 namespace heapsum::jvm {
@@ -18,7 +20,7 @@ class Writer {
       : scenario_(scenario), names_(names) {}
 
   Result<std::string, std::string> all() {
-    const java::Heap& input = scenario_.input;
+    const java::Heap input = java::with_jdk_strings(scenario_.input);
     for (const JavaNames::Stub& s : names_.stubs) stub(s);
     for (std::size_t i = 0; i < input.objects.size(); ++i) {
       if (i == input.statics)

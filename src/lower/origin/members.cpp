@@ -12,7 +12,8 @@ namespace heapsum::lower {
 namespace {
 
 constexpr auto kBookkeeping = std::to_array<std::string_view>(
-    {"bad-extent!", "cache-slot!", "counted!",         "entries!",   "isScanned!",
+    {"asked!",      "bytes!",      "coder!",           "count!",     "isScratch!",
+     "bad-extent!", "cache-slot!", "counted!",         "entries!",   "isScanned!",
      "isValue!",    "numbering!",  "computing!",       "is-stale!",  "keys!",
      "looked-at!",  "made!",       "made-by-program!", "made-here!", "next-interned!",
      "number!",     "owner!",      "places!",          "shared!",    "without-null!"});

@@ -43,17 +43,13 @@ abstract class AbstractStringBuilder_Value {
 
   /** Replaces all from the index on. */
   final AbstractStringBuilder putTail(int index, char[] tail) {
-    reserve(index + tail.length);
-    value = withTail(value, index, tail);
+    int length = (value = withTail(value, index, tail)).length;
+    boolean fits = most(length) <= capacity;
+    if (!isKnown(fits) || !fits) reserve(length);
     return (AbstractStringBuilder) (Object) this;
   }
 
-  private void reserve(int length) {
-    int now = capacity;
-    if (!isKnown(now) || !isKnown(most(length)) || most(length) > now) capacity = grown(now, length);
-  }
-
-  private static int grown(int capacity, int length) { return select(capacity < length, Units.max(length, 2 * capacity + 2), capacity); }
+  private void reserve(int length) { capacity = select(capacity < length, Units.max(length, 2 * capacity + 2), capacity); }
 
   public int length() { return units().length; }
 
@@ -65,7 +61,7 @@ abstract class AbstractStringBuilder_Value {
 
   public char charAt(int index) {
     char[] units = units();
-    if (!Units.isIndex(index, units.length)) String.checkIndex(index, units.length);
+    if (!both(index >= 0, index < units.length)) String.checkIndex(index, units.length);
     return element(units, index);
   }
 

@@ -28,7 +28,9 @@ class Character_Classes {
   }
 
   public static boolean isDigit(int c) {
-    return isAscii(c) ? between(c, '0', '9') : isInTables(c) ? UnicodeTables.zero(c) != 0 : original$isDigit(c);
+    if (isAscii(c)) return between(c, '0', '9');
+    if (isInTables(c)) return UnicodeTables.zero(c) != 0;
+    return original$isDigit(c);
   }
 
   public static int digit(int c, int radix) {
@@ -42,24 +44,34 @@ class Character_Classes {
   }
 
   public static boolean isLetter(int c) {
-    return isAscii(c) ? between(c | 32, 'a', 'z') : isInTables(c) ? UnicodeTables.letter(c) != 0 : original$isLetter(c);
+    if (isAscii(c)) return between(c | 32, 'a', 'z');
+    if (isInTables(c)) return UnicodeTables.letter(c) != 0;
+    return original$isLetter(c);
   }
 
   public static boolean isLetterOrDigit(int c) { return either(isLetter(c), isDigit(c)); }
 
   public static boolean isUpperCase(int c) {
-    return isAscii(c) ? between(c, 'A', 'Z') : isInTables(c) ? UnicodeTables.upperCase(c) != 0 : original$isUpperCase(c);
+    if (isAscii(c)) return between(c, 'A', 'Z');
+    if (isInTables(c)) return UnicodeTables.upperCase(c) != 0;
+    return original$isUpperCase(c);
   }
 
   public static boolean isLowerCase(int c) {
-    return isAscii(c) ? between(c, 'a', 'z') : isInTables(c) ? UnicodeTables.lowerCase(c) != 0 : original$isLowerCase(c);
+    if (isAscii(c)) return between(c, 'a', 'z');
+    if (isInTables(c)) return UnicodeTables.lowerCase(c) != 0;
+    return original$isLowerCase(c);
   }
 
   public static int toUpperCase(int c) {
-    return isAscii(c) ? LetterCases.flipped((char) c, 'a') : isInTables(c) ? (char) (c + UnicodeTables.toUpper(c)) : original$toUpperCase(c);
+    if (isAscii(c)) return LetterCases.flipped((char) c, 'a');
+    if (isInTables(c)) return (char) (c + UnicodeTables.toUpper(c));
+    return original$toUpperCase(c);
   }
 
   public static int toLowerCase(int c) {
-    return isAscii(c) ? LetterCases.flipped((char) c, 'A') : isInTables(c) ? (char) (c + UnicodeTables.toLower(c)) : original$toLowerCase(c);
+    if (isAscii(c)) return LetterCases.flipped((char) c, 'A');
+    if (isInTables(c)) return (char) (c + UnicodeTables.toLower(c));
+    return original$toLowerCase(c);
   }
 }

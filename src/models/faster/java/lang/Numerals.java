@@ -8,7 +8,7 @@ final class Numerals {
   private Numerals() {}
 
   static char[] decimal(int n) {
-    if (isKnown(n)) return ofKnown(n);
+    if (isKnown(n) || Units.isInduction()) return byLoop(n);
     char[] all = new char[11];
     int length = select(n < 0, 2, 1);
     all[10] = digit(n % 10);
@@ -21,7 +21,7 @@ final class Numerals {
   }
 
   static char[] decimal(long n) {
-    if (isKnown(n)) return ofKnown(n);
+    if (isKnown(n) || Units.isInduction()) return byLoop(n);
     char[] all = new char[20];
     int length = select(n < 0, 2, 1);
     all[19] = digit((int) (n % 10));
@@ -34,12 +34,16 @@ final class Numerals {
     return slice(all, all.length - length, length);
   }
 
-  private static char[] ofKnown(long n) {
-    char[] all = new char[20];
-    int first = all.length;
-    for (long rest = n; rest != 0 || first == all.length; rest /= 10) all[--first] = (char) ('0' + (n < 0 ? -(rest % 10) : rest % 10));
-    if (n < 0) all[--first] = '-';
-    return slice(all, first, all.length - first);
+  /** No branch depends on a quotient, and the assumption always holds: both spare induction hard queries. */
+  private static char[] byLoop(long n) {
+    boolean isNegative = n < 0;
+    int length = isNegative ? 2 : 1;
+    for (long power = 10; power > 0 && either(n >= power, n <= -power); power *= 10) length++;
+    assume(between(length, 1, 20));
+    char[] all = new char[length];
+    for (int i = length - 1; between(i, 0, length - 1); i--, n /= 10) all[i] = digit((int) (n % 10));
+    if (isNegative) all[0] = '-';
+    return all;
   }
 
   /** Returns the digit of a remainder from -9 to 9, as a term whose range shows that it is one. */
@@ -77,5 +81,6 @@ final class Numerals {
     return select(isNegative, -n, n);
   }
 
+  /** False in induction too, where the JDK's loop runs. */
   static boolean isRadix(int radix) { return isKnown(radix) && between(radix, 2, 36); }
 }

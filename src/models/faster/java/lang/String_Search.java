@@ -18,7 +18,10 @@ class String_Search extends String_Value {
     return original$contentEquals(other);
   }
 
-  public boolean equalsIgnoreCase(String other) { return other != null && LetterCases.areAlike(units(), Units.of(other)); }
+  public boolean equalsIgnoreCase(String other) {
+    if (other == null) return false;
+    return LetterCases.areAlike(units(), Units.of(other));
+  }
 
   public int compareTo(String other) { return Units.compare(units(), Units.of(other)); }
 

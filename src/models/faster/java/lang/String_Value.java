@@ -37,7 +37,7 @@ class String_Value {
 
   final char[] units() {
     char[] units = value;
-    assume(units != null);
+    if (units == null) assume(false);
     return units;
   }
 
@@ -49,7 +49,7 @@ class String_Value {
 
   public char charAt(int index) {
     char[] units = units();
-    if (!Units.isIndex(index, units.length)) failAt(index);
+    if (!both(index >= 0, index < units.length)) failAt(index);
     return element(units, index);
   }
 

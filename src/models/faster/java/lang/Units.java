@@ -10,6 +10,9 @@ final class Units {
   /** Returns the version of the JDK, such as 17. */
   static native int release();
 
+  /** Induction runs the bodies of intrinsics, so each select forks there, and a plain loop is cheaper. */
+  static boolean isInduction() { return !isKnown(0); }
+
   /** Returns the string's own array, which nobody may change. */
   static char[] of(String s) { return ((String_Value) (Object) s).units(); }
 
@@ -31,7 +34,10 @@ final class Units {
   static String string(char[] units) { return (String) (Object) new String_Value(units, true); }
 
   /** The JDK returns the literal for most empty results. */
-  static String stringOrEmpty(char[] units) { return select(units.length == 0, "", string(units)); }
+  static String stringOrEmpty(char[] units) {
+    boolean isEmpty = units.length == 0;
+    return isKnown(isEmpty) && !isEmpty ? string(units) : select(isEmpty, "", string(units));
+  }
 
   static char[] copy(char[] a) { return slice(a, 0, a.length); }
 
@@ -41,8 +47,6 @@ final class Units {
   static int min(int a, int b) { return select(a < b, a, b); }
 
   static int max(int a, int b) { return select(a < b, b, a); }
-
-  static boolean isIndex(int i, int length) { return both(i >= 0, i < length); }
 
   static boolean isRange(int start, int end, int length) { return both(between(start, 0, end), end <= length); }
 
