@@ -93,7 +93,7 @@ class Campaign:
     def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
         mode = self.options.mode or TURNS[seed % len(TURNS)]
         program = GENERATORS[mode](seed)
-        session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if mode.endswith("equiv") else CheckSession(heapsum, jvm)
+        session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if "equiv" in mode else CheckSession(heapsum, jvm)
         result = session.judge(program, seed)
         self._count(seed, result)
         distinct = {cause_of(case): (case, shrink) for case, shrink in reversed(result.cases)}
@@ -140,7 +140,7 @@ def main() -> int:
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
-    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, equiv, or these on strings and maps")
+    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, equiv, or strings and maps")
     parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")

@@ -63,8 +63,8 @@ class Grammar:
         for rules in [COMMON, *(TOPICS[one] for one in topics)]:
             for sort, forms in rules.items():
                 self.rules.setdefault(sort, []).extend(forms)
-        self.allocations = {"b": ["new StringBuilder()", 'new StringBuilder("ab")'], "t": SETS, "k": self.keys.forms, "x": COMMON["x"],
-                            "m": MAPS + ["new IdentityHashMap<>()"] * has_identity_hashes}
+        self.allocations = {"b": ["new StringBuilder()", 'new StringBuilder("ab")'], "t": SETS, "k": self.keys.forms,
+                            "x": COMMON["x"], "m": MAPS + ["new IdentityHashMap<>()"] * has_identity_hashes}
         self._fields: dict[str, str] = {}
 
     def type_of(self, sort: str) -> str:
