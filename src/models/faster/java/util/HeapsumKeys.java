@@ -13,6 +13,9 @@ public final class HeapsumKeys {
    */
   public static native boolean isValue(Object key);
 
+  /** True if a number stands for the identity hash of the key (docs/differs.md, D24). */
+  static native boolean isNumbered(Object key);
+
   public static boolean areEqual(Object value, Object other) {
     return value == null ? same(other, null) : value.equals(other);
   }
@@ -27,6 +30,9 @@ public final class HeapsumKeys {
     for (int i = 0; i < limit; i++) if (n == i) return i;
     return limit;
   }
+
+  /** An input has one bin, and a larger table may put a new key elsewhere. The bound on arrays cuts a path that stands for those. */
+  public static native void leaveOutLargerTables();
 
   /** Ends the path as unsupported. */
   public static native void unknownOrder();
