@@ -7,6 +7,16 @@
 
 namespace heapsum::solver {
 
+namespace {
+
+/// Most of its numbers are characters. Orders and sums of many ints are much easier for the other cores.
+bool is_about_strings(const Question& q) {
+  const auto characters = std::ranges::count(q.unknowns, UnknownKind::uint16, &Unknown::kind);
+  return characters > 1 && 2 * characters > std::ranges::count_if(q.unknowns, &Unknown::is_number);
+}
+
+}  // namespace
+
 bool BitCore::collect_nodes(const Question& q) {
   nodes_.clear();
   is_collected_.clear();
@@ -58,8 +68,7 @@ Found BitCore::solve(const Question& q, const guard::ModelPtr& near,
   constexpr std::size_t kSpareNodes = 300;  // the gates of earlier queries are propagated too
   constexpr std::uint64_t kAssignmentsOfEffort = 10'000, kMostAssignments = 50'000'000,
                           kAssignmentsOfGate = 20;
-  if (std::ranges::count(q.unknowns, UnknownKind::uint16, &Unknown::kind) == 0 || !collect_nodes(q))
-    return {guard::Answer::unknown, {}, {}};
+  if (!is_about_strings(q) || !collect_nodes(q)) return {guard::Answer::unknown, {}, {}};
   if (!blaster_ || blaster_->nodes() > 3 * nodes_.size() + kSpareNodes)
     blaster_ = std::make_unique<bits::Blaster>(terms_);
   Cdcl& solver = blaster_->circuit().solver();

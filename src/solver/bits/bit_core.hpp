@@ -18,7 +18,7 @@ class BitCore {
  public:
   BitCore(const guard::Terms& terms, const Limits& limits) : terms_(terms), limits_(limits) {}
 
-  /// Returns unknown for a query without characters, and for one that needs more than a part of the effort.
+  /// Returns unknown for any other query, and for one that needs more than a part of the effort.
   Found solve(const Question& q, const guard::ModelPtr& near, std::span<const Bound> bounds = {});
 
  private:
