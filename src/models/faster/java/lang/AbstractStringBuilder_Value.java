@@ -11,7 +11,6 @@ abstract class AbstractStringBuilder_Value {
   private int count$;
 
   private native void writeWithoutModel();
-  private native void checkReadable();
   private native String original$substring(int start, int end);
   private native void original$getChars(int start, int end, char[] to, int offset);
 
@@ -36,16 +35,13 @@ abstract class AbstractStringBuilder_Value {
     capacity = length + 16;
   }
 
-  final char[] units() {
-    checkReadable();
-    return value;
-  }
+  final native char[] units();
 
   /** Replaces all from the index on. */
   final AbstractStringBuilder putTail(int index, char[] tail) {
-    int length = (value = withTail(value, index, tail)).length;
-    boolean fits = most(length) <= capacity;
-    if (!isKnown(fits) || !fits) reserve(length);
+    value = withTail(value, index, tail);
+    boolean fits = most(value.length) <= capacity;
+    if (!both(isKnown(fits), fits)) reserve(value.length);
     return (AbstractStringBuilder) (Object) this;
   }
 
@@ -88,8 +84,9 @@ abstract class AbstractStringBuilder_Value {
   int compareTo(AbstractStringBuilder_Value other) { return Units.compare(units(), other.units()); }
 
   final String content() {
-    char[] copy = Units.copy(units());
-    return between(Units.release(), 19, 21) ? Units.string(copy) : Units.stringOrEmpty(copy);
+    char[] copy = slice(units(), 0, value.length);
+    if (between(Units.release(), 19, 21)) return Units.string(copy);
+    return Units.stringOrEmpty(copy);
   }
 
   // Bytecode without a model may read the JDK's fields. It may write only digits to a scratch builder, the count first.

@@ -35,20 +35,19 @@ class String_Value {
 
   public static String valueOf(char c) { return Units.string(new char[] {c}); }
 
-  final char[] units() {
-    char[] units = value;
-    if (units == null) assume(false);
-    return units;
-  }
+  /** Excludes an input string without an array. */
+  private static native char[] present(char[] units);
+
+  final char[] units() { return present(value); }
 
   final String self() { return (String) (Object) this; }
 
-  public int length() { return units().length; }
+  public int length() { return present(value).length; }
 
   public boolean isEmpty() { return units().length == 0; }
 
   public char charAt(int index) {
-    char[] units = units();
+    char[] units = present(value);
     if (!both(index >= 0, index < units.length)) failAt(index);
     return element(units, index);
   }

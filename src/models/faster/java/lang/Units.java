@@ -36,7 +36,8 @@ final class Units {
   /** The JDK returns the literal for most empty results. */
   static String stringOrEmpty(char[] units) {
     boolean isEmpty = units.length == 0;
-    return isKnown(isEmpty) && !isEmpty ? string(units) : select(isEmpty, "", string(units));
+    if (both(isKnown(isEmpty), !isEmpty)) return string(units);
+    return select(isEmpty, "", string(units));
   }
 
   static char[] copy(char[] a) { return slice(a, 0, a.length); }
