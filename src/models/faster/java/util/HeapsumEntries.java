@@ -14,6 +14,8 @@ final class HeapsumEntries<K, V> {
     Guarded<K, V> later;
   }
 
+  private static final int FEW_STRINGS = 4;
+
   private Guarded<K, V> first, last;
   /** The length of the list. Loops count up to it, because --unwind does not bound a loop over known numbers. */
   int count;
@@ -122,10 +124,31 @@ final class HeapsumEntries<K, V> {
       boolean lacksHash = e.isOfInput && HeapsumKeys.isValue(e.node.key);
       e.bin = (lacksHash ? HashMap.hash(e.node.key) : e.node.hash) & bins - 1;
     }
+    ordered = newTable(size);
+    if (count <= FEW_STRINGS && last.node.key instanceof String) {
+      sortByForks();
+      return;
+    }
     e = first;
     for (int i = 0; i < count; i++, e = e.later) place(e, i);
-    ordered = newTable(size);
     for (int i = 0; i < size; i++) ordered[i] = nodeAt(i);
+  }
+
+  /** A query on the hash codes of strings is hard, and each read through a guarded order would be one. */
+  private void sortByForks() {
+    Guarded<K, V> e = first;
+    for (int i = 0; i < count; i++, e = e.later) {
+      e.position = 0;
+      if (e.isPresent) e.isPresent = true;
+      else e.isPresent = false;
+    }
+    e = first;
+    for (int i = 0; i < count; i++, e = e.later) {
+      if (!e.isPresent) continue;
+      Guarded<K, V> other = e.later;
+      for (int j = i + 1; j < count; j++, other = other.later) if (other.isPresent) (other.bin < e.bin ? e : other).position++;
+      ordered[e.position] = e.node;
+    }
   }
 
   private void place(Guarded<K, V> e, int index) {
