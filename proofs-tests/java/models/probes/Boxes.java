@@ -32,7 +32,7 @@ public class Boxes {
 
   // with: 5, 5
   // with: 500, 500
-  @SuppressWarnings("removal")
+  @SuppressWarnings({"removal", "deprecation"})
   public static int inTheJdk(int a, int b) {
     Map<Object, Object> seen = new IdentityHashMap<>();
     seen.put(a, "a");

@@ -52,7 +52,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   /** The number of an object is symbolic only in a merged state, where it is one of a few literals. */
   private boolean usesBins(int hash, Object key) {
-    return !isGuarded() && (isKnown(hash) && isKnown(threshold) || HeapsumKeys.isNumbered(key));
+    return !isGuarded() && (isKnown(hash) && (table != null || isKnown(threshold)) || HeapsumKeys.isNumbered(key));
   }
 
   private HeapsumEntries<K, V> listed(int bins) {

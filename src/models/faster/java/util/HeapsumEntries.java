@@ -108,6 +108,7 @@ final class HeapsumEntries<K, V> {
 
   /** Returns a table with a bin for each node. Reports and comparisons of heaps read the content from it. */
   Node<K, V>[] spread() {
+    if (!isKnown(count)) count = HeapsumKeys.literal(count, Integer.MAX_VALUE);  // states were merged
     Node<K, V>[] table = newTable(count);
     Guarded<K, V> e = first;
     for (int i = 0; i < count; i++, e = e.later) {
