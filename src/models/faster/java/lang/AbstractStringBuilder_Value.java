@@ -85,7 +85,7 @@ abstract class AbstractStringBuilder_Value {
 
   final String content() {
     char[] copy = slice(units(), 0, value.length);
-    if (between(Units.release(), 19, 21)) return Units.string(copy);
+    if (both(isKnown(copy.length), copy.length > 0) || between(Units.release(), 19, 21)) return Units.string(copy);
     return Units.stringOrEmpty(copy);
   }
 
