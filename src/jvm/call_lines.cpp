@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/jdk_strings.hpp>
+
 #include "stub_classes.hpp"
 
 namespace heapsum::jvm {
@@ -18,7 +20,7 @@ class Writer {
       : scenario_(scenario), names_(names) {}
 
   Result<std::string, std::string> all() {
-    const java::Heap& input = scenario_.input;
+    const java::Heap input = java::with_jdk_strings(scenario_.input);
     for (const JavaNames::Stub& s : names_.stubs) stub(s);
     for (std::size_t i = 0; i < input.objects.size(); ++i) {
       if (i == input.statics)
@@ -82,6 +84,10 @@ class Writer {
   void answers(const java::GivenResults& given) {
     const java::Method& of = given.method;
     if (of.owner.starts_with("java/lang/ref/")) return;  // no replay clears one
+    // The JVM has results of its own, on which the defect may show too.
+    if (of.owner == "java/time/Clock" ||
+        (of.owner == "java/lang/System" && of.name == "getProperty"))
+      return;
     std::string all;
     for (const java::Value& v : given.values) all += " " + text(v);
     if (classfile::is_of_the_runtime(of.owner) && !all.empty())

@@ -32,6 +32,7 @@ constexpr Usual kUsual[] = {
     {"java/util/AbstractSet", "java/util/HashSet"},
     {"java/util/Collection", "java/util/ArrayList", "java/util/HashSet"},
     {"java/util/Deque", "java/util/ArrayDeque", "java/util/LinkedList"},
+    {"java/util/Dictionary", "java/util/Hashtable"},
     {"java/util/List", "java/util/ArrayList", "java/util/LinkedList"},
     {"java/util/Map", "java/util/HashMap"},
     {"java/util/Map$Entry", "java/util/AbstractMap$SimpleEntry"},
@@ -41,7 +42,11 @@ constexpr Usual kUsual[] = {
     {"java/util/Set", "java/util/HashSet"},
     {"java/util/SortedMap", "java/util/TreeMap"},
     {"java/util/SortedSet", "java/util/TreeSet"},
+    {"java/util/concurrent/ConcurrentMap", "java/util/concurrent/ConcurrentHashMap"},
     {"java/util/concurrent/locks/Lock", "java/util/concurrent/locks/ReentrantLock"},
+    {"org/apache/commons/logging/Log", "org/apache/commons/logging/impl/NoOpLog"},
+    {"org/apache/logging/log4j/Logger", "org/apache/logging/log4j/simple/SimpleLogger"},
+    {"org/slf4j/Logger", "org/slf4j/helpers/NOPLogger"},
 };
 
 }  // namespace
@@ -55,6 +60,8 @@ std::vector<std::string> Implementations::of(const std::string& type) const {
   if (const auto at = chosen_.find(type); at != chosen_.end()) return at->second;
   const auto usual = std::ranges::find(kUsual, type, &Usual::type);
   if (usual == std::end(kUsual)) return {};
+  if (!classfile::is_of_the_runtime(type) && hierarchy_.find(std::string(usual->first)).missing)
+    return {};
   std::vector<std::string> all{std::string(usual->first)};
   if (!usual->second.empty()) all.emplace_back(usual->second);
   return all;
