@@ -37,8 +37,9 @@ Engine::Engine(Facts& facts, const Limits& limits, std::uint32_t rounds, Work& w
       program_(facts.program),
       limits_(limits),
       rounds_(rounds),
-      solver_(solver::make_chain(terms_,
-                                 {.limits = {kEffort, limits.cancel, limits.deadline, nullptr}})),
+      solver_(
+          solver::make_chain(terms_, {.limits = {kEffort, limits.cancel, limits.deadline, nullptr},
+                                      .has_free_indices = true})),
       integers_(terms_, {kEffort, nullptr, {}, nullptr}),
       // Clauses compute with long what the code computes with int.
       decisions_(terms_, *solver_, facts.primitives.loop_head ? &integers_ : nullptr),

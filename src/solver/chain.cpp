@@ -44,8 +44,8 @@ class Chain : public Solver {
     add(std::move(layer), &Stats::model);
   }
   /// By what a question speaks of it is told who of the layer answered.
-  void add_sat(const Limits& limits) {
-    add(sat_layer(*terms_, limits, stats_), &Stats::sat, &Stats::sat_seconds);
+  void add_sat(const ChainOptions& options) {
+    add(sat_layer(*terms_, options, stats_), &Stats::sat, &Stats::sat_seconds);
   }
 
   Verdict ask(const Path& path, Formula goal) override {
@@ -228,7 +228,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
   chain->add(limits_layer(o.limits));
-  if (o.sat) chain->add_sat(o.limits);
+  if (o.sat) chain->add_sat(o);
   chain->add(z3_layer(terms, o.limits), &Stats::z3, &Stats::z3_seconds);
   if (o.cross_check) return cross_checked(std::move(chain), terms, o.limits);
   return chain;

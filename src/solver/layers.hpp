@@ -22,7 +22,7 @@ LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);
 LayerPtr limits_layer(const Limits& limits);
-LayerPtr sat_layer(const guard::Terms& terms, const Limits& limits, Stats& stats);
+LayerPtr sat_layer(const guard::Terms& terms, const ChainOptions& options, Stats& stats);
 LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits);
 
 /// Aborts where an answer of `inner` differs from bare Z3's, or a model is none.

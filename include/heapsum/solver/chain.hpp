@@ -54,8 +54,9 @@ struct ChainOptions {
   bool reuse_models = true;
   bool slice = true;
   bool sat = true;
-  bool cross_check = false;    // every answer is checked against bare Z3 and by evaluation; slow
-  std::size_t table_rows = 0;  // the most live rows of the case table; 0: there is none
+  bool cross_check = false;       // every answer is checked against bare Z3 and by evaluation; slow
+  bool has_free_indices = false;  // no bound keeps indices small, so bit-blasting does not pay
+  std::size_t table_rows = 0;     // the most live rows of the case table; 0: there is none
 };
 
 /// Parts of pure numbers by who answered them; those that were asked before are not counted.

@@ -52,8 +52,8 @@ TEST(JavaTerms, CounterexamplesHaveJavasValues) {
       {"Values.with$dollar(x$y)", "x$y = new Item, x$y.a$b = 5"},
       {"Values.stub(source)", "source = new SourceStub, call 1 of source.next = 6"}};
   EXPECT_EQ(calls, expected);
-  EXPECT_EQ(conditions["Values.string"], Json({"s != null", "s.isLatin1()", "s.length() = 2",
-                                               "s.charAt(0) = 'a'", R"(s.charAt(1) = '"')"}));
+  EXPECT_EQ(conditions["Values.string"],
+            Json({"s != null", R"(s.length() = 2 and s.charAt(0) = 'a' and s.charAt(1) = '"')"}));
   EXPECT_EQ(conditions["Values.constant"].back(), "suit = Suit.SPADES");
   EXPECT_EQ(conditions["Values.sentinel"].back(), "item = Values.NONE");
 }

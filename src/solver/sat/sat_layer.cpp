@@ -19,19 +19,20 @@ namespace {
 
 class SatLayer : public Layer {
  public:
-  SatLayer(const guard::Terms& terms, const Limits& limits, Stats& stats)
-      : core_(terms, limits, Reasoning::orders),
-        of_differences_(terms, limits, Reasoning::differences),
-        bits_(terms, limits),
-        parts_(terms, limits, stats.of_parts),
-        limits_(limits),
+  SatLayer(const guard::Terms& terms, const ChainOptions& o, Stats& stats)
+      : core_(terms, o.limits, Reasoning::orders),
+        of_differences_(terms, o.limits, Reasoning::differences),
+        parts_(terms, o.limits, stats.of_parts),
+        limits_(o.limits),
         arithmetic_(terms),
         evaluator_(terms),
         terms_(&terms),
-        counted_work_(&stats.counted_work) {}
+        counted_work_(&stats.counted_work) {
+    if (!o.has_free_indices) bits_.emplace(terms, o.limits);
+  }
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    Found found = bits_.solve(q, q.path->model());
+    Found found = bits_ ? bits_->solve(q, q.path->model()) : Found{guard::Answer::unknown, {}, {}};
     count(found);
     if (found.answer == guard::Answer::unknown) {
       const Reasoning needed = arithmetic_.needed(q);
@@ -78,7 +79,7 @@ class SatLayer : public Layer {
 
   // Beside other arithmetic a difference stays whole: the core then sees that x - y < z and z < x - y contradict.
   SatCore core_, of_differences_;
-  BitCore bits_;
+  std::optional<BitCore> bits_;
   Parts parts_;
   Limits limits_;
   Arithmetic arithmetic_;
@@ -89,8 +90,8 @@ class SatLayer : public Layer {
 
 }  // namespace
 
-LayerPtr sat_layer(const guard::Terms& terms, const Limits& limits, Stats& stats) {
-  return std::make_unique<SatLayer>(terms, limits, stats);
+LayerPtr sat_layer(const guard::Terms& terms, const ChainOptions& o, Stats& stats) {
+  return std::make_unique<SatLayer>(terms, o, stats);
 }
 
 }  // namespace heapsum::solver

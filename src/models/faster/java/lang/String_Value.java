@@ -52,11 +52,10 @@ class String_Value {
     return element(units, index);
   }
 
+  /** JDK 17 has another message for Latin-1, without the length. */
   private void failAt(int index) {
-    if (Units.release() > 17) checkIndex(index, length());
-    String number = Integer.toString(index);
-    String ofWide = "index ".concat(number).concat(", length ").concat(Integer.toString(length()));
-    throw new StringIndexOutOfBoundsException(select(Units.areBelow(units(), 256), "String index out of range: ".concat(number), ofWide));
+    if (Units.release() == 17 && Units.areBelow(units(), 256)) StringLatin1.charAt(new byte[0], index);
+    checkIndex(index, length());
   }
 
   public int codePointAt(int index) {
