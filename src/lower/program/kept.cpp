@@ -29,7 +29,6 @@ bool is_part(const FieldPlace& field) {
   const std::string name = fmt::format("{}.{}", field.owner->name, field.field->name);
   return name == "java/util/HashSet.map" || name == "java/util/TreeSet.m" ||
          name == "java/util/HashMap.table" || name == "java/util/Hashtable.table" ||
-         name == "java/util/Properties.map" ||
          name == "java/util/concurrent/ConcurrentHashMap.table";
 }
 
@@ -44,6 +43,7 @@ bool is_in_entry(const FieldPlace& field) {
 /// The collection gives it to nobody.
 bool is_sole(const FieldPlace& field) {
   if (field.owner->name == "java/io/ByteArrayInputStream") return false;  // the caller's array
+  if (field.owner->name == "java/util/Properties") return field.field->name == "map";
   return is_part(field) || (field.field->type.is_array() && kept_model(field));
 }
 
