@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "helper.hpp"
 
+#include <array>
 #include <filesystem>
+#include <mutex>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -45,13 +47,46 @@ constexpr std::string_view kByAsm =
 constexpr std::string_view kByClassfile =
 #include <embedded/jvm/helper/classfile/Changes.java.inc>
     ;
+constexpr std::string_view kProbingByAsm =
+#include <embedded/jvm/helper/asm/Probing.java.inc>
+    ;
+constexpr std::string_view kProbingByClassfile =
+#include <embedded/jvm/helper/classfile/Probing.java.inc>
+    ;
+constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
+    {
+        "Campaign.java",
+#include <embedded/jvm/helper/fuzzing/Campaign.java.inc>
+    },
+    {
+        "Fuzzer.java",
+#include <embedded/jvm/helper/fuzzing/Fuzzer.java.inc>
+    },
+    {
+        "Generator.java",
+#include <embedded/jvm/helper/fuzzing/Generator.java.inc>
+    },
+    {
+        "Probes.java",
+#include <embedded/jvm/helper/fuzzing/Probes.java.inc>
+    },
+    {
+        "Trial.java",
+#include <embedded/jvm/helper/fuzzing/Trial.java.inc>
+    },
+    {
+        "Value.java",
+#include <embedded/jvm/helper/fuzzing/Value.java.inc>
+    },
+});
 
 /// The helper rewrites class files with a library of the JDK: ASM up to Java 24, java.lang.classfile from 24 on.
 struct Variant {
   Bundle sources;
   std::vector<std::string> options;  // for javac and for the JVM
 
-  Variant(std::string_view changes, std::vector<std::string> needed) : options(std::move(needed)) {
+  Variant(std::string_view changes, std::string_view probing, std::vector<std::string> needed)
+      : options(std::move(needed)) {
     sources.emplace("Replay.java", kReplay);
     sources.emplace("Reflection.java", kReflection);
     sources.emplace("Lines.java", kLines);
@@ -59,6 +94,8 @@ struct Variant {
     sources.emplace("State.java", kState);
     sources.emplace("Unknown.java", kUnknown);
     sources.emplace("Changes.java", changes);
+    sources.emplace("Probing.java", probing);
+    sources.insert(kFuzzing.begin(), kFuzzing.end());
   }
 
   [[nodiscard]] std::vector<std::string> javac_options() const {
@@ -119,9 +156,12 @@ Result<Helper, std::string> built(const Variant& variant, const std::string& hom
 std::string_view reflection_source() { return kReflection; }
 
 Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
-  const Variant by_asm(kByAsm,
+  // With a cold cache, the first of several JVMs compiles for all.
+  static std::mutex one_at_a_time;
+  const std::lock_guard lock(one_at_a_time);
+  const Variant by_asm(kByAsm, kProbingByAsm,
                        {"--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"});
-  const Variant by_classfile(kByClassfile, {});
+  const Variant by_classfile(kByClassfile, kProbingByClassfile, {});
   const std::string archive = jdk_key(home, kJavacArchive);
   const std::optional<Cache> cache = archive.empty() ? std::nullopt : Cache::open();
   if (cache && cache->has(archive))

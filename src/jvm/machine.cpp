@@ -1,208 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// The life of the JVM that replays calls: its folders, its start, and its replacement.
-#include <algorithm>
-#include <atomic>
-#include <filesystem>
-#include <fstream>
-#include <future>
-#include <map>
-#include <random>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-#include <sys/random.h>
-
-#include <heapsum/cage/temporary_folder.hpp>
-#include <heapsum/classfile/class_path.hpp>
-#include <heapsum/jvm/java.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 #include "answer.hpp"
-#include "helper.hpp"
+#include "session.hpp"
 
 namespace heapsum::jvm {
 
-namespace fs = std::filesystem;
-
-namespace {
-
-constexpr std::chrono::seconds kStart{60};     // to compile the helper or to start it, under load
-constexpr std::chrono::seconds kToAnswer{20};  // beyond the time of the call, under load
-constexpr std::chrono::milliseconds kLookForCancel{20};
-constexpr std::string_view kGoesOn = "last ";  // before an answer: a thread of the call still runs
-
-/// The number of a call: 16 hexadecimal digits.
-std::string unforeseeable() {
-  std::uint64_t number = 0;
-  if (getrandom(&number, sizeof number, 0) != sizeof number) number = std::random_device()();
-  return fmt::format("{:016x}", number);
-}
-
-bool is_cancelled(const cage::Patience& patience) {
-  return patience.cancel != nullptr && *patience.cancel;
-}
-
-Ending absent(std::string why) { return {.kind = Ending::Kind::absent, .why = std::move(why)}; }
-
-std::string path_line(const std::string& part) {
-  std::string line = "path ";
-  for (const char c : part) line += fmt::format("%{:02x}", static_cast<unsigned char>(c));
-  return line + "\n";
-}
-
-bool is_runtime_patch(const std::string& part) { return part.ends_with(classfile::kRuntimePatch); }
-
-/// One JVM. In its temporary folder it can read the helper and copies of classes, and can write to work/ alone.
-struct Process {
-  cage::Scratch scratch;
-  std::map<std::string, std::string> readable{};  // parts of class paths, and where it finds them
-  std::unique_ptr<cage::Companion> java{};
-
-  [[nodiscard]] std::string path(std::string_view name) const {
-    return fmt::format("{}/{}", scratch.path(), name);
-  }
-
-  /// Makes a class path readable. Returns false where that needs another JVM.
-  bool admit(const std::vector<std::string>& parts) {
-    for (const auto& [part, where] : readable)
-      if (is_runtime_patch(part) && std::ranges::find(parts, part) == parts.end()) return false;
-    for (const std::string& part : parts) {
-      if (readable.contains(part)) continue;
-      std::error_code failed;
-      if (is_runtime_patch(part) || !fs::is_directory(part, failed)) return false;
-      const std::string copy = path(fmt::format("copies/{}", readable.size()));
-      fs::copy(part, copy, fs::copy_options::recursive | fs::copy_options::skip_symlinks, failed);
-      if (failed) return false;
-      readable.emplace(part, copy);
-    }
-    return true;
-  }
-};
-
-}  // namespace
-
-class Machine::Session {
- public:
-  Session(std::string home, Trust trust) : home_(std::move(home)), trust_(trust) {}
-  Session(const Session&) = delete;
-  Session& operator=(const Session&) = delete;
-  ~Session() { is_closing_ = true; }
-
-  void use(const std::string& class_path) { parts_ = parts_of(class_path); }
-
-  /// Gets the helper in the background: with a cold cache that takes a run of javac.
-  void prepare() {
-    if (helper_.valid() || obstacle()) return;
-    helper_ = std::async([this] {
-      return helper_for(home_, {cage::Clock::now() + kStart, &is_closing_});
-    });
-  }
-
-  Ending run(const std::string& call, std::chrono::milliseconds at_most,
-             const cage::Patience& patience) {
-    if (process_ && !process_->admit(parts_)) process_.reset();
-    if (!process_)
-      if (auto failure = start(patience)) return *std::move(failure);
-    std::string lines;
-    for (const std::string& part : parts_) lines += path_line(process_->readable.at(part));
-    const std::string number = unforeseeable();
-    lines += fmt::format("{} {} {}\n", call, at_most.count(), number);
-    cage::Companion& java = *process_->java;
-    java.refused();  // what the JVM tried by itself
-    const auto latest = std::min(patience.latest, cage::Clock::now() + at_most + kToAnswer);
-    const auto answer = java.ask(lines, number, {latest, patience.cancel});
-    const bool goes_on = answer && answer->starts_with(kGoesOn);
-    Ending end =
-        answer ? read_answer(answer->substr(goes_on ? kGoesOn.size() : 0)) : unanswered(patience);
-    if (answer) end.refused = java.refused();
-    if (!answer || goes_on || end.kind == Ending::Kind::timed_out) process_.reset();
-    return end;
-  }
-
- private:
-  /// The reason why no JVM can run at all, if there is one.
-  [[nodiscard]] std::optional<Ending> obstacle() const {
-    std::error_code missing;
-    if (!fs::exists(home_ + "/bin/java", missing))
-      return absent(home_.empty() ? "no java on PATH" : "no bin/java in " + home_);
-    if (std::string lacks = cage::why_no_cage(); trust_ == Trust::caged && !lacks.empty())
-      return Ending{.kind = Ending::Kind::no_cage, .why = std::move(lacks)};
-    return {};
-  }
-
-  /// Starts a JVM and waits until it is ready. Returns the failure, if there is one.
-  std::optional<Ending> start(const cage::Patience& patience) {
-    if (auto failure = obstacle()) return failure;
-    prepare();
-    while (helper_.wait_for(kLookForCancel) == std::future_status::timeout) {
-      if (is_cancelled(patience)) return Ending{.kind = Ending::Kind::cancelled};
-      if (cage::Clock::now() >= patience.latest) return Ending{.kind = Ending::Kind::late};
-    }
-    if (!helper_.get()) return absent(helper_.get().error());
-    auto launched = launch(helper_.get().value());
-    if (!launched) return absent(launched.error());
-    process_ = std::move(launched).value();
-    const auto latest = std::min(patience.latest, cage::Clock::now() + kStart);
-    if (process_->java->ask("", "0", {latest, patience.cancel})) return {};
-    Ending end = unanswered(patience);
-    std::ifstream errors(process_->path("errors"));
-    std::string line;
-    std::getline(errors, line);
-    process_.reset();
-    if (end.kind != Ending::Kind::ended) return end;
-    return absent(
-        fmt::format("java does not start: {}{}{}", end.why, line.empty() ? "" : ": ", line));
-  }
-
-  [[nodiscard]] Result<std::unique_ptr<Process>, std::string> launch(const Helper& helper) const {
-    auto process = std::make_unique<Process>(cage::temporary_folder());
-    const std::string work = process->path("work");
-    const std::string classes = process->path("helper");
-    const std::string copies = process->path("copies");
-    std::error_code failed;
-    if (!fs::create_directory(work, failed) || !fs::create_directory(copies, failed))
-      throw WriteFailure(process->scratch.path(), failed.message());
-    write_bundle(helper.classes, classes);
-    for (const std::string& part : parts_) process->readable.emplace(part, part);
-    cage::Command java = tool(home_, "java", fmt::format("{}", fmt::join(parts_, ":")), work);
-    java.readable.insert(java.readable.end(), {classes, copies});
-    java.walls = trust_ == Trust::trusted ? cage::Walls::open : cage::Walls::closed;
-    java.words.insert(java.words.end(), helper.options.begin(), helper.options.end());
-    // With reserved pages, the JVM searches every frame at a stack overflow.
-    java.words.insert(java.words.end(),
-                      {"-XX:StackReservedPages=0", "-esa", "-XX:-OmitStackTraceInFastThrow", "-cp",
-                       "../helper", "Replay"});
-    auto started = cage::Companion::start(java, process->path("errors"));
-    if (!started) return Failure{"java cannot be started: " + started.error()};
-    process->java = std::move(started).value();
-    return process;
-  }
-
-  /// Ends the JVM, if it has not ended by itself.
-  Ending unanswered(const cage::Patience& patience) {
-    std::vector<std::string> refused = process_->java->refused();
-    const cage::RunEnd ended = process_->java->end();
-    Ending end{
-        .kind = Ending::Kind::ended, .why = cage::worded(ended), .refused = std::move(refused)};
-    if (is_cancelled(patience))
-      end.kind = Ending::Kind::cancelled;
-    else if (ended.ending == cage::Ending::late)
-      end.kind =
-          cage::Clock::now() >= patience.latest ? Ending::Kind::late : Ending::Kind::timed_out;
-    return end;
-  }
-
-  std::string home_;
-  Trust trust_;
-  std::vector<std::string> parts_{};
-  std::atomic<bool> is_closing_ = false;
-  std::shared_future<Result<Helper, std::string>> helper_{};  // reads the members above it
-  std::unique_ptr<Process> process_{};
+class Machine::Session : public HelperSession {
+  using HelperSession::HelperSession;
 };
 
 Machine::Machine(std::string home, const std::string& class_path, Trust trust)
-    : session_(std::make_unique<Session>(std::move(home), trust)) {
+    : session_(
+          std::make_unique<Session>(std::move(home), trust, std::vector<std::string>{"Replay"})) {
   use(class_path);
 }
 
@@ -228,7 +40,12 @@ Ending Machine::run(const java::Scenario& scenario, const lower::JavaNames& name
 Ending Machine::run(const std::string& call, std::chrono::milliseconds at_most,
                     const cage::Patience& patience) {
   const std::lock_guard lock(one_at_a_time_);
-  return session_->run(call, at_most, patience);
+  const auto reply = session_->ask(call, at_most, patience);
+  if (!reply) return reply.error();
+  Ending end = read_answer(reply.value().text);
+  end.refused = reply.value().refused;
+  if (end.kind == Ending::Kind::timed_out) session_->end();
+  return end;
 }
 
 }  // namespace heapsum::jvm

@@ -30,6 +30,9 @@ const std::map<std::string, ScanFormat> kScanFormats{
     {"text", ScanFormat::text}, {"json", ScanFormat::json}, {"sarif", ScanFormat::sarif}};
 const std::map<std::string, scan::JUnit> kScanJUnits{{"4", scan::JUnit::four},
                                                      {"5", scan::JUnit::five}};
+const std::map<std::string, scan::Passes> kScanPasses{{"both", scan::Passes::both},
+                                                      {"concrete", scan::Passes::concrete},
+                                                      {"symbolic", scan::Passes::symbolic}};
 const std::map<std::string, std::set<Label>> kLabels{
     {"all", {Label::bug, Label::rejected_argument, Label::null_argument, Label::unreached_state}},
     {"bug", {Label::bug}},
@@ -93,6 +96,9 @@ void add_scan(CLI::App& command, Scan& into) {
   add_choice(command, "--junit", into.junit, kScanJUnits,
              "Write tests for this JUnit version (default 4)");
   add_scan_reports(command, into);
+  add_choice(command, "--search", into.how.passes, kScanPasses,
+             "Choose how inputs are found (default both)\nconcrete: by seeded calls on a JVM in "
+             "the sandbox\nsymbolic: by the solver");
   add_budget(command, into.how.budget);
   add_whole(command, "-j,--jobs", into.how.jobs,
             "Work on N methods in parallel (default: one for each core)", kJobs);
@@ -101,7 +107,12 @@ void add_scan(CLI::App& command, Scan& into) {
   command.add_flag("-v,--verbose", into.verbose,
                    "List the methods that were not covered, with the reason");
   add_progress(command, into.progress);
-  command.final_callback([&into] { into.shown.insert(into.failing.begin(), into.failing.end()); });
+  command.final_callback([&into] {
+    into.shown.insert(into.failing.begin(), into.failing.end());
+    into.how.shown = into.shown;
+    if (into.how.passes == scan::Passes::concrete && into.how.trust == jvm::Trust::off)
+      throw CLI::ValidationError("--search concrete runs the program, which --replay off forbids");
+  });
 }
 
 }  // namespace heapsum::options

@@ -37,7 +37,9 @@ struct Producer {
 class Api {
  public:
   /// `own` has the internal names of the program's classes.
-  Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access);
+  /// Objects also come from the classes `beside` them.
+  Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access,
+      const std::vector<std::string>& beside = {});
 
   [[nodiscard]] Access access() const { return access_; }
   classfile::Hierarchy& hierarchy() { return hierarchy_; }
@@ -64,6 +66,7 @@ class Api {
   classfile::Hierarchy hierarchy_;
   std::vector<std::string> own_;
   Access access_;
+  bool has_own_producers_ = false;
   std::set<const classfile::Method*> inner_{};  // a public method leads to them
   std::set<const classfile::ClassFile*> indexed_{};
   std::map<std::string, std::vector<Producer>> candidates_{}, ranked_{};

@@ -8,15 +8,14 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
-#include <heapsum/cage/run.hpp>
 #include <heapsum/java/scenario.hpp>
+#include <heapsum/jvm/draws.hpp>
 #include <heapsum/programs/api.hpp>
 #include <heapsum/programs/target.hpp>
 
@@ -25,10 +24,22 @@ namespace heapsum::programs {
 /// The name of each driver's class and source file begins with this.
 inline constexpr std::string_view kDriver = "HeapsumDriver";
 
+/// The source of a driver's values.
+enum class Values : std::uint8_t {
+  symbolic,      // they are the parameters of `main`
+  drawn,         // a jvm::Fuzzer supplies them
+  after_prefix,  // those of the last calls are parameters, and the others are given
+  given
+};
+
 struct DriverWish {
   std::string owner, method;  // "p/C" and "m(I)V"
   std::size_t calls = 0;      // that change the input between its construction and the method
   bool is_repeated = false;   // the one call is made up to 40 times
+  /// 0: the few most direct constructors and calls. Any other seed samples a script that is too wide to be all symbolic.
+  std::uint32_t seed = 0;
+  Values values = Values::symbolic;
+  jvm::Draws given{};
 };
 
 enum class Notation : std::uint8_t {
@@ -36,34 +47,50 @@ enum class Notation : std::uint8_t {
   calls        // "new Stack(1)", "pop()"
 };
 
+struct Script;
+
+/// The measures by which inputs differ from those that people write.
+struct Oddity {
+  std::uint64_t largest = 0;  // magnitude of a number, also of one in a string
+  bool has_negative = false;
+  bool has_lambda = false;
+};
+
+struct Driver {
+  std::shared_ptr<const Script> script;
+  jvm::DriverClasses classes;
+  jvm::Draws given;
+
+  /// Returns the given values together with the arguments of a scenario of `main`.
+  [[nodiscard]] jvm::Draws draws_in(const java::Scenario& scenario) const;
+  /// Returns the Java that the driver executes with these values. It is written for the package of the method's class.
+  [[nodiscard]] std::vector<std::string> java(const jvm::Draws& draws, Notation notation) const;
+  /// Some of the values belong to the prefix, and the last calls have values of their own.
+  [[nodiscard]] bool has_prefix(const jvm::Draws& draws) const;
+  [[nodiscard]] Oddity oddity(const jvm::Draws& draws) const;
+};
+
+/// Several threads may use it at once, while no other uses the Api.
 class Drivers {
  public:
-  /// Compiles the drivers in one run of javac, or in a few if it refuses some. Fails, in a sentence, if javac cannot run.
-  static Result<std::unique_ptr<Drivers>, std::string> make(Api& api, const JavaPlace& place,
-                                                            const std::vector<DriverWish>& wishes,
-                                                            const cage::Patience& patience);
+  /// Failures at the lines of the clauses are those of contracts. Class files go into the folder.
+  Drivers(Api& api, const JavaPlace& place, std::vector<ClausePlace> clauses, std::string folder);
   Drivers(const Drivers&) = delete;
   Drivers& operator=(const Drivers&) = delete;
   ~Drivers();
 
-  /// Failures at the lines of these clauses are those of contracts.
-  void use_clauses(std::vector<ClausePlace> clauses);
-  /// Says why a wish has no driver; empty if it has one.
-  [[nodiscard]] const std::string& obstacle(std::size_t wish) const;
-  /// Several threads may call it at once. The target's program grows while it runs (lower/store.hpp), so it serves one
-  /// thread and cannot be copied.
-  [[nodiscard]] std::shared_ptr<const Target> target(std::size_t wish) const;
-
-  /// Returns the Java that the driver executes in the scenario. It is written for the package of the method's class.
-  [[nodiscard]] std::vector<std::string> java(std::size_t wish, const java::Scenario& scenario,
-                                              Notation notation) const;
-  /// The class path with the drivers.
-  [[nodiscard]] const JavaPlace& place() const;
+  /// Fails, in a sentence, if no calls fulfil the wish.
+  [[nodiscard]] Result<Driver, std::string> make(const DriverWish& wish) const;
+  /// Writes the class files, unless they are there.
+  void install(const Driver& driver) const;
+  /// Installs a driver whose values are not drawn. The target's program grows while it runs (lower/store.hpp), so it serves
+  /// one thread and cannot be copied.
+  [[nodiscard]] std::shared_ptr<const Target> target(const Driver& driver) const;
+  /// Returns the class path with the installed drivers.
+  [[nodiscard]] std::string class_path() const;
 
  private:
   struct Content;
-  explicit Drivers(std::unique_ptr<Content> content);
-
   std::unique_ptr<Content> content_;
 };
 

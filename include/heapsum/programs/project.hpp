@@ -56,6 +56,8 @@ class Project {
   [[nodiscard]] const std::vector<LeftOut>& unreadable() const;
   /// The classes that --include and --exclude leave, nested ones too, by internal name and sorted.
   [[nodiscard]] const std::vector<std::string>& classes() const;
+  /// Returns the classes for which has() is true, sorted.
+  [[nodiscard]] std::vector<std::string> all_classes() const;
   /// One of classes() for each source file: the class that the file is named after.
   [[nodiscard]] const std::vector<std::string>& files() const;
   /// The class is the project's, selected or not. Dependencies and the JDK are not.

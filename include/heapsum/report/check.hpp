@@ -29,19 +29,14 @@ enum class Label : std::uint8_t { bug, rejected_argument, unreached_state, null_
 struct Cause {
   struct Frame {
     std::string owner;   // an internal name
-    std::string method;  // as lowering names it
+    std::string method;  // as lowering or a JVM names it
     std::uint32_t line = 0;
     bool is_users = false;
   };
-  /// How the operands of the failing operation or library call depend on the entry's arguments.
-  enum class Flow : std::uint8_t { none, computed, direct };
 
-  std::vector<Frame> stack{};  // the innermost first, without generated methods
-  std::string thrown{};        // the internal name of the exception's class
-  bool is_by_throw = false;    // a throw statement, and not the JVM, raised it
-  Flow from_number = Flow::none, from_object = Flow::none;
-  bool is_checked = false;  // the code compares the number, or passes it to a check
-  bool is_element = false;  // the operand is an element of an argument
+  std::vector<Frame> stack{};                 // the innermost first, without generated methods
+  std::string thrown{};                       // the internal name of the exception's class
+  bool is_by_throw = false;                   // a throw statement, and not the JVM, raised it
   std::vector<std::size_t> null_arguments{};  // the path needs these parameters to be null
   bool is_plain = false;  // the input has no object of the program and no static state
 };

@@ -15,10 +15,12 @@
 namespace heapsum::report {
 
 struct ScanFinding {
-  Defect defect;          // with a label and a fingerprint
-  std::string owner{};    // the internal name of the class whose method is called
-  std::string method{};   // its name
-  bool is_known = false;  // the baseline has it
+  Defect defect;           // with a label and a fingerprint
+  std::string owner{};     // the internal name of the class whose method is called
+  std::string method{};    // its name
+  bool is_known = false;   // the baseline has it
+  std::string group{};     // findings with one cause share it
+  std::size_t oddity = 0;  // of its input
 };
 
 struct ScannedMethod {
@@ -39,7 +41,7 @@ struct ScanFindings {
   std::size_t suppressed = 0;   // bugs that the sources silence
   std::size_t unconfirmed = 0;  // failures of calls that a JVM did not reproduce
   std::string stop{};           // the limit that ended the scan; empty: none did
-  std::string trouble{};        // why calls could not be compiled; empty: they could
+  std::string trouble{};        // why some calls were not tried; empty: all were
   double seconds = 0;
 
   /// Leaves out those of the baseline.

@@ -12,6 +12,7 @@
 
 #include <heapsum/apps/check/attempt.hpp>
 #include <heapsum/apps/check/labels.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "java/origins.hpp"
@@ -94,14 +95,15 @@ class Makers {
     if (wishes.empty()) return;
     std::vector<std::string> own = targets_.java->beside();
     programs::Api api(targets_.java->classes(), std::move(own), programs::Access::package);
-    const auto drivers =
-        programs::Drivers::make(api, targets_.java->place(), wishes, attempt_.patience);
-    if (drivers) drivers.value()->use_clauses(targets_.java->clauses());
-    if (drivers && attempt_.java != nullptr)
-      attempt_.java->use(drivers.value()->place().class_path);
+    const cage::Scratch folder = cage::temporary_folder();
+    const programs::Drivers drivers(api, targets_.java->place(), targets_.java->clauses(),
+                                    folder.path());
+    // A JVM that runs already gets one copy of the folder.
+    for (const programs::DriverWish& wish : wishes)
+      if (const auto& made = made_.emplace_back(drivers.make(wish))) drivers.install(made.value());
+    if (attempt_.java != nullptr) attempt_.java->use(drivers.class_path());
     for (std::size_t i = 0; i < wanted.size(); ++i) {
-      const std::string why =
-          drivers ? search(*drivers.value(), i * levels_, wanted[i]) : drivers.error();
+      const std::string why = search(drivers, i * levels_, wanted[i]);
       for (Defect* d : wanted[i]) conclude(*d, why);
     }
   }
@@ -127,7 +129,7 @@ class Makers {
   /// Tries the fewest calls first. Returns what to say of the defects that it does not reach.
   std::string search(const programs::Drivers& drivers, std::size_t first,
                      const std::vector<Defect*>& wanted) {
-    if (!drivers.obstacle(first).empty()) return drivers.obstacle(first);
+    if (!made_[first]) return made_[first].error();
     task::Budget& left = attempt_.how.budget = settings_.how.budget;
     left.max_work = std::min(left.max_work.value_or(kAtMost), kAtMost);
     attempt_.is_wanted = [&](const Defect& by_calls) {
@@ -137,10 +139,10 @@ class Makers {
     const auto is_open = [](const Defect* d) { return d->made_by.empty(); };
     bool is_whole = true;
     for (std::size_t n = first; n < first + levels_ && std::ranges::any_of(wanted, is_open); ++n) {
-      if (!drivers.obstacle(n).empty()) continue;
+      if (!made_[n]) continue;
       is_whole &= left.work() != 0 && (!attempt_.deadline || Clock::now() < *attempt_.deadline);
       if (!is_whole) break;
-      const Attempted found = attempt_driver(drivers, n, attempt_);
+      const Attempted found = attempt_driver(drivers, made_[n].value(), attempt_);
       left.spend(found.work);
       is_whole &= !found.is_stopped;
       for (Defect* d : wanted) take_calls(*d, found.defects);
@@ -158,6 +160,7 @@ class Makers {
   const programs::Targets& targets_;
   const Settings& settings_;
   const std::size_t levels_;  // drivers of a method: with no call, with one, and so on
+  std::vector<Result<programs::Driver, std::string>> made_{};
   Attempt attempt_{};
 };
 

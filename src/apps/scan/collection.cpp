@@ -2,6 +2,7 @@
 #include "collection.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <filesystem>
 #include <utility>
 
@@ -28,6 +29,17 @@ std::string without_numbers(std::string_view name) {
   return all;
 }
 
+/// In units of one statement.
+std::size_t rank_of(const programs::Oddity& oddity) {
+  return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
+         (oddity.has_negative ? 3U : 0U) + (oddity.has_lambda ? 2U : 0U);
+}
+
+Location line_of(Location at) {
+  std::get<3>(at).clear();
+  return at;
+}
+
 }  // namespace
 
 Collection::Collection(const programs::Project& project)
@@ -50,9 +62,23 @@ std::optional<Location> Collection::place(Defect& defect) const {
   return Location(defect.where.file, defect.where.line, title(defect), defect.where.text);
 }
 
+std::optional<Location> Collection::place(Failed& failed) const {
+  Defect& d = failed.defect;
+  auto at = place(d);
+  if (at && failed.oddity && d.label == Label::unreached_state) d.label = Label::bug;
+  return at;
+}
+
+bool Collection::is_bug(Failed failed) const {
+  return place(failed) && failed.defect.label == Label::bug;
+}
+
 bool Collection::has_bug(const Location& at) const {
-  const auto found = findings_.find(at);
-  return found != findings_.end() && found->second.defect.label == Label::bug;
+  for (auto one = findings_.lower_bound(line_of(at));
+       one != findings_.end() && line_of(one->first) == line_of(at); ++one)
+    if (one->second.defect.label == Label::bug && (one->first == at || at == line_of(at)))
+      return true;
+  return false;
 }
 
 std::optional<Location> Collection::suspect(Defect defect) const {
@@ -69,11 +95,11 @@ std::set<Location> Collection::bugs() const {
   return all;
 }
 
-const Defect* Collection::add(Defect defect, const programs::Entry& entry, Input input) {
-  const auto at = place(defect);
+const Defect* Collection::add(Failed failed, const programs::Entry& entry) {
+  Defect& defect = failed.defect;
+  const auto at = place(failed);
   if (!at) return nullptr;
-  if (input == Input::built) {
-    if (defect.label == Label::unreached_state) defect.label = Label::bug;
+  if (failed.oddity) {
     // The input of a driver means nothing to people.
     defect.call = fmt::format("{}", fmt::join(defect.scenario.statements, " "));
     defect.input.reset();
@@ -83,26 +109,73 @@ const Defect* Collection::add(Defect defect, const programs::Entry& entry, Input
   }
   defect.entry = entry.shown();
   if (labeller_.is_suppressed(*defect.cause)) {
-    if (defect.label == Label::bug) suppressed_.insert(*at);
+    if (defect.label == Label::bug) suppressed_.insert(line_of(*at));
     return nullptr;
   }
   const auto old = findings_.find(*at);
   if (old != findings_.end() && old->second.defect.label <= defect.label) return nullptr;
   const std::string method = entry.method.substr(0, entry.method.find('('));
   report::ScanFinding finding{std::move(defect), entry.owner, method.substr(method.rfind('.') + 1)};
+  if (failed.oddity)
+    finding.oddity = rank_of(*failed.oddity) + finding.defect.scenario.statements.size();
   return &findings_.insert_or_assign(*at, std::move(finding)).first->second.defect;
 }
 
 void Collection::add_unconfirmed(Defect defect) {
-  if (const auto at = defect.cause ? place(defect) : std::nullopt) unconfirmed_.insert(*at);
+  if (const auto at = defect.cause ? place(defect) : std::nullopt)
+    unconfirmed_.insert(line_of(*at));
 }
 
-/// It has neither lines nor the entry, which depends on the order of the search.
-std::string Collection::subject_of(const Defect& d) const {
+std::string Collection::method_key(const Defect& d) const {
   const report::Cause::Frame& frame = *own_frame(d);
   const classfile::Method* m = labeller_.method_of(frame);
-  return fmt::format("{}|{}|{}|{}{}|{}", word(*d.label), title(d), without_numbers(frame.owner),
-                     m ? without_numbers(m->name) : "", m ? m->descriptor : "", d.where.text);
+  return fmt::format("{}|{}|{}{}", title(d), without_numbers(frame.owner),
+                     m ? without_numbers(m->name) : "", m ? m->descriptor : "");
+}
+
+/// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
+std::string Collection::group_of(const Defect& d) const {
+  const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
+  return report::hash_of(word(*d.label) +
+                         (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));
+}
+
+/// A finding without an expression is the same as one of its line and kind that has one.
+void Collection::join_duplicates() {
+  for (auto bare = findings_.begin(); bare != findings_.end();) {
+    report::ScanFinding* best = nullptr;
+    for (auto at = std::next(bare); at != findings_.end() && line_of(at->first) == bare->first;
+         ++at)
+      if (best == nullptr || at->second.defect.label < best->defect.label) best = &at->second;
+    if (best != nullptr && bare->second.defect.label < best->defect.label) {
+      bare->second.defect.where = best->defect.where;
+      *best = std::move(bare->second);
+    }
+    bare = best != nullptr ? findings_.erase(bare) : std::next(bare);
+  }
+}
+
+/// A fingerprint has neither lines nor the entry, which depends on the order of the search. One that no finding has any more
+/// serves a finding that has got another label, or its expression.
+void Collection::mark_known(const std::set<std::string>& baseline) {
+  const auto fingerprint = [&](const Defect& d, Label label, const std::string& text, int number) {
+    return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), method_key(d), text, number));
+  };
+  std::set<std::string> unused = baseline;
+  std::map<std::string, int> seen;
+  for (auto& [at, one] : findings_) {
+    Defect& d = one.defect;
+    d.fingerprint =
+        fingerprint(d, *d.label, d.where.text, seen[fingerprint(d, *d.label, d.where.text, 0)]++);
+    one.is_known = unused.erase(d.fingerprint) > 0;
+  }
+  constexpr int kMostAlike = 4;
+  for (auto& [at, one] : findings_)
+    for (const Label label :
+         {Label::bug, Label::rejected_argument, Label::unreached_state, Label::null_argument})
+      for (int n = 0; n < kMostAlike && !one.is_known && !unused.empty(); ++n)
+        one.is_known = unused.erase(fingerprint(one.defect, label, one.defect.where.text, n)) > 0 ||
+                       unused.erase(fingerprint(one.defect, label, "", n)) > 0;
 }
 
 void Collection::move_into(report::ScanFindings& found, const std::set<std::string>& baseline) && {
@@ -112,11 +185,10 @@ void Collection::move_into(report::ScanFindings& found, const std::set<std::stri
   };
   found.suppressed = without_bug(suppressed_);
   found.unconfirmed = without_bug(unconfirmed_);
-  std::map<std::string, int> seen;
+  join_duplicates();
+  mark_known(baseline);
   for (auto& [at, one] : findings_) {
-    const std::string subject = subject_of(one.defect);
-    one.defect.fingerprint = report::hash_of(fmt::format("{}|{}", subject, seen[subject]++));
-    one.is_known = baseline.contains(one.defect.fingerprint);
+    one.group = group_of(one.defect);
     found.findings.push_back(std::move(one));
   }
 }

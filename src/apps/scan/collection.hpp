@@ -8,15 +8,20 @@
 #include <tuple>
 
 #include <heapsum/apps/check/labels.hpp>
+#include <heapsum/programs/drivers.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/scan.hpp>
 
 namespace heapsum::scan {
 
-/// File, line, kind of failure and expression.
+/// File, line, kind of failure and expression. A failure that only a JVM has run has no expression.
 using Location = std::tuple<std::string, std::uint32_t, std::string, std::string>;
 
-enum class Input : std::uint8_t { symbolic, built };
+/// A failure of calls has the oddity of their values, and one on a symbolic input has none.
+struct Failed {
+  report::Defect defect{};
+  std::optional<programs::Oddity> oddity{};
+};
 
 /// Several threads may call the const methods at once, while no thread adds.
 class Collection {
@@ -27,17 +32,26 @@ class Collection {
   [[nodiscard]] bool has_bug(const Location& at) const;
 
   /// Returns the finding as it is kept; null if the defect is not the project's, or its location has a better one.
-  const report::Defect* add(report::Defect defect, const programs::Entry& entry, Input input);
+  const report::Defect* add(Failed failed, const programs::Entry& entry);
   void add_unconfirmed(report::Defect defect);
   /// Returns the location if the defect would be a bug once calls lead to it.
   [[nodiscard]] std::optional<Location> suspect(report::Defect defect) const;
 
   void move_into(report::ScanFindings& found, const std::set<std::string>& baseline) &&;
 
- private:
   /// Labels the defect and gives it the project's path.
   [[nodiscard]] std::optional<Location> place(report::Defect& defect) const;
-  [[nodiscard]] std::string subject_of(const report::Defect& defect) const;
+  [[nodiscard]] bool is_bug(Failed failed) const;
+  [[nodiscard]] classfile::ClassPath& classes() const { return project_.class_path(); }
+  [[nodiscard]] const check::Labeller& labeller() const { return labeller_; }
+
+ private:
+  /// Labels it by its input too.
+  [[nodiscard]] std::optional<Location> place(Failed& failed) const;
+  void join_duplicates();
+  void mark_known(const std::set<std::string>& baseline);
+  [[nodiscard]] std::string method_key(const report::Defect& defect) const;
+  [[nodiscard]] std::string group_of(const report::Defect& defect) const;
 
   const programs::Project& project_;
   check::Labeller labeller_;

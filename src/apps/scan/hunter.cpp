@@ -4,6 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include <heapsum/cage/temporary_folder.hpp>
+
+#include "concrete.hpp"
+
 namespace heapsum::scan {
 
 Hunter::Hunter(const programs::Project& project, const Settings& settings,
@@ -13,35 +17,13 @@ Hunter::Hunter(const programs::Project& project, const Settings& settings,
       groups_(groups),
       collection_(collection),
       ends_(ends),
-      compiled_(groups.size()) {
-  if (settings.trust == jvm::Trust::off) return;
-  java_.emplace(project.place().home, project.place().class_path, settings.trust);
-  java_->warm_up();
-}
-
-const Hunter::Compiled& Hunter::compiled(const Search& search) {
-  const std::lock_guard lock(mutex_);
-  Compiled& last = compiled_.at(search.group);
-  if (last.batch != search.batch) {
-    Group& group = groups_[search.group];
-    std::vector<programs::DriverWish> wishes;
-    for (const Driver& driver : search.batch) {
-      const programs::Entry& entry = group.methods.at(driver.method).entry;
-      wishes.push_back({entry.owner, entry.method, driver.calls, driver.is_repeated});
-    }
-    last = {search.batch};
-    in_use_ = nullptr;
-    auto made = programs::Drivers::make(*group.api, group.place, wishes, ends_.of_replays);
-    if (made) {
-      last.drivers = std::move(made).value();
-      last.drivers->use_clauses(group.clauses);
-    } else if (!is_over(ends_.of_search)) {
-      last.trouble = made.error();
-    }
-  }
-  if (java_ && last.drivers && std::exchange(in_use_, &last) != &last)
-    java_->use(last.drivers->place().class_path);
-  return last;
+      folder_(cage::temporary_folder()),
+      sandboxed_(project.place().home, "", jvm::Trust::caged) {
+  for (const Group& group : groups)
+    drivers_.emplace_back(*group.api, group.place, group.clauses, folder_.path());
+  if (settings.trust == jvm::Trust::trusted)
+    trusted_.emplace(project.place().home, "", settings.trust);
+  if (settings.trust != jvm::Trust::off) (trusted_ ? *trusted_ : sandboxed_).warm_up();
 }
 
 check::Attempt Hunter::attempt_for(const Search& search) const {
@@ -51,38 +33,66 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
   attempt.how.limits = task::with_length({.k = 2}, search.length);
   attempt.is_library = [this](const std::string& name) { return !project_.has(name); };
   attempt.is_wanted = [this, &search](const report::Defect& d) {
-    const auto at = search.batch.empty() ? std::nullopt : collection_.suspect(d);
-    return at && !search.bugs.contains(*at);
+    const auto at = search.input == Input::symbolic ? std::nullopt : collection_.suspect(d);
+    return at && !search.known.contains(*at);
   };
   return attempt;
 }
 
 Found Hunter::search(const Search& search, task::Deadline deadline) {
-  const task::Clock::time_point begin = task::Clock::now();
-  const Compiled* with = search.batch.empty() ? nullptr : &compiled(search);
-  if (with != nullptr && !with->drivers) return {.trouble = with->trouble};
-  check::Attempt attempt = attempt_for(search);
-  if (deadline)
-    attempt.deadline = std::min(ends_.of_search.value(), *deadline + (task::Clock::now() - begin));
-  lower::Demand demand{.instructions = search.extent.instructions, .needed = search.extent.needed};
-  Found found{.bookmark = search.bookmark};
-  attempt.how.budget.bookmark = &found.bookmark;
-  if (with == nullptr) {
-    const programs::Entry& entry = groups_.at(search.group).methods.at(search.driver.method).entry;
-    found.attempted = check::attempt_method(
-        [&](const lower::Demand& d) { return project_.target(entry, d); }, demand, attempt);
-  } else {
-    const auto wish = static_cast<std::size_t>(std::ranges::find(search.batch, search.driver) -
-                                               search.batch.begin());
-    const std::string& obstacle = with->drivers->obstacle(wish);
-    attempt.java = java_ ? &*java_ : nullptr;
-    found.attempted = obstacle.empty() ? check::attempt_driver(*with->drivers, wish, attempt)
-                                       : check::Attempted{.obstacle = obstacle};
+  if (const std::lock_guard lock(mutex_); std::exchange(group_, search.group) != search.group) {
+    sandboxed_.use(drivers_.at(search.group).class_path());
+    if (trusted_) trusted_->use(drivers_[search.group].class_path());
   }
-  found.extent = {demand.instructions, std::move(demand.needed)};
+  check::Attempt attempt = attempt_for(search);
+  attempt.deadline = search.input == Input::concrete ? ends_.of_search : deadline;
+  Found found = search.input == Input::concrete ? concretely(search, attempt)
+                                                : Found{{symbolically(search, attempt)}};
   found.is_over_memory = settings_.budget.memory != nullptr && settings_.budget.memory->is_passed();
-  found.is_final = !found.is_over_memory && !is_over(attempt.deadline);
+  found.is_final = !found.is_over_memory && !is_over(attempt.deadline) &&
+                   found.goals.size() == search.goals.size();
   return found;
+}
+
+Found Hunter::concretely(const Search& search, check::Attempt attempt) {
+  std::unique_lock lock(mutex_);
+  if (idle_.empty()) idle_.push_back(std::make_unique<jvm::Fuzzer>(project_.place().home));
+  std::unique_ptr<jvm::Fuzzer> fuzzer = std::move(idle_.back());
+  idle_.pop_back();
+  lock.unlock();
+  attempt.java = &sandboxed_;
+  Found found = run_concretely(
+      {groups_[search.group], drivers_[search.group], collection_, settings_.shown, *fuzzer},
+      search, attempt);
+  lock.lock();
+  idle_.push_back(std::move(fuzzer));
+  return found;
+}
+
+Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
+  Reached reached{search.goals.at(0)};
+  Goal& goal = reached.goal;
+  attempt.how.budget.bookmark = &goal.bookmark;
+  if (search.input == Input::symbolic) {
+    const programs::Entry entry{goal.wish.owner, goal.wish.method};
+    lower::Demand demand{.instructions = goal.extent.instructions, .needed = goal.extent.needed};
+    reached.attempted = check::attempt_method(
+        [&](const lower::Demand& d) { return project_.target(entry, d); }, demand, attempt);
+    goal.extent = {demand.instructions, std::move(demand.needed)};
+    for (report::Defect& d : std::exchange(reached.attempted.defects, {}))
+      reached.failures.push_back({std::move(d)});
+    return reached;
+  }
+  const auto driver = drivers_[search.group].make(goal.wish);
+  if (!driver) return {goal, {.obstacle = driver.error()}};
+  if (settings_.trust != jvm::Trust::off)
+    attempt.java = trusted_ && search.input == Input::built ? &*trusted_ : &sandboxed_;
+  reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
+  for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
+    const programs::Oddity oddity = driver.value().oddity(driver.value().draws_in(d.scenario));
+    reached.failures.push_back({std::move(d), oddity});
+  }
+  return reached;
 }
 
 bool Hunter::is_over(task::Deadline deadline) const {

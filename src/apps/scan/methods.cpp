@@ -31,7 +31,7 @@ Group& group_for(const programs::Project& project, const std::string& file, prog
       group.classes.emplace(std::move(own).value());
   group.clauses = project.subject(file)->clauses();
   group.api = std::make_unique<programs::Api>(group.classes ? *group.classes : project.class_path(),
-                                              project.classes(), access);
+                                              project.classes(), access, project.all_classes());
   return group;
 }
 

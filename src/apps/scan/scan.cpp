@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A scan goes over all methods in rounds, the cheap ones first, so that no method starves another.
+// Takes the methods through the rounds, and keeps what each round learns of them.
 #include <heapsum/apps/scan/scan.hpp>
 
 #include <algorithm>
@@ -17,6 +17,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "hunter.hpp"
+#include "rounds.hpp"
 
 namespace heapsum::scan {
 
@@ -25,64 +26,29 @@ namespace {
 using task::Clock;
 using task::Work;
 
-/// The methods that a round takes.
-enum class Takes : std::uint8_t {
-  all,
-  incomplete,  // no path through it has ended yet
-  unexplored,  // no exploration on symbolic inputs has come to its end
-  unsettled,   // that exploration does not rule out a new bug
-  suspected,   // it found a failure that is not a bug yet, or it was stopped
-  bounded,     // bounds or limits cut its drivers short
-  longer       // the same, and its code names a greater length than the round has; it gets that one
-};
-
-struct Round {
-  Input input;
-  Takes takes;
-  Work work;              // for each method
-  std::size_t calls = 0;  // as in a DriverWish
-  bool is_repeated = false;
-  std::uint32_t length = 3;  // of strings and new arrays; loops get one iteration more
-};
-
-constexpr auto kRounds = std::to_array<Round>({
-    {Input::built, Takes::all, 50'000},
-    {Input::symbolic, Takes::incomplete, 50'000},
-    {Input::built, Takes::all, 200'000, 1},
-    {Input::symbolic, Takes::unexplored, 100'000},
-    {Input::built, Takes::unsettled, 400'000, 2},
-    {Input::built, Takes::suspected, 400'000, 1, true},
-    {Input::built, Takes::bounded, 600'000, 0, false, 8},
-    {Input::built, Takes::longer, 600'000, 0, false, 8},
-    {Input::built, Takes::suspected, 1'000'000, 3},
-    {Input::built, Takes::bounded, 600'000, 1, false, 8},
-});
-// After the last round, a method resumes with so many times the work in each round that stopped it.
-constexpr Work kSecondPass = 5;
-// Methods whose drivers javac compiles in one run. Batches grow, because starting javac is costly.
-constexpr std::size_t kFirstBatch = 200, kLargestBatch = 800;
-constexpr std::size_t kFewMethods = 100;
+constexpr std::size_t kBatch = 200;  // searches that start with the same findings
+// Loading the program's classes anew is costly, so methods share a concrete search of about this work.
+constexpr Work kWorkOfConcreteSearch = 1'200'000;
+constexpr Work kConcreteShares =
+    5;  // a concrete round gets at most one of so many shares of the work that is left
 constexpr std::chrono::seconds kForReplays{3};  // the end of the timeout is kept for them
 
 struct Method {
   programs::Entry entry;
   report::ScannedMethod shown;
-  std::size_t number = 0;  // in its group
-  Extent for_driver{}, for_itself{};
+  Extent extent{};
+  std::uint32_t samples = 0;  // concrete searches so far
+  Numbers numbers = Numbers::any;
+  unsigned unreached = 100;  // as in jvm::Fuzzed
+  std::optional<programs::DriverWish> prefix{};
   std::vector<Location> suspects{};  // of the exploration on symbolic inputs
   std::bitset<kRounds.size()> stopped{};
-  std::map<std::size_t, task::Bookmark> bookmarks{};  // by round
-  std::optional<std::uint32_t> longest{};             // of the lengths that its code names
-  bool is_finished = false;                           // that exploration came to its end
-  bool is_exhausted = false;                          // and the bounds left nothing out of it
-  bool is_costly = false;                             // a driver with several calls was stopped
+  std::map<const Round*, task::Bookmark> bookmarks{};
+  std::optional<std::uint32_t> longest{};  // of the lengths that its code names
+  bool is_finished = false;                // that exploration came to its end
+  bool is_exhausted = false;               // and the bounds left nothing out of it
+  bool is_costly = false;                  // a driver with several calls was stopped
   bool is_bounded = false;
-};
-
-/// The methods of a group, and their latest drivers.
-struct Lot {
-  std::vector<Method> methods{};
-  std::vector<Driver> drivers{};
 };
 
 std::size_t threads_for(const Settings& settings, const cluster::Job* job) {
@@ -111,34 +77,47 @@ class Scan {
                 }),
         scheduler_(settings.budget, ends.of_search, search_.workers()) {
     for (const Group& group : groups_) {
-      std::vector<Method>& all = lots_.emplace_back().methods;
+      std::vector<Method>& all = methods_.emplace_back();
       for (const auto& [entry, is_public] : group.methods)
-        all.push_back({entry,
-                       {entry.shown(), entry.method.substr(entry.method.find('(')), is_public},
-                       all.size()});
+        all.push_back(
+            {entry, {entry.shown(), entry.method.substr(entry.method.find('(')), is_public}});
     }
   }
 
   report::ScanFindings run() && {
-    for (const Work factor : {Work{1}, kSecondPass})
+    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
       for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
-        for (std::size_t g = 0; g < groups_.size(); ++g) run_round(g);
+        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
     std::move(collection_).move_into(found_, settings_.baseline);
-    for (Lot& lot : lots_)
-      for (Method& m : lot.methods) found_.methods.push_back(std::move(m.shown));
+    for (std::vector<Method>& group : methods_)
+      for (Method& m : group) {
+        if (!m.shown.is_called && m.shown.obstacle.empty()) m.shown.obstacle = usual_obstacle(m);
+        found_.methods.push_back(std::move(m.shown));
+      }
     return std::move(found_);
   }
 
  private:
   [[nodiscard]] const Round& round() const { return kRounds[round_]; }
 
+  [[nodiscard]] bool is_concrete() const { return round().input == Input::concrete; }
+
+  [[nodiscard]] bool is_round_wanted() const {
+    if (!is_concrete()) return settings_.passes != Passes::concrete && factor_ != kThirdPass;
+    return settings_.passes != Passes::symbolic && settings_.trust != jvm::Trust::off &&
+           found_.trouble.empty();
+  }
+
   [[nodiscard]] bool is_taken(const Method& m) const {
+    if ((is_concrete() && m.numbers == Numbers::none) ||
+        (round().input == Input::prefixed && !m.prefix))
+      return false;
     const bool has_suspect = std::ranges::any_of(
         m.suspects, [&](const Location& at) { return !collection_.has_bug(at); });
     if (factor_ > 1 && !m.stopped[round_]) return false;
     const bool is_settled = m.is_exhausted && !has_suspect;
     switch (round().takes) {
-      case Takes::all: return !is_settled;
+      case Takes::uncalled: return !m.shown.is_called;
       case Takes::incomplete: return !m.shown.is_complete;
       case Takes::unexplored: return !m.is_finished;
       case Takes::unsettled: return !is_settled;
@@ -151,7 +130,7 @@ class Scan {
 
   /// Longer sequences of a method that a shorter one has stopped wait for the second pass.
   bool postponed(Method& m) const {
-    if (factor_ > 1 || round().calls == 0 || !m.is_costly) return false;
+    if (factor_ > 1 || round().calls == 0 || is_concrete() || !m.is_costly) return false;
     m.stopped.set(round_);
     return true;
   }
@@ -166,119 +145,151 @@ class Scan {
     return m.longest && *m.longest <= round().length;
   }
 
-  /// Some queries take far longer than the work that they count. The first round has to reach every method, so there a slow
+  /// Some queries take far longer than the work that they count. The first drivers have to reach every method, so there a slow
   /// one gets only a few times its share.
   [[nodiscard]] task::Scheduler::Slice slice_for(std::size_t methods) const {
     const task::Scheduler::Slice share = scheduler_.time_share(methods);
     if (!share) return {};
     const Clock::duration usual =
         std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work * factor_);
-    if (round_ > 0 || factor_ > 1) return usual;
+    if (round().input != Input::built || round().calls > 0 || round().length > Round{}.length ||
+        factor_ > 1)
+      return usual;
     return std::clamp<Clock::duration>(3 * *share, std::chrono::milliseconds(400), usual);
   }
 
   void run_round(std::size_t group) {
-    Lot& lot = lots_[group];
     std::vector<Method*> taken;
-    for (Method& m : lot.methods)
+    for (Method& m : methods_[group])
       if (is_taken(m) && !postponed(m) && !is_too_short(m, group)) taken.push_back(&m);
+    if (!is_concrete()) std::ranges::stable_sort(taken, std::greater(), &Method::unreached);
     slice_ = slice_for(taken.size());
     task::Reporter reporter(settings_.on_progress, taken.size());
-    std::span rest(taken);
-    for (std::size_t size = kFirstBatch; !rest.empty() && !is_over();
-         size = std::min(2 * size, kLargestBatch)) {
-      const auto batch = rest.first(std::min(size, rest.size()));
-      rest = rest.subspan(batch.size());
-      Search search{.group = group, .length = round().length, .work = round().work * factor_};
-      if (round().input == Input::built) {
-        reporter.doing("javac");
-        if (lot.methods.size() > kFewMethods || lot.drivers.empty()) plan_drivers(batch, lot);
-        search.batch = lot.drivers;
-        search.bugs = collection_.bugs();
-      }
-      run_batch(batch, search, reporter);
+    Search common{.group = group,
+                  .input = round().input,
+                  .length = round().length,
+                  .work = round().work * factor_};
+    const std::size_t together =
+        is_concrete() ? std::max<Work>(kWorkOfConcreteSearch / common.work, 1) : 1;
+    for (std::span rest(taken); !rest.empty() && !is_over();) {
+      std::vector<std::span<Method*>> batch;
+      while (batch.size() < kBatch && !rest.empty())
+        rest = rest.subspan(batch.emplace_back(rest.first(std::min(together, rest.size()))).size());
+      if (round().input != Input::symbolic)
+        common.known = is_concrete() ? examined_ : collection_.bugs();
+      run_batch(batch, common, reporter);
     }
   }
 
-  /// Starting javac costs more than compiling the drivers of a few methods for all rounds.
-  void plan_drivers(std::span<Method*> batch, Lot& lot) const {
-    std::set<Driver> seen;
-    lot.drivers.clear();
-    const auto add = [&](const Method& m, const Round& r) {
-      const Driver driver{m.number, r.calls, r.is_repeated};
-      if (seen.insert(driver).second) lot.drivers.push_back(driver);
-    };
-    for (const Method* m : batch) add(*m, round());
-    if (lot.methods.size() <= kFewMethods)
-      for (const Method& m : lot.methods)
-        for (const Round& r : kRounds) add(m, r);
-  }
-
-  [[nodiscard]] Extent& extent_of(Method& m) const {
-    return round().input == Input::built ? m.for_driver : m.for_itself;
-  }
-
-  /// All rounds on symbolic inputs are one search.
+  /// Rounds that differ only in their work are one search, which pauses between them.
   [[nodiscard]] task::Bookmark& bookmark_of(Method& m) const {
-    return m.bookmarks[round().input == Input::built ? round_ : kRounds.size()];
+    const auto* const first = std::ranges::find_if(kRounds, [&](const Round& r) {
+      return r.input == round().input && r.calls == round().calls &&
+             r.is_repeated == round().is_repeated && r.length == round().length &&
+             (r.takes == Takes::longer) == (round().takes == Takes::longer);
+    });
+    return m.bookmarks[first];
   }
 
-  Found searched(Method& m, Search search, const task::Turn& turn) {
-    search.driver = {m.number, round().calls, round().is_repeated};
-    search.extent = extent_of(m);
-    search.bookmark = std::exchange(bookmark_of(m), {});
-    if (round().takes == Takes::longer) search.length = m.longest.value_or(search.length);
-    if (turn.work) search.work = std::min(search.work, *turn.work + 1);
+  [[nodiscard]] Goal goal_of(Method& m) const {
+    if (round().input == Input::prefixed) return {*m.prefix};
+    Goal goal{{m.entry.owner, m.entry.method, round().calls, round().is_repeated}, m.numbers};
+    if (round().input == Input::symbolic) goal.extent = m.extent;
+    if (is_concrete()) {
+      goal.wish.seed = ++m.samples;
+      goal.wish.values = programs::Values::drawn;
+    } else {
+      goal.bookmark = std::exchange(bookmark_of(m), {});
+    }
+    return goal;
+  }
+
+  Found searched(std::span<Method*> methods, Search search, const task::Turn& turn) {
+    for (Method* m : methods) search.goals.push_back(goal_of(*m));
+    if (round().takes == Takes::longer) search.length = methods[0]->longest.value_or(search.length);
+    if (turn.work)
+      search.work =
+          std::min(search.work,
+                   is_concrete() ? *turn.work / methods.size() / kConcreteShares : *turn.work + 1);
+    if (search.work == 0) return {};
     Found found = search_(search, turn.deadline);
     if (found.is_over_memory) is_over_memory_ = true;
     // A checkpoint finds a reply by its request, so that must not depend on the clock.
-    if (found.is_final) bookmark_of(m) = std::move(found.bookmark);
+    if (found.is_final && (search.input == Input::built || search.input == Input::symbolic))
+      bookmark_of(*methods[0]) = std::move(found.goals.at(0).goal.bookmark);
     return found;
   }
 
-  void run_batch(std::span<Method*> batch, const Search& common, task::Reporter& reporter) {
+  void run_batch(const std::vector<std::span<Method*>>& batch, const Search& common,
+                 task::Reporter& reporter) {
     std::vector<Found> results(batch.size());
     const auto run = [&](const task::Turn& turn) {
       Found& found = results[turn.task];
       if (limit().empty()) {
-        reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[turn.task]->shown.entry));
-        found = searched(*batch[turn.task], common, turn);
+        reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[turn.task][0]->shown.entry));
+        found = searched(batch[turn.task], common, turn);
       }
-      reporter.ended();
-      return task::Usage{found.attempted ? found.attempted->work : 0};
+      for (std::size_t n = 0; n < batch[turn.task].size(); ++n) reporter.ended();
+      task::Usage used;
+      for (const Reached& one : found.goals) used.work += one.attempted.work;
+      return used;
     };
     scheduler_.round(task::all_tasks(batch.size()), run, slice_);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       if (!results[i].trouble.empty()) found_.trouble = results[i].trouble;
-      if (!results[i].attempted) continue;
-      extent_of(*batch[i]) = std::move(results[i].extent);
-      take(*batch[i], *std::move(results[i].attempted));
+      for (std::size_t n = 0; n < std::min(results[i].goals.size(), batch[i].size()); ++n) {
+        take_progress(*batch[i][n], results[i].goals[n]);
+        take_failures(*batch[i][n], std::move(results[i].goals[n]));
+      }
     }
     is_over();
   }
 
-  void take(Method& m, check::Attempted result) {
+  void take_progress(Method& m, const Reached& reached) const {
+    const check::Attempted& result = reached.attempted;
     m.stopped[round_] = result.is_stopped;
     m.shown.is_tried = true;
     m.shown.is_complete |= result.complete > 0;
+    m.shown.is_called |= result.complete > 0 && round().input != Input::symbolic;
     if (m.shown.obstacle.empty() && round().calls == 0) m.shown.obstacle = result.obstacle;
-    if (round().input == Input::built) {
-      m.shown.is_called |= result.complete > 0;
-      m.is_costly |= result.is_stopped && round().calls > 1;
-      m.is_bounded |= result.is_bounded || result.is_stopped;
-    } else {
-      m.is_finished = !result.is_stopped;
-      m.is_exhausted =
-          m.is_finished && !result.is_bounded && result.obstacle.empty() && result.complete > 0;
-      for (const report::Defect& d : result.defects)
-        if (auto at = collection_.suspect(d)) m.suspects.push_back(*std::move(at));
+    switch (round().input) {
+      case Input::concrete:
+        m.numbers = reached.goal.numbers;
+        m.unreached = std::min(m.unreached, reached.unreached);
+        if (reached.is_prefix) m.prefix = reached.goal.wish;
+        break;
+      case Input::prefixed: break;
+      case Input::built:
+        m.is_costly |= result.is_stopped && round().calls > 1;
+        m.is_bounded |=
+            result.is_bounded || (result.is_stopped && round().takes != Takes::uncalled);
+        break;
+      case Input::symbolic:
+        m.extent = reached.goal.extent;
+        m.is_finished = !result.is_stopped;
+        m.is_exhausted =
+            m.is_finished && !result.is_bounded && result.obstacle.empty() && result.complete > 0;
     }
-    for (report::Defect& d : result.unconfirmed) collection_.add_unconfirmed(std::move(d));
-    for (report::Defect& d : result.defects) {
-      const report::Defect* kept = collection_.add(std::move(d), m.entry, round().input);
+  }
+
+  void take_failures(Method& m, Reached reached) {
+    examined_.merge(reached.examined);
+    for (report::Defect& d : reached.attempted.unconfirmed)
+      collection_.add_unconfirmed(std::move(d));
+    for (Failed& failed : reached.failures) {
+      if (auto at = failed.oddity ? std::nullopt : collection_.suspect(failed.defect))
+        m.suspects.push_back(*std::move(at));
+      const report::Defect* kept = collection_.add(std::move(failed), m.entry);
       if (kept != nullptr && kept->label == report::Label::bug && settings_.on_bug)
         settings_.on_bug(*kept);
     }
+  }
+
+  [[nodiscard]] std::string usual_obstacle(const Method& m) const {
+    if (!m.shown.is_tried)
+      return found_.trouble.empty() ? "the limits left no time for it" : found_.trouble;
+    return m.stopped.any() ? "no call ended within its share of the work"
+                           : "no calls within the bounds build its input";
   }
 
   /// Names the limit that is reached; empty if none is.
@@ -301,7 +312,8 @@ class Scan {
   Hunter hunter_;
   cluster::Calls<Search, Found> search_;
   task::Scheduler scheduler_;
-  std::deque<Lot> lots_{};                    // by group
+  std::deque<std::vector<Method>> methods_{};  // by group
+  std::set<Location> examined_{};
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   task::Scheduler::Slice slice_{};  // of each method in this round

@@ -63,7 +63,8 @@ constexpr auto kTopics = std::to_array<OptionList>({
      "--max-work --max-memory --max-paths --max-steps --effort"},
     {"Limits on a path, as in Artemis",
      "--call-depth --branch-bound --branch-bound-mode --max-pc --profile"},
-    {"Exploration", "--mode --merge --induction --property --calls --jobs --checkpoint --resume"},
+    {"Exploration",
+     "--mode --merge --induction --property --calls --search --jobs --checkpoint --resume"},
     {"Output",
      "--format --report --output --dot --paths --witness --cases --sort --digits --stats --trace "
      "--verbose --quiet --progress --color"},

@@ -88,11 +88,15 @@ bool is_nullable(const Method& m, std::size_t parameter) {
   });
 }
 
-Api::Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access)
+Api::Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access,
+         const std::vector<std::string>& beside)
     : classes_(classes), hierarchy_(classes, no_built_in), own_(std::move(own)), access_(access) {
   if (access_ == Access::outermost) find_inner_methods();
   for (const std::string& name : own_)
     if (const ClassFile* c = find(name)) index(*c);
+  for (const std::string& name : beside)
+    if (const ClassFile* c = find(name)) index(*c);
+  has_own_producers_ = true;
 }
 
 const ClassFile* Api::find(std::string_view name) {
@@ -117,7 +121,8 @@ bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package)
   return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
 }
 
-/// A call may run every method of its name and descriptor in a related class.
+/// A call may run every method of its name and descriptor in a related class. The methods of Object have no preconditions that
+/// a caller could establish.
 void Api::find_inner_methods() {
   using Place = std::pair<const ClassFile*, const Method*>;
   std::multimap<std::pair<std::string_view, std::string_view>, Place> hidden;
@@ -136,6 +141,7 @@ void Api::find_inner_methods() {
     pending.pop_back();
     if (!m->code) continue;
     for (const classfile::MethodRef* ref : referred_to(*c, *m)) {
+      if (ref->name != "<init>" && hierarchy_.is_of_object(ref->name, ref->descriptor)) continue;
       const std::string named(ref->owner.name);
       for (auto [at, end] = hidden.equal_range({ref->name, ref->descriptor}); at != end; ++at) {
         const std::string owner(at->second.first->name);
@@ -166,10 +172,12 @@ void Api::index(const ClassFile& c) {
       add({&c, nullptr, &f, std::string(f.type.class_name)});
 }
 
-/// Only the JDK itself produces the JDK's types.
+/// Only the JDK itself produces the JDK's types. A class outside the program produces only itself, so that no list depends on
+/// which others were asked for before.
 void Api::add(const Producer& producer) {
   for (const classfile::Klass* k : hierarchy_.above_of(producer.yields))
-    if (!classfile::is_of_the_runtime(k->name) || k->name == producer.owner->name)
+    if ((!has_own_producers_ && !classfile::is_of_the_runtime(k->name)) ||
+        k->name == producer.owner->name)
       candidates_[k->name].push_back(producer);
 }
 

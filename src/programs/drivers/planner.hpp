@@ -1,28 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
-// Plans the script of one driver. planner.cpp has the calls and the objects of the program, and planner_values.cpp the values
-// of the language and of the JDK.
+// Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program, and
+// planner_values.cpp the values of the language and of the JDK.
 #pragma once
 
 #include <optional>
+#include <random>
 #include <string>
 #include <vector>
 
 #include "effects.hpp"
 #include "script_builder.hpp"
+#include "sizes.hpp"
 #include "value_type.hpp"
 
 namespace heapsum::programs {
 
 class Planner {
  public:
-  Planner(Api& api, FieldUses& uses, const DriverWish& wish);
+  Planner(Api& api, FieldUses& uses, SizeParameters& sizes, const DriverWish& wish);
 
   /// Fails, in a sentence, if the input cannot be built, or if there are no calls to make as the wish asks.
   Result<Script, std::string> script() &&;
 
  private:
-  /// A Java expression; none if the value cannot be built.
-  using Text = std::optional<std::string>;
+  /// None if the value cannot be built.
+  using Value = std::optional<Expression>;
+  using Alternatives = std::vector<std::function<Value()>>;
   /// How much effort goes into a value.
   struct Effort {
     unsigned depth = 0;     // 0 for the method's receiver and arguments
@@ -35,46 +38,82 @@ class Planner {
     const classfile::Field* field = nullptr;  // in place of the method
   };
   struct Object {
-    std::string type, text;
+    std::string type;
+    Expression value{};  // none for the static members of the type
   };
 
+  [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
+  /// The first sample keeps the order. Unlike std::shuffle, this is the same with every C++ library.
+  template <typename T>
+  void shuffle(std::vector<T>& all, std::size_t kept) {
+    for (std::size_t n = kept; wish_.seed > 1 && n < all.size(); ++n)
+      std::swap(all[n], all[n + random_() % (all.size() - n)]);
+  }
+
   // planner.cpp
-  void add_last_call(const std::string& call);
-  Text call(const Member& callee, const std::string& on, Effort effort);
-  Text argument(const Member& callee, std::size_t n, const ValueType& type, Effort effort);
-  std::optional<std::size_t> object(const std::string& type, Effort effort);
-  bool produce(const Producer& producer, std::size_t slot, Effort effort);
-  Text changed_object(const std::string& type, Effort effort);
-  void change(const Object& object, Effort effort);
-  bool add_step(const Object& object, const Member& step, Effort effort);
-  std::vector<Member> steps_of(const std::string& type);
-  std::vector<Member> changing_methods(const classfile::ClassFile& c);
-  std::vector<Member> assignable_fields(const classfile::ClassFile& c);
+  std::string obstacle_to_entry();
+  void add_last_call(const Expression& call);
+  Value call(const Member& callee, const Object& on, Effort effort);
+  Value argument(const Member& callee, std::size_t n, const ValueType& type, Effort effort);
+  /// A method without a receiver is static.
+  Expression invocation(const classfile::MemberName& m, const Expression& receiver,
+                        const std::vector<Expression>& arguments);
+  Expression static_field(const classfile::ClassFile& c, const classfile::Field& f);
+  Expression cast(const ValueType& type, Expression value);
+  std::size_t variable(Slot::Kind kind, const ValueType& type);
+  Expression named(const ValueType& type, Expression value);
   std::string written(const std::string& internal_name);
   std::string written(const ValueType& type);
 
+  // planner_objects.cpp
+  bool in_prefix(const ScriptBuilder::Option& option);
+  Value object(const std::string& type, Effort effort);
+  std::vector<const Producer*> producers_of(const std::string& type, Effort effort);
+  bool produce(const Producer& producer, std::size_t slot, Effort effort);
+  void fill_builder(const Object& builder, Effort effort);
+  Value derived(const Object& object, Effort effort);
+  Value changed_object(const std::string& type, Effort effort);
+  void remember(const Object& object);
+  void change(const Object& object, Effort effort);
+  bool add_step(const Object& object, const Member& step, Effort effort);
+  bool assign_field(const Object& object, const Member& step, Effort effort);
+  std::vector<Member> steps_of(const std::string& type);
+  std::vector<Member> changing_methods(const classfile::ClassFile& c);
+  std::vector<Member> assignable_fields(const classfile::ClassFile& c);
+
   // planner_values.cpp
-  Text value(const ValueType& type, Effort effort);
-  Text simple_value(const ValueType& type);
-  Text one_of(const ValueType& type, const std::vector<std::function<Text()>>& alternatives);
-  Text array(const ValueType& type, Effort effort);
-  Text array_literal(const ValueType& type, std::vector<std::size_t> lengths, Effort effort);
-  Text collection(const ValueType& type, std::string_view implementation, Effort effort);
-  bool add_element(const std::string& to, const ValueType& type, Effort effort);
-  Text constant(const classfile::ClassFile& of);
-  Text lambda(const classfile::ClassFile& of);
-  Text library_value(const ValueType& type, Effort effort);
+  static ValueType instantiated(ValueType type);
+  Value value(const ValueType& type, Effort effort);
+  Value own_value(const ValueType& type, Effort effort);
+  Value simple_value(const ValueType& type);
+  Expression parameter(const std::string& descriptor);
+  Value class_object(const ValueType& type);
+  Value one_of(const ValueType& type, const Alternatives& alternatives);
+  Value array(const ValueType& type, Effort effort);
+  Value array_literal(const ValueType& type, std::vector<std::size_t> lengths, Effort effort);
+  Value collection(const ValueType& type, Effort effort);
+  bool add_element(const Expression& to, const ValueType& type, Effort effort);
+  Value constant(const classfile::ClassFile& of);
+  Value lambda(const ValueType& type);
+  Value library_value(const ValueType& type, Effort effort);
+  Value by_recipe(const ValueType& type, const classfile::MemberName& recipe, Effort effort);
   static bool is_collection(const ValueType& type);
 
   Api& api_;
   FieldUses& uses_;
+  SizeParameters& sizes_;
   const DriverWish& wish_;
   std::string package_;
+  std::mt19937 random_;
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first
-  bool has_steps_ = false;        // some object has the calls that the wish asks for
-  bool is_in_loop_ = false;       // numbers and strings come from the counter i
+  std::map<std::string, std::vector<std::size_t>>
+      earlier_{};            // by type: slots with the latest objects
+  std::string lacking_{};    // the type of an argument that cannot be built
+  std::size_t objects_ = 0;  // that were planned
+  bool has_steps_ = false;   // some object has the calls that the wish asks for
+  bool is_in_loop_ = false;  // numbers and strings come from the counter i
 };
 
 /// The package in which the driver of a class lies.

@@ -2,8 +2,9 @@
 #include "script.hpp"
 
 #include <algorithm>
-#include <cctype>
+#include <bit>
 #include <charconv>
+#include <cmath>
 #include <functional>
 #include <set>
 #include <string_view>
@@ -12,7 +13,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/base/check.hpp>
 #include <heapsum/java/literal.hpp>
 
 namespace heapsum::programs {
@@ -33,37 +33,45 @@ std::string with_slots(std::string_view text, const std::function<std::string(st
   return all.append(text);
 }
 
-std::string slot_name(std::size_t slot) { return fmt::format("v{}_", slot); }
+/// A parameter that is out of range counts as `most`.
+std::size_t within(const jvm::Draw& draw, std::size_t least, std::size_t most) {
+  const auto n = static_cast<std::size_t>(draw.bits);
+  return n < least ? most : std::min(n, most);
+}
 
-void add_source(const Block& block, bool is_optional, std::vector<DriverLine>& lines) {
+/// Returns the number that a value is, or the longest that a string contains.
+double number_in(const jvm::Draw& draw, const std::string& descriptor) {
+  if (descriptor == "C") return 0;
+  if (descriptor == "D") return std::bit_cast<double>(draw.bits);
+  if (descriptor == "F") return std::bit_cast<float>(static_cast<std::uint32_t>(draw.bits));
+  auto largest = static_cast<double>(draw.bits);
+  double digits = 0;
+  for (const char16_t unit : draw.units) {
+    digits = unit >= '0' && unit <= '9' ? 10 * digits + (unit - '0') : 0;
+    largest = std::max(largest, digits);
+  }
+  return largest;
+}
+
+void add_oddity(const Script& script, const Block& block, const jvm::Draws& draws, Oddity& all) {
+  constexpr double kHuge = 1e18;
   for (const Statement& s : block) {
-    const std::string text = with_slots(s.text, slot_name);
-    const std::string slot = slot_name(s.slot);
-    const auto add = [&](std::string line) { lines.push_back({std::move(line), is_optional}); };
-    switch (s.kind) {
-      case Statement::Kind::assignment: add(fmt::format("{} = {};", slot, text)); break;
-      case Statement::Kind::action: add(text + ";"); break;
-      case Statement::Kind::condition: add(fmt::format("if (!({})) return false;", text)); break;
-      case Statement::Kind::repetition:
-        add(fmt::format("for (int i = 1; i <= {}; i++) {{ {}; if (i == {}) break; }}", kMostRepeats,
-                        text, slot));
-        break;
-      case Statement::Kind::choice:
-        for (std::size_t i = 0; i < s.options.size(); ++i) {
-          const std::string test =
-              i + 1 < s.options.size() ? fmt::format("if ({} == {}) ", slot, i) : "";
-          lines.push_back({fmt::format("{}{}{{", i == 0 ? "" : "} else ", test), false});
-          add_source(s.options[i], is_optional, lines);
-        }
-        lines.push_back({"}", false});
+    if (s.kind == Statement::Kind::choice) add_oddity(script, chosen_option(s, draws), draws, all);
+    for (const Operation& o : s.value.code) {
+      all.has_lambda |= o.kind == Operation::Kind::lambda;
+      if (o.kind != Operation::Kind::slot) continue;
+      const double n = number_in(draw_of(draws, o.number), script.slots[o.number].descriptor);
+      all.has_negative |= n < 0;
+      all.largest =
+          std::max(all.largest, static_cast<std::uint64_t>(std::fmin(std::abs(n), kHuge)));
     }
   }
 }
 
 class ChosenJava {
  public:
-  ChosenJava(const Script& script, const java::Scenario& scenario, Notation notation)
-      : script_(script), scenario_(scenario), notation_(notation) {}
+  ChosenJava(const Script& script, const jvm::Draws& draws, Notation notation)
+      : script_(script), draws_(draws), notation_(notation) {}
 
   std::vector<std::string> lines() && {
     add(script_.setup);
@@ -75,41 +83,33 @@ class ChosenJava {
   void add(const Block& block) {
     for (const Statement& s : block) switch (s.kind) {
         case Statement::Kind::assignment: assign(s); break;
-        case Statement::Kind::action: line(call(s.text)); break;
-        case Statement::Kind::condition: break;
-        case Statement::Kind::choice:
-          add(s.options[number(s.slot, 0, s.options.size() - 1)]);
-          break;
+        case Statement::Kind::action: line(call(s.value.text)); break;
+        case Statement::Kind::condition:
+        case Statement::Kind::size: break;
+        case Statement::Kind::choice: add(chosen_option(s, draws_)); break;
         case Statement::Kind::repetition:
-          line(fmt::format("for (int i = 1; i <= {}; i++) {}", number(s.slot, 1, kMostRepeats),
-                           call(s.text)));
+          line(fmt::format("for (int i = 1; i <= {}; i++) {}",
+                           within(draw_of(draws_, s.slot), 1, kMostRepeats), call(s.value.text)));
+          break;
+        case Statement::Kind::iteration:
+          line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
+                           kMostIterated, filled(s.value.text)));
       }
   }
 
-  [[nodiscard]] const java::Value& argument(std::size_t slot) const {
-    const std::vector<java::Argument>& all = scenario_.call.arguments;
-    const auto at = std::ranges::find(all, slot_name(slot), &java::Argument::name);
-    HS_CHECK(at != all.end());
-    return at->value;
-  }
-
   /// A driver's parameters are primitives and strings.
-  [[nodiscard]] std::string literal(const java::Value& value) const {
-    if (const auto* primitive = std::get_if<java::Primitive>(&value))
-      return java::literal(*primitive, java::Style::statement);
-    const java::Object* object = scenario_.input.find(value);
-    return object == nullptr ? "null" : java::literal(*object, java::Style::statement).value();
-  }
-
-  /// A parameter that is out of range counts as `most`.
-  [[nodiscard]] std::size_t number(std::size_t slot, std::size_t least, std::size_t most) const {
-    const auto n = static_cast<std::size_t>(std::get<java::Primitive>(argument(slot)).bits);
-    return n < least ? most : std::min(n, most);
+  [[nodiscard]] std::string literal(std::size_t slot) const {
+    const jvm::Draw draw = draw_of(draws_, slot);
+    const auto type = *classfile::parse_field_descriptor(script_.slots[slot].descriptor);
+    if (!type.is_reference())
+      return java::literal(java::Primitive{type.kind, draw.bits}, java::Style::statement);
+    const std::string text = java::literal(draw.units, java::Style::statement);
+    return draw.is_new_string ? "new String(" + text + ")" : text;
   }
 
   void assign(const Statement& s) {
     const Slot& slot = script_.slots[s.slot];
-    const std::string value = filled(s.text);
+    const std::string value = filled(s.value.text);
     if (slot.kind == Slot::Kind::expression) {
       texts_[s.slot] = value;
     } else if (is_implied(s.slot)) {
@@ -134,8 +134,8 @@ class ChosenJava {
 
   [[nodiscard]] std::string filled(std::string_view text) const {
     return with_slots(text, [&](std::size_t slot) {
-      const Slot& s = script_.slots[slot];
-      return s.kind == Slot::Kind::parameter ? literal(argument(slot)) : texts_.at(slot);
+      if (script_.slots[slot].is_parameter()) return literal(slot);
+      return texts_.contains(slot) ? texts_.at(slot) : "null";
     });
   }
 
@@ -164,7 +164,7 @@ class ChosenJava {
   }
 
   const Script& script_;
-  const java::Scenario& scenario_;
+  const jvm::Draws& draws_;
   Notation notation_;
   std::map<std::size_t, std::string> texts_{};  // by slot: a variable's name, or an expression
   std::set<std::string> names_{};
@@ -175,28 +175,49 @@ class ChosenJava {
 
 std::string Script::use(std::size_t slot) { return fmt::format("{0}{1}{0}", kMark, slot); }
 
-std::vector<DriverLine> driver_source(const Script& script, const std::string& name) {
-  std::vector<std::string> parameters;
-  std::string variables;
-  for (std::size_t i = 0; i < script.slots.size(); ++i)
-    if (const Slot& s = script.slots[i]; s.kind == Slot::Kind::parameter)
-      parameters.push_back(fmt::format("{} {}", s.type, slot_name(i)));
-    else
-      variables += fmt::format("{} {} = null; ", s.type, slot_name(i));
-  std::vector<DriverLine> lines{
-      {fmt::format("class {} {{ static boolean main({}) throws Throwable {{ {}try {{", name,
-                   fmt::join(parameters, ", "), variables),
-       false}};
-  add_source(script.setup, true, lines);
-  lines.push_back({"} catch (Throwable refused) { return false; }", false});
-  add_source(script.last, false, lines);
-  lines.push_back({"return true; } }", false});
-  return lines;
+std::string slot_name(std::size_t slot) { return fmt::format("v{}_", slot); }
+
+jvm::Draw draw_of(const jvm::Draws& draws, std::size_t slot) {
+  const auto at = draws.find(slot);
+  return at == draws.end() ? jvm::Draw{} : at->second;
 }
 
-std::vector<std::string> chosen_java(const Script& script, const java::Scenario& scenario,
-                                     Notation notation) {
-  return ChosenJava(script, scenario, notation).lines();
+const Block& chosen_option(const Statement& choice, const jvm::Draws& draws) {
+  return choice.options[within(draw_of(draws, choice.slot), 0, choice.options.size() - 1)];
+}
+
+jvm::Draws Driver::draws_in(const java::Scenario& scenario) const {
+  jvm::Draws all = given;
+  const std::vector<java::Argument>& arguments = scenario.call.arguments;
+  for (std::size_t slot = 0; slot < script->slots.size(); ++slot) {
+    const auto at = std::ranges::find(arguments, slot_name(slot), &java::Argument::name);
+    if (at == arguments.end()) continue;
+    if (const auto* primitive = std::get_if<java::Primitive>(&at->value))
+      all[slot] = {primitive->bits};
+    else if (const java::Object* object = scenario.input.find(at->value))
+      all[slot] = {0, std::get<java::String>(object->content).units, object->has_own_identity()};
+  }
+  return all;
+}
+
+std::vector<std::string> Driver::java(const jvm::Draws& draws, Notation notation) const {
+  return ChosenJava(*script, draws, notation).lines();
+}
+
+bool Driver::has_prefix(const jvm::Draws& draws) const {
+  const std::vector<Slot>& slots = script->slots;
+  return std::ranges::count(slots, Slot::Kind::parameter, &Slot::kind) > 0 &&
+         std::ranges::any_of(draws, [&](const auto& draw) {
+           return draw.first < slots.size() &&
+                  slots[draw.first].kind == Slot::Kind::prefix_parameter;
+         });
+}
+
+Oddity Driver::oddity(const jvm::Draws& draws) const {
+  Oddity all;
+  add_oddity(*script, script->setup, draws, all);
+  add_oddity(*script, script->last, draws, all);
+  return all;
 }
 
 }  // namespace heapsum::programs

@@ -1,30 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
-// A driver as data: statements with choices. A script is written out twice, with all its choices for javac, and with the
-// choices of one counterexample for people.
+// A driver as data: statements with choices. A script is written out twice, with all its choices as bytecode, and with the
+// choices of one counterexample as Java for people.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include <heapsum/classfile/assembler.hpp>
 #include <heapsum/programs/drivers.hpp>
 
 namespace heapsum::programs {
 
-inline constexpr int kMostRepeats = 40;
+inline constexpr int kMostRepeats = 40, kMostIterated = 5, kLargestSize = 1 << 16;
 
 /// A parameter or local variable of the driver.
 struct Slot {
   enum class Kind : std::uint8_t {
     parameter,
+    prefix_parameter,  // a parameter of the calls before the last ones
     variable,
-    expression  // a variable that is used once; people see its value in its place
+    expression  // a variable whose value people see in its place
   };
   Kind kind;
-  std::string type;  // as Java writes it
+  std::string descriptor;
+  std::string type{};  // of a variable, as Java writes it
+
+  [[nodiscard]] bool is_parameter() const {
+    return kind == Kind::parameter || kind == Kind::prefix_parameter;
+  }
+};
+
+/// An operation on the operand stack.
+struct Operation {
+  enum class Kind : std::uint8_t {
+    slot,       // loads the slot `number`
+    counter,    // loads the counter of a repetition
+    integer,    // loads `number`
+    plain,      // the opcode has no operand
+    of_class,   // its operand is the class `member.owner`
+    new_array,  // of elements with the descriptor `member.descriptor`
+    field,      // its operand is the member, as for the next two
+    call,
+    interface_call,
+    lambda  // implements the member by returning the value on the stack
+  };
+  Kind kind;
+  classfile::Opcode opcode = classfile::Opcode::nop;
+  classfile::MemberName member{};
+  std::size_t number = 0;
+};
+
+struct Expression {
+  std::string text{};        // Java, in which Script::use stands for slots
+  std::string descriptor{};  // "V" if it has no value
+  std::vector<Operation> code{};
+
+  void append(const Expression& operand) {
+    code.insert(code.end(), operand.code.begin(), operand.code.end());
+  }
 };
 
 struct Statement;
@@ -32,14 +68,16 @@ using Block = std::vector<Statement>;
 
 struct Statement {
   enum class Kind : std::uint8_t {
-    assignment,  // slot = text
-    action,      // text
-    condition,   // the driver gives up unless text holds; people do not see it
+    assignment,  // slot = value
+    action,      // value
+    condition,   // the driver gives up if the value is false or null; people do not see it
+    size,        // the same if it is negative or above kLargestSize
     choice,      // the parameter `slot` selects an option, and the last if it is out of range
-    repetition   // text runs for i from 1 to the parameter `slot`
+    repetition,  // value runs for i from 1 to the parameter `slot`
+    iteration    // takes up to kMostIterated elements from the iterator `value`
   };
   Kind kind;
-  std::string text{};  // Java, in which Script::use stands for slots
+  Expression value{};
   std::size_t slot = 0;
   std::vector<Block> options{};
 };
@@ -54,15 +92,9 @@ struct Script {
   static std::string use(std::size_t slot);
 };
 
-struct DriverLine {
-  std::string text;
-  bool is_optional;  // the driver still has its use if it gives up here instead
-};
-
-/// Returns the source of a class with the static method `main`.
-std::vector<DriverLine> driver_source(const Script& script, const std::string& name);
-
-std::vector<std::string> chosen_java(const Script& script, const java::Scenario& scenario,
-                                     Notation notation);
+/// Returns the name of a slot in the class file.
+std::string slot_name(std::size_t slot);
+jvm::Draw draw_of(const jvm::Draws& draws, std::size_t slot);
+const Block& chosen_option(const Statement& choice, const jvm::Draws& draws);
 
 }  // namespace heapsum::programs

@@ -12,36 +12,51 @@ namespace {
 constexpr std::size_t kMostParameterWords = 230;  // a method has at most 255
 constexpr std::size_t kCrowded = 400;             // statements
 // A selector is a byte, which tells it from the numbers of the input.
-constexpr const char* kSelector = "byte";
+constexpr const char* kSelector = "selector";
 
 }  // namespace
 
 std::size_t ScriptBuilder::parameter_slot(const std::string& type) {
+  const std::string descriptor = type == kSelector ? "B" : type;
+  if (is_in_prefix_) return add_slot({Slot::Kind::prefix_parameter, descriptor});
   std::vector<std::size_t>& all = parameters_[type];
   const std::size_t n = used_[type]++;
   if (n >= all.size() && (all.empty() || parameter_words_ < kMostParameterWords)) {
-    all.push_back(variable(Slot::Kind::parameter, type));
-    parameter_words_ += type == "long" || type == "double" ? 2U : 1U;
+    all.push_back(add_slot({Slot::Kind::parameter, descriptor}));
+    parameter_words_ += type == "J" || type == "D" ? 2U : 1U;
   }
   return all[n % all.size()];
 }
 
-std::string ScriptBuilder::parameter(const std::string& type) {
-  return Script::use(parameter_slot(type));
+Expression ScriptBuilder::parameter(const std::string& descriptor) {
+  return use(parameter_slot(descriptor));
 }
 
-std::size_t ScriptBuilder::variable(Slot::Kind kind, const std::string& type) {
-  script_.slots.push_back({kind, type});
+std::size_t ScriptBuilder::add_slot(Slot slot) {
+  script_.slots.push_back(std::move(slot));
   return script_.slots.size() - 1;
 }
 
-void ScriptBuilder::add(Statement::Kind kind, std::string text, std::size_t slot) {
-  block_.push_back({kind, std::move(text), slot});
+Expression ScriptBuilder::use(std::size_t slot) const {
+  return {Script::use(slot),
+          script_.slots[slot].descriptor,
+          {{.kind = Operation::Kind::slot, .number = slot}}};
+}
+
+void ScriptBuilder::add(Statement::Kind kind, Expression value, std::size_t slot) {
+  block_.push_back({kind, std::move(value), slot});
   ++statements_;
 }
 
-void ScriptBuilder::repeat(std::string text) {
-  add(Statement::Kind::repetition, std::move(text), parameter_slot(kSelector));
+void ScriptBuilder::repeat(Expression call) {
+  add(Statement::Kind::repetition, std::move(call), parameter_slot(kSelector));
+}
+
+bool ScriptBuilder::in_prefix(const Option& option) {
+  const bool was_in_prefix = std::exchange(is_in_prefix_, true);
+  const bool is_possible = option();
+  is_in_prefix_ = was_in_prefix;
+  return is_possible;
 }
 
 bool ScriptBuilder::is_crowded() const { return statements_ > kCrowded; }

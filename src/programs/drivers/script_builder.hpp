@@ -16,11 +16,14 @@ class ScriptBuilder {
   /// Adds the statements of one option. Returns false if the option is not possible.
   using Option = std::function<bool()>;
 
-  /// Returns the text of a parameter that no earlier statement of this path uses, as long as the JVM has room for more.
-  std::string parameter(const std::string& type);
-  std::size_t variable(Slot::Kind kind, const std::string& type);
-  void add(Statement::Kind kind, std::string text, std::size_t slot = 0);
-  void repeat(std::string text);
+  /// Returns a parameter that no earlier statement of this path uses, as long as the JVM has room for more.
+  Expression parameter(const std::string& descriptor);
+  std::size_t add_slot(Slot slot);
+  [[nodiscard]] Expression use(std::size_t slot) const;
+  void add(Statement::Kind kind, Expression value, std::size_t slot = 0);
+  void repeat(Expression call);
+  /// Runs the option. Its parameters belong to the prefix.
+  bool in_prefix(const Option& option);
   /// Adds a choice among the first `most` possible options, and returns false if there is none.
   bool choose(const std::vector<Option>& options, std::size_t most);
   /// The script is so long that choices should stay narrow.
@@ -35,6 +38,7 @@ class ScriptBuilder {
 
   Script script_{};
   Block block_{};
+  bool is_in_prefix_ = false;
   std::size_t statements_ = 0, parameter_words_ = 0;
   std::map<std::string, std::vector<std::size_t>> parameters_{};  // by type
   std::map<std::string, std::size_t> used_{};                     // of these, on this path

@@ -289,6 +289,12 @@ const std::string& Project::root() const { return content_->root; }
 const JavaPlace& Project::place() const { return content_->base->place(); }
 classfile::ClassPath& Project::class_path() const { return content_->base->classes(); }
 
+std::vector<std::string> Project::all_classes() const {
+  std::vector<std::string> all;
+  for (const auto& [name, home] : content_->homes_by_class) all.push_back(name);
+  return all;
+}
+
 bool Project::has(const std::string& internal_name) const {
   return content_->home_of(internal_name) != nullptr;
 }

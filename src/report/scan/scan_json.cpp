@@ -52,7 +52,8 @@ void write_json(const ScanFindings& f, const ScanStyle& style, std::ostream& out
   if (!f.stop.empty()) all["stopped_by"] = f.stop;
   if (!f.trouble.empty()) all["trouble"] = f.trouble;
   for (const ScanFinding& one : f.findings)
-    if (is_reported(one, style)) all["findings"].push_back(to_json(one.defect));
+    if (is_reported(one, style))
+      all["findings"].emplace_back(to_json(one.defect))["group"] = one.group;
   for (const ScannedMethod& m : f.methods) all["methods"].push_back(method_json(m));
   out << text_of(all, 2) << '\n';
 }

@@ -21,7 +21,8 @@ namespace heapsum::report {
 
 namespace {
 
-void write_finding(const Defect& d, const Ink& ink, std::ostream& out) {
+void write_finding(const Defect& d, const Defect& first_of_group, const Ink& ink,
+                   std::ostream& out) {
   const PlaceInSource& where = d.where;
   const std::string label = word(*d.label);
   fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(where)),
@@ -33,6 +34,8 @@ void write_finding(const Defect& d, const Ink& ink, std::ostream& out) {
   };
   if (d.scenario.statements.empty()) note("call", d.call);
   if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
+  if (&d != &first_of_group)
+    note("cause", "probably the same as at " + shown(first_of_group.where));
   note("because", d.label_reason);
   if (d.label == Label::bug && !d.is_on_jvm)
     note("replay", "reproduced on the concrete machine only" +
@@ -40,9 +43,28 @@ void write_finding(const Defect& d, const Ink& ink, std::ostream& out) {
   out << '\n';
 }
 
+/// The most convincing label comes first, and within it the most ordinary input.
+std::vector<std::vector<const ScanFinding*>> listed_groups(const ScanFindings& f,
+                                                           const ScanStyle& style) {
+  std::vector<const ScanFinding*> listed;
+  for (const ScanFinding& one : f.findings)
+    if (!one.is_known && style.shown.contains(*one.defect.label)) listed.push_back(&one);
+  std::ranges::stable_sort(listed, {}, [](const ScanFinding* one) {
+    return std::pair(*one->defect.label, one->oddity);
+  });
+  std::vector<std::vector<const ScanFinding*>> groups;
+  std::map<std::string, std::size_t> numbers;
+  for (const ScanFinding* one : listed) {
+    const auto [at, is_new] = numbers.emplace(one->group, groups.size());
+    if (is_new) groups.emplace_back();
+    groups[at->second].push_back(one);
+  }
+  return groups;
+}
+
 void write_gaps(const ScanFindings& f, std::ostream& out) {
   for (const ScannedMethod& m : f.methods)
-    if (m.is_tried && !m.is_called)
+    if (!m.is_called)
       fmt::print(out, "{}{}: {}{}{}\n", m.entry, m.descriptor,
                  m.is_complete ? "not called" : "no complete path", m.obstacle.empty() ? "" : ": ",
                  m.obstacle);
@@ -81,9 +103,9 @@ std::size_t ScanFindings::count(Label label) const {
 
 void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out) {
   const Ink ink(style.color);
-  for (const ScanFinding& one : f.findings)
-    if (!one.is_known && style.shown.contains(*one.defect.label))
-      write_finding(one.defect, ink, out);
+  for (const auto& group : listed_groups(f, style))
+    for (const ScanFinding* one : group)
+      write_finding(one->defect, group.front()->defect, ink, out);
   if (style.verbose) write_gaps(f, out);
   write_coverage(f, out);
   std::vector<std::string> others;

@@ -42,7 +42,7 @@ using Lowering = std::function<Result<programs::Target, std::string>(const lower
 Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const Attempt& attempt);
 
 /// Explores a driver. The defects come with their statements in `java` and their calls in `made_by`.
-Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish,
+Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,
                          const Attempt& attempt);
 
 }  // namespace heapsum::check

@@ -32,6 +32,9 @@ class Labeller {
 
   /// Sets the label of a defect that has a cause. One that would be a bug if calls led to it is an unreached state.
   void label(report::Defect& defect) const;
+  /// Returns the field whose value made the operation fail, as "p/C.next"; empty unless there is just one.
+  [[nodiscard]] std::string field_behind(const report::Cause& cause) const;
+  [[nodiscard]] bool has_source(const report::Cause::Frame& frame) const;
   /// An annotation or comment silences the line of the defect, or of a call that leads there.
   [[nodiscard]] bool is_suppressed(const report::Cause& cause) const;
   /// Returns null if the class or the method is not found.

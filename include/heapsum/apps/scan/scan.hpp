@@ -25,11 +25,16 @@ class Job;
 
 namespace heapsum::scan {
 
+/// The concrete pass runs only in the sandbox, and not with Trust::off.
+enum class Passes : std::uint8_t { both, concrete, symbolic };
+
 struct Settings {
   task::Budget budget{};
   std::uint32_t jobs = 0;  // 0: one for each core, or one if there are several ranks
   jvm::Trust trust = jvm::Trust::caged;
   std::set<std::string> baseline{};  // fingerprints
+  Passes passes = Passes::both;
+  std::set<report::Label> shown{};  // beside bugs, the concrete pass shrinks and replays only these
   // One call at a time each.
   task::OnProgress on_progress{};
   std::function<void(const report::Defect&)> on_bug{};

@@ -2,163 +2,208 @@
 #include "argument_flow.hpp"
 
 #include <algorithm>
-#include <array>
-#include <map>
 #include <set>
-#include <string_view>
-#include <utility>
 
-#include <heapsum/syntax/children.hpp>
+#include <fmt/format.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/api.hpp>
+#include <heapsum/programs/data_flow.hpp>
 
 namespace heapsum::check {
 
 namespace {
 
-using syntax::ExprId;
-using Flow = report::Cause::Flow;
+using classfile::Instruction;
+using classfile::Opcode;
+using programs::ValueOrigin;
 
-struct Traced {
-  ExprId expression;
-  bool is_direct;
-};
+constexpr int kMostSuperclasses = 16;
 
-bool names_check(std::string_view method) {
-  constexpr auto kWords =
-      std::to_array<std::string_view>({"heck", "alid", "equire", "nsure", "erify", "ssert"});
-  return std::ranges::any_of(
-      kWords, [&](std::string_view word) { return method.find(word) != std::string_view::npos; });
+bool is_produced_by(const ValueOrigin& o, Opcode op) {
+  return o.producer != nullptr && o.producer->opcode == op;
 }
 
-/// The expressions whose values decide whether the operation fails.
-std::vector<ExprId> operands_of(const syntax::Node& node, const report::Cause& cause) {
-  const bool is_null = cause.thrown == "java/lang/NullPointerException";
-  if (const auto* e = std::get_if<syntax::ReadElement>(&node))
-    return {is_null ? e->array : e->index};
-  if (const auto* e = std::get_if<syntax::WriteElement>(&node)) return {e->index};
-  if (const auto* e = std::get_if<syntax::Arithmetic>(&node)) return {e->right};
-  if (const auto* e = std::get_if<syntax::Invoke>(&node); e != nullptr && !is_null)
-    return e->arguments;
-  return syntax::children(node);
+bool is_element_access(Opcode op) {
+  return is_within(op, Opcode::iaload, Opcode::saload) ||
+         is_within(op, Opcode::iastore, Opcode::sastore);
 }
 
-class MethodFlow {
+bool dereferences(Opcode op) {
+  return is_element_access(op) || is_within(op, Opcode::getfield, Opcode::invokevirtual) ||
+         op == Opcode::invokeinterface || op == Opcode::arraylength;
+}
+
+class LineFlow {
  public:
-  MethodFlow(const syntax::Program& program, const explore::Active& active)
-      : program_(program), method_(program[active.in]) {
-    for (std::vector<ExprId> pending{method_.body}; !pending.empty();) {
-      const ExprId at = pending.back();
-      pending.pop_back();
-      note(program[at].node, at == active.at);
-      for (const ExprId part : syntax::children(program[at].node)) pending.push_back(part);
-    }
+  explicit LineFlow(const CodeLine& at)
+      : at_(at), code_(*at.method->code), flow_(*at.file, *at.method) {
+    for (const Instruction& i : code_.instructions)
+      if (code_.line_of(i.pc).value_or(0) == at.line) line_.push_back(&i);
   }
 
-  /// Returns the parameters that the values come from, by index, and whether they come unchanged.
-  std::map<std::size_t, bool> sources(std::vector<Traced> pending, report::Cause& cause) const {
-    std::map<std::size_t, bool> found;
-    std::set<std::pair<std::string, bool>> seen;
-    while (!pending.empty()) {
-      const Traced next = pending.back();
-      pending.pop_back();
-      const syntax::Node& node = program_[next.expression].node;
-      const auto* variable = std::get_if<syntax::Variable>(&node);
-      if (variable == nullptr) {
-        cause.is_element |= next.is_direct && std::holds_alternative<syntax::ReadElement>(node);
-        const bool is_same = std::holds_alternative<syntax::Convert>(node) ||
-                             std::holds_alternative<syntax::Cast>(node);
-        for (const ExprId part : syntax::children(node))
-          pending.push_back({part, next.is_direct && is_same});
-      } else if (seen.emplace(variable->name, next.is_direct).second) {
-        const bool is_direct = follow(variable->name, next.is_direct, pending);
-        cause.is_checked |= is_direct && checked_.contains(variable->name);
-        const auto at =
-            std::ranges::find(method_.parameters, variable->name, &syntax::Parameter::name);
-        if (at != method_.parameters.end())
-          found[static_cast<std::size_t>(at - method_.parameters.begin())] |= is_direct;
-      }
+  [[nodiscard]] bool is_active_call(const Instruction& i) const {
+    return classfile::is_call(i.opcode) && called(*at_.file, i).name == at_.callee;
+  }
+
+  /// Returns the values that decide whether the line fails.
+  [[nodiscard]] std::vector<ValueOrigin> operands(std::string_view thrown) const {
+    std::vector<ValueOrigin> all, of_jdk;
+    for (const Instruction* i : line_) {
+      if (is_active_call(*i)) append(flow_.arguments(*i), all);
+      if (at_.callee.empty()) append(operands_of(*i, thrown), all);
+      if (classfile::is_call(i->opcode) &&
+          classfile::is_of_the_runtime(called(*at_.file, *i).owner.name))
+        append(flow_.arguments(*i), of_jdk);
     }
-    return found;
+    // The model of a method of the JDK need not have a frame of its own.
+    const bool has_call =
+        std::ranges::any_of(line_, [&](const Instruction* i) { return is_active_call(*i); });
+    return all.empty() && !has_call ? of_jdk : all;
+  }
+
+  /// Returns what the line passes for the values of its callee.
+  [[nodiscard]] std::vector<ValueOrigin> passed(const std::vector<ValueOrigin>& values) const {
+    programs::Parameters from, unchanged;
+    for (const ValueOrigin& value : values) {
+      from |= value.from;
+      if (value.parameter && !value.is_scaled) unchanged.set(*value.parameter);
+    }
+    std::vector<ValueOrigin> all;
+    for (const Instruction* i : line_) {
+      if (!is_active_call(*i)) continue;
+      const std::vector<ValueOrigin> arguments = flow_.arguments(*i);
+      for (std::size_t n = 0; n < std::min(arguments.size(), from.size()); ++n)
+        if (from[n])
+          all.push_back(unchanged[n] ? arguments[n] : ValueOrigin{.from = arguments[n].from});
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool returns_result() const {
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (!is_within(i.opcode, Opcode::ireturn, Opcode::areturn)) return false;
+      const ValueOrigin result = flow_.operand(i, 0);
+      return !result.is_scaled && std::ranges::count(line_, result.producer) > 0 &&
+             is_active_call(*result.producer);
+    });
+  }
+
+  [[nodiscard]] bool compares(std::size_t parameter) const {
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (!programs::is_comparison(i.opcode)) return false;
+      const auto is_it = [&](const ValueOrigin& o) {
+        return o.parameter == parameter && !o.is_scaled;
+      };
+      return is_it(flow_.operand(i, 0)) || is_it(first_operand(i));
+    });
+  }
+
+  [[nodiscard]] bool passes_to_check(classfile::ClassPath& classes, std::size_t parameter) const {
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (!classfile::is_call(i.opcode) || is_active_call(i)) return false;
+      const std::vector<ValueOrigin> arguments = flow_.arguments(i);
+      const auto at = std::ranges::find_if(
+          arguments, [&](const ValueOrigin& o) { return o.parameter == parameter; });
+      if (at == arguments.end()) return false;
+      if (called(*at_.file, i).owner.name == "java/util/Objects") return true;
+      const CodeLine callee = callee_of(classes, called(*at_.file, i));
+      return callee.method != nullptr &&
+             std::ranges::count(callee.method->code->instructions, Opcode::athrow,
+                                &Instruction::opcode) > 0 &&
+             LineFlow(callee).compares(static_cast<std::size_t>(at - arguments.begin()));
+    });
   }
 
  private:
-  /// Adds what the variable depends on. Returns whether it still has its first value.
-  bool follow(const std::string& name, bool is_direct, std::vector<Traced>& pending) const {
-    const bool is_parameter =
-        std::ranges::count(method_.parameters, name, &syntax::Parameter::name) > 0;
-    const bool is_fixed = is_direct && assigned_.count(name) <= (is_parameter ? 0U : 1U);
-    for (auto [at, end] = assigned_.equal_range(name); at != end; ++at)
-      pending.push_back({at->second, is_fixed});
-    // A counter depends on its limit.
-    if (assigned_.count(name) > 1)
-      for (auto [at, end] = compared_.equal_range(name); at != end; ++at)
-        pending.push_back({at->second, false});
-    return is_fixed;
+  static void append(const std::vector<ValueOrigin>& more, std::vector<ValueOrigin>& to) {
+    to.insert(to.end(), more.begin(), more.end());
   }
 
-  void note(const syntax::Node& node, bool is_active) {
-    if (const auto* assign = std::get_if<syntax::Assign>(&node))
-      assigned_.emplace(assign->variable, assign->value);
-    if (const auto* let = std::get_if<syntax::Let>(&node); let != nullptr && !is_blank(*let))
-      assigned_.emplace(let->variable, let->value);
-    if (const auto* order = std::get_if<syntax::Compare>(&node)) {
-      compare(order->left, order->right);
-      compare(order->right, order->left);
-    }
-    const auto* call = std::get_if<syntax::Invoke>(&node);
-    if (call == nullptr || is_active || !names_check(call->method)) return;
-    for (const ExprId argument : call->arguments)
-      if (const auto* variable = number_variable(argument)) checked_.insert(variable->name);
+  [[nodiscard]] ValueOrigin first_operand(const Instruction& i) const {
+    return flow_.operand(i, stack_effect(*at_.file, i).takes - 1);
   }
 
-  /// Lowering declares variables with null or 0 before their first assignment.
-  [[nodiscard]] bool is_blank(const syntax::Let& let) const {
-    return syntax::children(program_[let.value].node).empty() &&
-           !std::holds_alternative<syntax::Variable>(program_[let.value].node);
+  [[nodiscard]] std::vector<ValueOrigin> operands_of(const Instruction& i,
+                                                     std::string_view thrown) const {
+    const Opcode op = i.opcode;
+    if (thrown == "NullPointerException" && dereferences(op)) return {first_operand(i)};
+    if (thrown == "ArrayIndexOutOfBoundsException" && is_element_access(op))
+      return {flow_.operand(i, stack_effect(*at_.file, i).takes - 2)};
+    if (thrown == "NegativeArraySizeException") return flow_.sizes(i);
+    if ((thrown == "ArithmeticException" && is_within(op, Opcode::idiv, Opcode::lrem)) ||
+        (thrown == "ClassCastException" && op == Opcode::checkcast) ||
+        (thrown == "ArrayStoreException" && op == Opcode::aastore))
+      return {flow_.operand(i, 0)};
+    return {};
   }
 
-  void compare(ExprId one, ExprId other) {
-    const syntax::Variable* variable = number_variable(one);
-    if (variable == nullptr) return;
-    checked_.insert(variable->name);
-    compared_.emplace(variable->name, other);
-  }
-
-  [[nodiscard]] const syntax::Variable* number_variable(ExprId at) const {
-    while (const auto* wider = std::get_if<syntax::Convert>(&program_[at].node))
-      at = wider->operand;
-    return program_[at].type.is_number() ? std::get_if<syntax::Variable>(&program_[at].node)
-                                         : nullptr;
-  }
-
-  const syntax::Program& program_;
-  const syntax::Method& method_;
-  std::multimap<std::string, ExprId> assigned_{}, compared_{};  // by variable
-  std::set<std::string> checked_{};
+  const CodeLine& at_;
+  const classfile::Code& code_;
+  programs::DataFlow flow_;
+  std::vector<const Instruction*> line_{};
 };
+
+std::string only_field(const classfile::ClassFile& c, const std::vector<ValueOrigin>& values) {
+  std::set<std::string> all;
+  for (const ValueOrigin& o : values)
+    if (is_produced_by(o, Opcode::getfield))
+      all.insert(
+          fmt::format("{}.{}", field_of(c, *o.producer).owner.name, field_of(c, *o.producer).name));
+  return all.size() == 1 ? *all.begin() : "";
+}
+
+void add_parameters(const classfile::Method& entry, const ValueOrigin& value, ArgumentFlow& flow) {
+  using enum ArgumentFlow::Kind;
+  for (std::size_t n = 0; n < value.from.size(); ++n) {
+    if (!value.from[n]) continue;
+    ArgumentFlow::Kind& kind =
+        entry.type->parameters[n].is_reference() ? flow.from_object : flow.from_number;
+    kind = std::max(kind, value.parameter == n && !value.is_scaled ? direct : computed);
+  }
+}
 
 }  // namespace
 
-void add_argument_flow(const syntax::Program& program, const std::vector<explore::Active>& stack,
-                       report::Cause& cause) {
-  if (stack.empty()) return;
-  std::vector<Traced> operands;
-  for (const ExprId operand : operands_of(program[stack[0].at].node, cause))
-    operands.push_back({operand, true});
-  std::map<std::size_t, bool> sources = MethodFlow(program, stack[0]).sources(operands, cause);
-  for (std::size_t n = 1; n < stack.size() && !sources.empty(); ++n) {
-    const auto* call = std::get_if<syntax::Invoke>(&program[stack[n].at].node);
-    operands.clear();
-    for (const auto& [parameter, is_direct] : sources)
-      if (call != nullptr && parameter < call->arguments.size())
-        operands.push_back({call->arguments[parameter], is_direct});
-    sources = MethodFlow(program, stack[n]).sources(operands, cause);
+CodeLine callee_of(classfile::ClassPath& classes, const classfile::MethodRef& call) {
+  std::string_view owner = call.owner.type.is_array() ? classfile::kObject : call.owner.name;
+  for (int n = 0; n < kMostSuperclasses && !classfile::is_of_the_runtime(owner); ++n) {
+    const auto c = classes.find(owner);
+    if (!c || c.value() == nullptr) break;
+    const auto* m =
+        programs::declared_method(*c.value(), std::string(call.name).append(call.descriptor));
+    if (m != nullptr && m->code) return {c.value(), m, 0, {}};
+    owner = c.value()->super_name.value_or(classfile::kObject);
   }
-  for (const auto& [parameter, is_direct] : sources) {
-    const bool is_object =
-        program[stack.back().in].parameters[parameter].type.resolved.is_reference();
-    Flow& flow = is_object ? cause.from_object : cause.from_number;
-    flow = std::max(flow, is_direct ? Flow::direct : Flow::computed);
+  return {};
+}
+
+ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<CodeLine>& stack,
+                           std::string_view thrown) {
+  ArgumentFlow flow;
+  std::vector<ValueOrigin> values;
+  for (const CodeLine& at : stack) {
+    const LineFlow line(at);
+    values = &at == &stack.front() ? line.operands(thrown) : line.passed(values);
+    if (&at == &stack.front()) {
+      flow.is_returned = line.returns_result();
+      flow.field = only_field(*at.file, values);
+      flow.is_allocated = !values.empty() && std::ranges::all_of(values, [](const ValueOrigin& o) {
+        return is_produced_by(o, Opcode::new_) || is_produced_by(o, Opcode::anewarray) ||
+               is_produced_by(o, Opcode::multianewarray);
+      });
+    }
+    for (const ValueOrigin& o : values) {
+      flow.is_element |= is_produced_by(o, Opcode::aaload) && o.from.any();
+      if (o.parameter && !o.is_scaled && !at.method->type->parameters[*o.parameter].is_reference())
+        flow.is_checked |=
+            line.compares(*o.parameter) || line.passes_to_check(classes, *o.parameter);
+    }
+    if (values.empty()) break;
   }
+  for (const ValueOrigin& value : values) add_parameters(*stack.back().method, value, flow);
+  flow.is_element &= flow.from_object != ArgumentFlow::Kind::none;
+  return flow;
 }
 
 }  // namespace heapsum::check

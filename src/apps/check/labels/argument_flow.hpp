@@ -1,17 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
-// Traces the operands of a failing operation back to the arguments of the outermost method. Within a method the analysis
-// ignores the order of statements.
+// Traces the operands of a failing operation back to the arguments of the outermost method. It reads bytecode, so it serves the
+// stack trace of a JVM as well as a path. All operations of the line that can fail in this way count.
 #pragma once
 
+#include <cstdint>
+#include <string>
+#include <string_view>
 #include <vector>
 
-#include <heapsum/explore/concrete.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/classfile/class_path.hpp>
 
 namespace heapsum::check {
 
-/// `stack` has the innermost method first, at the operation or library call that fails.
-void add_argument_flow(const syntax::Program& program, const std::vector<explore::Active>& stack,
-                       report::Cause& cause);
+struct CodeLine {
+  const classfile::ClassFile* file;
+  const classfile::Method* method;  // it has code
+  std::uint32_t line;
+  std::string_view callee;  // the name of the method that it is calling; empty if it calls none
+};
+
+struct ArgumentFlow {
+  enum class Kind : std::uint8_t { none, computed, direct };
+
+  Kind from_number = Kind::none, from_object = Kind::none;
+  bool is_checked =
+      false;  // the code compares the number, or passes it to a method that does and may throw
+  bool is_element = false;    // the operand is an element of an argument
+  bool is_allocated = false;  // the operand is an object that the method has just allocated
+  bool is_returned =
+      false;            // the method would have returned the result of the failing call as it is
+  std::string field{};  // the one field that the operands come from: "p/C.next"
+};
+
+/// `stack` has the innermost method first. `thrown` is the simple name of the exception.
+ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<CodeLine>& stack,
+                           std::string_view thrown);
+
+/// Returns the method with code that a call names, if its class is not the JDK's. The result has no method otherwise.
+CodeLine callee_of(classfile::ClassPath& classes, const classfile::MethodRef& call);
 
 }  // namespace heapsum::check

@@ -96,16 +96,17 @@ Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const 
   return within_memory([&] { return explored_on_demand(lowering, demand, attempt); });
 }
 
-Attempted attempt_driver(const programs::Drivers& drivers, std::size_t wish,
+Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,
                          const Attempt& attempt) {
   Attempt on_values = attempt;
   on_values.how.limits.symbolic_null = on_values.how.limits.symbolic_alias = false;
   on_values.how.merge = explore::Merge::none;
   Attempted all = within_memory(
-      [&] { return hunt_in(*drivers.target(wish), on_values, {.is_driver = true}).result; });
+      [&] { return hunt_in(*drivers.target(driver), on_values, {.is_driver = true}).result; });
   for (report::Defect& d : all.defects) {
-    d.scenario.statements = drivers.java(wish, d.scenario, programs::Notation::statements);
-    d.made_by = drivers.java(wish, d.scenario, programs::Notation::calls);
+    const jvm::Draws draws = driver.draws_in(d.scenario);
+    d.scenario.statements = driver.java(draws, programs::Notation::statements);
+    d.made_by = driver.java(draws, programs::Notation::calls);
   }
   return all;
 }

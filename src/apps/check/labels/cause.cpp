@@ -8,8 +8,6 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/drivers.hpp>
 
-#include "argument_flow.hpp"
-
 namespace heapsum::check {
 
 namespace {
@@ -51,16 +49,20 @@ std::optional<Raised> last_raised(const syntax::Program& program, const semantic
   return last;
 }
 
+bool is_driver(std::string_view owner) {
+  return owner.substr(owner.rfind('/') + 1).starts_with(programs::kDriver);
+}
+
 bool is_generated(const report::JavaView& java, const syntax::Method& m) {
   const std::string_view owner = java.internal_name(m.owner);
-  return owner.empty() || m.role == syntax::Method::Role::wrapper ||
-         owner.substr(owner.rfind('/') + 1).starts_with(programs::kDriver) ||
+  return owner.empty() || m.role == syntax::Method::Role::wrapper || is_driver(owner) ||
          !lower::host_of_lambda(owner).empty();
 }
 
 bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {
   const syntax::Program& program = java.program();
-  if (program.has_this()) return false;
+  if (program.has_this() || is_driver(java.internal_name(program[program.entry].owner)))
+    return false;
   for (std::size_t i = semantics::given_inputs(program); i < input.objects.size(); ++i) {
     const syntax::ClassId of = input.objects[i].of;
     if (!syntax::is_array(program, of) && !java.extends(of, "java/lang/Enum") &&
@@ -134,13 +136,6 @@ report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& nam
   std::ranges::replace(cause.thrown, '.', '/');
   cause.is_by_throw = raised.kind == OutcomeKind::exception;
   cause.null_arguments = null_arguments(program, failed);
-  std::vector<Active>& stack = raised.stack;
-  const auto is_own = [&](const Active& a) {
-    return java.is_users(a.at) && !is_generated(java, program[a.in]);
-  };
-  stack.erase(stack.begin(), std::ranges::find_if(stack, is_own));
-  while (!stack.empty() && !is_own(stack.back())) stack.pop_back();
-  add_argument_flow(program, stack, cause);
   return cause;
 }
 

@@ -14,6 +14,7 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/api.hpp>
 
+#include "argument_flow.hpp"
 #include "java/origins.hpp"
 #include "outline.hpp"
 
@@ -33,10 +34,9 @@ constexpr auto kVague =
 constexpr auto kRefusals =
     std::to_array<std::string_view>({"NoSuchElementException", "EmptyStackException",
                                      "IllegalStateException", "UnsupportedOperationException"});
-// Methods whose names begin so usually pass such a signal on.
-constexpr auto kAccessors = std::to_array<std::string_view>(
-    {"next", "previous", "pop", "peek", "top", "remove", "element", "first", "last", "getFirst",
-     "getLast", "dequeue", "take", "head", "tail"});
+constexpr auto kChecks = std::to_array<std::string_view>(
+    {"requireNonNull", "requireNonNullElse", "requireNonNullElseGet", "checkIndex",
+     "checkFromToIndex", "checkFromIndexSize"});
 
 std::string_view simple_name(std::string_view internal_name) {
   return internal_name.substr(internal_name.find_last_of("/$") + 1);
@@ -55,7 +55,7 @@ bool assigns(const ClassFile& c, const Method& m, std::string_view field) {
 /// The field has a setter, and a constructor leaves it to that.
 bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
   const auto is_setter = [&](const Method& m) {
-    return m.flags.is_public() && m.name.starts_with("set") && m.type->parameters.size() == 1 &&
+    return m.flags.is_public() && m.name != "<init>" && m.type->parameters.size() == 1 &&
            m.type->parameters[0] == field.type && assigns(c, m, field.name);
   };
   const auto omits_it = [&](const Method& m) {
@@ -73,6 +73,8 @@ class Labeller::Code {
   Code(classfile::ClassPath& classes, Sources sources, std::string encoding)
       : classes_(classes), sources_(std::move(sources)), encoding_(std::move(encoding)) {}
 
+  classfile::ClassPath& classes() { return classes_; }
+
   const ClassFile* find(std::string_view name) {
     const auto found = classes_.find(name);
     return found ? found.value() : nullptr;
@@ -86,7 +88,7 @@ class Labeller::Code {
     };
     const Method* best = nullptr;
     for (const Method& m : c->methods)
-      if (lower::may_be_lowered_as(m.name, frame.method) &&
+      if ((m.name == frame.method || lower::may_be_lowered_as(m.name, frame.method)) &&
           (best == nullptr || rank(m) > rank(*best)))
         best = &m;
     return best;
@@ -137,29 +139,35 @@ class Labeller::Rules {
     if (own_.empty()) return;
     entry_ = code.method(*own_.back());
     has_source_ = code.outline(own_.back()->owner) != nullptr;
+    if (!is_deliberate()) flow_ = argument_flow(code.classes(), own_lines(), thrown_.front());
   }
+
+  [[nodiscard]] const ArgumentFlow& flow() const { return flow_; }
 
   /// Empty if the failure is not a rejection.
   [[nodiscard]] std::string_view rejection() const {
     if (own_.empty() || is("AssertionError") || is("VirtualMachineError") || cause_.thrown.empty())
       return {};
-    const Cause::Frame& thrower = cause_.stack.front();
-    if (cause_.is_by_throw && (thrower.is_users || !classfile::is_of_the_runtime(thrower.owner)))
-      return "a deliberate throw";
+    if (is_deliberate()) return "a deliberate throw";
     if (is_by_helper()) return "a precondition check of the JDK";
     if (is("NullPointerException")) return {};
-    if (is_declared()) return "a declared exception";
-    if (is_documented()) return "a documented exception";
+    if (!is("RuntimeException") && !is("Error")) return "a declared exception";
+    // Where the code has its own check, the documentation means that, and not an overrun behind it.
+    if (is_delegation() || !has_explicit_check()) {
+      if (is_declared()) return "a declared exception";
+      if (is_documented()) return "a documented exception";
+    }
+    if (has_no_input() && !is_delegation()) return {};
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
-    if (is("ArithmeticException") && !has_source_ && cause_.from_number != Cause::Flow::none)
+    if (is("ArithmeticException") && !has_source_ && flow_.from_number != Flow::none)
       return "a divisor from the arguments, in code without a source";
     return cause_.is_by_throw ? refusal_by_jdk() : "";
   }
 
   [[nodiscard]] bool needs_null() const {
     if (is("NullPointerException") &&
-        ((cause_.is_plain && cause_.is_element) || lacks_setter_call()))
+        ((cause_.is_plain && flow_.is_element) || lacks_setter_call()))
       return true;
     return std::ranges::any_of(cause_.null_arguments, [&](std::size_t parameter) {
       return entry_ == nullptr || !programs::is_nullable(*entry_, parameter);
@@ -167,6 +175,17 @@ class Labeller::Rules {
   }
 
  private:
+  using Flow = ArgumentFlow::Kind;
+
+  [[nodiscard]] bool is_deliberate() const {
+    const Cause::Frame& thrower = cause_.stack.front();
+    return cause_.is_by_throw && (thrower.is_users || !classfile::is_of_the_runtime(thrower.owner));
+  }
+  /// The entry has neither a receiver nor a parameter, so there is nothing that it could reject.
+  [[nodiscard]] bool has_no_input() const {
+    return entry_ != nullptr && entry_->type->parameters.empty() &&
+           (entry_->flags.is_static() || entry_->name == "<init>");
+  }
   [[nodiscard]] bool is(std::string_view name) const {
     return std::ranges::count(thrown_, name) > 0;
   }
@@ -192,21 +211,49 @@ class Labeller::Rules {
     });
   }
 
-  [[nodiscard]] bool is_accessor() const {
-    return std::ranges::any_of(kAccessors,
-                               [&](std::string_view s) { return entry_name().starts_with(s); });
+  [[nodiscard]] std::vector<CodeLine> own_lines() const {
+    std::vector<CodeLine> all;
+    std::string_view callee = callee_name();
+    for (const Cause::Frame* frame = own_.front(); frame <= own_.back(); ++frame) {
+      const Method* m = code_.method(*frame);
+      if (m == nullptr || !m->code) continue;
+      all.push_back({code_.find(frame->owner), m, frame->line, std::exchange(callee, m->name)});
+    }
+    return all;
+  }
+
+  /// The method stands for the JDK's: it has the same name, or returns the result as it is.
+  [[nodiscard]] bool is_delegation() const {
+    return callee_ != nullptr && (flow_.is_returned || entry_name() == callee_name());
   }
 
   [[nodiscard]] bool is_by_helper() const {
-    const std::string_view name = callee_name();
-    if (name.empty()) return false;
-    if (callee_->owner == "java/util/Objects")
-      return name.starts_with("require") || name.starts_with("check");
-    return name.ends_with("Exact");
+    if (callee_ == nullptr) return false;
+    return (callee_->owner == "java/util/Objects" &&
+            std::ranges::count(kChecks, callee_name()) > 0) ||
+           callee_name().ends_with("Exact");
+  }
+
+  /// The entry, or a void method that it calls, throws such an exception itself.
+  [[nodiscard]] bool has_explicit_check() const {
+    const auto throws_it = [&](const ClassFile& c, const Method* m) {
+      return m != nullptr && std::ranges::any_of(m->code->instructions, [&](const auto& i) {
+               return i.opcode == classfile::Opcode::new_ &&
+                      is_covered_by(
+                          simple_name(classfile::constant_of<classfile::ClassConstant>(c, i).name));
+             });
+    };
+    if (entry_ == nullptr || !entry_->code) return false;
+    const ClassFile& c = *code_.find(own_.back()->owner);
+    return throws_it(c, entry_) ||
+           std::ranges::any_of(entry_->code->instructions, [&](const auto& i) {
+             if (!classfile::is_call(i.opcode) || called(c, i).type->returns) return false;
+             const CodeLine callee = callee_of(code_.classes(), called(c, i));
+             return callee.file != nullptr && throws_it(*callee.file, callee.method);
+           });
   }
 
   [[nodiscard]] bool is_declared() const {
-    if (!is("RuntimeException") && !is("Error")) return true;
     return std::ranges::any_of(own_, [&](const Cause::Frame* frame) {
       const Method* m = code_.method(*frame);
       return m != nullptr && std::ranges::any_of(m->exceptions, [&](std::string_view name) {
@@ -227,18 +274,22 @@ class Labeller::Rules {
   }
 
   [[nodiscard]] std::string_view bad_index() const {
-    if (cause_.from_number == Cause::Flow::direct && !cause_.is_checked)
+    if (flow_.from_number == Flow::direct && !flow_.is_checked)
       return "an index or size that is passed on as it is";
-    if (cause_.from_number != Cause::Flow::none && !has_source_)
+    if (is("NegativeArraySizeException") && flow_.from_number != Flow::none &&
+        flow_.from_object == Flow::none)
+      return "a negative or huge size";
+    if (flow_.from_number != Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
-    if (cause_.is_by_throw && !has_source_ && is_accessor())
+    if (cause_.is_by_throw && !has_source_ && is_delegation() &&
+        callee_->owner.starts_with("java/util/"))
       return "a refusal of the JDK that is passed on";
     return {};
   }
 
   /// Drivers use raw types, so they can break what generic code may assume.
   [[nodiscard]] std::string_view bad_type() const {
-    if (entry_name() == "equals") return {};
+    if (entry_name() == "equals" || flow_.is_allocated) return {};
     const ClassFile* c = code_.find(own_.back()->owner);
     const bool is_generic =
         (entry_ != nullptr && entry_->signature) || (c != nullptr && c->signature);
@@ -247,16 +298,13 @@ class Labeller::Rules {
 
   [[nodiscard]] std::string_view refusal_by_jdk() const {
     if (is("IllegalArgumentException")) {
-      const bool is_passed_on =
-          cause_.from_number != Cause::Flow::none || cause_.from_object != Cause::Flow::none;
+      const bool is_passed_on = flow_.from_number != Flow::none || flow_.from_object != Flow::none;
       return !has_source_ || (is_passed_on && !is("IllegalFormatException"))
                  ? "an argument that the JDK rejects"
                  : "";
     }
     if (std::ranges::none_of(kRefusals, [&](std::string_view name) { return is(name); })) return {};
-    return !has_source_ || is_accessor() || entry_name() == callee_name()
-               ? "a refusal of the JDK that is passed on"
-               : "";
+    return !has_source_ || is_delegation() ? "a refusal of the JDK that is passed on" : "";
   }
 
   Code& code_;
@@ -266,6 +314,7 @@ class Labeller::Rules {
   const Cause::Frame* callee_ = nullptr;    // the library method that the user's code called
   const Method* entry_ = nullptr;
   bool has_source_ = false;
+  ArgumentFlow flow_{};
 };
 
 std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
@@ -287,6 +336,14 @@ void Labeller::label(report::Defect& defect) const {
   defect.label = !defect.label_reason.empty() ? report::Label::rejected_argument
                  : rules.needs_null()         ? report::Label::null_argument
                                               : report::Label::unreached_state;
+}
+
+std::string Labeller::field_behind(const Cause& cause) const {
+  return Rules(*code_, cause).flow().field;
+}
+
+bool Labeller::has_source(const Cause::Frame& frame) const {
+  return code_->outline(frame.owner) != nullptr;
 }
 
 bool Labeller::is_suppressed(const Cause& cause) const {

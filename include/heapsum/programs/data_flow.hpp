@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// The origins of the operands in one method's bytecode. It is evidence for labels and for the choice of inputs, and proves nothing.
+#pragma once
+
+#include <bitset>
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include <heapsum/classfile/class_file.hpp>
+
+namespace heapsum::programs {
+
+/// By number, without the receiver.
+using Parameters = std::bitset<64>;
+
+struct ValueOrigin {
+  // At most one of these two is set: the value is, on every path, that parameter or the result of that instruction.
+  // Casts, conversions and unboxing keep a value.
+  std::optional<std::uint8_t> parameter{};
+  const classfile::Instruction* producer = nullptr;
+  bool is_scaled = false;  // it is that value after arithmetic with constants
+  Parameters from{};       // all that it depends on; a counter depends on its limit
+  bool operator==(const ValueOrigin&) const = default;
+};
+
+class DataFlow {
+ public:
+  /// The method has code.
+  DataFlow(const classfile::ClassFile& c, const classfile::Method& m);
+
+  /// Returns the word of the operand stack before an instruction; depth 0 is the top.
+  [[nodiscard]] ValueOrigin operand(const classfile::Instruction& i, std::size_t depth) const;
+  /// Returns the arguments of a call, without the receiver.
+  [[nodiscard]] std::vector<ValueOrigin> arguments(const classfile::Instruction& call) const;
+  /// Returns the lengths of the array that the instruction allocates, if it allocates one.
+  [[nodiscard]] std::vector<ValueOrigin> sizes(const classfile::Instruction& i) const;
+
+ private:
+  const classfile::ClassFile* file_;
+  const classfile::Code* code_;
+  std::vector<std::vector<ValueOrigin>> stacks_;  // by instruction
+};
+
+/// The instruction orders two numbers, or a number and 0.
+bool is_comparison(classfile::Opcode op);
+
+}  // namespace heapsum::programs

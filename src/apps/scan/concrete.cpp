@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "concrete.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+namespace heapsum::scan {
+
+namespace {
+
+using End = jvm::Fuzzed::End;
+using report::Defect;
+using report::OutcomeKind;
+
+constexpr task::Work kWorkOfDescribing = 300'000;
+constexpr std::uint32_t kDescribedLength = 128;
+constexpr std::uint64_t kSmallNumber = 16;  // a larger one may explain a long run
+constexpr std::chrono::milliseconds kForReplay{10'000}, kForEndlessRun{1500};
+constexpr std::string_view kOverflow = "java.lang.StackOverflowError",
+                           kNoMemory = "java.lang.OutOfMemoryError";
+
+// The exceptions that instructions raise.
+constexpr auto kRaised = std::to_array<std::pair<std::string_view, OutcomeKind>>({
+    {"java.lang.NullPointerException", OutcomeKind::null_dereference},
+    {"java.lang.ClassCastException", OutcomeKind::class_cast},
+    {"java.lang.ArithmeticException", OutcomeKind::division_by_zero},
+    {"java.lang.NegativeArraySizeException", OutcomeKind::negative_size},
+    {"java.lang.ArrayIndexOutOfBoundsException", OutcomeKind::index_out_of_bounds},
+    {"java.lang.ArrayStoreException", OutcomeKind::array_store},
+});
+// These tell of the class path, the sandbox or the small heap, and not of the program.
+constexpr auto kOfEnvironment = std::to_array<std::string_view>(
+    {kNoMemory, "java.lang.NoClassDefFoundError", "java.lang.UnsatisfiedLinkError",
+     "java.lang.NoSuchMethodError", "java.lang.NoSuchFieldError", "java.lang.IllegalAccessError",
+     "java.lang.VerifyError", "java.lang.UnsupportedClassVersionError",
+     "java.lang.SecurityException", "java.io.UncheckedIOException", "java.awt.HeadlessException",
+     "java.util.MissingResourceException", "java.lang.reflect.InaccessibleObjectException"});
+
+bool is_without_end(const jvm::FailedRun& run) {
+  return run.exception.empty() || run.exception == kOverflow;
+}
+
+std::string obstacle_in(const jvm::Fuzzed& fuzzed) {
+  switch (fuzzed.end) {
+    case End::blocked: return "a call sleeps or waits";
+    case End::stuck: return "a call exhausts the time or the memory";
+    case End::exited: return "a call ends the JVM";
+    case End::refused: return "the JVM refuses the calls: " + fuzzed.why;
+    case End::late:
+    case End::unavailable: return {};
+    case End::done: break;
+  }
+  if (fuzzed.is_called) return {};
+  return fuzzed.is_built ? "the calls run other code, such as a method that overrides it"
+                         : "the calls that build its input fail";
+}
+
+bool reproduces(const jvm::Ending& end, const jvm::FailedRun& run, std::uint32_t line) {
+  if (!end.refused.empty()) return false;
+  if (run.exception.empty())
+    return end.kind == jvm::Ending::Kind::timed_out || end.exception == kNoMemory;
+  return end.exception == run.exception &&
+         (line == 0 ||
+          std::ranges::count(end.frames, static_cast<int>(line), &jvm::SourceFrame::line) > 0);
+}
+
+class ConcretePass {
+ public:
+  ConcretePass(const ConcreteContext& context, const Search& search, check::Attempt attempt)
+      : with_(context), search_(search), attempt_(std::move(attempt)), known_(search.known) {
+    attempt_.how.budget.max_work = kWorkOfDescribing;
+    attempt_.how.limits = task::with_length({.k = 2}, kDescribedLength);
+    attempt_.is_wanted = [](const Defect&) { return true; };
+  }
+
+  Found run() && {
+    const cage::Patience patience{attempt_.deadline.value_or(attempt_.patience.latest),
+                                  attempt_.patience.cancel};
+    with_.fuzzer.reset(with_.group.place.class_path);
+    Found found;
+    for (const Goal& goal : search_.goals) {
+      const auto driver = with_.drivers.make(goal.wish);
+      if (!driver) {
+        found.goals.push_back({goal, {.obstacle = driver.error()}});
+        continue;
+      }
+      const jvm::Fuzzed fuzzed =
+          with_.fuzzer.search(driver.value().classes,
+                              {goal.wish.owner + "." + goal.wish.method, goal.wish.seed,
+                               search_.work, goal.numbers == Numbers::small},
+                              patience);
+      if (fuzzed.end == End::unavailable)
+        return {.trouble = "the concrete pass did not run, because " + fuzzed.why};
+      if (fuzzed.end == End::late && fuzzed.failures.empty()) break;
+      Reached& reached = found.goals.emplace_back(reached_by(goal, fuzzed));
+      reached.is_prefix = driver.value().has_prefix(fuzzed.witness);
+      for (const jvm::FailedRun& failed : fuzzed.failures) examine(driver.value(), failed, reached);
+    }
+    return found;
+  }
+
+ private:
+  /// All the work is charged, since a program that reads the clock would use another amount each time.
+  [[nodiscard]] Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed) const {
+    goal.wish.values = programs::Values::after_prefix;
+    goal.wish.given = fuzzed.witness;
+    if (fuzzed.end == End::stuck && goal.numbers == Numbers::any)
+      goal.numbers = Numbers::small;
+    else if (fuzzed.end == End::stuck || fuzzed.end == End::blocked || fuzzed.end == End::exited)
+      goal.numbers = Numbers::none;
+    return {.goal = std::move(goal),
+            .attempted = {.complete = fuzzed.is_called ? 1U : 0U,
+                          .is_stopped = !fuzzed.is_saturated,
+                          .obstacle = obstacle_in(fuzzed),
+                          .work = search_.work},
+            .unreached = fuzzed.is_called ? fuzzed.unreached : 100};
+  }
+
+  void examine(const programs::Driver& driver, const jvm::FailedRun& run, Reached& into) {
+    if (std::ranges::count(kOfEnvironment, run.exception) > 0) return;
+    Defect defect = defect_of(run);
+    const auto at = with_.collection.place(defect);
+    if (!at || known_.contains(*at)) return;
+    const bool is_bug = defect.label == report::Label::unreached_state;
+    if ((!is_bug && !with_.shown.contains(*defect.label)) ||
+        with_.collection.labeller().is_suppressed(*defect.cause)) {
+      if (with_.group.clauses.empty())
+        into.failures.push_back({std::move(defect), programs::Oddity{}});
+      return;
+    }
+    if (!is_bug && !listed_.insert(*at).second) return;
+    const auto least = with_.fuzzer.shrink(driver.classes, run.draws, attempt_.patience);
+    std::optional<Failed> failed;
+    if (least && least->exception != kNoMemory) failed = replayed(into.goal.wish, *least);
+    if ((failed && with_.collection.is_bug(*failed)) || is_without_end(run)) {
+      known_.insert(*at);
+      into.examined.insert(*at);
+    }
+    if (failed)
+      into.failures.push_back(*std::move(failed));
+    else if (is_bug && !is_without_end(run) && with_.group.clauses.empty())
+      into.attempted.unconfirmed.push_back(std::move(defect));
+  }
+
+  /// The machine runs the calls too, if it can: it names the expression or the clause that fails.
+  std::optional<Failed> replayed(programs::DriverWish wish, const jvm::FailedRun& run) {
+    wish.values = programs::Values::given;
+    wish.given = run.draws;
+    const auto made = with_.drivers.make(wish);
+    if (!made) return {};
+    const programs::Driver& driver = made.value();
+    const programs::Oddity oddity = driver.oddity(run.draws);
+    // A lambda that always returns the same value keeps many a correct loop going.
+    if (run.exception.empty() && oddity.has_lambda) return {};
+    check::Attempted described = check::attempt_driver(with_.drivers, driver, attempt_);
+    for (Defect& d : described.defects)
+      if (d.is_on_jvm) return Failed{std::move(d), oddity};
+    // Only the machine knows which clause of a contract a line belongs to.
+    if (!with_.group.clauses.empty() || (run.exception.empty() && oddity.largest > kSmallNumber))
+      return {};
+    Defect d = defect_of(run);
+    if (!with_.collection.place(d)) return {};
+    d.scenario.call.method = {driver.classes.begin()->first, "main", "()Z"};
+    lower::JavaNames names;
+    names.entry_is_static = true;
+    const jvm::Ending end = attempt_.java->run(
+        d.scenario, names, run.exception.empty() ? kForEndlessRun : kForReplay, attempt_.patience);
+    if (!reproduces(end, run, d.where.line)) return {};
+    d.is_on_jvm = true;
+    d.replayed_on = "a Java virtual machine";
+    d.scenario.statements = driver.java(run.draws, programs::Notation::statements);
+    return Failed{std::move(d), oddity};
+  }
+
+  /// A stack trace begins where the exception is constructed.
+  [[nodiscard]] bool is_constructed(const report::Cause& cause) const {
+    const report::Cause::Frame& top = cause.stack.front();
+    const classfile::Method* m = with_.collection.labeller().method_of(top);
+    if (m == nullptr || !m->code) return false;
+    const classfile::ClassFile& c = *with_.collection.classes().find(top.owner).value();
+    return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
+      return i.opcode == classfile::Opcode::invokespecial &&
+             called(c, i).owner.name == cause.thrown &&
+             m->code->line_of(i.pc).value_or(0) == top.line;
+    });
+  }
+
+  [[nodiscard]] Defect defect_of(const jvm::FailedRun& run) const {
+    Defect d;
+    report::Cause& cause = d.cause.emplace();
+    for (const auto& [owner, method, line] : run.stack) {
+      cause.stack.push_back({owner, method, line, !attempt_.is_library(owner)});
+      if (cause.stack.back().is_users && d.where.line == 0) d.where.line = line;
+    }
+    d.kind = OutcomeKind::cut;
+    d.scenario.outcome = {java::Outcome::Kind::never_ends};
+    if (run.exception.empty() || run.stack.empty()) return d;
+    d.scenario.outcome = {java::Outcome::Kind::throws, run.exception};
+    cause.thrown = run.exception;
+    std::ranges::replace(cause.thrown, '.', '/');
+    d.kind = run.exception == "java.lang.AssertionError" ? OutcomeKind::assertion_failure
+                                                         : OutcomeKind::exception;
+    for (const auto& [name, kind] : kRaised)
+      if (name == run.exception && !is_constructed(cause)) d.kind = kind;
+    cause.is_by_throw = d.kind == OutcomeKind::exception;
+    if (cause.is_by_throw) d.exception = classfile::simple_name(cause.thrown);
+    return d;
+  }
+
+  const ConcreteContext& with_;
+  const Search& search_;
+  check::Attempt attempt_;
+  std::set<Location> known_, listed_{};
+};
+
+}  // namespace
+
+Found run_concretely(const ConcreteContext& context, const Search& search,
+                     const check::Attempt& attempt) {
+  return ConcretePass(context, search, attempt).run();
+}
+
+}  // namespace heapsum::scan

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The unit of a scan's work and its result. Both travel between ranks, and into checkpoints.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/task/ladder.hpp>
+
+#include "collection.hpp"
+
+namespace heapsum::scan {
+
+enum class Input : std::uint8_t {
+  concrete,  // a driver runs on a JVM
+  prefixed,  // the last calls of such a run are symbolic
+  built,     // a driver is symbolic
+  symbolic   // the method's input is
+};
+
+/// How much code is lowered, as in lower::Demand.
+struct Extent {
+  std::optional<std::size_t> instructions = lower::kFirstInstructions;
+  std::set<std::string> needed{};
+};
+
+/// The numbers with which a method can be called on a JVM.
+enum class Numbers : std::uint8_t { any, small, none };
+
+/// The search in one method.
+struct Goal {
+  programs::DriverWish wish{};
+  Numbers numbers = Numbers::any;
+  Extent extent{};
+  task::Bookmark bookmark{};
+};
+
+struct Search {
+  std::size_t group = 0;
+  Input input = Input::built;
+  std::vector<Goal> goals{};   // concrete ones share the program's classes; otherwise there is one
+  std::uint32_t length = 0;    // of strings and new arrays
+  task::Work work = 0;         // for each goal
+  std::set<Location> known{};  // no failure at these is replayed
+};
+
+struct Reached {
+  Goal goal{};                   // as the next search needs it
+  check::Attempted attempted{};  // its defects are moved to `failures`
+  std::vector<Failed> failures{};
+  std::set<Location> examined{};  // the concrete pass is done with these
+  bool is_prefix = false;         // the wish of the goal has calls that built an object
+  unsigned unreached = 100;       // as in jvm::Fuzzed
+};
+
+struct Found {
+  std::vector<Reached> goals{};  // the first ones, if a limit ended the search
+  std::string trouble{};         // why the concrete pass cannot run
+  bool is_over_memory = false;
+  bool is_final = false;  // as cluster::Calls means it
+};
+
+}  // namespace heapsum::scan

@@ -1,0 +1,155 @@
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The runs of one driver. An input that takes a new edge joins the corpus, from which later inputs are mutated. */
+final class Campaign {
+  // Work is about as many microseconds.
+  private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
+  private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200;
+  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000;
+
+  private final Method main;
+  private final List<Trial> corpus = new ArrayList<>();
+  private final Set<Probes.Body> entered = new HashSet<>();
+  private final Map<String, Trial> failures = new LinkedHashMap<>();
+  private Probes.Body entry;
+  private Trial witness;
+  private int edgesOfWitness;
+  private boolean isBuilt, isCalled, isSaturated;
+  private long work;
+  /** Another thread ends the runs with this. */
+  volatile boolean isStopped;
+
+  Campaign(Method main) {
+    this.main = main;
+  }
+
+  private Trial run(Map<Integer, Value> given, Generator generator, long fuel) throws IllegalAccessException {
+    Trial trial = new Trial(main, given, generator, fuel);
+    work += WORK_OF_RUN + trial.drawn.size() / 2 + Math.min(Probes.spent, Trial.FUEL) / PROBES_OF_WORK;
+    if (!trial.isBuilt || trial.failure != null) work += trial.isWithoutEnd() ? WORK_OF_EXHAUSTION : WORK_OF_THROW;
+    Thread.interrupted();
+    return trial;
+  }
+
+  /** Runs until the work is done, or nothing new has come for long. Adds a string that the method takes to `accepted`. */
+  void search(String method, long seed, long most, boolean isTame, List<String> accepted) throws IllegalAccessException {
+    Generator generator = new Generator(seed + 31L * method.hashCode(), accepted);
+    Probes.forgetEdges();
+    Trial last = null;
+    for (long n = 0, latest = 0, repairs = 0; work < most && !isStopped && !isSaturated; n++) {
+      generator.isTame = isTame || n < TAME_RUNS;
+      repairs = last != null && !last.isBuilt && repairs < REPAIRS ? repairs + 1 : 0;
+      last = run(repairs > 0 ? repaired(last, generator) : mutated(generator), generator, Trial.FUEL);
+      boolean isCostly = Probes.isExhausted() || last.isWithoutEnd() || OutOfMemoryError.class.getName().equals(last.failure);
+      isTame |= isCostly && last.hasLargeValue();
+      for (Probes.Body body : Probes.ENTERED)
+        if (entered.add(body)) {
+          if (body.name.equals(method)) entry = body;
+          for (Object constant : body.constants) generator.learn(constant);
+        }
+      if (!isCostly && Probes.recordEdges()) {
+        corpus.add(last);
+        latest = n;
+      }
+      if (last.isBuilt && !isStopped && !(isCostly && last.hasLargeValue())) record(last);
+      isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
+    }
+    if (witness != null)
+      for (Value v : witness.drawn.values())
+        if (v.text.length() > 1 && accepted.size() < MOST_ACCEPTED && !accepted.contains(v.text)) accepted.add(v.text);
+  }
+
+  private synchronized void record(Trial trial) {
+    boolean hasEntered = entry != null && entry.run == Probes.runs;
+    isBuilt = true;
+    isCalled |= hasEntered;
+    int edges = trial.failure == null && !trial.hasLargeValue() ? 1 + Probes.edges : 1;
+    if (hasEntered && edges > edgesOfWitness) {
+      witness = trial;
+      edgesOfWitness = edges;
+    }
+    String key = trial.key();
+    Trial known = failures.get(key);
+    if (key != null && (known == null ? failures.size() < MOST_FAILURES : trial.oddity() < known.oddity())) failures.put(key, trial);
+  }
+
+  /** The last values are those of the call that refused them. */
+  private static Map<Integer, Value> repaired(Trial refused, Generator generator) {
+    Map<Integer, Value> all = new HashMap<>();
+    int kept = refused.drawn.size() - 1 - generator.below(4);
+    for (Map.Entry<Integer, Value> one : refused.drawn.entrySet())
+      if (all.size() < kept) all.put(one.getKey(), one.getValue());
+    return all;
+  }
+
+  /** A value that is left out is drawn anew. */
+  private Map<Integer, Value> mutated(Generator generator) {
+    if (corpus.isEmpty() || generator.below(4) == 0) return Map.of();
+    Trial parent = corpus.get(Math.max(generator.below(corpus.size()), generator.below(corpus.size())));
+    Map<Integer, Value> all = new HashMap<>(parent.drawn);
+    List<Integer> slots = new ArrayList<>(parent.drawn.keySet());
+    do {
+      Integer slot = generator.pick(slots);
+      Value old = all.remove(slot);
+      if (old != null && old.kind != Value.CHOICE && generator.below(old.kind == 'L' ? 8 : 2) > 0) all.put(slot, generator.mutated(old));
+    } while (generator.below(2) == 0);
+    return all;
+  }
+
+  /** Records the most ordinary input that it finds with the same failure. A run that is only long is no failure. */
+  void shrink(Map<Integer, Value> given) throws IllegalAccessException {
+    Trial best = run(given, null, Trial.FUEL);
+    if (best.key() == null) return;
+    for (Trial before = null; before != best; ) {
+      before = best;
+      for (Integer slot : before.drawn.keySet())
+        for (Trial next = best; next != null; next = simplified(best, slot)) best = next;
+    }
+    if (best.isWithoutEnd()) best = run(best.drawn, null, LONG_FUEL);
+    if (best.isBuilt) record(best);
+  }
+
+  private Trial simplified(Trial trial, Integer slot) throws IllegalAccessException {
+    Value old = trial.drawn.get(slot);
+    for (Value simpler : old == null ? List.<Value>of() : old.simpler()) {
+      if (simpler.oddity() >= old.oddity()) continue;
+      Map<Integer, Value> alone = new HashMap<>(trial.drawn), together = new HashMap<>(trial.drawn);
+      alone.put(slot, simpler);
+      // Values that have to be equal can only change together.
+      for (Map.Entry<Integer, Value> other : together.entrySet()) {
+        Value v = other.getValue();
+        if (v.kind == old.kind && v.bits == old.bits && v.text.equals(old.text)) other.setValue(simpler);
+      }
+      for (Map<Integer, Value> values : alone.equals(together) ? List.of(alone) : List.of(alone, together)) {
+        if (work > WORK_OF_SHRINKING || isStopped) return null;
+        Trial other = run(values, null, Trial.FUEL);
+        if (trial.key().equals(other.key()) && other.oddity() < trial.oddity()) return other;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the words that jvm/fuzzer.cpp reads. */
+  synchronized String result() {
+    int probes = 0, unreached = 0;
+    if (!isStopped)
+      for (Probes.Body body : entered) {
+        probes += body.size;
+        unreached += body.unreached();
+      }
+    StringBuilder all = new StringBuilder();
+    for (boolean flag : new boolean[] {isBuilt, isCalled, isSaturated}) all.append(flag ? " 1" : " 0");
+    all.append(' ').append(probes == 0 ? 100 : (100 * unreached + probes - 1) / probes);
+    if (witness == null) all.append(" 0");
+    else witness.writeValues(all);
+    for (Trial failure : failures.values()) failure.writeFailure(all);
+    return all.toString();
+  }
+}

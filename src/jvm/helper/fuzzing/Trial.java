@@ -1,0 +1,177 @@
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** One run of a driver: the values that it drew, and how it ended. */
+final class Trial {
+  static final String ENDLESS = "-";
+  static final long FUEL = 60_000;
+  private static final String OVERFLOW = StackOverflowError.class.getName();
+  private static final int FRAMES = 48, DEEP = 1000;
+  private static Trial current;
+
+  private final Map<Integer, Value> given;
+  private final Generator generator;
+  private final List<Value> data = new ArrayList<>();
+  /** By parameter, in the order in which they were drawn. */
+  final Map<Integer, Value> drawn = new LinkedHashMap<>();
+  /** The driver built the input, and came to its last call. */
+  boolean isBuilt = true;
+  /** The class of the exception, ENDLESS, or null. */
+  String failure;
+  /** The innermost frame comes first. */
+  private List<StackTraceElement> stack = List.of();
+
+  /** The driver calls these. */
+  public static final class Draw {
+    public static int choice(int slot, int least, int most) {
+      Value v = current.known(slot, Value.CHOICE);
+      if (v == null) {
+        v = Value.of(Value.CHOICE, least + (current.generator == null ? 0 : current.generator.below(most - least + 1)));
+      } else if (!current.drawn.containsKey(slot) && (v.bits < least || v.bits > most)) {
+        v = Value.of(Value.CHOICE, most);
+      }
+      current.drawn.put(slot, v);
+      return (int) v.bits;
+    }
+
+    public static boolean nextZ(int slot) { return current.draw(slot, 'Z').bits != 0; }
+    public static byte nextB(int slot) { return (byte) current.draw(slot, 'B').bits; }
+    public static char nextC(int slot) { return (char) current.draw(slot, 'C').bits; }
+    public static short nextS(int slot) { return (short) current.draw(slot, 'S').bits; }
+    public static int nextI(int slot) { return (int) current.draw(slot, 'I').bits; }
+    public static long nextJ(int slot) { return current.draw(slot, 'J').bits; }
+    public static float nextF(int slot) { return (float) current.draw(slot, 'F').number(); }
+    public static double nextD(int slot) { return current.draw(slot, 'D').number(); }
+    public static String nextL(int slot) { return current.draw(slot, 'L').text.intern(); }
+  }
+
+  /** Runs the driver. A value that is not given comes from the generator, and is 0 or empty without one. */
+  Trial(Method main, Map<Integer, Value> given, Generator generator, long fuel) throws IllegalAccessException {
+    this.given = given;
+    this.generator = generator;
+    current = this;
+    Probes.beginRun(fuel);
+    try {
+      isBuilt = (Boolean) main.invoke(null);
+    } catch (InvocationTargetException e) {
+      if (!Probes.isExhausted()) threw(e.getCause());
+    }
+    if (isBuilt && Probes.isExhausted()) findLoop();
+  }
+
+  private Value known(int slot, char kind) {
+    Value v = drawn.get(slot);
+    if (v == null) v = given.get(slot);
+    return v == null || v.kind == kind ? v : new Value(kind, v.bits, v.text);
+  }
+
+  private Value draw(int slot, char kind) {
+    Value v = known(slot, kind);
+    if (v == null) v = generator == null ? new Value(kind, 0, "") : generator.fresh(kind, data);
+    drawn.put(slot, v);
+    data.add(v);
+    return v;
+  }
+
+  private static boolean isOfProgram(StackTraceElement frame) {
+    return Fuzzer.PROGRAM.equals(frame.getClassLoaderName());
+  }
+
+  private void threw(Throwable thrown) {
+    // heapsum's own exceptions say that an assumption or a precondition is false.
+    isBuilt = !thrown.getClass().getName().startsWith("heapsum.");
+    if (!isBuilt) return;
+    failure = thrown.getClass().getName();
+    stack = Arrays.asList(thrown.getStackTrace());
+    if (thrown instanceof StackOverflowError) findRecursion();
+  }
+
+  /** The stack may be full at any call of the cycle, so one fixed call stands for all. */
+  private void findRecursion() {
+    Set<StackTraceElement> seen = new HashSet<>(), repeated = new HashSet<>();
+    StackTraceElement least = null;
+    for (StackTraceElement frame : stack)
+      if (isOfProgram(frame) && !seen.add(frame) && repeated.add(frame)
+          && (least == null || frame.toString().compareTo(least.toString()) < 0)) least = frame;
+    failure = OVERFLOW;
+    stack = least == null ? List.of() : List.of(least);
+  }
+
+  /** The loop is in the innermost frame that all sampled stacks share, and begins at the first line that they have there. */
+  private void findLoop() {
+    stack = Arrays.asList(Probes.STACKS.get(0));
+    if (stack.size() > DEEP) {
+      findRecursion();
+      return;
+    }
+    for (StackTraceElement[] sample : Probes.STACKS) {
+      int mine = stack.size() - 1, other = sample.length - 1;
+      for (; mine > 0 && other > 0 && stack.get(mine).equals(sample[other]); other--) mine--;
+      if (!stack.get(mine).getMethodName().equals(sample[other].getMethodName())) mine++;
+      else if (sample[other].getLineNumber() < stack.get(mine).getLineNumber()) stack.set(mine, sample[other]);
+      stack = stack.subList(mine, stack.size());
+    }
+    failure = ENDLESS;
+  }
+
+  boolean isWithoutEnd() {
+    return ENDLESS.equals(failure) || OVERFLOW.equals(failure);
+  }
+
+  /** Failures with one key have the same exception, and the same innermost and outermost line of the program. */
+  String key() {
+    StackTraceElement inner = null, outer = null;
+    for (StackTraceElement frame : stack)
+      if (isOfProgram(frame) && !frame.getClassName().contains(Fuzzer.DRIVER)) {
+        if (inner == null) inner = frame;
+        outer = frame;
+      }
+    if (inner == null) return null;
+    return failure + inner.getClassName() + inner.getMethodName()
+        + (isWithoutEnd() ? "" : inner.getLineNumber() + " " + outer.getLineNumber());
+  }
+
+  boolean hasLargeValue() {
+    for (Value v : data) if (v.isLarge()) return true;
+    return false;
+  }
+
+  double oddity() {
+    double all = 0;
+    for (Value v : drawn.values()) all += 1 + v.oddity();
+    return all;
+  }
+
+  /** Appends their number, and each value after its parameter. */
+  void writeValues(StringBuilder to) {
+    to.append(' ').append(drawn.size());
+    for (Map.Entry<Integer, Value> one : drawn.entrySet()) to.append(' ').append(one.getKey()).append(' ').append(one.getValue());
+  }
+
+  /** Appends the exception, the values, and the frames inside the driver's call after their number. */
+  void writeFailure(StringBuilder to) {
+    to.append(' ').append(word(failure));
+    writeValues(to);
+    List<StackTraceElement> frames = new ArrayList<>();
+    for (StackTraceElement frame : stack) {
+      if (frame.getClassName().contains(Fuzzer.DRIVER)) break;
+      if (isOfProgram(frame) || frame.getModuleName() != null) frames.add(frame);
+    }
+    if (frames.size() > FRAMES) frames.subList(FRAMES / 2, frames.size() - FRAMES / 2).clear();
+    to.append(' ').append(frames.size());
+    for (StackTraceElement frame : frames)
+      to.append(' ').append(word(frame.getClassName().replace('.', '/'))).append(' ').append(word(frame.getMethodName()))
+          .append(' ').append(Math.max(frame.getLineNumber(), 0));
+  }
+
+  static String word(String text) {
+    return text.replace(' ', '_').replace('\n', '_');
+  }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// The calls that build objects of the JDK's types. None of them opens a file, a socket or a thread.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include <heapsum/classfile/assembler.hpp>
+
+namespace heapsum::programs {
+
+/// Returns a constructor or static method that takes at most one number or string, and cannot fail.
+std::optional<classfile::MemberName> simple_recipe(const std::string& type);
+/// Returns any constructor or method. Its receiver and arguments have the type arguments of the type.
+std::optional<classfile::MemberName> recipe(const std::string& type);
+/// Returns the class that stands for a type of collection or map; empty for another type.
+std::string collection_class(const std::string& type);
+/// The type's own constructors, factories and constants may be tried.
+bool is_plain_data(std::string_view type);
+
+}  // namespace heapsum::programs

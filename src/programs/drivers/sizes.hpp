@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the parameters that become the length of a new array. A caller who passes a negative or huge one has found no bug.
+#pragma once
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include <heapsum/programs/api.hpp>
+#include <heapsum/programs/data_flow.hpp>
+
+namespace heapsum::programs {
+
+class SizeParameters {
+ public:
+  explicit SizeParameters(Api& api) : api_(api) {}
+
+  /// Follows a parameter through arithmetic with constants, the fields of its class, and `calls` nested calls.
+  Parameters of(const classfile::ClassFile& c, const classfile::Method& m, unsigned calls = 3);
+
+ private:
+  std::vector<ValueOrigin> passed_sizes(const classfile::MethodRef& callee,
+                                        const std::vector<ValueOrigin>& arguments, unsigned calls);
+  const std::set<std::string_view>& fields_of(const classfile::ClassFile& c);
+
+  Api& api_;
+  std::map<std::pair<const classfile::Method*, unsigned>, Parameters> known_{};
+  std::map<const classfile::ClassFile*, std::set<std::string_view>> fields_{};
+};
+
+}  // namespace heapsum::programs
