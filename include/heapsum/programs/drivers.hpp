@@ -51,8 +51,9 @@ struct Script;
 
 /// The measures by which inputs differ from those that people write.
 struct Oddity {
-  std::uint64_t largest = 0;  // magnitude of a number, also of one in a string
-  bool has_negative = false;
+  std::uint64_t largest = 0;                    // magnitude of a number, also of one in a string
+  bool has_negative = false, has_huge = false;  // outside strings
+  bool has_alias = false;                       // an object is passed again
   bool has_lambda = false;
 };
 

@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "odd_inputs.hpp"
+
 namespace heapsum::scan {
 
 using report::Defect;
@@ -65,7 +67,13 @@ std::optional<Location> Collection::place(Defect& defect) const {
 std::optional<Location> Collection::place(Failed& failed) const {
   Defect& d = failed.defect;
   auto at = place(d);
-  if (at && failed.oddity && d.label == Label::unreached_state) d.label = Label::bug;
+  if (!at || !failed.oddity || d.label != Label::unreached_state) return at;
+  const report::Cause::Frame& frame = *own_frame(d);
+  if (const classfile::Method* m = labeller_.method_of(frame);
+      m != nullptr && !labeller_.has_source(frame))
+    d.label_reason =
+        rejection_by_input(d, *failed.oddity, *classes().find(frame.owner).value(), *m);
+  d.label = d.label_reason.empty() ? Label::bug : Label::rejected_argument;
   return at;
 }
 

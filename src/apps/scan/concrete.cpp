@@ -135,10 +135,10 @@ class ConcretePass {
     const auto least = with_.fuzzer.shrink(driver.classes, run.draws, attempt_.patience);
     std::optional<Failed> failed;
     if (least && least->exception != kNoMemory) failed = replayed(into.goal.wish, *least);
-    if ((failed && with_.collection.is_bug(*failed)) || is_without_end(run)) {
-      known_.insert(*at);
-      into.examined.insert(*at);
-    }
+    // Another method may have a more ordinary input for this failure, but a run without an end is costly to examine.
+    const bool is_settled = failed && (is_without_end(run) || with_.collection.is_bug(*failed));
+    if (is_settled || is_without_end(run)) known_.insert(*at);
+    if (is_settled) into.examined.insert(*at);
     if (failed)
       into.failures.push_back(*std::move(failed));
     else if (is_bug && !is_without_end(run) && with_.group.clauses.empty())

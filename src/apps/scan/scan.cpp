@@ -254,6 +254,8 @@ class Scan {
     if (m.shown.obstacle.empty() && round().calls == 0) m.shown.obstacle = result.obstacle;
     switch (round().input) {
       case Input::concrete:
+        // Another sample has other calls, which may reach the rest.
+        if (factor_ == 1 && reached.unreached > 0) m.stopped.set(round_);
         m.numbers = reached.goal.numbers;
         m.unreached = std::min(m.unreached, reached.unreached);
         if (reached.is_prefix) m.prefix = reached.goal.wish;

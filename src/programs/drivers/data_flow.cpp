@@ -107,6 +107,8 @@ struct FlowFrame {
     if (is_comparison(i.opcode))
       for (const FlowWord& word : taken)
         if (word.local && word.origin.is_scaled) local(*word.local).origin.from |= result.from;
+    if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
+      stack.back().origin.from |= result.from;  // the new object
     if (keeps_value(c, i)) result = taken[0].origin;
     if (is_within(i.opcode, Opcode::iadd, Opcode::ddiv) ||
         is_within(i.opcode, Opcode::ishl, Opcode::lushr)) {

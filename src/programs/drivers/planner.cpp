@@ -85,6 +85,9 @@ Result<Script, std::string> Planner::script() && {
   std::optional<std::size_t> receiver;
   if (!entry_.method->flags.is_static() && entry_.method->name != "<init>") {
     const Value built = object(wish_.owner, effort);
+    if (!built && !api_.open_producers(wish_.owner, package_).empty())
+      return Failure{fmt::format("no accessible calls build an object of {} that runs it",
+                                 written(wish_.owner))};
     if (!built)
       return Failure{fmt::format("{} has no accessible constructor", written(wish_.owner))};
     on.value = *built;

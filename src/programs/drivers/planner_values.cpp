@@ -133,6 +133,8 @@ Planner::Value Planner::simple_value(const ValueType& type) {
     return parameter(kStringDescriptor);
   if (type.name == "java/lang/Class" || type.name == "java/lang/reflect/Type")
     return class_object(type);
+  if (type.name == "java/text/ParsePosition")
+    return invocation({type.name, "<init>", "(I)V"}, {}, {{"0", "I", {integer(0)}}});
   if (type.name == "java/util/Random")
     return invocation({type.name, "<init>", "(J)V"}, {}, {as_long({"1", "I", {integer(1)}})});
   for (const auto& [of, owner, name] :

@@ -71,7 +71,6 @@ constexpr auto kRecipes = std::to_array<Recipe>({
      "Ljava/lang/Object;Ljava/lang/Object;"},
     {"util/concurrent/CompletableFuture util/concurrent/Future", "completedFuture",
      "Ljava/lang/Object;"},
-    {"text/ParsePosition", "<init>", "I"},
     {"time/ZoneOffset time/ZoneId", "ofHours", "I"},
     {"time/LocalDate time/temporal/Temporal time/temporal/TemporalAccessor", "ofEpochDay", "J"},
 });

@@ -60,8 +60,11 @@ void add_oddity(const Script& script, const Block& block, const jvm::Draws& draw
     for (const Operation& o : s.value.code) {
       all.has_lambda |= o.kind == Operation::Kind::lambda;
       if (o.kind != Operation::Kind::slot) continue;
-      const double n = number_in(draw_of(draws, o.number), script.slots[o.number].descriptor);
-      all.has_negative |= n < 0;
+      const Slot& slot = script.slots[o.number];
+      const double n = number_in(draw_of(draws, o.number), slot.descriptor);
+      all.has_negative |= n < 0 && slot.descriptor != "B";
+      all.has_huge |= std::abs(n) > kLargestSize && slot.descriptor.size() == 1;
+      all.has_alias |= s.kind == Statement::Kind::condition && slot.kind == Slot::Kind::expression;
       all.largest =
           std::max(all.largest, static_cast<std::uint64_t>(std::fmin(std::abs(n), kHuge)));
     }

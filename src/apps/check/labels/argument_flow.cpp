@@ -153,12 +153,19 @@ std::string only_field(const classfile::ClassFile& c, const std::vector<ValueOri
   return all.size() == 1 ? *all.begin() : "";
 }
 
-void add_parameters(const classfile::Method& entry, const ValueOrigin& value, ArgumentFlow& flow) {
+bool is_numeric(classfile::ClassPath& classes, const classfile::FieldType& type) {
+  if (type.is_array() || !type.is_reference()) return !type.is_array();
+  const auto c = classes.find(type.class_name);
+  return c && c.value() != nullptr && c.value()->super_name == "java/lang/Number";
+}
+
+void add_parameters(classfile::ClassPath& classes, const classfile::Method& entry,
+                    const ValueOrigin& value, ArgumentFlow& flow) {
   using enum ArgumentFlow::Kind;
   for (std::size_t n = 0; n < value.from.size(); ++n) {
     if (!value.from[n]) continue;
     ArgumentFlow::Kind& kind =
-        entry.type->parameters[n].is_reference() ? flow.from_object : flow.from_number;
+        is_numeric(classes, entry.type->parameters[n]) ? flow.from_number : flow.from_object;
     kind = std::max(kind, value.parameter == n && !value.is_scaled ? direct : computed);
   }
 }
@@ -201,7 +208,8 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
     }
     if (values.empty()) break;
   }
-  for (const ValueOrigin& value : values) add_parameters(*stack.back().method, value, flow);
+  for (const ValueOrigin& value : values)
+    add_parameters(classes, *stack.back().method, value, flow);
   flow.is_element &= flow.from_object != ArgumentFlow::Kind::none;
   return flow;
 }

@@ -31,9 +31,9 @@ constexpr std::size_t kMostSupertypes = 64;
 constexpr auto kVague =
     std::to_array<std::string_view>({"Throwable", "Exception", "RuntimeException", "Error"});
 // The JDK's signals that an operation is not possible now.
-constexpr auto kRefusals =
-    std::to_array<std::string_view>({"NoSuchElementException", "EmptyStackException",
-                                     "IllegalStateException", "UnsupportedOperationException"});
+constexpr auto kRefusals = std::to_array<std::string_view>(
+    {"NoSuchElementException", "EmptyStackException", "IllegalStateException",
+     "IllegalMonitorStateException", "UnsupportedOperationException"});
 constexpr auto kChecks = std::to_array<std::string_view>(
     {"requireNonNull", "requireNonNullElse", "requireNonNullElseGet", "checkIndex",
      "checkFromToIndex", "checkFromIndexSize"});
@@ -153,7 +153,9 @@ class Labeller::Rules {
     if (is("NullPointerException")) return {};
     if (!is("RuntimeException") && !is("Error")) return "a declared exception";
     // Where the code has its own check, the documentation means that, and not an overrun behind it.
-    if (is_delegation() || !has_explicit_check()) {
+    const bool is_overrun =
+        !cause_.is_by_throw || (is("IndexOutOfBoundsException") && !is_delegation());
+    if (!is_overrun || !has_explicit_check()) {
       if (is_declared()) return "a declared exception";
       if (is_documented()) return "a documented exception";
     }
@@ -229,8 +231,10 @@ class Labeller::Rules {
 
   [[nodiscard]] bool is_by_helper() const {
     if (callee_ == nullptr) return false;
+    const Method* thrower = code_.method(cause_.stack.front());
     return (callee_->owner == "java/util/Objects" &&
             std::ranges::count(kChecks, callee_name()) > 0) ||
+           (thrower != nullptr && thrower->name.ends_with("Exact")) ||
            callee_name().ends_with("Exact");
   }
 
@@ -282,7 +286,7 @@ class Labeller::Rules {
     if (flow_.from_number != Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
     if (cause_.is_by_throw && !has_source_ && is_delegation() &&
-        callee_->owner.starts_with("java/util/"))
+        (callee_->owner.starts_with("java/util/") || flow_.from_object == Flow::direct))
       return "a refusal of the JDK that is passed on";
     return {};
   }

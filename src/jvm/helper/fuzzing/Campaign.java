@@ -12,7 +12,7 @@ final class Campaign {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200;
-  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000;
+  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, THOROUGH = 200_000;
 
   private final Method main;
   private final List<Trial> corpus = new ArrayList<>();
@@ -58,7 +58,9 @@ final class Campaign {
         corpus.add(last);
         latest = n;
       }
-      if (last.isBuilt && !isStopped && !(isCostly && last.hasLargeValue())) record(last);
+      // A loop over a large number is mostly just long, so only a thorough search has it examined.
+      boolean isExplained = isCostly && last.hasLargeValue() && (most < THOROUGH || !Trial.ENDLESS.equals(last.failure));
+      if (last.isBuilt && !isStopped && !isExplained) record(last);
       isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
     }
     if (witness != null)

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rejections that only the input shows. They apply to code without a source, whose documentation may forbid that input.
+#pragma once
+
+#include <string_view>
+
+#include <heapsum/programs/drivers.hpp>
+#include <heapsum/report/check.hpp>
+
+namespace heapsum::scan {
+
+/// Returns the reason, or an empty string. The defect is in the method, and its input is the smallest that was found.
+std::string_view rejection_by_input(const report::Defect& defect, const programs::Oddity& oddity,
+                                    const classfile::ClassFile& c, const classfile::Method& m);
+
+}  // namespace heapsum::scan
