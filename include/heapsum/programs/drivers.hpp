@@ -55,6 +55,7 @@ struct Oddity {
   bool has_negative = false, has_huge = false;  // outside strings
   bool has_alias = false;                       // an object is passed again
   bool has_lambda = false;
+  std::size_t arrays = 0;  // the rows of a matrix count too
 };
 
 struct Driver {

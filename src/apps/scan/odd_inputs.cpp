@@ -19,6 +19,8 @@ std::string_view rejection_by_input(const report::Defect& defect, const programs
   const std::string& thrown = defect.cause->thrown;
   if (thrown == "java/util/ConcurrentModificationException" && oddity.has_alias)
     return "a collection that is its own argument, in code without a source";
+  if (defect.kind == report::OutcomeKind::index_out_of_bounds && oddity.arrays > 1)
+    return "arrays whose lengths do not match, in code without a source";
   const bool is_of_range = thrown.ends_with("IndexOutOfBoundsException") ||
                            thrown == "java/lang/NegativeArraySizeException";
   return is_of_range && (oddity.has_negative || oddity.has_huge)

@@ -58,6 +58,7 @@ void add_oddity(const Script& script, const Block& block, const jvm::Draws& draw
   for (const Statement& s : block) {
     if (s.kind == Statement::Kind::choice) add_oddity(script, chosen_option(s, draws), draws, all);
     for (const Operation& o : s.value.code) {
+      if (o.kind == Operation::Kind::new_array) ++all.arrays;
       all.has_lambda |= o.kind == Operation::Kind::lambda;
       if (o.kind != Operation::Kind::slot) continue;
       const Slot& slot = script.slots[o.number];

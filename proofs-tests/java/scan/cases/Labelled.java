@@ -61,6 +61,15 @@ public class Labelled {
   public static Object firstOf(ArrayList<Object> all) { return all.get(0); } // bug, jar: rejected argument
   public static <E extends Enum<E>> int constants(Class<E> of) { return of == null ? 0 : of.getEnumConstants().length; }
 
+  public static int paired(int[] keys, int[] values) { return keys.length == 1 ? values[0] : 0; } // bug, jar: rejected argument
+
+  public static class Scale {
+    private final int unit;
+    public Scale(int unit) { this.unit = unit; }
+    public int ticks() { return 60 / unit; } // bug, jar: rejected argument
+    public char sign() { return "+".charAt(unit >> 31); } // bug, jar: rejected argument
+  }
+
   public interface Source { String text(); }
   public static Source none() { return () -> null; }
   public static int measured(Source source) { return source == null ? 0 : source.text().length(); } // unreached state

@@ -13,6 +13,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/api.hpp>
+#include <heapsum/programs/data_flow.hpp>
 
 #include "argument_flow.hpp"
 #include "java/origins.hpp"
@@ -63,6 +64,19 @@ bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
   };
   return field.type.is_reference() && std::ranges::any_of(c.methods, is_setter) &&
          std::ranges::any_of(c.methods, omits_it);
+}
+
+/// A public constructor stores one of its arguments in the field, "p/C.unit", as it is.
+bool is_given_to_constructor(const ClassFile* c, const std::string& field) {
+  return c != nullptr && std::ranges::any_of(c->methods, [&](const Method& m) {
+           if (m.name != "<init>" || !m.flags.is_public() || !m.code) return false;
+           const programs::DataFlow flow(*c, m);
+           return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
+             return i.opcode == classfile::Opcode::putfield && flow.operand(i, 0).parameter &&
+                    !flow.operand(i, 0).is_scaled &&
+                    field == std::string(c->name).append(".").append(field_of(*c, i).name);
+           });
+         });
 }
 
 }  // namespace
@@ -162,7 +176,9 @@ class Labeller::Rules {
     if (has_no_input() && !is_delegation()) return {};
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
-    if (is("ArithmeticException") && !has_source_ && flow_.from_number != Flow::none)
+    if (is("ArithmeticException") && !has_source_ &&
+        (flow_.from_number != Flow::none ||
+         is_given_to_constructor(code_.find(own_.front()->owner), flow_.field)))
       return "a divisor from the arguments, in code without a source";
     return cause_.is_by_throw ? refusal_by_jdk() : "";
   }
