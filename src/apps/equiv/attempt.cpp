@@ -203,10 +203,6 @@ class Exploration {
     all.unexplored = left.unexplored;
     all.cuts.clear();
     m.reasons = task::reasons(task_, all);
-    constexpr std::string_view kOfSwitch = "uses heapsum.Version.isNew, which may change";
-    for (std::string& reason : m.reasons)
-      if (const std::size_t at = reason.find(kOfSwitch); at != std::string::npos)
-        reason.replace(at, kOfSwitch.size(), "differs between the versions");
     add_cuts("old", before, m.reasons);
     add_cuts("new", after, m.reasons);
     all.cuts = before.cuts;

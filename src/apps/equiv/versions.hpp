@@ -24,9 +24,6 @@ enum class Side : std::uint8_t { before, after };
 /// The internal name of a class, and the name of a field that it declares.
 using FieldName = std::pair<std::string, std::string>;
 
-/// The static field in which a call sequence leaves its object.
-inline constexpr std::string_view kDrivenObject = "object";
-
 /// A basic block of Java code that only one version has, or that such code branches to.
 struct ChangedBlock {
   std::string method{};
@@ -52,7 +49,7 @@ struct JavaPair {
   std::set<FieldName> variables{};  // the program's static fields whose value or object may change
   std::set<syntax::MethodId> observed{};  // a caller sees their calls on an input object
   std::set<syntax::MethodId> inexact{};   // the unknown methods that are functions of Math
-  std::optional<FieldName> driven{};      // kDrivenObject, in a call sequence
+  std::optional<FieldName> driven{};      // holds the object of a call sequence
   std::set<FieldName> hidden{};           // the private references of that object
 
   std::optional<java::Sequence> sequence{};

@@ -11,7 +11,6 @@
 
 #include "bytecode/writer.hpp"
 #include "ledger/probes.hpp"
-#include "sequence_steps.hpp"
 
 namespace heapsum::equiv {
 
@@ -22,11 +21,8 @@ std::string entry_text(const MemberName& m) {
 }
 
 /// Makes a reason of an error that is ready to print.
-Error as_error(const std::string& message) {
+Error as_reason(const std::string& message) {
   constexpr std::string_view kMark = "error: ";
-  if (message.find("--assume-method") != std::string::npos ||
-      message.find("--implementation") != std::string::npos)
-    return {message, true};
   const std::string line = message.substr(0, message.find('\n'));
   const std::size_t mark = line.find(kMark);
   return {mark == std::string::npos ? line : line.substr(mark + kMark.size())};
@@ -68,6 +64,7 @@ class PairBuilder {
           obstacle != merged_.changes.obstacles.end())
         return Failure{
             Error{fmt::format("it uses {}, which cannot be compared", short_name(name))}};
+    explain_initialisers();
     JavaPair java = described();
     if (!find_unknown(java))
       return Failure{Error{"the calls of an unknown method cannot be recorded"}};
@@ -112,7 +109,7 @@ class PairBuilder {
     if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
     const std::string drivers = has_drivers_ ? folder_ + "/lowered:" : "";
     auto path = classfile::ClassPath::open(drivers + merged_.place.class_path, merged_.place.home);
-    if (!path) return as_error(render(path.error()));
+    if (!path) return as_reason(render(path.error()));
     now_ = std::make_shared<Lowering>(std::move(path).value());
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
@@ -132,10 +129,34 @@ class PairBuilder {
                                        [&] { return has_given_up = has_to_stop(); });
     if (has_given_up) return Error{"--timeout or an interrupt stopped the analysis of the classes"};
     auto lowered = lower::lower_with_origins(now_->classes, start);
-    if (!lowered) return as_error(lowered.error());
+    if (!lowered)
+      return fails_by_options(start) ? Error{lowered.error(), true} : as_reason(lowered.error());
     now_->origins = lowered.value().origins;
     now_->lowered = std::move(lowered).value().lowered;
     return {};
+  }
+
+  /// The entry can be lowered without what the user said of its input.
+  bool fails_by_options(lower::Start start) {
+    const std::vector<std::string>& given = merged_.wanted.assumed;
+    if (given.empty() && start.implementations.empty()) return false;
+    start.assumed.erase(start.assumed.begin(), start.assumed.begin() + std::ssize(given));
+    start.implementations.clear();
+    return static_cast<bool>(lower::lower_with_origins(now_->classes, start));
+  }
+
+  /// An initializer that reads kSwitch is one that changed.
+  void explain_initialisers() {
+    const classfile::Field& flag = now_->hierarchy.find(kSwitch.owner).file->fields.front();
+    for (const auto& [lowered, of] : names().classes) {
+      if (names().assumed.empty() || !std::ranges::binary_search(merged_.names, of)) continue;
+      for (const assumptions::InitialiserDoubt& doubt : now_->facts->doubts_of_initialiser(of))
+        if (doubt.fields.contains(&flag))
+          std::ranges::replace(names().assumed, doubt.sentence,
+                               fmt::format("the initializer of {} differs between the versions, "
+                                           "and an earlier run of it was not checked",
+                                           classfile::java_name(of)));
+    }
   }
 
   /// Returns the fields that the lowered methods, initializers aside, access with the instruction.
@@ -158,7 +179,7 @@ class PairBuilder {
     return all;
   }
 
-  [[nodiscard]] bool is_sequence() const { return entry_.driver && entry_.method.name.empty(); }
+  [[nodiscard]] bool is_sequence() const { return entry_.driver && entry_.driver->sequence; }
 
   [[nodiscard]] bool calls_of_object(std::string_view method) const {
     return std::ranges::any_of(now_->origins, [&](const auto& one) {
@@ -268,11 +289,13 @@ class PairBuilder {
     java.has_input_of_reshaped_class =
         !java.reshaped.empty() && !is_sequence() && !takes_only_values();
     if (!is_sequence()) return java;
-    java.driven = {entry_.driver->entry.owner, std::string(kDrivenObject)};
+    java.sequence = entry_.driver->sequence;
+    java.driven = java.sequence->holder;
     for (const assumptions::FieldName& f : own_fields(entry_.method.owner))
       if (f.field->flags.is_private() && f.field->type.is_reference())
         java.hidden.emplace(f.owner, f.field->name);
-    java.sequence = sequence_in(*now_->hierarchy.find(java.driven->first).file, java);
+    java.sequence->unobserved = java.uncompared;
+    java.sequence->unobserved.insert(java.hidden.begin(), java.hidden.end());
     return java;
   }
 
