@@ -2,6 +2,7 @@
 #include <heapsum/jvm/thrown.hpp>
 
 #include <algorithm>
+#include <array>
 
 #include <heapsum/base/check.hpp>
 #include <heapsum/classfile/descriptor.hpp>
@@ -50,6 +51,18 @@ std::string thrown_by(OutcomeKind kind, const syntax::Program& program,
   }
   HS_CHECK(false);
   return {};
+}
+
+bool is_own_ending(const Ending& ending) {
+  if (!ending.refused.empty() || ending.has_moved_keys) return false;
+  if (ending.kind != Ending::Kind::threw) return ending.kind == Ending::Kind::returned;
+  const std::string& thrown = ending.exception;
+  if (thrown == "java.lang.AssertionError") return true;
+  const auto is_from = [&](const char* prefix) { return thrown.starts_with(prefix); };
+  return !(is_from("java.") && thrown.ends_with("Error")) &&
+         std::ranges::none_of(std::array{"heapsum.", "org.junit.", "org.opentest4j.TestAborted",
+                                         "java.io.", "java.nio.file.", "java.net.", "java.awt."},
+                              is_from);
 }
 
 bool shows(const Ending& ending, const std::string& exception, const syntax::Program& program,

@@ -178,6 +178,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
       check, kKinds,
       [&flags](std::vector<ReportWish> reports) { flags.reports = std::move(reports); }, usual);
   add_replay(check, into.how.trust, into.what, "counterexamples");
+  add_second_opinion(check, into.how.has_second_opinion);
   add_nullable(check, into.what);
   only_for_java(
       check.add_flag(

@@ -276,6 +276,15 @@ void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& pro
   only_for_java(replay, program);
 }
 
+void add_second_opinion(CLI::App& command, bool& into) {
+  static const std::map<std::string, bool> kOpinion{{"on", true}, {"off", false}};
+  const char* preset = std::getenv("HEAPSUM_SECOND_OPINION");
+  into = preset == nullptr || std::string_view(preset) != "off";
+  add_choice(command, "--second-opinion", into, kOpinion,
+             "Also run each Java method on a few inputs in the sandbox (default: on, unless "
+             "HEAPSUM_SECOND_OPINION is off)");
+}
+
 void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
                  const std::string& doing, const std::string& otherwise) {
   add_text(command, "--class", of_class,

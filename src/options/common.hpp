@@ -99,6 +99,7 @@ void add_progress(CLI::App& command, When& into);
 /// Of commands that run Java programs. `what`: what is replayed or run.
 void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
                 const std::string& what);
+void add_second_opinion(CLI::App& command, bool& into);
 /// Of commands that look at every method of a class. `doing`: "Check".
 void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
                  const std::string& doing, const std::string& otherwise = "the entry's class");

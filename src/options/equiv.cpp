@@ -132,6 +132,7 @@ void add_equiv(CLI::App& command, Equiv& into) {
   add_versions(command, into.what);
   add_comparing(command, into);
   add_replay(command, into.how.trust, into.what.before, "differences");
+  add_second_opinion(command, into.how.has_second_opinion);
   only_for_java(add_text(command, "--tests", into.tests,
                          "Write a JUnit test for each difference into DIR. It passes on the old "
                          "version and fails on the new",

@@ -65,7 +65,7 @@ def main() -> None:
     costs = read_costs()
     tiers = Tiers(read_catchers().values(), costs)
     environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
-                            f"XDG_CACHE_HOME={CACHE}"])
+                            f"XDG_CACHE_HOME={CACHE}", "HEAPSUM_SECOND_OPINION=off"])
     lines = []
     for file, name, cases in ctest_tests(options.executable, costs if options.join_quick else None):
         tier = ["quick"] if name.endswith(":quick") else tiers.labels(file.parent, name)

@@ -61,4 +61,8 @@ class ConstantTable {
 std::string with_class_names(std::string_view class_file,
                              const std::map<std::string, std::string>& names);
 
+/// The same for fields and methods, where they are declared and where a reference names their declaring class.
+std::string with_member_names(std::string_view class_file,
+                              const std::map<MemberName, std::string>& names);
+
 }  // namespace heapsum::classfile

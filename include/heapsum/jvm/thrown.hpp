@@ -19,4 +19,7 @@ std::string thrown_by(semantics::OutcomeKind kind, const syntax::Program& progra
 bool shows(const Ending& ending, const std::string& exception, const syntax::Program& program,
            syntax::ExprId where);
 
+/// The call returned or threw by its own code: not for want of memory, classes or rights, and not at an assumption.
+bool is_own_ending(const Ending& ending);
+
 }  // namespace heapsum::jvm

@@ -36,6 +36,9 @@ struct VersionDifference {
   java::Scenario scenario{};  // of Java only: the run of the old version
 };
 
+/// lockstep: both bodies perform the same operations. callees: the body is unchanged. In both, all changed callees are equivalent.
+enum class EquivProof : std::uint8_t { paths, lockstep, callees };
+
 struct MethodEquivalence {
   std::string entry{};    // "C.m"
   PlaceInSource where{};  // in the new version, with a path; no file if it is not known
@@ -44,6 +47,7 @@ struct MethodEquivalence {
   Options options{};                   // without a mode: nothing was explored
   std::uint64_t pairs = 0;             // of paths whose ends were compared
   std::vector<VersionDifference> differences{};
+  EquivProof proof = EquivProof::paths;
 };
 
 /// A file with JUnit tests of differences.

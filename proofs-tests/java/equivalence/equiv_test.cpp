@@ -19,7 +19,8 @@ const std::string kOld = "examples/versions/old", kNew = "examples/versions/new"
 
 Json compared(const std::string& before, const std::string& after,
               std::vector<std::string> more = {}) {
-  more.insert(more.begin(), {"equiv", before, after, "--timeout", "0", "--format", "json"});
+  more.insert(more.begin(), {"equiv", before, after, "--timeout", "0", "--second-opinion", "off",
+                             "--format", "json"});
   const ToolRun run = heapsum(more);
   Json found = Json::parse(run.out, nullptr, false);
   if (!found.is_object()) {
@@ -119,8 +120,8 @@ TEST(Equiv, ADifferenceIsFoundWhereverItHidesOrTheMethodIsInconclusive) {
                            "Lazy.twice", "Light.next", "Tally (call sequences)", "Texts.boxed"})
     EXPECT_EQ(found[name], "equivalent") << name;
   for (const char* name :
-       {"Marked", "Unclear.hash", "Unclear.hidden", "Unclear.local", "Unclear.newHash",
-        "Unclear.sine", "Unclear.start", "Unclear.supplier", "Unclear.tell", "Unclear.wide(int)"})
+       {"Marked", "Unclear.hash", "Unclear.local", "Unclear.newHash", "Unclear.sine",
+        "Unclear.start", "Unclear.supplier", "Unclear.tell", "Unclear.wide(int)"})
     EXPECT_TRUE(found[name] == "inconclusive" || found[name] == "different") << name;
 }
 
@@ -159,6 +160,31 @@ TEST(EquivLedger, TheObjectsOfACallerHaveTheirOwnEqualsAndSeeCalls) {
 TEST(EquivLedger, AModelKeepsItsStateOrIsNotCompared) {
   HS_NEEDS_JDK();
   expect_as_labelled("Models.java");
+}
+
+TEST(EquivEdits, BodiesInLockstepNeedNoModelsAndAnyOtherOperationIsExplored) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Steps.java");
+}
+
+TEST(EquivEdits, AProofCoversTheCallersUnlessTheySeeWhatItLeftOut) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Outward.java");
+}
+
+TEST(EquivEdits, LambdasAndPrivateMembersArePairedByContent) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Names.java");
+}
+
+TEST(EquivEdits, StatesThatOnlyConstructorsBuildAreCompared) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("States.java");
+}
+
+TEST(Equiv, AWrongImplementationIsAnErrorOfUsage) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(heapsum({"equiv", kOld, kNew, "--implementation", "List=String"}).exit_code, 1);
 }
 
 TEST(EquivLedger, AMethodOfAnotherFileCountsIfItIsInheritedOrItsObjectIsReturned) {

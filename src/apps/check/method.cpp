@@ -15,6 +15,7 @@
 #include "bounds/any_length.hpp"
 #include "defects.hpp"
 #include "java/failures.hpp"
+#include "java/second_opinion.hpp"
 #include "ledger.hpp"
 
 namespace heapsum::check {
@@ -274,6 +275,7 @@ class MethodRun {
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
                            task::Reporter& reporter) {
+  if (beyond.opinion_on) return second_opinion(task, java, beyond, reporter);
   return MethodRun(task, java, beyond, reporter).run();
 }
 

@@ -14,6 +14,7 @@
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/report/check.hpp>
 #include <heapsum/task/methods.hpp>
+#include <heapsum/task/samples.hpp>
 #include <heapsum/task/task.hpp>
 
 #include "bounds/beyond_bounds.hpp"
@@ -63,6 +64,7 @@ struct Beyond {
   bool is_last_resort =
       false;  // there is little time: --unwind counts rounds and calls that consult no input too
   std::set<semantics::OutcomeKind> ignored{};  // kinds of defect that nobody asks about
+  std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,

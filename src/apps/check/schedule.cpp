@@ -11,6 +11,7 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "java/second_opinion.hpp"
 #include "targets/shared_attempts.hpp"
 
 namespace heapsum::check {
@@ -49,6 +50,8 @@ class Checker {
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
     if (is_patient() || is_java()) raise_bounds(Until::defect);
     if (is_patient()) raise_bounds(Until::end);
+    for (std::size_t at = 0; at < checked_.size(); ++at)
+      if (carried_[at].opinion) add_opinion(checked_[at], *std::move(carried_[at].opinion));
     return std::move(checked_);
   }
 
@@ -60,6 +63,7 @@ class Checker {
         shown{};            // of the last attempt, since it names expressions of that program
     bool is_timed = false;  // the clock stopped an attempt of this turn
     bool is_reported = false;
+    std::optional<CheckedMethod> opinion{};
   };
   enum class Until : std::uint8_t { defect, end };
   using Ladder = task::Ladder<CheckedMethod>;
@@ -71,9 +75,22 @@ class Checker {
       carried_[turn.task].is_timed = false;
       const Usage used = (this->*take)(turn);
       if (used.lack == Lack::nothing) carried_[turn.task].bookmark = {};
+      if (used.lack != Lack::time) ask_jvm(turn.task, checked_[turn.task]);
       release(turn.task);
       return used;
     };
+  }
+
+  /// The opinion counts only at the end, because a defect that a path leads to has a condition and a smaller input.
+  void ask_jvm(std::size_t at, const CheckedMethod& so_far) {
+    if (!settings_.has_second_opinion || settings_.trust != jvm::Trust::caged || !is_java() ||
+        has_defect(so_far) || carried_[at].opinion || is_over(end_))
+      return;
+    task::Claim claim = task::Claim::open;
+    if (so_far.method.verdict == Verdict::safe) claim = task::Claim::proved;
+    if (so_far.method.verdict == Verdict::within_bounds) claim = task::Claim::within_bounds;
+    carried_[at].opinion = shared_.attempt(at, settings_.how, end_,
+                                           {.accepted = settings_.accepted, .opinion_on = claim});
   }
 
   /// Keeps only a target that may be needed again.
@@ -117,6 +134,7 @@ class Checker {
     if (given.deadline) *given.deadline -= (*given.deadline - Clock::now()) / kPartForLowBounds;
     CheckedMethod all = within_given(turn.task, given);
     if (!all.is_stopped || is_over(turn.deadline)) return all;
+    ask_jvm(turn.task, all);
     CheckedMethod small = shared_.attempt(turn.task, low, turn.deadline, {.is_last_resort = true});
     all.work += small.work;
     add_defects(all, std::move(small));

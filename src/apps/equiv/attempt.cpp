@@ -49,6 +49,10 @@ class Exploration {
     found_.method.options = task::shown_options(task_);
     found_.work = task::kWorkOfSetup + desk_.work(left.steps);
     judge(left);
+    found_.is_for_callers &= pair_.java && pair_.java->covers_all_calls && !left.has_assumed &&
+                             programs_.forced().empty() &&
+                             context_.settings.compared == Compared::all &&
+                             context_.settings.ignored.empty();
     return std::move(found_);
   }
 
@@ -85,14 +89,29 @@ class Exploration {
       if (!is_fix || found_.inputs.empty()) examine(candidate, {{guard::yes()}});
       return !has_regression();
     }
-    const Ends ends{input, a, b, may_hold};
+    note_input(b);
+    const Ends ends{input, a, b, may_hold, {}, [&](ClassId of) { note_class(of); }};
     std::vector<Mismatch> all = mismatches(schema_, ends, Collections::by_fields);
     if (pair_.java && has_containers(a, b)) {
       if (!may_hold(any_of(all))) return true;
+      found_.is_for_callers = false;
       all = mismatches(schema_, ends, Collections::by_contents);
     }
     examine(candidate, std::move(all));
     return !has_regression();
+  }
+
+  /// A caller could tell equal strings or boxes apart, and may have objects of the JDK that no input stands for.
+  void note_class(ClassId of) {
+    found_.is_for_callers &= pair_.java && schema_[of].shape == Shape::fields &&
+                             !schema_[of].is_lambda &&
+                             places_.java()->internal_name(of) != classfile::kObject;
+  }
+
+  void note_input(const semantics::Config& ended) {
+    found_.may_throw |= ended.outcome().kind != semantics::OutcomeKind::returned;
+    for (std::size_t i = 0; found_.is_for_callers && i < ended.heap.input_count(); ++i)
+      for (const ClassId of : ended.heap.classes(Location::input(i))) note_class(of);
   }
 
   void note_probes(const semantics::Config& ended) {
@@ -178,7 +197,8 @@ class Exploration {
       doubts_.insert("a possible difference is unconfirmed: " + difference.error());
       return false;
     }
-    found_.method.differences.push_back(std::move(difference).value());
+    found_.states.push_back(difference.value().state);
+    found_.method.differences.push_back(std::move(difference).value().shown);
     found_.method.differences.back().condition = condition_of(at, std::move(ended), when, model);
     found_.inputs.push_back(*std::move(input));
     return true;

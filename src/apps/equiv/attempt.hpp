@@ -12,11 +12,16 @@ namespace heapsum::equiv {
 
 struct Attempt {
   report::MethodEquivalence method{};          // without its name
-  std::vector<semantics::InputHeap> inputs{};  // of its differences
+  std::vector<semantics::InputHeap> inputs{};  // of its differences, unless only a JVM shows them
   task::BoundKinds left_out_by{};
   bool is_stopped = false;  // by a limit on time, work or memory
   task::Work work = 0;
-  std::set<ChangedBlock> compared{};  // on a pair of complete paths
+  std::set<ChangedBlock> compared{};   // on a pair of complete paths
+  std::vector<PrivateState> states{};  // of its differences
+  /// The proof holds for each call in the midst of other code. It assumed nothing, and overlooked nothing but messages.
+  bool is_for_callers = true;
+  bool may_throw = false;
+  bool is_refuted = false;  // a JVM contradicts its proof
 };
 
 struct Context {
@@ -28,9 +33,9 @@ struct Context {
 /// Explores the pair within the task's bounds. The task is about `pair.before`.
 Attempt attempted(const Pair& pair, const task::Task& task, const Context& context);
 
-/// Compares the pair within the given bounds, and within smaller and larger ones where the settings allow that. The error is
-/// about the bounds, and ready to print.
-Result<Attempt, std::string> with_best_bounds(const Pair& pair, const task::Settings& how,
-                                              task::Deadline deadline, const Context& context);
+/// Compares the pair within the given bounds, and within smaller and larger ones where the settings allow that. The bounds
+/// must fit the program.
+Attempt with_best_bounds(const Pair& pair, const task::Settings& how, task::Deadline deadline,
+                         const Context& context);
 
 }  // namespace heapsum::equiv

@@ -48,7 +48,20 @@ class PairBounds {
     }
     Attempt usual = attempt(given_);
     if (small && usual.inputs.empty() && !small->inputs.empty()) return *std::move(small);
-    return raised(std::move(usual));
+    return raised(with_fixed_lengths(std::move(usual)));
+  }
+
+  /// No input within the bounds has an object whose array is always longer. Long arrays make every array costly, so they come second.
+  Attempt with_fixed_lengths(Attempt usual) {
+    if (!pair_.java || pair_.java->fixed_lengths.empty() || is_decided(usual) || usual.is_stopped ||
+        !usual.left_out_by.arrays)
+      return usual;
+    task::Task task = given_.task_on(pair_.before);
+    std::set<std::uint32_t> lengths = pair_.java->fixed_lengths;
+    lengths.insert(task.bounds.lengths.begin(), task.bounds.lengths.end());
+    task.bounds.lengths.assign(lengths.begin(), lengths.end());
+    Attempt wide = attempt(task);
+    return wide.inputs.empty() && !usual.inputs.empty() ? std::move(usual) : std::move(wide);
   }
 
   Attempt raised(Attempt usual) {
@@ -70,8 +83,10 @@ class PairBounds {
     return rung;
   }
 
-  Attempt attempt(const task::Rung& rung) {
-    Attempt made = attempted(pair_, rung.task_on(pair_.before), context_);
+  Attempt attempt(const task::Rung& rung) { return attempt(rung.task_on(pair_.before)); }
+
+  Attempt attempt(const task::Task& task) {
+    Attempt made = attempted(pair_, task, context_);
     given_.how.budget.spend(made.work);
     spent_ += made.work;
     return made;
@@ -85,10 +100,8 @@ class PairBounds {
 
 }  // namespace
 
-Result<Attempt, std::string> with_best_bounds(const Pair& pair, const task::Settings& how,
-                                              task::Deadline deadline, const Context& context) {
-  if (const auto bounds = task::bounds_of(how, pair.before.program); !bounds)
-    return Failure{bounds.error()};
+Attempt with_best_bounds(const Pair& pair, const task::Settings& how, task::Deadline deadline,
+                         const Context& context) {
   return PairBounds(pair, {how, deadline}, context).run();
 }
 

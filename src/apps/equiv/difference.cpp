@@ -33,10 +33,6 @@ std::string failure_of(const Pair& pair, const semantics::Outcome& o) {
   return std::string(word(o.kind));
 }
 
-const lower::JavaNames& names_of(const Pair& pair, Side side) {
-  return side == Side::before ? *pair.before.java : pair.java->after;
-}
-
 semantics::Value value_of(const Held& concrete) {
   if (const auto* set = std::get_if<LocationSet>(&concrete))
     return semantics::Reference((*set)[0].value);
@@ -55,12 +51,16 @@ std::string on_one_line(const std::string& printed) {
   return text + "\"";
 }
 
+std::string with_driver(const Pair& pair, const std::string& path) {
+  return pair.java->driver.empty() ? path : pair.java->driver + ":" + path;
+}
+
 class Replay {
  public:
   Replay(const Workplace& at, const semantics::InputHeap& input)
       : at_(at), pair_(at.programs.pair()), input_(input), terms_(at.desk.terms()) {}
 
-  Result<report::VersionDifference, std::string> run(std::uint64_t most_steps) {
+  Result<Difference, std::string> run(std::uint64_t most_steps) {
     const auto machine = [&](Side side) {
       return semantics::Machine(at_.programs[side], semantics::PolicyName::concrete, {}, terms_,
                                 at_.desk.solver());
@@ -88,7 +88,31 @@ class Replay {
     if (first->kind == Mismatch::Kind::opaque || is_invented_)
       return Failure{
           fmt::format("only a JVM can tell whether it shows in {}, and none ran", first->place)};
-    return described(*first, std::move(replayed_on));
+    return Difference{described(*first, std::move(replayed_on)), private_state(*first)};
+  }
+
+  /// The machine has no final heaps for it, so the pictures show the input.
+  Difference of_jvm(const jvm::Ending& was, const jvm::Ending& now) {
+    start_ = semantics::Machine(pair_.after, semantics::PolicyName::concrete, {}, terms_,
+                                at_.desk.solver())
+                 .start(input_);
+    report::VersionDifference d = called("a Java virtual machine");
+    ends_[Side::before] = start_;
+    const auto [a, b] = std::ranges::mismatch(was.state, now.state);
+    const bool is_in_state = was.exception == now.exception;
+    const auto end_of = [&](const jvm::Ending& end, auto fact) {
+      const std::string how = end.exception.empty()
+                                  ? "returns"
+                                  : "throws " + end.exception.substr(end.exception.rfind('.') + 1);
+      return report::VersionEnd{how, is_in_state ? with_names(fact->second) : how, d.start};
+    };
+    d.place = is_in_state ? with_names(a->first) : "outcome";
+    d.before = end_of(was, a);
+    d.after = end_of(now, b);
+    d.is_likely_fix = !is_in_state && now.exception.empty();
+    d.scenario = java::scenario_of(*at_.places.java(), input_);
+    if (!was.exception.empty()) d.scenario.outcome = {java::Outcome::Kind::throws, was.exception};
+    return {std::move(d), private_state({guard::yes()}), true};
   }
 
  private:
@@ -141,13 +165,8 @@ class Replay {
   }
 
   [[nodiscard]] jvm::Observed observed(const Mismatch& first) const {
-    jvm::Observed what{.is_result_only = at_.settings.compared == Compared::result,
-                       .are_inputs_by_identity = first.is_of_input_value};
-    what.ignored.assign(pair_.java->uncompared.begin(), pair_.java->uncompared.end());
-    for (const auto& [lowered, field] : pair_.java->after.fields)
-      if (is_among(at_.settings.ignored, {field.owner, field.name}))
-        what.ignored.emplace_back(field.owner, field.name);
-    what.statics.assign(pair_.java->statics.begin(), pair_.java->statics.end());
+    jvm::Observed what = observed_state(pair_, at_.settings);
+    what.are_inputs_by_identity = first.is_of_input_value;
     return what;
   }
 
@@ -180,11 +199,24 @@ class Replay {
     if (first.kind == Mismatch::Kind::opaque) {
       if (a == was.state.end() || b == now.state.end() || a->first != b->first)
         return Failure{fmt::format("a JVM does not show it in {}", first.place)};
-      first = {first.when, Mismatch::Kind::certain, with_names(a->first), with_names(a->second),
-               with_names(b->second)};
+      first = {first.when,
+               Mismatch::Kind::certain,
+               with_names(a->first),
+               with_names(a->second),
+               with_names(b->second),
+               false,
+               first.private_to};
     }
     is_invented_ = false;
     return std::string(" and a Java virtual machine");
+  }
+
+  [[nodiscard]] PrivateState private_state(const Mismatch& first) const {
+    PrivateState state{first.private_to};
+    for (const semantics::InputHeap::Object& object : input_.objects)
+      for (const ComparedField& f : at_.schema[object.of].fields)
+        if (!f.private_to.empty()) state.of_input.insert(f.private_to);
+    return state;
   }
 
   report::HeapPicture picture(const Config& ended) const {
@@ -193,17 +225,22 @@ class Replay {
 
   report::VersionDifference described(const Mismatch& first, std::string replayed_on) {
     const Config &before = ends_.at(Side::before), &after = ends_.at(Side::after);
+    report::VersionDifference d = called(std::move(replayed_on));
+    d.place = first.place;
+    d.before = {outcome(Side::before), first.before, picture(before)};
+    d.after = {outcome(Side::after), first.after, picture(after)};
+    d.is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
+                      after.outcome().kind == OutcomeKind::returned;
+    if (pair_.java) d.scenario = scenario(Side::before);
+    return d;
+  }
+
+  report::VersionDifference called(std::string replayed_on) {
     start_.ends({.kind = OutcomeKind::cut, .bound = semantics::Bound::inputs});
     report::VersionDifference d{.call = pair_.call,
-                                .place = first.place,
                                 .input = report::describe(at_.places, input_),
                                 .start = picture(start_),
-                                .before = {outcome(Side::before), first.before, picture(before)},
-                                .after = {outcome(Side::after), first.after, picture(after)},
-                                .is_likely_fix = before.outcome().kind != OutcomeKind::returned &&
-                                                 after.outcome().kind == OutcomeKind::returned,
                                 .replayed_on = std::move(replayed_on)};
-    if (pair_.java) d.scenario = scenario(Side::before);
     if (d.call.empty()) {
       std::vector<std::string> parameters;
       for (std::size_t i = pair_.after.has_this() ? 1 : 0; i < d.start.roots.size(); ++i)
@@ -240,21 +277,52 @@ jvm::Ending Jvms::run(const Pair& pair, Side side, const java::Scenario& scenari
   const bool is_old = side == Side::before;
   const auto call = jvm::call_lines(scenario, names_of(pair, side));
   if (!call) return {.kind = jvm::Ending::Kind::impossible, .why = call.error()};
-  const std::lock_guard lock(one_at_a_time_);
-  jvm::Machine& machine = is_old ? before_ : after_;
   const std::string& path = is_old ? before_path_ : after_path_;
-  machine.use(pair.java->driver.empty() ? path : pair.java->driver + ":" + path);
-  return machine.run(jvm::observing_lines(observed) + call.value(), kForCall,
-                     {cage::Clock::now() + kForReplay, cancel_});
+  return run_on(is_old ? before_ : after_, with_driver(pair, path),
+                jvm::observing_lines(observed) + call.value());
+}
+
+jvm::Ending Jvms::run_beside(const Pair& pair, Side side, const java::Scenario& scenario,
+                             const jvm::Observed& observed) {
+  const auto call = jvm::call_lines(scenario, names_of(pair, side));
+  if (!call) return {.kind = jvm::Ending::Kind::impossible, .why = call.error()};
+  // A JVM is replaced when it needs a further jar, so each path has those of both versions.
+  const std::string path =
+      side == Side::before ? before_path_ + ":" + after_path_ : after_path_ + ":" + before_path_;
+  return run_on(before_, with_driver(pair, path), jvm::observing_lines(observed) + call.value());
+}
+
+jvm::Ending Jvms::run_on(jvm::Machine& machine, const std::string& path, const std::string& call) {
+  const std::lock_guard lock(one_at_a_time_);
+  machine.use(path);
+  return machine.run(call, kForCall, {cage::Clock::now() + kForReplay, cancel_});
+}
+
+const lower::JavaNames& names_of(const Pair& pair, Side side) {
+  return side == Side::before ? *pair.before.java : pair.java->after;
+}
+
+jvm::Observed observed_state(const Pair& pair, const Settings& settings) {
+  jvm::Observed what{.is_result_only = settings.compared == Compared::result};
+  what.ignored.assign(pair.java->uncompared.begin(), pair.java->uncompared.end());
+  for (const auto& [lowered, field] : pair.java->after.fields)
+    if (is_among(settings.ignored, {field.owner, field.name}))
+      what.ignored.emplace_back(field.owner, field.name);
+  what.statics.assign(pair.java->statics.begin(), pair.java->statics.end());
+  return what;
+}
+
+Difference shown_by_jvm(const Workplace& at, const semantics::InputHeap& input,
+                        const jvm::Ending& was, const jvm::Ending& now) {
+  return Replay(at, input).of_jvm(was, now);
 }
 
 bool have_same_outcome(const Pair& pair, const semantics::Outcome& a, const semantics::Outcome& b) {
   return failure_of(pair, a) == failure_of(pair, b);
 }
 
-Result<report::VersionDifference, std::string> confirmed(const Workplace& at,
-                                                         const semantics::InputHeap& input,
-                                                         std::uint64_t most_steps) {
+Result<Difference, std::string> confirmed(const Workplace& at, const semantics::InputHeap& input,
+                                          std::uint64_t most_steps) {
   return Replay(at, input).run(most_steps);
 }
 

@@ -10,9 +10,9 @@
 
 #include <heapsum/assumptions/ground.hpp>
 
+#include "edits/outward.hpp"
 #include "ledger/ledger.hpp"
 #include "revision.hpp"
-#include "rows.hpp"
 
 namespace heapsum::equiv {
 

@@ -2,7 +2,7 @@
 #include "rows.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <atomic>
 #include <map>
 #include <mutex>
 
@@ -10,14 +10,19 @@
 
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/cluster/calls.hpp>
+#include <heapsum/task/ladder.hpp>
+#include <heapsum/task/samples.hpp>
 
 #include "attempt.hpp"
+#include "java/second_opinion.hpp"
 
 namespace heapsum::equiv {
 
 namespace {
 
-class Comparer {
+constexpr task::Work kWorkOfLemma = 200'000;
+
+class Comparer : public Comparisons {
  public:
   Comparer(Versions& versions, const Settings& settings, cluster::Job* job)
       : versions_(versions),
@@ -31,28 +36,51 @@ class Comparer {
           return answer(request, end);
         }) {}
 
-  Rows all() {
-    Rows all{rows_for({})};
-    std::set<std::string> classes;
-    for (std::size_t n = 0; n < all.rows.size(); ++n)
-      if (all.rows[n].needs_calls)
-        classes.insert(versions_.subjects[n].receivers.begin(),
-                       versions_.subjects[n].receivers.end());
-      else
-        add_counterexamples(versions_.subjects[n], all.rows[n], all.counterexamples);
-    std::erase_if(all.rows, [](const Row& row) { return row.needs_calls; });
-    if (classes.empty()) return all;
-    std::vector<Row> of_calls = rows_for(classes);
-    for (std::size_t n = 0; n < of_calls.size(); ++n)
-      add_counterexamples(subjects_for(classes)[n], of_calls[n], all.counterexamples);
-    std::ranges::move(of_calls, std::back_inserter(all.rows));
+  std::vector<Row> rows(const std::vector<Topic>& topics, double part) override {
+    task::Budget budget = left_;
+    if (const auto work = budget.work(); work && part < 1)
+      budget.work_share = static_cast<task::Work>(static_cast<double>(*work) * part);
+    task::Deadline end = deadline_;
+    if (end)
+      *end -= std::chrono::duration_cast<task::Clock::duration>((*end - task::Clock::now()) *
+                                                                (1 - part));
+    std::vector<Row> all(topics.size()), paused(topics.size());
+    if (all.empty()) return all;
+    std::atomic<task::Work> spent = 0;
+    reporter_.emplace(settings_.on_progress, all.size());
+    task::Scheduler scheduler(budget, end, compare_.workers());
+    scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
+      Reply reply = compare_({topics[turn.task], turn.work, paused[turn.task]}, turn.deadline);
+      Row& row = all[turn.task];
+      if (row.usage.lack == task::Lack::nothing) reporter_->ended();
+      row = std::move(reply.row);
+      // A checkpoint finds a reply by its request, so that must not depend on the clock.
+      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
+      show_limits(row.method.options);
+      spent += row.usage.work;
+      return row.usage;
+    });
+    if (part < 1)
+      left_.spend(std::min(spent.load(), budget.work().value_or(0)));
+    else
+      left_ = settings_.how.budget;
     return all;
+  }
+
+  /// A pair that another rank has compared is made again.
+  std::optional<Counterexample> counterexample(const Row::Witness& witness) override {
+    const PairMaker& make = subject_of(witness.topic).cases.at(witness.of_case);
+    std::shared_ptr<const Pair>& pair = differing_[&make];
+    if (!pair)
+      if (auto made = make({})) pair = std::make_shared<const Pair>(std::move(made).value());
+    if (!pair) return {};
+    return Counterexample{
+        {pair, &pair->before}, witness.input, witness.condition, pair->java->sequence};
   }
 
  private:
   struct Request {
-    std::set<std::string> classes{};  // as for subjects_for
-    std::size_t at = 0;
+    Topic topic{};
     std::optional<task::Work> work{};
     Row paused{};
   };
@@ -62,60 +90,32 @@ class Comparer {
     bool is_final = false;
   };
 
-  /// Returns the call sequences of the classes, which are the same in each call, or the methods if there are none.
-  const std::vector<Subject>& subjects_for(const std::set<std::string>& classes) {
-    if (classes.empty()) return versions_.subjects;
+  const Subject& subject_of(const Topic& topic) {
+    if (!topic.calls) return versions_.subjects.at(topic.subject);
     const std::lock_guard lock(mutex_);
-    if (sequences_.empty())
-      for (const std::string& of : classes)
-        sequences_.push_back(versions_.call_sequences(of, settings_.calls));
-    return sequences_;
+    if (!sequences_.contains(*topic.calls))
+      sequences_[*topic.calls] = versions_.call_sequences(*topic.calls, settings_.calls);
+    return sequences_.at(*topic.calls);
   }
 
   Reply answer(const Request& request, task::Deadline end) {
-    const Subject& subject = subjects_for(request.classes).at(request.at);
+    const Subject& subject = subject_of(request.topic);
     task::Settings how = settings_.how;
     how.budget.work_share = request.work;
+    const bool is_lemma = subject.role == Subject::Role::lemma;
+    if (is_lemma)
+      how.budget.work_share = std::min(kWorkOfLemma, request.work.value_or(4 * kWorkOfLemma) / 4);
     Reply reply{.paused = request.paused};
-    reply.row = row_of(subject, how, end, reply.paused);
+    reply.row = row_of(request.topic, how, end, reply.paused);
+    if (reply.row.is_refuted) reply.row.add_reason(task::kRefutedProof);
+    for (Row::Witness& witness : reply.row.witnesses) witness.topic = request.topic;
     task::Lack& lack = reply.row.usage.lack;
     if (end && task::Clock::now() >= *end) lack = task::Lack::time;
-    if (reply.row.method.verdict != report::EquivVerdict::inconclusive) lack = task::Lack::nothing;
+    if (is_lemma || reply.row.method.verdict != report::EquivVerdict::inconclusive)
+      lack = task::Lack::nothing;
     if (lack == task::Lack::nothing) reply.paused = {};
     reply.is_final = !has_to_stop(how.budget, end);
     return reply;
-  }
-
-  /// A pair that another rank has compared is made again.
-  void add_counterexamples(const Subject& subject, const Row& row,
-                           std::vector<Counterexample>& into) {
-    for (const Row::Witness& witness : row.witnesses) {
-      const PairMaker& make = subject.cases.at(witness.of_case);
-      std::shared_ptr<const Pair>& pair = differing_[&make];
-      if (!pair)
-        if (auto made = make({})) pair = std::make_shared<const Pair>(std::move(made).value());
-      if (pair)
-        into.push_back(
-            {{pair, &pair->before}, witness.input, witness.condition, pair->java->sequence});
-    }
-  }
-
-  std::vector<Row> rows_for(const std::set<std::string>& classes) {
-    const std::vector<Subject>& subjects = subjects_for(classes);
-    std::vector<Row> rows(subjects.size()), paused(subjects.size());
-    reporter_.emplace(settings_.on_progress, subjects.size());
-    task::Scheduler scheduler(settings_.how.budget, deadline_, compare_.workers());
-    scheduler.in_shares(task::all_tasks(subjects.size()), [&](const task::Turn& turn) {
-      Reply reply = compare_({classes, turn.task, turn.work, paused[turn.task]}, turn.deadline);
-      Row& row = rows[turn.task];
-      if (row.usage.lack == task::Lack::nothing) reporter_->ended();
-      row = std::move(reply.row);
-      // A checkpoint finds a reply by its request, so that must not depend on the clock.
-      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
-      show_limits(row.method.options);
-      return row.usage;
-    });
-    return rows;
   }
 
   /// A checkpoint may come from a run with other limits.
@@ -126,9 +126,24 @@ class Comparer {
     shown.max_memory_bytes = budget.max_memory_bytes;
   }
 
-  Row row_of(const Subject& subject, task::Settings how, task::Deadline deadline, Row& paused) {
+  /// The exploration leaves a tenth of the time to the second opinion. Call sequences are many, so only short ones get one.
+  Result<Attempt, std::string> attempt_on(const Pair& pair, const task::Rung& given,
+                                          const Context& context, const Topic& topic) const {
+    task::Deadline end = given.deadline;
+    if (end && pair.java && wants_second_opinion(settings_))
+      *end -= (*end - task::Clock::now()) / 10;
+    if (const auto bounds = task::bounds_of(given.how, pair.before.program); !bounds)
+      return Failure{bounds.error()};
+    Attempt found = topic.is_proved ? Attempt{} : with_best_bounds(pair, given.how, end, context);
+    if (pair.java && pair.java->sequence && pair.java->sequence->calls.size() > 1) return found;
+    return with_second_opinion(std::move(found), pair, given.task_on(pair.before), context);
+  }
+
+  Row row_of(const Topic& topic, task::Settings how, task::Deadline deadline, Row& paused) {
+    const Subject& subject = subject_of(topic);
     using report::EquivVerdict;
-    const Context context{settings_, jvms_.get(), *reporter_};
+    const Context context{settings_, subject.role == Subject::Role::lemma ? nullptr : jvms_.get(),
+                          *reporter_};
     Row row = paused.cases > 0 ? paused : Row{{.entry = subject.name, .where = subject.where}};
     row.usage = {};
     how.budget.divide_work(subject.cases.size() - row.cases);
@@ -142,7 +157,9 @@ class Comparer {
       auto pair = make(deadline);
       if (pair)
         add_case(row, subject, make, std::make_shared<const Pair>(std::move(pair).value()),
-                 [&](const Pair& one) { return with_best_bounds(one, how, deadline, context); });
+                 [&](const Pair& one) {
+                   return attempt_on(one, {how, deadline}, context, topic);
+                 });
       else if (pair.error().is_usage)
         row.error = pair.error();
       else
@@ -170,7 +187,10 @@ class Comparer {
   void add_case(Row& row, const Subject& subject, const PairMaker& make,
                 const std::shared_ptr<const Pair>& pair,
                 const std::function<Result<Attempt, std::string>(const Pair&)>& compare) {
-    if (pair->java && !pair->java->reaches_change) return;
+    if (pair->java && !pair->java->reaches_change) {
+      row.is_for_callers = false;
+      return;
+    }
     if (pair->java && pair->java->has_input_of_reshaped_class) {
       row.needs_calls = !subject.receivers.empty();
       return row.add_reason("it uses fields that only one version has, so no input fits both");
@@ -180,6 +200,7 @@ class Comparer {
       row.error = Error{attempt.error(), true};
       return;
     }
+    row.is_refuted |= attempt.value().is_refuted;
     row.usage.work += attempt.value().work;
     if (attempt.value().is_stopped) row.usage.lack = task::Lack::work;
     const report::MethodEquivalence& found = attempt.value().method;
@@ -192,22 +213,26 @@ class Comparer {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
       all.differences.push_back(d);
-      if (!pair->java || (!pair->java->driver.empty() && !pair->java->sequence)) continue;
+      row.states.push_back(attempt.value().states[n]);
+      if (!pair->java || n >= attempt.value().inputs.size() ||
+          (!pair->java->driver.empty() && !pair->java->sequence))
+        continue;
       row.witnesses.push_back({static_cast<std::size_t>(&make - subject.cases.data()),
                                attempt.value().inputs[n], d.condition});
       const std::lock_guard lock(mutex_);
       differing_[&make] = pair;
     }
+    row.is_for_callers &=
+        attempt.value().is_for_callers && !(attempt.value().may_throw && versions_.may_catch);
     if (!pair->java) return;
+    row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
     add_grounds(row, *pair->before.java);
     for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
     row.compared.insert(attempt.value().compared.begin(), attempt.value().compared.end());
   }
 
   static void add_grounds(Row& row, const lower::JavaNames& java) {
-    for (const auto& [what, subjects] : java.grounds.trusted)
-      row.grounds.trusted[what].insert(subjects.begin(), subjects.end());
-    row.grounds.proved.insert(java.grounds.proved.begin(), java.grounds.proved.end());
+    row.rest_on(java.grounds);
     for (const lower::JavaNames::Unknown& u : java.unknown)
       row.unknown.insert(fmt::format("{}.{}", classfile::java_name(u.owner), u.method));
   }
@@ -216,23 +241,31 @@ class Comparer {
   const Settings& settings_;
   const cluster::Job* job_;
   task::Deadline deadline_;
+  task::Budget left_ = settings_.how.budget;
   std::unique_ptr<Jvms> jvms_;
   std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
   std::mutex mutex_{};  // for the next two
-  std::vector<Subject> sequences_{};
+  std::map<CallsWish, Subject> sequences_{};
   std::map<const PairMaker*, std::shared_ptr<const Pair>> differing_{};
   cluster::Calls<Request, Reply> compare_;
 };
 
 }  // namespace
 
+void Row::rest_on(const assumptions::Used& more) {
+  for (const auto& [what, subjects] : more.trusted)
+    grounds.trusted[what].insert(subjects.begin(), subjects.end());
+  grounds.proved.insert(more.proved.begin(), more.proved.end());
+}
+
 void Row::add_reason(const std::string& reason, report::EquivVerdict verdict) {
   method.verdict = std::max(method.verdict, verdict);
   if (std::ranges::count(method.reasons, reason) == 0) method.reasons.push_back(reason);
 }
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
-  return Comparer(versions, settings, job).all();
+std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,
+                                         cluster::Job* job) {
+  return std::make_unique<Comparer>(versions, settings, job);
 }
 
 }  // namespace heapsum::equiv

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The comparison of all subjects, each in its share of the time and on any worker of the job.
+// The comparison of subjects, each in its share of the time and on any worker of the job.
 #pragma once
 
 #include <optional>
@@ -14,12 +14,20 @@
 
 namespace heapsum::equiv {
 
+/// Names a subject on every rank.
+struct Topic {
+  std::size_t subject = 0;
+  std::optional<CallsWish> calls{};  // instead of it
+  bool is_proved = false;            // it needs only a second opinion
+};
+
 /// The findings on one subject.
 struct Row {
   struct Witness {
     std::size_t of_case = 0;
     semantics::InputHeap input{};
     std::vector<std::string> condition{};
+    Topic topic{};
   };
 
   report::MethodEquivalence method{};
@@ -32,16 +40,27 @@ struct Row {
   std::optional<Error> error{};
   std::set<ChangedBlock> reachable{};  // in its programs
   std::set<ChangedBlock> compared{};   // on a pair of complete paths
+  std::vector<PrivateState> states{};  // of its differences
+  std::set<std::string> unbuilt{};     // as in JavaPair
+  bool is_for_callers = true;          // as in Attempt, and so is the next
+  bool is_refuted = false;
 
+  void rest_on(const assumptions::Used& more);
   void add_reason(const std::string& reason,
                   report::EquivVerdict verdict = report::EquivVerdict::inconclusive);
 };
 
-struct Rows {
-  std::vector<Row> rows{};
-  std::vector<Counterexample> counterexamples{};
+class Comparisons {
+ public:
+  virtual ~Comparisons() = default;
+
+  /// Uses this part of the time that is left. Calls share one limit on work, up to a call that takes all of it.
+  virtual std::vector<Row> rows(const std::vector<Topic>& topics, double part) = 0;
+  virtual std::optional<Counterexample> counterexample(const Row::Witness& witness) = 0;
 };
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job);
+/// It does not return on a helper of the job.
+std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,
+                                         cluster::Job* job);
 
 }  // namespace heapsum::equiv

@@ -233,6 +233,7 @@ void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   if (outcome.kind == OutcomeKind::excluded && so_far.side == Side::after &&
       programs_.is_users_assumption(c))
     left_.others.insert("the new version assumes away inputs that the old one accepts");
+  left_.has_assumed |= outcome.kind == OutcomeKind::excluded;
   if (!semantics::is_complete(outcome.kind)) return;
   if (so_far.outcome && outcome.kind != OutcomeKind::returned)
     return void(left_.others.insert("a class initializer that only one version runs may fail"));

@@ -66,6 +66,7 @@ struct LeftOut {
   std::set<std::string> others{};  // sentences
   explore::Stop stop = explore::Stop::finished;
   std::uint64_t unexplored = 0, steps = 0;
+  bool has_assumed = false;  // an assumption or a fact about inputs excluded a path
 };
 
 class Runs {

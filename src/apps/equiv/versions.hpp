@@ -13,6 +13,7 @@
 #include <vector>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/classfile/assembler.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/lengths.hpp>
 #include <heapsum/task/task.hpp>
@@ -38,7 +39,6 @@ struct JavaPair {
   std::set<FieldName> uncompared{};          // only one version has them, or javac generated them
   std::set<FieldName> statics{};             // the other static fields of the program
   std::set<std::string> reshaped{};          // classes whose instance fields differ
-  std::set<std::string> changed_lambdas{};   // classes with a lambda whose code changed
   std::vector<syntax::MethodId> unknown{};   // the methods of --unknown
   std::shared_ptr<const void> owner{};       // of the class files that the names point into
   bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
@@ -54,10 +54,17 @@ struct JavaPair {
 
   std::optional<java::Sequence> sequence{};
 
-  /// The class is that of a lambda whose code may have changed.
-  [[nodiscard]] bool has_changed_lambda(const std::string& name) const {
-    return changed_lambdas.contains(std::string(lower::host_of_lambda(name)));
-  }
+  struct Lambda {
+    std::pair<std::string, std::size_t>
+        site;  // a class and its constant; equal sites run the same method
+    bool may_differ;
+  };
+  std::map<std::string, Lambda> lambdas{};  // by the names of their classes
+  std::set<std::uint32_t> fixed_lengths{};  // of arrays that fields always hold
+  std::set<FieldName>
+      reconstructed{};              // private instance fields of classes with an edited constructor
+  std::set<std::string> unbuilt{};  // reasons: states of the receiver that only calls build
+  bool covers_all_calls = false;    // no caller can bring code or static state that no input has
 };
 
 /// One entry in both versions. The two programs hold the code of both, and differ only in the literals that choose a
@@ -73,6 +80,12 @@ struct Pair {
   }
 };
 
+/// The part that the fields of JavaPair::reconstructed have in a difference, by their classes.
+struct PrivateState {
+  std::string shows_in{};  // empty: it shows elsewhere
+  std::set<std::string> of_input{};
+};
+
 /// Makes a pair. Unless it is one of usage, the error is a reason for the findings. Any thread may call it.
 using PairMaker = std::function<Result<Pair, Error>(task::Deadline)>;
 
@@ -84,6 +97,25 @@ struct Subject {
   std::vector<std::string> reasons{};    // for what the cases do not cover
   std::vector<std::string> receivers{};  // the classes whose call sequences can stand in for it
   std::string bound{};                   // a reason that --accept calls accepts
+
+  enum class Role : std::uint8_t {
+    caller,
+    lockstep,  // it was edited, and performs the same operations
+    edited,
+    lemma  // it was edited, and matters only through its callers; it has no row
+  };
+  Role role = Role::edited;
+  std::optional<classfile::MemberName> method{};  // of Java
+};
+
+/// Some call sequences of a class.
+struct CallsWish {
+  enum class Part : std::uint8_t { all, with_method, ending_in_method };
+  std::string of{};
+  Part part = Part::all;
+  classfile::MemberName method{};
+  std::set<std::string> opaque{};  // classes whose private fields are not compared
+  auto operator<=>(const CallsWish&) const = default;
 };
 
 class Versions {
@@ -94,13 +126,17 @@ class Versions {
   virtual ~Versions() = default;
 
   /// Returns the sequences of a constructor and up to `calls` methods of a class.
-  virtual Subject call_sequences(const std::string& of_class, std::size_t calls) = 0;
+  virtual Subject call_sequences(const CallsWish& wish, std::size_t calls) = 0;
+  /// Returns the subjects that are equivalent if no caller can tell the versions of the `proved` ones apart.
+  virtual std::set<std::size_t> implied_by(const std::set<std::size_t>& /*proved*/) { return {}; }
   /// Some class of either version has the field, "C.f" or "f".
   [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
 
   std::vector<Subject> subjects{};
   std::map<std::string, report::PlaceInSource> changed{};  // methods that some subject has to reach
+  std::set<std::string> decided{};  // methods whose own edits were proved harmless
   std::vector<std::string> added{}, removed{}, notes{};
+  bool may_catch = false;  // a caller of changed code has a handler, which could read a message
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
   std::shared_ptr<const void>

@@ -56,6 +56,36 @@ std::size_t size_of_constant(std::string_view bytes) {
                                                                                              : 5;
 }
 
+/// A class file that read_class accepts, split at its constants.
+struct RawClass {
+  static constexpr std::size_t kCountAt = 8;
+  std::string head, rest{};
+  std::vector<std::string> constants;
+
+  explicit RawClass(std::string_view file)
+      : head(file.substr(0, kCountAt)), constants(u2_at(file, kCountAt)) {
+    std::size_t at = kCountAt + 2;
+    for (std::size_t i = 1; i < constants.size(); ++i) {
+      constants[i] = file.substr(at, size_of_constant(file.substr(at)));
+      at += constants[i].size();
+      if (const unsigned tag = u1_at(constants[i], 0); tag == kLongTag || tag == kDoubleTag) ++i;
+    }
+    rest = file.substr(at);
+  }
+
+  [[nodiscard]] std::string text(std::size_t utf8) const { return constants[utf8].substr(3); }
+  /// Returns the bytes of the index.
+  std::string add(std::string constant) {
+    constants.push_back(std::move(constant));
+    return u2(constants.size() - 1);
+  }
+  [[nodiscard]] std::string bytes() const {
+    std::string all = head + u2(constants.size());
+    for (const std::string& constant : constants) all += constant;
+    return all + rest;
+  }
+};
+
 /// Renames the classes in a descriptor or signature.
 std::string with_names(std::string_view text, const std::map<std::string, std::string>& names) {
   std::string all;
@@ -190,14 +220,8 @@ std::string ConstantTable::bootstrap_methods() {
 /// A text may also be a string or the name of a member, so each renamed class gets a new one.
 std::string with_class_names(std::string_view class_file,
                              const std::map<std::string, std::string>& names) {
-  constexpr std::size_t kCountAt = 8;
-  std::vector<std::string> constants(u2_at(class_file, kCountAt));
-  std::size_t at = kCountAt + 2;
-  for (std::size_t i = 1; i < constants.size(); ++i) {
-    constants[i] = class_file.substr(at, size_of_constant(class_file.substr(at)));
-    at += constants[i].size();
-    if (const unsigned tag = u1_at(constants[i], 0); tag == kLongTag || tag == kDoubleTag) ++i;
-  }
+  RawClass raw(class_file);
+  std::vector<std::string>& constants = raw.constants;
   const std::vector<std::string> original = constants;
   for (std::size_t i = 1; i < original.size(); ++i) {
     const unsigned tag = original[i].empty() ? 0 : u1_at(original[i], 0);
@@ -211,9 +235,38 @@ std::string with_class_names(std::string_view class_file,
     constants[i] = big_endian(tag, 1) + u2(constants.size());
     constants.push_back(utf8_constant(text));
   }
-  std::string all = std::string(class_file.substr(0, kCountAt)) + u2(constants.size());
-  for (const std::string& constant : constants) all += constant;
-  return all + std::string(class_file.substr(at));
+  return raw.bytes();
+}
+
+std::string with_member_names(std::string_view class_file,
+                              const std::map<MemberName, std::string>& names) {
+  RawClass raw(class_file);
+  // Takes and returns the indices of a name and a descriptor.
+  const auto renamed = [&](std::size_t owner, const std::string& member) {
+    const auto other = names.find({raw.text(u2_at(raw.constants[owner], 1)),
+                                   raw.text(u2_at(member, 0)), raw.text(u2_at(member, 2))});
+    return other == names.end()
+               ? member
+               : raw.add(utf8_constant(modified_utf8(other->second))) + member.substr(2);
+  };
+  for (std::size_t i = 1; i < raw.constants.size(); ++i) {
+    const std::string ref = raw.constants[i];
+    if (ref.empty() || u1_at(ref, 0) < kFieldTag || u1_at(ref, 0) > kInterfaceMethodTag) continue;
+    const std::string was = raw.constants[u2_at(ref, 3)].substr(1),
+                      now = renamed(u2_at(ref, 1), was);
+    if (now != was)
+      raw.constants[i] = ref.substr(0, 3) + raw.add(big_endian(kNameAndTypeTag, 1) + now);
+  }
+  std::size_t at = 8 + 2 * u2_at(raw.rest, 6);  // after the interfaces
+  const auto next = [&] { return u2_at(raw.rest, (at += 2) - 2); };
+  for (int table = 0; table < 2; ++table)
+    for (std::size_t members = next(); members > 0; --members) {
+      raw.rest.replace(at + 2, 4, renamed(u2_at(raw.rest, 2), raw.rest.substr(at + 2, 4)));
+      at += 6;
+      for (std::size_t attributes = next(); attributes > 0; --attributes)
+        at += 6 + (u2_at(raw.rest, at + 2) << 16U | u2_at(raw.rest, at + 4));
+    }
+  return raw.bytes();
 }
 
 }  // namespace heapsum::classfile

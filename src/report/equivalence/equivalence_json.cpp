@@ -39,6 +39,8 @@ Json json_of_method(const MethodEquivalence& m) {
                  {"pairs", m.pairs},
                  {"differences", std::move(differences)}};
   if (!m.where.file.empty()) result["where"] = {{"file", m.where.file}, {"line", m.where.line}};
+  if (m.proof != EquivProof::paths)
+    result["proof"] = m.proof == EquivProof::lockstep ? "lockstep" : "callees";
   if (!m.options.mode.empty()) result["options"] = to_json(m.options);
   return result;
 }

@@ -49,6 +49,7 @@ struct Settings {
       ignored{};  // kinds of defect that end a path and are not reported
   /// Gets each defect once, as soon as it is confirmed. One call at a time.
   std::function<void(const report::Defect&)> on_defect{};
+  bool has_second_opinion = false;  // of a JVM in the sandbox, on each method without a defect
 };
 
 /// What is wrong with the settings for one of the targets, ready to print; empty: nothing.

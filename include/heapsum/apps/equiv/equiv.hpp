@@ -55,7 +55,8 @@ struct Settings {
   std::size_t calls = 2;               // after the constructor, where the fields of a class differ
   bool are_calls_accepted = false;
   jvm::Trust trust = jvm::Trust::caged;
-  task::OnProgress on_progress{};  // one call at a time
+  task::OnProgress on_progress{};   // one call at a time
+  bool has_second_opinion = false;  // of a JVM in the sandbox, on each pair without a difference
 };
 
 /// A difference in a Java method, as a test generator needs it.

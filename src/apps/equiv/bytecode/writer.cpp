@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include <heapsum/base/match.hpp>
+
 namespace heapsum::equiv {
 
 namespace {
@@ -39,6 +41,31 @@ void append(std::vector<T>& to, const std::vector<T>& more) {
 }
 
 }  // namespace
+
+std::vector<std::int64_t> operands_of(const Instruction& i) {
+  using Numbers = std::vector<std::int64_t>;
+  return std::visit(
+      match{[](classfile::NoOperand) { return Numbers{}; },
+            [](classfile::Branch) { return Numbers{}; },
+            [](classfile::Immediate n) { return Numbers{n.value}; },
+            [](classfile::Local l) { return Numbers{l.index}; },
+            [](classfile::Increment l) {
+              return Numbers{l.index, l.by};
+            },
+            [](classfile::PoolOperand c) {
+              return Numbers{static_cast<std::int64_t>(c.constant.index())};
+            },
+            [](classfile::NewArray a) { return Numbers{static_cast<std::int64_t>(a.element)}; },
+            [](classfile::MultiNewArray a) {
+              return Numbers{static_cast<std::int64_t>(a.type.index()), a.dimensions};
+            },
+            [](const classfile::Switch& s) {
+              Numbers keys(s.cases.size());
+              std::ranges::transform(s.cases, keys.begin(), &classfile::SwitchCase::key);
+              return keys;
+            }},
+      i.operand);
+}
 
 std::optional<Code> switched(Code before, Code after, classfile::ConstantTable& pool) {
   constexpr Pc kPrologue = 2;

@@ -24,6 +24,7 @@ struct Partners {
   std::string place{};
   bool is_opaque = false;
   bool is_of_set = false;  // a map whose values mean nothing
+  std::string private_to{};
 };
 
 /// A field or element of a node.
@@ -33,6 +34,7 @@ struct At {
   std::string step{};
   bool is_opaque = false;
   bool is_of_set = false;
+  std::string private_to{};
 };
 
 /// The input objects that belong to objects of the JDK.
@@ -84,11 +86,15 @@ class Matching {
   [[nodiscard]] bool is_opaque(const At& at) const {
     return at.is_opaque || nodes_[at.node].is_opaque;
   }
+  [[nodiscard]] std::string private_to(const At& at) const {
+    return at.private_to.empty() ? nodes_[at.node].private_to : at.private_to;
+  }
   Mismatch* note(const At& at, Formula differs) {
     const Formula when = terms_.both(at.guard, differs);
     if (when.is_false()) return nullptr;
     local_.emplace_back(at.node,
                         Mismatch{when, is_opaque(at) ? Kind::opaque : Kind::certain, place(at)});
+    local_.back().second.private_to = private_to(at);
     return &local_.back().second;
   }
   void doubt(const At& at, Formula when, const std::string& why) {
@@ -192,8 +198,9 @@ class Matching {
   Formula match(const At& at, Formula when, Location a, Location b) {
     const ClassId of = before_.object(a).of, other = after_.object(b).of;
     const Shape shape = schema_[of].shape;
+    if (ends_.on_new_object) ends_.on_new_object(of);
     if (of != other && schema_[of].is_lambda && schema_[other].is_lambda) {
-      doubt(at, when, "each version keeps a lambda of its own, and their code is not compared");
+      lambdas({at.node, terms_.both(at.guard, when), at.step, true}, a, b);
       return when;
     }
     const bool are_lists = by_contents_ && schema_[of].is_list() && schema_[other].is_list();
@@ -204,9 +211,21 @@ class Matching {
     const Formula guard = terms_.both(at.guard, when);
     if (guard.is_false()) return when;
     const auto [known, is_first] = numbers_.try_emplace({a, b}, nodes_.size());
-    if (is_first) nodes_.push_back({a, b, place(at), is_opaque(at), at.is_of_set});
+    if (is_first) nodes_.push_back({a, b, place(at), is_opaque(at), at.is_of_set, private_to(at)});
     edges_.push_back({at.node, known->second, guard});
     return when;
+  }
+
+  /// Lambdas of two expressions are alike if they run the same method on the same captured values.
+  void lambdas(const At& at, Location a, Location b) {
+    const ClassSchema &was = schema_[before_.object(a).of], &now = schema_[after_.object(b).of];
+    if (was.lambda == nullptr || now.lambda == nullptr || was.lambda->site != now.lambda->site ||
+        !was.doubt.empty() ||
+        !std::ranges::equal(was.fields, now.fields, {}, &ComparedField::step, &ComparedField::step))
+      return doubt(at, guard::yes(),
+                   "each version keeps a lambda of its own, and their code is not compared");
+    for (std::size_t n = 0; n < was.fields.size(); ++n)
+      compare(at, before_.at(a, was.fields[n].slot), after_.at(b, now.fields[n].slot));
   }
 
   void expand(std::size_t node) {
@@ -225,7 +244,8 @@ class Matching {
           // The hash of an input object is an input already.
           if (is_written(a, f.slot) && !(is_driven && f.is_hidden) &&
               (!f.is_hash || is_new(a) || of == schema_.program().statics))
-            compare({node, when, f.step, f.is_opaque}, before_.at(a, f.slot), after_.at(b, f.slot));
+            compare({node, when, f.step, f.is_opaque, false, f.private_to}, before_.at(a, f.slot),
+                    after_.at(b, f.slot));
       }
     }
   }

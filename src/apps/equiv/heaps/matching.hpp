@@ -25,6 +25,7 @@ struct Mismatch {
   Kind kind = Kind::certain;
   std::string place{}, before{}, after{};  // only with a Namer
   bool is_of_input_value = false;          // a side has a string or box of the input
+  std::string private_to{};                // as in ComparedField, of a field on the access path
 };
 
 /// fields: the JDK's collections are ordinary objects, which is cheaper and finds more mismatches.
@@ -38,6 +39,7 @@ struct Ends {
   const semantics::Config &before, &after;  // both have returned, or both have failed
   MayHold may_hold;
   Namer namer{};
+  std::function<void(ClassId)> on_new_object{};  // gets the class of each one that is compared
 };
 
 /// The result comes first, and then the objects breadth first.

@@ -45,6 +45,7 @@ const ClassSchema& Schema::operator[](ClassId of) {
     if (schema.shape > Shape::opaque) schema.layout = java_->layout(of);
     schema.doubt = doubt_of(of);
     schema.is_lambda = !lower::host_of_lambda(name).empty();
+    if (pair_.java->lambdas.contains(name)) schema.lambda = &pair_.java->lambdas.at(name);
   }
   for (std::size_t f = 0; f < program()[of].fields.size(); ++f) {
     if (!syntax::has_slot(program(), of, FieldSlot(f))) continue;
@@ -83,7 +84,7 @@ Shape Schema::shape_of(ClassId of) const {
 
 std::string Schema::doubt_of(ClassId of) const {
   const std::string name(java_->internal_name(of));
-  if (pair_.java->has_changed_lambda(name))
+  if (pair_.java->lambdas.contains(name) && pair_.java->lambdas.at(name).may_differ)
     return fmt::format("a lambda of {} outlives the call, and its code may have changed",
                        classfile::java_name(lower::host_of_lambda(name)));
   if (pair_.java->reshaped.contains(name))
@@ -139,7 +140,8 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
   return ComparedField{.slot = slot,
                        .step = "." + field.text,
                        .is_opaque = classfile::is_of_the_runtime(field.owner),
-                       .is_hidden = pair_.java->hidden.contains(name)};
+                       .is_hidden = pair_.java->hidden.contains(name),
+                       .private_to = pair_.java->reconstructed.contains(name) ? field.owner : ""};
 }
 
 }  // namespace heapsum::equiv

@@ -30,11 +30,12 @@ constexpr bool is_container(Shape s) { return s >= Shape::builder; }
 
 struct ComparedField {
   syntax::FieldSlot slot;
-  std::string step;        // ".next"; the whole name of a static field
-  bool is_opaque = false;  // the JDK or a model of it declares the field
-  bool is_hash = false;    // it tells which new or plain objects got their identity hashes first
-  bool is_driven = false;  // it holds the object of a call sequence
-  bool is_hidden = false;  // in that object, only the calls show what it holds
+  std::string step;          // ".next"; the whole name of a static field
+  bool is_opaque = false;    // the JDK or a model of it declares the field
+  bool is_hash = false;      // it tells which new or plain objects got their identity hashes first
+  bool is_driven = false;    // it holds the object of a call sequence
+  bool is_hidden = false;    // in that object, only the calls show what it holds
+  std::string private_to{};  // its class, if it is among JavaPair::reconstructed
 };
 
 struct ClassSchema {
@@ -43,6 +44,7 @@ struct ClassSchema {
   std::vector<ComparedField> fields{};   // none for an array
   std::string doubt{};                   // why new objects of the class cannot be compared
   bool is_lambda = false;
+  const JavaPair::Lambda* lambda = nullptr;  // of the program
 
   [[nodiscard]] bool is_list() const { return layout != nullptr && layout->is_plain_list(); }
   [[nodiscard]] bool is_set() const {

@@ -17,7 +17,8 @@ using classfile::Opcode;
 /// Changed methods are affected anyway, and the others have the same calls in both versions. So one version is indexed.
 class CallerIndex {
  public:
-  explicit CallerIndex(const ClassFiles& files) : files_(files) {
+  CallerIndex(const ClassFiles& files, const std::set<MemberName>& proved)
+      : files_(files), proved_(proved) {
     for (const std::string& name : files.names) {
       const ClassFile* file = files.after->file(name);
       if (file == nullptr) continue;
@@ -32,8 +33,8 @@ class CallerIndex {
     }
   }
 
-  Affected from(const Changes& changes) && {
-    for (const MemberName& m : changes.methods) reach(m);
+  Affected from(const std::set<MemberName>& changed) && {
+    for (const MemberName& m : changed) reach(m);
     while (!pending_.empty()) {
       const MemberName m = std::move(pending_.back());
       pending_.pop_back();
@@ -80,7 +81,7 @@ class CallerIndex {
   }
 
   void reach(const MemberName& m) {
-    if (found_.methods.insert(m).second) pending_.push_back(m);
+    if (!proved_.contains(m) && found_.methods.insert(m).second) pending_.push_back(m);
   }
 
   void add_initialising(const std::string& of) {
@@ -104,8 +105,11 @@ class CallerIndex {
           continue;
         found_.called.insert(m);
         reach(methods_[call.caller]);
-        if (call.is_lambda) found_.with_lambdas.insert(methods_[call.caller].owner);
+        if (call.is_lambda)
+          found_.of_lambdas.insert({std::string(call.owner), m.name, m.descriptor});
       }
+    for (const Side side : {Side::before, Side::after})
+      found_.is_called_back |= !std::ranges::includes(files_.names, overridden_in(files_[side], m));
     // The JDK may call it back from any method of a class that knows of such objects.
     for (const Side side : {Side::before, Side::after})
       if (std::ranges::any_of(overridden_in(files_[side], m), classfile::is_of_the_runtime) &&
@@ -115,6 +119,7 @@ class CallerIndex {
   }
 
   const ClassFiles& files_;
+  const std::set<MemberName>& proved_;
   std::vector<MemberName> methods_{}, pending_{};
   std::map<std::pair<std::string_view, std::string_view>, std::vector<Call>> calls_{};
   std::map<std::string, std::vector<std::size_t>> initialising_{};  // methods, by the class
@@ -126,8 +131,9 @@ class CallerIndex {
 
 }  // namespace
 
-Affected affected_by(const Changes& changes, const ClassFiles& files) {
-  return changes.methods.empty() ? Affected{} : CallerIndex(files).from(changes);
+Affected affected_by(const std::set<MemberName>& changed, const ClassFiles& files,
+                     const std::set<MemberName>& proved) {
+  return changed.empty() ? Affected{} : CallerIndex(files, proved).from(changed);
 }
 
 std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method) {

@@ -12,11 +12,14 @@ namespace heapsum::equiv {
 struct Affected {
   std::set<MemberName> methods{};
   std::set<MemberName> called{};  // those of them that some instruction may call
-  std::set<std::string>
-      with_lambdas{};  // classes with a lambda or method reference that runs one of them
+  std::set<MemberName>
+      of_lambdas{};  // the targets of lambdas and method references that may run one of them
+  bool is_called_back = false;  // code outside the versions may call one of them
 };
 
-Affected affected_by(const Changes& changes, const ClassFiles& files);
+/// A change does not get past a method that is `proved` to be the same for every caller.
+Affected affected_by(const std::set<MemberName>& changed, const ClassFiles& files,
+                     const std::set<MemberName>& proved = {});
 
 /// Returns the supertypes whose method it overrides.
 std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Two versions of a Java program: what there is to compare in them, and what cannot be compared.
 #include <algorithm>
-#include <array>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -9,6 +8,8 @@
 
 #include <heapsum/cage/scratch.hpp>
 
+#include "calls.hpp"
+#include "edits/lockstep.hpp"
 #include "entries.hpp"
 #include "ledger/declarations.hpp"
 #include "ledger/scope.hpp"
@@ -17,10 +18,6 @@
 namespace heapsum::equiv {
 
 namespace {
-
-constexpr std::size_t kMostSequences = 500;
-constexpr auto kCalledBySerialization = std::to_array<std::string_view>(
-    {"readObject", "readObjectNoData", "readResolve", "writeObject", "writeReplace"});
 
 Error usage_error(const std::string& message) {
   return {fmt::format("heapsum: error: {}\n", message), true};
@@ -50,57 +47,49 @@ class JavaVersions : public Versions {
         java_before->home};
     merged_.names.assign(files_.names.begin(), files_.names.end());
     merged_.subtypes = files_.below;
-    const Affected affected = affected_by(merged_.changes, files_);
-    merged_.with_changed_lambdas = affected.with_lambdas;
+    affected_ = affected_by(merged_.changes.methods, files_);
     for (const std::string& name : files_.names)
       if (files_.before->file(name) == nullptr || files_.after->file(name) == nullptr)
         merged_.one_sided.insert(name);
     for (const MemberName& m : merged_.changes.methods)
       merged_.changed[m] = shown_method(files_, m);
+    find_edits();
     add_notes();
     for (const MemberName& entry : entries_) add_subject(entry);
     if (entries_.empty()) {
       scope_ = compared_classes(files_);
       add_uncomparable();
-      list_changed(affected);
-      for (const MemberName& method : affected.methods) consider(method);
+      list_changed(affected_);
+      for (const MemberName& method : affected_.methods) consider(method);
+      add_lemmas();
     }
     return {};
   }
 
-  Subject call_sequences(const std::string& of, std::size_t calls) override {
-    Subject subject{classfile::java_name(of) + " (call sequences)", place_of({of, {}, {}})};
-    subject.bound = fmt::format(
-        "its fields differ, so only a constructor and up to {} calls were compared (--calls)",
-        calls);
+  Subject call_sequences(const CallsWish& wish, std::size_t calls) override {
     if (!api_) api_.emplace(files_.before->path, merged_.names, programs::Access::package);
-    const auto is_usable = [&](const programs::Step& step) {
-      if (!is_callable_in_both(step)) return false;
-      const bool fits = takes_shared_types(step.member, of);
-      if (!fits && step.member.owner == of && step.opcode != classfile::Opcode::invokestatic)
-        subject.reasons.push_back(shown_method(files_, step.member) +
-                                  " takes an object whose fields differ, so it was not called");
-      return fits;
-    };
-    std::vector<programs::Sequence> sequences =
-        programs::call_sequences(*api_, {of, calls, kMostSequences + 1, is_usable});
-    if (sequences.empty())
-      subject.reasons.emplace_back(
-          "both versions have no constructor or factory in common that can be called");
-    if (sequences.size() > kMostSequences) {
-      sequences.pop_back();
-      subject.reasons.push_back(
-          fmt::format("only the first {} call sequences were compared", kMostSequences));
-    }
-    if (std::ranges::any_of(sequences,
-                            [](const programs::Sequence& s) { return s.creation.size() > 1; }))
-      subject.reasons.emplace_back(
-          "another object creates it, and no other method of that one was called");
-    for (const programs::Sequence& sequence : sequences)
-      subject.cases.emplace_back([this, of, sequence](task::Deadline deadline) {
-        return java_pair(merged_, {{of, {}, {}}, {}, sequence_driver(of, sequence)}, deadline);
-      });
+    Subject subject = sequences_of({files_, merged_, *api_}, wish, calls);
+    subject.where = place_of({wish.of, {}, {}});
     return subject;
+  }
+
+  std::set<std::size_t> implied_by(const std::set<std::size_t>& proved) override {
+    if (two_ || !merged_.changes.obstacles.empty()) return {};
+    std::set<MemberName> same;
+    for (const std::size_t n : proved)
+      if (has_all_receivers(subjects[n])) {
+        same.insert(*subjects[n].method);
+        decided.insert(subjects[n].name);
+      }
+    const Affected open = affected_by(edits_, files_, same);
+    if (open.is_called_back || !open.of_lambdas.empty()) return {};  // their callers are not known
+    std::set<std::size_t> all;
+    for (std::size_t n = 0; n < subjects.size(); ++n)
+      if (const auto& m = subjects[n].method; m && affected_.methods.contains(*m) &&
+                                              !open.methods.contains(*m) &&
+                                              subjects[n].reasons.empty())
+        all.insert(n);
+    return all;
   }
 
   [[nodiscard]] bool has_field(const std::string& name) const override {
@@ -166,7 +155,55 @@ class JavaVersions : public Versions {
     return {};
   }
 
+  void find_edits() {
+    for (const auto& [method, name] : merged_.changed) {
+      if (runs_in_lockstep(files_, method))
+        decided.insert(name);
+      else if (!is_one_sided_helper(files_, method))
+        edits_.insert(method);
+      if (method.name != "<init>" || !edits_.contains(method) ||
+          merged_.one_sided.contains(method.owner))
+        continue;
+      for (const classfile::Field& f : files_.before->file(method.owner)->fields)
+        if (f.flags.is_private() && !f.flags.is_static())
+          merged_.reconstructed.emplace(method.owner, f.name);
+    }
+    for (const MemberName& method : edits_)
+      decided.erase(merged_.changed.at(method));  // two may have one name
+    for (const MemberName& method : affected_.methods)
+      if (const classfile::Method* m = files_.after->declared(method); m != nullptr && m->code)
+        for (const classfile::ExceptionHandler& h : m->code->handlers)
+          may_catch |= h.catch_type.has_value();
+    merged_.of_changed_lambdas = affected_by(edits_, files_).of_lambdas;
+  }
+
+  void add_lemmas() {
+    for (const MemberName& method : edits_) {
+      const std::size_t first = subjects.size();
+      if (affected_.called.contains(method) && has_body(*files_.before, method) &&
+          has_body(*files_.after, method) &&
+          std::ranges::count(subjects, std::optional(method), &Subject::method) == 0)
+        add_subject(method);
+      if (subjects.size() > first) subjects.back().role = Subject::Role::lemma;
+    }
+  }
+
+  /// A subclass that overrides the method may still call it by `super`.
+  [[nodiscard]] bool has_all_receivers(const Subject& subject) const {
+    if (!subject.method) return false;
+    const classfile::Method* m = files_.before->declared(*subject.method);
+    return m != nullptr &&
+           (m->flags.is_static() ||
+            std::ranges::all_of(files_.subtypes(subject.method->owner), [&](const std::string& of) {
+              return std::ranges::count(subject.receivers, of) > 0;
+            }));
+  }
+
   void add_notes() {
+    for (const auto& [member, old_name] : files_.renamed_members)
+      if (member.name.find('$') == std::string::npos)
+        notes.push_back(fmt::format("{}.{} is compared as {}.", classfile::java_name(member.owner),
+                                    member.name, old_name));
     for (const auto& [name, old_name] : files_.renamed)
       if (name.find('$') == std::string::npos)
         notes.push_back(fmt::format("The class {} is compared as {}.", classfile::java_name(name),
@@ -271,12 +308,16 @@ class JavaVersions : public Versions {
     if (is_retyped)
       add_reason(name, method.owner,
                  "its parameter or result types changed, so it was not compared");
-    else if (flags.is_public() || flags.is_protected())
+    else if ((flags.is_public() || flags.is_protected()) && is_exposed(files_, method))
       add_reason(name, method.owner, "it was removed, so its callers outside the version fail");
   }
 
   void add_subject(const MemberName& method) {
     Subject subject{shown_method(files_, method), place_of(two_ ? two_->after : method)};
+    subject.method = method;
+    if (!edits_.contains(method))
+      subject.role =
+          merged_.changed.contains(method) ? Subject::Role::lockstep : Subject::Role::caller;
     if (two_) subject.name += " = " + shown_method(files_, two_->after);
     const auto add = [&](JavaEntry entry) {
       subject.cases.emplace_back([this, one = std::move(entry)](task::Deadline deadline) {
@@ -323,29 +364,6 @@ class JavaVersions : public Versions {
     return all;
   }
 
-  /// A driver is a class of Java 5, which cannot call a static method of an interface.
-  [[nodiscard]] bool is_callable_in_both(const programs::Step& step) const {
-    const MemberName& m = step.member;
-    if (step.opcode == classfile::Opcode::getstatic) {
-      const auto now = files_.after->hierarchy.field(m.owner, m.name, m.descriptor);
-      return now && now->field->flags.is_static() && !now->field->flags.is_private();
-    }
-    const bool is_static = step.opcode == classfile::Opcode::invokestatic;
-    if (!has_body(*files_.before, m) || !has_body(*files_.after, m) ||
-        (is_static && step.is_of_interface))
-      return false;
-    const classfile::AccessFlags now =
-        files_.after->hierarchy.method(m.owner, m.name, m.descriptor)->method->flags;
-    return now.is_static() == is_static && !now.is_private();
-  }
-
-  [[nodiscard]] bool takes_shared_types(const MemberName& member, const std::string& driven) const {
-    const auto type = classfile::parse_method_descriptor(member.descriptor);
-    return !type || std::ranges::none_of(type->parameters, [&](const classfile::FieldType& p) {
-      return p.class_name == driven || merged_.changes.reshaped.contains(std::string(p.class_name));
-    });
-  }
-
   report::PlaceInSource place_of(const MemberName& method) {
     report::PlaceInSource where;
     const programs::Project& project = *files_.after->project;
@@ -364,6 +382,9 @@ class JavaVersions : public Versions {
   Sources given_;
   MergedClasses merged_{};
   ComparedClasses scope_{};
+  Affected affected_{};
+  std::set<MemberName>
+      edits_{};  // the changed methods that may make a difference by their own code
   std::vector<MemberName> entries_{};  // of --entry
   std::optional<TwoEntries> two_{};
   std::optional<programs::Api> api_{};  // of the old version
@@ -374,7 +395,7 @@ class JavaVersions : public Versions {
 OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored) {
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{Error{fmt::format("heapsum: error: {}\n", scratch.error())}};
-  auto files = class_files(sources, scratch.value().path());
+  auto files = class_files(sources, ignored, scratch.value().path());
   if (!files) return Failure{Error{files.error()}};
   auto versions =
       std::make_shared<JavaVersions>(std::move(scratch).value(), std::move(files).value(), sources);

@@ -21,10 +21,6 @@ using Clashes = std::set<std::pair<Side, MemberName>>;
 
 constexpr Side other_than(Side side) { return side == Side::before ? Side::after : Side::before; }
 
-MemberName member_of(const ClassFile& file, const auto& member) {
-  return {std::string(file.name), std::string(member.name), std::string(member.descriptor)};
-}
-
 /// A member is as accessible as in either version, and promises what it promises in both.
 unsigned merged_flags(unsigned a, unsigned b) {
   const unsigned either = a | b, rest = a & b & ~(kPublic | kProtected);

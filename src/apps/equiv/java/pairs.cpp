@@ -7,6 +7,8 @@
 
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/classfile/call_sites/lambdas.hpp>
+#include <heapsum/lower/doubts.hpp>
 #include <heapsum/lower/origins.hpp>
 
 #include "bytecode/writer.hpp"
@@ -69,6 +71,9 @@ class PairBuilder {
     if (!find_unknown(java))
       return Failure{Error{"the calls of an unknown method cannot be recorded"}};
     describe_methods(java);
+    describe_fields(java);
+    describe_lambdas(java);
+    java.covers_all_calls = covers_all_calls();
     return paired(std::move(java));
   }
 
@@ -271,7 +276,6 @@ class PairBuilder {
   [[nodiscard]] JavaPair described() const {
     JavaPair java{.driver = entry_.driver ? folder_ + "/jvm" : "",
                   .uncompared = merged_.changes.one_sided,
-                  .changed_lambdas = merged_.with_changed_lambdas,
                   .owner = now_};
     java.lengths = programs::lengths_in(now_->classes, names().entry_owner,
                                         names().entry_method + names().entry_descriptor);
@@ -288,7 +292,10 @@ class PairBuilder {
     }
     java.has_input_of_reshaped_class =
         !java.reshaped.empty() && !is_sequence() && !takes_only_values();
+    java.reconstructed = merged_.reconstructed;
     if (!is_sequence()) return java;
+    for (const FieldName& field : merged_.reconstructed)
+      if (entry_.opaque.contains(field.first)) java.uncompared.insert(field);
     java.sequence = entry_.driver->sequence;
     java.driven = java.sequence->holder;
     for (const assumptions::FieldName& f : own_fields(entry_.method.owner))
@@ -322,9 +329,7 @@ class PairBuilder {
           java.inexact.insert(id);
         continue;
       }
-      MemberName name{origin.owner, origin.name, origin.descriptor};
-      if (name.name.ends_with("$old") || name.name.ends_with("$new"))
-        name.name.resize(name.name.rfind('$'));
+      const MemberName name = unmerged({origin.owner, origin.name, origin.descriptor});
       if (const auto changed = merged_.changed.find(name);
           changed != merged_.changed.end() && place->method->code)
         java.probes.merge(add_probes(now_->lowered->program,
@@ -333,6 +338,70 @@ class PairBuilder {
                !std::holds_alternative<syntax::Unsupported>(program()[program()[id].body].node))
         java.observed.insert(id);
     }
+  }
+
+  void describe_fields(JavaPair& java) {
+    constexpr std::int32_t kLongestFixed = 1024;
+    const auto add_length = [&](std::int32_t n) {
+      if (n > assumptions::kLongestInputArray && n <= kLongestFixed)
+        java.fixed_lengths.insert(static_cast<std::uint32_t>(n));
+    };
+    for (const assumptions::FieldName& f : accessed(classfile::Opcode::getstatic))
+      for (const assumptions::Cell& cell : now_->facts->state_of(f).cells) add_length(cell.length);
+    for (const assumptions::FieldName& f : accessed(classfile::Opcode::getfield)) {
+      const assumptions::FieldFacts& known = now_->facts->of(f);
+      for (const assumptions::Fact& fact : known.facts)
+        if (const auto* among = std::get_if<assumptions::LengthAmong>(&fact.predicate);
+            among != nullptr && !is_sequence())
+          std::ranges::for_each(among->lengths, add_length);
+      if (!known.is_unmodelled || !(is_sequence() || program().has_this()) || entry_.two ||
+          !now_->hierarchy.is_below(entry_.method.owner, f.owner))
+        continue;
+      const std::string doubt = lower::unmodelled_contents(f.owner, f.field->name);
+      if (std::erase(names().assumed, doubt) > 0 && !is_sequence()) java.unbuilt.insert(doubt);
+    }
+  }
+
+  /// Returns the name that a method of a merged class has in its version.
+  static MemberName unmerged(MemberName name) {
+    if (name.name.ends_with("$old") || name.name.ends_with("$new"))
+      name.name.resize(name.name.rfind('$'));
+    return name;
+  }
+
+  [[nodiscard]] bool may_differ(const classfile::LambdaSite& site) const {
+    const auto types = classfile::lambda_types(site);
+    const auto* known = std::get_if<classfile::LambdaTypes>(&types);
+    return known == nullptr ||
+           merged_.of_changed_lambdas.contains(unmerged(named_by(*known->target)));
+  }
+
+  void describe_lambdas(JavaPair& java) const {
+    for (const auto& [lowered, name] : names().classes) {
+      const std::string host(lower::host_of_lambda(name));
+      if (!std::ranges::binary_search(merged_.names, host)) continue;
+      const classfile::ClassFile& file = *now_->hierarchy.find(host).file;
+      for (const classfile::Method& m : file.methods) {
+        if (!m.code) continue;
+        for (const classfile::Instruction& i : m.code->instructions)
+          if (i.opcode == classfile::Opcode::invokedynamic &&
+              classfile::lambda_site(file, m, i).name == name)
+            java.lambdas[name] = {
+                {host, std::get<classfile::PoolOperand>(i.operand).constant.index()},
+                may_differ(classfile::lambda_site(file, m, i))};
+      }
+    }
+  }
+
+  /// A caller may pass a lambda of its own, or call during an initializer, and a `main` is taken for the first call.
+  [[nodiscard]] bool covers_all_calls() const {
+    return !entry_.driver && entry_.method.name != "main" && names().unknown.empty() &&
+           names().lambdas.empty() &&
+           std::ranges::none_of(names().reached, [&](const classfile::Method* m) {
+             return (m->name == entry_.method.name && now_->facts->runs_in_initialiser(*m)) ||
+                    std::ranges::count(m->code->instructions, classfile::Opcode::invokeinterface,
+                                       &classfile::Instruction::opcode) > 0;
+           });
   }
 
   /// A method's lowered name begins with its Java name. Recording a few more methods does no harm.
@@ -376,11 +445,9 @@ class PairBuilder {
 
   Pair paired(JavaPair java) {
     const std::vector<syntax::ExprId> switches = take_switches();
-    const auto is_changed_lambda = [&](const auto& named) {
-      return java.has_changed_lambda(named.second);
-    };
-    java.reaches_change = !switches.empty() || !now_->lowered->unsupported.empty() ||
-                          std::ranges::any_of(names().classes, is_changed_lambda);
+    java.reaches_change =
+        !switches.empty() || !now_->lowered->unsupported.empty() ||
+        std::ranges::any_of(java.lambdas, [](const auto& l) { return l.second.may_differ; });
     programs::Target both{.program = std::move(now_->lowered->program)};
     both.java = std::move(names());
     both.printing = now_->lowered->printing;

@@ -25,7 +25,8 @@ struct MergedClasses {
   Changes changes{};
   std::map<MemberName, std::string>
       changed{};  // the methods of `changes`, with their names for people
-  std::set<std::string> with_changed_lambdas{};
+  std::set<MemberName> of_changed_lambdas{};     // as in Affected
+  std::set<FieldName> reconstructed{};           // as in JavaPair
   mutable std::atomic<std::size_t> folders = 0;  // that pairs have taken below `scratch`
 };
 
@@ -33,6 +34,7 @@ struct JavaEntry {
   MemberName method;  // its owner is the class of the receiver
   std::optional<TwoEntries> two{};
   std::optional<Driver> driver{};
+  std::set<std::string> opaque{};  // as in CallsWish
 };
 
 Result<Pair, Error> java_pair(const MergedClasses& merged, const JavaEntry& entry,

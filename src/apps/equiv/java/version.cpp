@@ -9,6 +9,8 @@
 
 #include <heapsum/base/match.hpp>
 
+#include "edits/renames.hpp"
+
 namespace heapsum::equiv {
 
 namespace {
@@ -85,6 +87,23 @@ std::string rename_classes(ClassFiles& all, const std::string& folder) {
   return {};
 }
 
+/// Returns what is wrong, or nothing.
+std::string rename_members(ClassFiles& all, const std::string& folder) {
+  if (all.renamed_members.empty()) return {};
+  for (const std::string& name : all.names) {
+    if (all.after->file(name) == nullptr) continue;
+    const std::string was = all.after->bytes(name),
+                      now = classfile::with_member_names(was, all.renamed_members);
+    if (now != was && !write_class(folder, name, now))
+      return fmt::format("heapsum: error: cannot write to {}\n", folder);
+  }
+  auto version = JavaVersion::open(all.after->project, folder);
+  if (!version) return version.error();
+  version.value()->selected = all.after->selected;
+  all.after = std::move(version).value();
+  return {};
+}
+
 }  // namespace
 
 JavaVersion::JavaVersion(std::shared_ptr<programs::Project> from, programs::JavaPlace where,
@@ -139,7 +158,9 @@ const std::set<std::string>& ClassFiles::subtypes(const std::string& name) const
   return at == below.end() ? kNone : at->second;
 }
 
-Result<ClassFiles, std::string> class_files(const Sources& sources, const std::string& scratch) {
+Result<ClassFiles, std::string> class_files(const Sources& sources,
+                                            std::vector<std::string> ignored,
+                                            const std::string& scratch) {
   ClassFiles all;
   programs::Wanted wanted = sources.before;
   wanted.entry.clear();
@@ -167,6 +188,11 @@ Result<ClassFiles, std::string> class_files(const Sources& sources, const std::s
   if (!all.renamed.empty())
     if (std::string wrong = rename_classes(all, scratch + "/renamed"); !wrong.empty())
       return Failure{std::move(wrong)};
+  ignored.insert(ignored.end(), wanted.unknown.begin(), wanted.unknown.end());
+  ignored.push_back(sources.other_entry);
+  all.renamed_members = paired_members(all, ignored);
+  if (std::string wrong = rename_members(all, scratch + "/renamed"); !wrong.empty())
+    return Failure{std::move(wrong)};
   for (const Side side : {Side::before, Side::after}) {
     for (const std::string& name : all.names)
       for (const classfile::Klass* above : all[side].hierarchy.above_of(name))

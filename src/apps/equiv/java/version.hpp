@@ -2,6 +2,7 @@
 // The class files of two versions of a Java program.
 #pragma once
 
+#include <array>
 #include <map>
 #include <memory>
 #include <set>
@@ -15,6 +16,9 @@
 #include "versions.hpp"
 
 namespace heapsum::equiv {
+
+inline constexpr auto kCalledBySerialization = std::to_array<std::string_view>(
+    {"readObject", "readObjectNoData", "readResolve", "writeObject", "writeReplace"});
 
 class JavaVersion {
  public:
@@ -45,7 +49,8 @@ struct ClassFiles {
   std::unique_ptr<JavaVersion> before{}, after{};
   /// The selected classes, and those that they lead to which the versions do not take from one file.
   std::set<std::string> names{};
-  std::map<std::string, std::string> renamed{};  // the old version's name, by the new one's
+  std::map<std::string, std::string> renamed{};         // the old version's name, by the new one's
+  std::map<MemberName, std::string> renamed_members{};  // likewise
 
   JavaVersion& operator[](Side side) const { return side == Side::before ? *before : *after; }
   /// Returns the classes among `names` that are proper subtypes in either version.
@@ -54,9 +59,11 @@ struct ClassFiles {
   std::map<std::string, std::set<std::string>> below{};
 };
 
-/// If the versions are single classes with different names, the new one is renamed, in a folder below `scratch`. The error
-/// is ready to print.
-Result<ClassFiles, std::string> class_files(const Sources& sources, const std::string& scratch);
+/// If the versions are single classes with different names, the new one is renamed, in a folder below `scratch`. So are
+/// the members that edits/renames.hpp pairs. The error is ready to print.
+Result<ClassFiles, std::string> class_files(const Sources& sources,
+                                            std::vector<std::string> ignored,
+                                            const std::string& scratch);
 
 /// Returns the classes that the constants and the members of a class mention.
 std::set<std::string> mentioned_classes(const classfile::ClassFile& file);

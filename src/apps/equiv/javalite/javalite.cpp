@@ -108,8 +108,8 @@ class JavaliteVersions : public Versions {
     }
   }
 
-  Subject call_sequences(const std::string& of_class, std::size_t /*calls*/) override {
-    return {.name = of_class,
+  Subject call_sequences(const CallsWish& wish, std::size_t /*calls*/) override {
+    return {.name = wish.of,
             .reasons = {"Javalite has no constructors to start call sequences with"}};
   }
 

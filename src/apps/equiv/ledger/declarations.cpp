@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "bytecode/writer.hpp"
+#include "java/callers.hpp"
 #include "java/entries.hpp"
 
 namespace heapsum::equiv {
@@ -78,6 +79,19 @@ std::string_view method_reason(AccessFlags was, AccessFlags now, const classfile
 
 }  // namespace
 
+bool is_exposed(const ClassFiles& files, const MemberName& member) {
+  const auto is_public = [&](const std::string& name) {
+    const classfile::ClassFile* file = files.before->file(name);
+    return file != nullptr && file->flags.is_public();
+  };
+  if (is_public(member.owner)) return true;
+  // Serialization needs a constructor that no code calls.
+  if (member.name == "<init>")
+    return files.before->hierarchy.is_below(member.owner, "java/io/Externalizable");
+  return member.name == "main" || std::ranges::any_of(files.subtypes(member.owner), is_public) ||
+         !overridden_in(*files.before, member).empty();
+}
+
 std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const std::string& of) {
   std::vector<OpenDeclaration> all;
   const classfile::ClassFile *was = files.before->file(of), *now = files.after->file(of);
@@ -86,13 +100,19 @@ std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const st
   if (const std::string_view why = class_reason(*was, now); !why.empty())
     all.push_back({name, std::string(why)});
   if (now == nullptr) return all;
-  for (const classfile::Field& f : was->fields)
+  const auto flags_of = [&](const auto& member) {
+    const unsigned idle = is_exposed(files, member_of(*was, member)) ? 0 : kPublic | kProtected;
+    return AccessFlags{static_cast<std::uint16_t>(member.flags.bits & ~idle)};
+  };
+  for (classfile::Field f : was->fields) {
+    f.flags = flags_of(f);
     if (const std::string_view why = field_reason(f, *now); !why.empty() && is_nameable(*was))
       all.push_back({fmt::format("{}.{}", name, f.name), std::string(why)});
+  }
   for (const classfile::Method& m : was->methods) {
     const MemberName method{of, std::string(m.name), std::string(m.descriptor)};
     if (const classfile::Method* other = files.after->declared(method))
-      if (const std::string_view why = method_reason(m.flags, other->flags, *was); !why.empty())
+      if (const std::string_view why = method_reason(flags_of(m), other->flags, *was); !why.empty())
         all.push_back({shown_method(files, method), std::string(why)});
   }
   return all;

@@ -14,6 +14,10 @@ struct OpenDeclaration {
   std::string reason;
 };
 
+/// Other packages can use the member of the old version, if it is public or protected: through its class, a subclass or a
+/// supertype, or as a `main`.
+bool is_exposed(const ClassFiles& files, const MemberName& member);
+
 /// A flag that differs is open unless it is known to be harmless, or merging the classes accounts for it.
 std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const std::string& of);
 

@@ -10,8 +10,8 @@ namespace heapsum::equiv {
 report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows) {
   using report::EquivVerdict;
   std::set<ChangedBlock> compared;
-  std::set<std::string> reached,
-      judged;  // methods; no accepted bound is behind the verdict on a judged one
+  std::set<std::string> reached = versions.decided;  // methods
+  std::set<std::string> judged = versions.decided;   // no accepted bound is behind their verdicts
   for (const Row& row : rows) {
     compared.insert(row.compared.begin(), row.compared.end());
     reached.insert(row.method.entry);

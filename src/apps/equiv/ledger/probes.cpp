@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <span>
 
-#include <heapsum/base/match.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origins.hpp>
 
@@ -16,32 +15,6 @@ namespace {
 
 using classfile::Instruction;
 using classfile::Pc;
-
-/// Returns the operands but for the targets of jumps. Equal constants of a merged class have one index.
-std::vector<std::int64_t> operands_of(const Instruction& i) {
-  using Numbers = std::vector<std::int64_t>;
-  return std::visit(
-      match{[](classfile::NoOperand) { return Numbers{}; },
-            [](classfile::Branch) { return Numbers{}; },
-            [](classfile::Immediate n) { return Numbers{n.value}; },
-            [](classfile::Local l) { return Numbers{l.index}; },
-            [](classfile::Increment l) {
-              return Numbers{l.index, l.by};
-            },
-            [](classfile::PoolOperand c) {
-              return Numbers{static_cast<std::int64_t>(c.constant.index())};
-            },
-            [](classfile::NewArray a) { return Numbers{static_cast<std::int64_t>(a.element)}; },
-            [](classfile::MultiNewArray a) {
-              return Numbers{static_cast<std::int64_t>(a.type.index()), a.dimensions};
-            },
-            [](const classfile::Switch& s) {
-              Numbers keys(s.cases.size());
-              std::ranges::transform(s.cases, keys.begin(), &classfile::SwitchCase::key);
-              return keys;
-            }},
-      i.operand);
-}
 
 /// Returns the instructions that the two bodies of `switched` code have in common at their beginning and at their end.
 std::set<Pc> common_instructions(const classfile::Code& code) {

@@ -72,7 +72,7 @@ class Caller {
 }
 
 class Holder {
-  private final Object held;
+  final Object held;
   // different
   Holder(boolean b) { held = b ? null : new Object(); }
   // different, on an object of the new constructor
@@ -119,8 +119,6 @@ class Named {
 }
 
 class Unclear {
-  // inconclusive, since it was public
-  private static int hidden() { return 1; }
   // not equivalent, since it is the hash of another object
   static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[1].hashCode(); }
   // not equivalent, in the state of a model

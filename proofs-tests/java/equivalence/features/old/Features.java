@@ -58,7 +58,7 @@ class Caller {
 }
 
 class Holder {
-  private final Object held;
+  final Object held;
   Holder(boolean b) { held = new Object(); }
   boolean has() { return held != null; }
 }
@@ -92,7 +92,6 @@ class Named {
 }
 
 class Unclear {
-  public static int hidden() { return 1; }
   static int newHash(Object[] two) { two[0] = new Unclear(); two[1] = new Unclear(); return two[0].hashCode(); }
   static Object local() { ThreadLocal<Integer> t = new ThreadLocal<>(); t.set(1); return t; }
   static double sine(double x) { return x > 1 && x < 2 ? Math.sin(x) : 0; }

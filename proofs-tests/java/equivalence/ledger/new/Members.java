@@ -12,6 +12,8 @@ public class Members implements Serializable {
   // Members.readResolve: inconclusive
   private Object readResolve() { return null; }
   private int unused() { return 2; }
+  // Members.hidden: inconclusive
+  private static int hidden() { return 1; }
   // Members.wake: inconclusive
   void wake() { notify(); }
   // Members.locked: equivalent

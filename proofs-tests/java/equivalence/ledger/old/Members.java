@@ -6,6 +6,7 @@ public class Members implements Serializable {
   private int cache;
   public void open() {}
   private Object readResolve() { return this; }
+  public static int hidden() { return 1; }
   private int unused() { return 1; }
   synchronized void wake() { notify(); }
   synchronized int locked() { return 1; }

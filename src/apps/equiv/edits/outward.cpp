@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "outward.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "java/second_opinion.hpp"
+
+namespace heapsum::equiv {
+
+namespace {
+
+using report::EquivVerdict;
+
+constexpr double kPartForEdits = 0.75;
+
+class Outward {
+ public:
+  Outward(Versions& versions, Comparisons& comparisons)
+      : versions_(versions), subjects_(versions.subjects), comparisons_(comparisons) {}
+
+  Rows all(const Settings& settings) && {
+    compare_methods();
+    find_reinterpreted();
+    std::vector<Row> of_classes = compare_calls();
+    if (wants_second_opinion(settings)) test_lockstep_proofs();
+    Rows all;
+    for (auto& [n, row] : rows_)
+      if (!row.needs_calls) all.rows.push_back(std::move(row));
+    std::ranges::move(of_classes, std::back_inserter(all.rows));
+    for (const Row& row : all.rows)
+      for (const Row::Witness& witness : row.witnesses)
+        if (auto one = comparisons_.counterexample(witness))
+          all.counterexamples.push_back(*std::move(one));
+    return all;
+  }
+
+ private:
+  using Role = Subject::Role;
+
+  void compare_methods() {
+    add_implied();
+    const std::vector<Topic> edited = open_from(Role::edited);
+    const bool are_all = edited.size() == open_from(Role::caller).size();
+    compare(edited, are_all ? 1 : kPartForEdits);
+    if (!are_all) {
+      add_implied();
+      compare(open_from(Role::caller), 1);
+    }
+    std::erase_if(rows_, [&](const auto& row) { return subjects_[row.first].role == Role::lemma; });
+  }
+
+  [[nodiscard]] std::vector<Topic> open_from(Role least) const {
+    std::vector<Topic> all;
+    for (std::size_t n = 0; n < subjects_.size(); ++n)
+      if (!rows_.contains(n) && subjects_[n].role >= least) all.push_back({n});
+    return all;
+  }
+
+  void compare(const std::vector<Topic>& topics, double part) {
+    std::vector<Row> found = comparisons_.rows(topics, part);
+    for (std::size_t n = 0; n < topics.size(); ++n) rows_[topics[n].subject] = std::move(found[n]);
+  }
+
+  void add_implied() {
+    std::set<std::size_t> proved;
+    Row implied;
+    for (const auto& [n, row] : rows_)
+      if (row.method.verdict == EquivVerdict::equivalent && row.is_for_callers && row.cases > 0 &&
+          row.unbuilt.empty() && !row.error) {
+        proved.insert(n);
+        implied.rest_on(row.grounds);
+        implied.reachable.insert(row.reachable.begin(), row.reachable.end());
+      }
+    for (const std::size_t n : versions_.implied_by(proved)) {
+      const Subject& subject = subjects_[n];
+      implied.method = {.entry = subject.name,
+                        .where = subject.where,
+                        .proof = subject.role == Role::lockstep ? report::EquivProof::lockstep
+                                                                : report::EquivProof::callees};
+      rows_.try_emplace(n, implied);
+    }
+  }
+
+  void test_lockstep_proofs() {
+    std::vector<Topic> topics;
+    for (const auto& [n, row] : rows_)
+      if (row.method.proof == report::EquivProof::lockstep)
+        topics.push_back({.subject = n, .is_proved = true});
+    std::vector<Row> found = comparisons_.rows(topics, 1);
+    for (std::size_t n = 0; n < topics.size(); ++n)
+      if (found[n].is_refuted) rows_[topics[n].subject] = std::move(found[n]);
+  }
+
+  /// An edited constructor leaves other values in private fields, so equal fields may mean different things.
+  void find_reinterpreted() {
+    for (const auto& [n, row] : rows_)
+      for (const PrivateState& state : row.states)
+        if (!state.shows_in.empty() &&
+            (subjects_[n].method->name == "<init>" || !state.of_input.contains(state.shows_in)))
+          reinterpreted_.insert(state.shows_in);
+  }
+
+  /// Returns the class whose private fields may explain the difference; empty if there is none.
+  [[nodiscard]] std::string explaining(const PrivateState& state) const {
+    if (reinterpreted_.contains(state.shows_in)) return state.shows_in;
+    const auto of = std::ranges::find_first_of(state.of_input, reinterpreted_);
+    return of == state.of_input.end() ? "" : *of;
+  }
+
+  /// Takes back a difference that needs calls. Returns the sequences that may show it, or that build the receivers which the row lacks.
+  std::vector<CallsWish> calls_for(const Subject& subject, Row& row) const {
+    std::vector<std::string> classes = subject.receivers;
+    CallsWish::Part part = CallsWish::Part::ending_in_method;
+    if (const std::string of = row.states.empty() ? "" : explaining(row.states.back());
+        !of.empty()) {
+      if (reinterpreted_.contains(row.states.back().shows_in)) part = CallsWish::Part::with_method;
+      if (classes.empty()) classes = {of};
+      row.method.verdict = EquivVerdict::inconclusive;
+      row.add_reason(
+          fmt::format("a constructor gives the private fields of {} other values, and no call "
+                      "sequence (--calls) showed this difference: {}",
+                      classfile::java_name(of), headline(row.method.differences.back())));
+      row.method.differences.clear();
+      row.witnesses.clear();
+    } else {
+      if (row.unbuilt.empty() || row.method.verdict == EquivVerdict::different) return {};
+      for (const std::string& reason : row.unbuilt)
+        row.add_reason(reason,
+                       classes.empty() ? EquivVerdict::inconclusive : EquivVerdict::within_bounds);
+      if (row.usage.lack != task::Lack::nothing) return {};
+    }
+    std::vector<CallsWish> all(classes.size(), {{}, part, *subject.method, reinterpreted_});
+    for (std::size_t n = 0; n < all.size(); ++n) all[n].of = classes[n];
+    return all;
+  }
+
+  /// Returns the rows of the classes whose fields differ.
+  std::vector<Row> compare_calls() {
+    std::vector<Topic> topics;
+    std::set<std::string> reshaped;
+    for (auto& [n, row] : rows_)
+      if (row.needs_calls)
+        reshaped.insert(subjects_[n].receivers.begin(), subjects_[n].receivers.end());
+      else
+        for (CallsWish& wish : calls_for(subjects_[n], row)) topics.push_back({n, std::move(wish)});
+    const std::size_t of_methods = topics.size();
+    for (const std::string& of : reshaped) topics.push_back({0, CallsWish{of}});
+    std::vector<Row> found = comparisons_.rows(topics, 1);
+    for (std::size_t n = 0; n < of_methods; ++n)
+      add_calls(rows_.at(topics[n].subject), std::move(found[n]));
+    found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(of_methods));
+    return found;
+  }
+
+  void add_calls(Row& row, Row calls) const {
+    if (row.method.verdict == EquivVerdict::different) return;
+    if (calls.error) row.error = calls.error;
+    if (!calls.states.empty() && explaining(calls.states.back()).empty()) {
+      calls.method.entry = row.method.entry;
+      calls.method.where = row.method.where;
+      row.method = std::move(calls.method);
+      row.witnesses = std::move(calls.witnesses);
+    } else if (!calls.states.empty()) {
+      row.add_reason(
+          "a call sequence differs only on an argument whose private fields may have another "
+          "meaning");
+    } else if (row.states.empty()) {
+      for (const std::string& reason : calls.method.reasons)
+        row.add_reason(reason, calls.method.verdict);
+      row.rest_on(calls.grounds);
+      row.compared.merge(calls.compared);
+    }
+  }
+
+  Versions& versions_;
+  const std::vector<Subject>& subjects_;
+  Comparisons& comparisons_;
+  std::map<std::size_t, Row> rows_{};      // by subject
+  std::set<std::string> reinterpreted_{};  // classes
+};
+
+}  // namespace
+
+Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
+  return Outward(versions, *comparisons(versions, settings, job)).all(settings);
+}
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// The call sequences of programs/sequences.hpp that both versions can run, as a subject.
+#pragma once
+
+#include "pairs.hpp"
+
+namespace heapsum::equiv {
+
+struct CalledVersions {
+  const ClassFiles& files;
+  const MergedClasses& merged;  // outlives the subject
+  programs::Api& api;           // of the old version
+};
+
+Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std::size_t calls);
+
+}  // namespace heapsum::equiv
