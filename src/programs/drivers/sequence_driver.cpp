@@ -24,8 +24,8 @@ class SequenceWriter {
       : of_(of),
         sequence_(sequence),
         code_(of + "$$Calls", classfile::flag::kPublic | classfile::flag::kAbstract) {
-    constexpr std::uint16_t kJava5 = 49;  // its branches need no stack maps
-    code_.file().major_version = kJava5;
+    constexpr std::uint16_t kVersionWithoutFrames = 49;  // its branches need no stack maps
+    code_.file().major_version = kVersionWithoutFrames;
     code_.code().max_locals = 1;
     for (const auto* part : {&sequence.creation, &sequence.calls})
       for (const Step& step : *part)
