@@ -31,11 +31,9 @@ Returned select_reference(const Call& call) {
   return Reference(std::move(set), nullptr);
 }
 
-Returned equal(const Call& call) { return call.s.terms.equal(call.number(0), call.number(1)); }
 Returned less(const Call& call) { return call.s.terms.less(call.number(0), call.number(1)); }
 Returned both(const Call& call) { return call.s.terms.both(call.truth(0), call.truth(1)); }
 Returned either(const Call& call) { return call.s.terms.either(call.truth(0), call.truth(1)); }
-Returned negation(const Call& call) { return !call.truth(0); }
 Returned between(const Call& call) {
   return is_between(call.s.terms, call.number(0), call.number(1), call.number(2));
 }
@@ -61,14 +59,11 @@ constexpr auto kIntrinsics = std::to_array<Intrinsic>({
     {"select",          "ZJJJ",  select_primitive},
     {"select",          "ZZZZ",  select_primitive},
     {"select",          "ZLLL",  select_reference},
-    {"equal",           "IIZ",   equal},
-    {"equal",           "JJZ",   equal},
     {"less",            "IIZ",   less},
     {"less",            "JJZ",   less},
     {"between",         "IIIZ",  between},
     {"both",            "ZZZ",   both},
     {"either",          "ZZZ",   either},
-    {"negation",        "ZZ",    negation},
     {"same",            "LLZ",   same},
     {"isA",             "LLZ",   is_instance},
     {"isKnown",         "IZ",    is_literal},

@@ -64,6 +64,7 @@ std::set<std::string> Facts::open_obligations(const classfile::Method& entry) {
   if (m == nullptr) return all;
   if (!parts_->audits) parts_->audits = invariant_audits(code, parts_->escape);
   for (InvariantAudit& audit : *parts_->audits) all.merge(audit.open_writes(*m));
+  if (entry.type->returns && entry.type->returns->class_name == classfile::kString) return all;
   for (const SiteId id : results_of(parts_->escape, *m))
     if (const OwnLambda* lambda = parts_->lambda(id);
         lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty())

@@ -9,10 +9,10 @@ namespace heapsum::solver {
 
 namespace {
 
-/// Most of its numbers are characters. Orders and sums of many ints are much easier for the other cores.
+/// A good part of its numbers are characters. Orders and sums of many ints are much easier for the other cores.
 bool is_about_strings(const Question& q) {
   const auto characters = std::ranges::count(q.unknowns, UnknownKind::uint16, &Unknown::kind);
-  return characters > 1 && 2 * characters > std::ranges::count_if(q.unknowns, &Unknown::is_number);
+  return characters > 1 && 4 * characters > std::ranges::count_if(q.unknowns, &Unknown::is_number);
 }
 
 }  // namespace

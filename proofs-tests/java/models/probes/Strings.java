@@ -2,6 +2,7 @@
 // judges java/lang/String: <init> valueOf length isEmpty charAt codePointAt codePointBefore codePointCount toCharArray getChars chars
 // judges java/lang/String: hashCode equals contentEquals compareTo regionMatches startsWith indexOf lastIndexOf substring trim
 // judges java/lang/String: isBlank strip stripLeading stripTrailing concat join repeat replace split
+// judges java/util/StringJoiner: add length
 public class Strings {
   /** Tells the receiver and the empty literal from a new string. */
   private static String kind(String result, String receiver) { return (result == receiver ? "=" : result == "" ? "e" : "n") + result; }
@@ -99,6 +100,9 @@ public class Strings {
   // with: "ab", "b", "b"
   // with: "ab", "", "-"
   public static String replaced(String s, String old, String by) { return kind((s = new String(s)).replace(old, by), s); }
+
+  // with: "ab", ""
+  public static int byJoiner(String a, String b) { return new java.util.StringJoiner(", ", "[", "]").add(a).add(b).length(); }
 
   private static String shown(String[] parts) { return parts.length + String.join("/", parts); }
 

@@ -18,15 +18,11 @@ public final class HeapsumIntrinsics {
   public static String select(boolean condition, String a, String b) { return condition ? a : b; }
   public static <T> T select(boolean condition, T a, T b) { return condition ? a : b; }
 
-  public static boolean equal(int a, int b) { return a == b; }
-  public static boolean equal(long a, long b) { return a == b; }
   public static boolean less(int a, int b) { return a < b; }
   public static boolean less(long a, long b) { return a < b; }
   public static boolean between(int n, int least, int greatest) { return least <= n && n <= greatest; }
   public static boolean both(boolean a, boolean b) { return a && b; }
   public static boolean either(boolean a, boolean b) { return a || b; }
-  public static boolean not(boolean a) { return negation(a); }
-  private static boolean negation(boolean a) { return !a; }
 
   /** Compares two locations. Unlike ==, it knows no pool of strings or boxes. */
   public static native boolean same(Object a, Object b);
