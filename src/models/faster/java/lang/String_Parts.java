@@ -25,11 +25,19 @@ class String_Parts extends String_Value {
     return part(Units.min(Units.max(firstBetween(units, 0, ' ' + 1, 0xffff), 0), end), end);
   }
 
-  /** Returns 1 for each unit that is white space, and 0 for the others. */
+  /** Returns 1 for each unit that is white space, and 0 for the others. Between two known others, all are 0. */
   private char[] blanks() {
     char[] units = units(), marks = new char[most(units.length)];
-    for (int i = 0; i < marks.length; i++) marks[i] = (char) select(Character.isWhitespace(element(units, i)), 1, 0);
+    int first = 0;
+    while (first < marks.length && mayBeBlank(units, first, marks)) first++;
+    for (int i = marks.length - 1; i > first; i--) if (!mayBeBlank(units, i, marks)) break;
     return slice(marks, 0, units.length);
+  }
+
+  private static boolean mayBeBlank(char[] units, int i, char[] marks) {
+    boolean isBlank = Character.isWhitespace(element(units, i));
+    marks[i] = (char) select(isBlank, 1, 0);
+    return !isKnown(units.length) || !isKnown(isBlank) || isBlank;
   }
 
   public boolean isBlank() { return firstBetween(blanks(), 0, 0, 0) < 0; }

@@ -39,6 +39,8 @@ class String_Split extends String_Parts {
 
   /** Returns the first index from an index on that does not have the character, or the length. */
   private static int endOfRun(char[] units, int from, char c) {
+    if (isKnown(from) && isKnown(units.length) && from >= 0)
+      for (; from < units.length && isKnown(element(units, from)); from++) if (units[from] != c) return from;
     int below = firstBetween(units, from, 0, c - 1), above = firstBetween(units, from, c + 1, 0xffff);
     return Units.min(select(below < 0, units.length, below), select(above < 0, units.length, above));
   }
