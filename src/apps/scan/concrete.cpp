@@ -163,6 +163,7 @@ class ConcretePass {
       return {};
     Defect d = defect_of(run);
     if (!with_.collection.place(d)) return {};
+    with_.drivers.install(driver);
     d.scenario.call.method = {driver.classes.begin()->first, "main", "()Z"};
     lower::JavaNames names;
     names.entry_is_static = true;

@@ -46,6 +46,24 @@ std::vector<const classfile::MethodRef*> referred_to(const ClassFile& c, const M
   return all;
 }
 
+/// The constructor takes nothing and only stores null, in a class that deprecates something. Libraries keep such constructors
+/// for compatibility, and document that their objects do not work.
+bool is_placeholder(const ClassFile& c, const Method& m) {
+  constexpr std::size_t kLongest = 6;
+  if (!m.type->parameters.empty() || !m.code || m.code->instructions.size() > kLongest ||
+      std::ranges::count(m.code->instructions, classfile::Opcode::aconst_null,
+                         &classfile::Instruction::opcode) == 0 ||
+      !std::ranges::all_of(c.fields,
+                           [](const classfile::Field& f) { return f.flags.is_final(); }) ||
+      std::ranges::count(c.methods, m.name, &Method::name) < 2)
+    return false;
+  for (std::size_t n = 1; n < c.pool.size(); ++n)
+    if (const auto* name = std::get_if<classfile::Utf8>(&c.pool[classfile::PoolIndex(n)]);
+        name && name->text == "Deprecated")
+      return true;
+  return false;
+}
+
 /// Lower is better: the type itself, by its own class, from few and simple arguments.
 auto rank_of(const Producer& p, const std::string& type) {
   std::size_t cost = 0;
@@ -163,7 +181,8 @@ void Api::index(const ClassFile& c) {
                        holds_around(c, [](classfile::AccessFlags f) { return f.is_static(); });
   for (const Method& m : c.methods) {
     if (m.flags.is_private() || m.flags.is_synthetic()) continue;
-    if (m.name == "<init>" && has_new) add({&c, &m, nullptr, std::string(c.name)});
+    if (m.name == "<init>" && has_new && (access_ == Access::package || !is_placeholder(c, m)))
+      add({&c, &m, nullptr, std::string(c.name)});
     if (m.type->returns && is_object(*m.type->returns))
       add({&c, &m, nullptr, std::string(m.type->returns->class_name)});
   }

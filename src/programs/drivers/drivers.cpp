@@ -93,7 +93,18 @@ std::string Drivers::class_path() const {
 
 std::shared_ptr<const Target> Drivers::target(const Driver& driver) const {
   install(driver);
-  const auto linked = std::make_shared<LinkedTarget>();
+  // Removing thousands of files takes seconds once they have reached the disk.
+  const auto uninstall = [&content = *content_,
+                          classes = driver.classes](const LinkedTarget* done) {
+    delete done;
+    const std::lock_guard lock(content.installing);
+    std::error_code ignored;
+    for (const auto& [name, bytes] : classes) {
+      content.installed.erase(name);
+      std::filesystem::remove(fmt::format("{}/{}.class", content.folder, name), ignored);
+    }
+  };
+  const std::shared_ptr<LinkedTarget> linked(new LinkedTarget, uninstall);
   Target& target = linked->target;
   target.purpose = Purpose::judge;
   target.clauses = content_->clauses;

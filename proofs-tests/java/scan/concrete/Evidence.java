@@ -37,6 +37,13 @@ public class Evidence {
     public int size() { return text.length(); } // bug
   }
 
+  public static class Stamp {
+    private final String text;
+    @Deprecated public Stamp() { text = null; }
+    public Stamp(String text) { this.text = text; }
+    public int length() { return text.length(); }
+  }
+
   public interface Span { int from(); int to(); }
   public record Point(int from) implements Span { public int to() { return from; } }
   public static int density(Span span) { return 100 / (span.to() - span.from()); } // bug
