@@ -85,8 +85,8 @@ class Drivers {
   [[nodiscard]] Result<Driver, std::string> make(const DriverWish& wish) const;
   /// Writes the class files, unless they are there.
   void install(const Driver& driver) const;
-  /// Installs a driver whose values are not drawn. The target's program grows while it runs (lower/store.hpp), so it serves
-  /// one thread and cannot be copied.
+  /// Installs a driver whose values are not drawn, for as long as the target lives. The target's program grows while it runs
+  /// (lower/store.hpp), so it serves one thread and cannot be copied.
   [[nodiscard]] std::shared_ptr<const Target> target(const Driver& driver) const;
   /// Returns the class path with the installed drivers.
   [[nodiscard]] std::string class_path() const;
