@@ -66,6 +66,7 @@ class Outward {
   void add_implied() {
     std::set<std::size_t> proved;
     Row implied;
+    implied.grounds.trusted.try_emplace(assumptions::Trust::jvm);
     for (const auto& [n, row] : rows_)
       if (row.method.verdict == EquivVerdict::equivalent && row.is_for_callers && row.cases > 0 &&
           row.unbuilt.empty() && !row.error) {
