@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/lower/doubts.hpp>
+
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
 #include "models/models.hpp"
@@ -96,9 +98,7 @@ void Kept::note_held(const FieldPlace& field) {
     return;
   for (const std::string& of : known.classes) classes_.type_name(object(of));
   if (known.is_unmodelled)
-    remarks_.doubts.insert(
-        fmt::format("{}.{} may hold a view or an immutable collection, and no input had one",
-                    classfile::java_name(name.owner), field.field->name));
+    remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
 }
 
 /// What constructors make sure of together. It is assumed once of an object: it is about fields that never change.
