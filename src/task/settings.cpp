@@ -48,7 +48,7 @@ class InputClasses {
     for (const syntax::Parameter& p : program[program.entry].parameters) add_all(p.type.resolved);
     for (std::size_t i = 0; i < found_.size(); ++i)
       for (const syntax::Field& f : program[found_[i]].fields)
-        if (!f.is_gap()) add_all(f.type.resolved);
+        if (!f.is_gap() && !f.is_ghost) add_all(f.type.resolved);
   }
 
   [[nodiscard]] const std::vector<syntax::ClassId>& all() const { return found_; }

@@ -19,10 +19,17 @@ bool has_arrays(const syntax::Program& program) {
       program.classes, [](const syntax::Class& c) { return c.kind == syntax::Class::Kind::array; });
 }
 
+/// An invariant cannot tell whether the characters of a Java string are shared.
 bool limits_aliases(const syntax::Program& program) {
+  const auto is_unshared = [&](const syntax::Field& f) {
+    if (!f.is_sole) return false;
+    const syntax::ClassId of = f.type.resolved.of;
+    return !program.is_from_class_files() || !f.is_part || !syntax::is_array(program, of) ||
+           syntax::element_type(program, of).kind != syntax::Type::Kind::character;
+  };
   return !program.regions.empty() ||
-         std::ranges::any_of(program.classes, [](const syntax::Class& c) {
-           return std::ranges::any_of(c.fields, &syntax::Field::is_sole);
+         std::ranges::any_of(program.classes, [&](const syntax::Class& c) {
+           return std::ranges::any_of(c.fields, is_unshared);
          });
 }
 
