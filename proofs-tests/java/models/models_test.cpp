@@ -36,5 +36,40 @@ TEST(Models, ASetOfSymbolicIntegersHasOnePathUnlessTheLibraryIsRaw) {
       1);
 }
 
+TEST(Models, NoVerdictRestsOnTheOrderOfAHashTable) {
+  HS_NEEDS_JDK();
+  const ToolRun run = heapsum({"check", "proofs-tests/java/models/Orders.java", "--unwind", "8",
+                               "--replay", "off", "--format", "json"});
+  const auto found = nlohmann::json::parse(run.out);
+  std::size_t resting = 0;
+  for (const auto& method : found.at("methods")) {
+    const std::string name = method["entry"];
+    const char* unless_safe = name.ends_with("Fails") ? "violation" : "inconclusive";
+    EXPECT_EQ(method["verdict"], name.ends_with("Safe") ? "safe" : unless_safe) << method;
+    if (name.ends_with("Rests")) ++resting;
+  }
+  EXPECT_EQ(found["unconfirmed"].size(), resting);
+  for (const auto& defect : found["unconfirmed"])
+    EXPECT_NE(defect["because"].dump().find("iteration order"), std::string::npos) << defect;
+}
+
+TEST(Models, VersionsAreEquivalentOnlyIfTheyAgreeInEveryOrder) {
+  HS_NEEDS_JDK();
+  const auto source = [](const std::string& result) {
+    return "class T { static int m() { var s = new java.util.HashSet<Integer>(); s.add(1); "
+           "s.add(2); return " +
+           result + "; } }";
+  };
+  const auto exit_code = [&](const std::string& result) {
+    const ScratchFolder before, after;
+    return heapsum({"equiv", before.write("T.java", source("s.iterator().next()")),
+                    after.write("T.java", source(result))})
+        .exit_code;
+  };
+  EXPECT_EQ(exit_code("(Integer) s.toArray()[0]"), 0);
+  EXPECT_EQ(exit_code("1"), 5);
+  EXPECT_EQ(exit_code("2"), 10);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::models_test

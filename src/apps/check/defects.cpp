@@ -10,6 +10,7 @@
 #include <heapsum/apps/check/replay.hpp>
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/explore/witness.hpp>
+#include <heapsum/java/other_order.hpp>
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
@@ -122,6 +123,8 @@ class Confirmer {
       const jvm::Ending end = replay_in_java(d, site);
       if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
     }
+    if (!d.is_on_jvm && java::has_other_order(program_, *input))
+      d.unconfirmed = java::kNeedsOtherOrder;
     if (!d.unconfirmed.empty() || d.is_on_jvm) return d;
     if (const std::string function =
             invented_function(task_.target, *input, path.steps + kMoreSteps);

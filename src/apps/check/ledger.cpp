@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "labels/cause.hpp"
@@ -67,6 +68,9 @@ void Ledger::see(const semantics::Config& ended) {
   if (!semantics::is_error(outcome.kind) || is_allowed(program_, outcome.where)) return;
   const Site site{outcome.kind, outcome.where};
   looked_at_.insert(site);
+  // Failures in other orders must leave room for one that a JVM shows.
+  const auto is_here = [&](const auto& kept) { return kept.first.first == site; };
+  if (java::has_other_order(program_, ended) && std::ranges::any_of(failures_, is_here)) return;
   const std::optional<Origin> origin = origin_of(site, ended);
   if (origin) keep(failures_[*origin], ended);
 }

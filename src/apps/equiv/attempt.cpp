@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/witness.hpp>
+#include <heapsum/java/other_order.hpp>
 #include <heapsum/task/reasons.hpp>
 
 #include "heaps/values.hpp"
@@ -190,6 +191,11 @@ class Exploration {
     differing.path = ended.path.with(when, model);
     auto input = desk_.input_of(differing);
     if (!input) input = explore::witness(pair_.after, terms_, differing, model);
+    if (java::has_other_order(pair_.after, *input)) {
+      doubts_.insert(
+          fmt::format("a possible difference is unconfirmed: {}", java::kNeedsOtherOrder));
+      return true;
+    }
     const Workplace at{programs_, context_.settings, desk_, places_, schema_, context_.jvms};
     auto difference = confirmed(at, *input, ended.steps + kMoreSteps);
     if (!difference) {

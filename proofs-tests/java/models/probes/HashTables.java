@@ -2,13 +2,13 @@ import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.*;
 
-// judges java/util/HashMap: size isEmpty get getOrDefault containsKey containsValue remove clear computeIfAbsent compute merge
-// judges java/util/HashSet: add remove toArray
+// judges java/util/HashMap: size isEmpty get getOrDefault containsKey containsValue remove clear computeIfAbsent compute merge equals hashCode containsAll
+// judges java/util/HashSet: add remove toArray addAll containsAll retainAll hashCode
 // judges java/util/LinkedHashMap:
 // judges java/util/AbstractMap: <init>
 // judges java/util/Dictionary: <init>
-// judges java/util/Hashtable: get containsKey put remove
-// judges java/util/concurrent/ConcurrentHashMap: get computeIfAbsent computeIfPresent compute merge
+// judges java/util/Hashtable: get containsKey put remove forEach replaceAll equals hasMoreElements nextElement
+// judges java/util/concurrent/ConcurrentHashMap: get computeIfAbsent computeIfPresent compute merge containsValue hashCode putAll
 // judges java/util/stream/Collectors:
 public class HashTables {
   enum Suit { CLUBS, HEARTS, SPADES }
@@ -139,6 +139,33 @@ public class HashTables {
   // with: 9, 8, 7
   public static int immutable(int a, int b, int c) {
     return Map.of(a, 1, b, 2, 7, 3).getOrDefault(c, 0) + (Set.of(1, 2, 3, 4, 5).contains(a) ? 4 : 0) + (Set.of(a, b, 10, 11).contains(2) ? 8 : 0);
+  }
+
+  private static int wholes(Map<Integer, Integer> map, int a, int b) {
+    Log log = new Log();
+    Map<Integer, Integer> source = new HashMap<>();
+    source.put(a, 1);
+    source.put(b, 2);
+    map.putAll(source);
+    log.add(map.equals(source));
+    log.add(source.keySet().containsAll(map.keySet()));
+    map.replaceAll((key, value) -> value + 1);
+    log.add(source.equals(map));
+    log.add(map);
+    log.add(source);
+    return log.digest;
+  }
+
+  // with: 12, 1
+  public static int wholeTable(int a, int b) { return wholes(new Hashtable<>(), a, b); }
+
+  // with: 17, 1
+  public static int wholeConcurrent(int a, int b) { return wholes(new ConcurrentHashMap<>(), a, b); }
+
+  // with: 1, 2
+  public static int wholeSets(int a, int b) {
+    Set<Integer> left = new HashSet<>(List.of(1, 2, 3)), right = new HashSet<>(List.of(a, b));
+    return List.of(left.containsAll(right), left.retainAll(right), left.hashCode(), left.addAll(right), left).hashCode();
   }
 
   // with: 3, 2

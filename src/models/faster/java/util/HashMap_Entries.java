@@ -64,11 +64,22 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   private HeapsumEntries<K, V> entries() { return isGuarded() ? entries$ : listed(table == null ? 0 : table.length); }
 
   final Node<K, V>[] read$table() {
+    if (made$ && !isLinked() && (entries$ == null ? size : entries$.count) > 1 && HeapsumOrder.isOpen(this)) return shuffled();
     if (!isGuarded()) return table;
     if (entries$.ordered == null && entries$.count > 0) {
       int known = knownSize();
       if (!made$ && known > 1) HeapsumKeys.leaveOutLargerTables();
       entries$.sort(known);
+    }
+    return entries$.ordered;
+  }
+
+  private Node<K, V>[] shuffled() {
+    if (entries$ == null || entries$.ordered == null || !entries$.isShuffled) {
+      HeapsumOrder.limit(size);
+      entries$ = entries();
+      table = entries$.spread();
+      entries$.shuffle(knownSize());
     }
     return entries$.ordered;
   }
@@ -197,6 +208,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     }
     entries$ = all;
     all.remove(node, table);
+    if (all.isShuffled && isMovable && node != null) all.isShuffled = false;  // only an iterator's own removal keeps the order
     size -= select(isAbsent, 0, 1);
     modCount += select(isAbsent, 0, 1);
     afterNodeRemoval(node);
@@ -233,8 +245,13 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   final void putMapEntries(Map<? extends K, ? extends V> from, boolean evicts) {
     if (from instanceof HashMap_Entries<?, ?> other) other.read$size();
-    if (made$) original$putMapEntries(from, evicts);
-    else for (Map.Entry<? extends K, ? extends V> e : from.entrySet()) putEntry(e.getKey(), e.getValue(), evicts);
+    Object before = HeapsumOrder.hide(isLinked() ? null : from);
+    try {
+      if (made$) original$putMapEntries(from, evicts);
+      else for (Map.Entry<? extends K, ? extends V> e : from.entrySet()) putEntry(e.getKey(), e.getValue(), evicts);
+    } finally {
+      HeapsumOrder.restore(before);
+    }
   }
 
   private void putEntry(K key, V value, boolean evicts) { putVal(hash(key), key, value, false, evicts); }

@@ -42,7 +42,7 @@ abstract class Hashtable_Numbered<K, V> extends Dictionary_Made {
   private native void original$addEntry(int hash, K key, V value, int bin);
   private native Hashtable<?, ?> original$cloneHashtable();
 
-  private HeapsumNumbering numbering() {
+  final HeapsumNumbering numbering() {
     if (numbering$ == null) numbering$ = new Numbering(!made$);
     return numbering$;
   }

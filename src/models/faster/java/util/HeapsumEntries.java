@@ -24,6 +24,8 @@ final class HeapsumEntries<K, V> {
   int bins;
   /** A table that the JDK's iterators walk in the JVM's order, or null if it must be computed. */
   Node<K, V>[] ordered;
+  /** True if that table has an order that the input chose instead. */
+  boolean isShuffled;
 
   HeapsumEntries(int bins) { this.bins = bins; }
 
@@ -120,6 +122,7 @@ final class HeapsumEntries<K, V> {
 
   /** Computes this.ordered after spread(). Only its guards bring the hash codes of values to the solver. */
   void sort(int size) {
+    isShuffled = false;
     Guarded<K, V> e = first;
     for (int i = 0; i < count; i++, e = e.later) {
       boolean lacksHash = e.isOfInput && HeapsumKeys.isValue(e.node.key);
@@ -133,6 +136,21 @@ final class HeapsumEntries<K, V> {
     e = first;
     for (int i = 0; i < count; i++, e = e.later) place(e, i);
     for (int i = 0; i < size; i++) ordered[i] = nodeAt(i);
+  }
+
+  /** Computes this.ordered after spread(), in any order. */
+  void shuffle(int size) {
+    boolean hasKnownKeys = true;
+    Guarded<K, V> e = first;
+    for (int i = 0, position = 0; i < count; i++, e = e.later) {
+      e.position = position;
+      position += select(e.isPresent, 1, 0);
+      hasKnownKeys &= isKnown(e.node.hash);
+    }
+    ordered = newTable(size);
+    for (int i = 0; i < size; i++) ordered[i] = nodeAt(i);
+    HeapsumOrder.shuffle(ordered, hasKnownKeys);
+    isShuffled = true;
   }
 
   /** A query on the hash codes of strings is hard, and each read through a guarded order would be one. */

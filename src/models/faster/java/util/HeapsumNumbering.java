@@ -12,6 +12,7 @@ public abstract class HeapsumNumbering {
   private boolean isOrderSeen, isChanged;
   private int serial;
   private Numbered first, last;
+  private HeapsumWalk lastWalk;
 
   private static final class Numbered {
     Object key;
@@ -78,6 +79,30 @@ public abstract class HeapsumNumbering {
     else last.later = added;
     last = added;
     return added.number = ++serial;
+  }
+
+  /** Starts an iteration over the table, which is the owner's. Returns null if it has the JDK's order. */
+  public final HeapsumWalk walk(Object owner) {
+    if (isOfInput || size() == 0 || !HeapsumOrder.isOpen(owner)) return null;
+    return lastWalk = new HeapsumWalk(this, lastWalk);
+  }
+
+  final Object[] nodes() {
+    HeapsumOrder.limit(size());
+    Object[] all = new Object[size()];
+    Map.Entry<?, ?>[] table = table();
+    Map.Entry<?, ?> node = null;
+    for (int i = 0, bin = 0; i < all.length; i++, node = next(node)) {
+      for (; bin < table.length && node == null; bin++) node = table[bin];
+      if (node.getKey() == null) HeapsumOrder.unknownWalk();  // a reserved bin, or a tree
+      all[i] = node;
+    }
+    return all;
+  }
+
+  final boolean hasKnownCodes(Object[] nodes) {
+    for (Object node : nodes) if (!isKnown(storedCode((Map.Entry<?, ?>) node))) return false;
+    return true;
   }
 
   public final void restoreOrder() {

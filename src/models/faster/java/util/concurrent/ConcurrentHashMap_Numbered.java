@@ -19,6 +19,8 @@ abstract class ConcurrentHashMap_Numbered<K, V> extends AbstractMap_Made {
   /** The number of functions that are running for this map. */
   int computing$;
   HeapsumNumbering numbering$;
+  /** The JDK reads the table just before it passes it to a new Traverser. Null for a map of the input. */
+  static ConcurrentHashMap_Numbered<?, ?> lastRead$;
 
   final class Numbering extends HeapsumNumbering {
     Numbering(boolean isOfInput) { super(isOfInput); }
@@ -50,7 +52,7 @@ abstract class ConcurrentHashMap_Numbered<K, V> extends AbstractMap_Made {
   private native Node<K, V>[] original$initTable();
   private native void original$addCount(long count, int check);
 
-  private HeapsumNumbering numbering() {
+  final HeapsumNumbering numbering() {
     if (numbering$ == null) numbering$ = new Numbering(!made$);
     return numbering$;
   }
@@ -58,6 +60,7 @@ abstract class ConcurrentHashMap_Numbered<K, V> extends AbstractMap_Made {
   final Node<K, V>[] read$table() {
     if (computing$ > 0 && numbering().hasNumbers()) HeapsumKeys.unknownOrder();
     numbering().restoreOrder();
+    lastRead$ = made$ ? this : null;
     return table;
   }
 
