@@ -7,6 +7,8 @@ namespace heapsum::java {
 
 namespace {
 
+constexpr std::string_view kOrderInput = "HeapsumOrder.other-order";
+
 std::optional<std::size_t> static_slot(const syntax::Program& program, std::string_view name) {
   if (!program.statics) return {};
   const auto& fields = program[*program.statics].fields;
@@ -20,7 +22,7 @@ std::size_t statics_object(const syntax::Program& program) { return program.has_
 }  // namespace
 
 bool has_other_order(const syntax::Program& program, const semantics::InputHeap& input) {
-  const auto slot = static_slot(program, "HeapsumOrder.other-order");
+  const auto slot = static_slot(program, kOrderInput);
   if (!slot) return false;
   const auto& fields = input.objects[statics_object(program)].fields;
   return *slot < fields.size() && fields[*slot] == semantics::InputValue(true);
@@ -33,6 +35,18 @@ bool has_other_order(const syntax::Program& program, const semantics::Config& st
   if (*slot >= fields.size()) return false;
   const auto* is_other = std::get_if<guard::Formula>(&fields[*slot]);
   return is_other != nullptr && is_other->is_true();
+}
+
+bool has_open_order(const syntax::Program& program) {
+  return static_slot(program, kOrderInput).has_value();
+}
+
+void keep_real_order(syntax::Program& program) {
+  const auto slot = static_slot(program, kOrderInput);
+  for (syntax::Expr& e : program.exprs)
+    if (const auto* read = std::get_if<syntax::ReadField>(&e.node);
+        read != nullptr && read->of_class && slot == read->slot.index())
+      e.node = syntax::Boolean{false};
 }
 
 }  // namespace heapsum::java

@@ -17,4 +17,9 @@ bool has_other_order(const syntax::Program& program, const semantics::InputHeap&
 /// Returns true if all inputs of the state have such an order.
 bool has_other_order(const syntax::Program& program, const semantics::Config& state);
 
+bool has_open_order(const syntax::Program& program);
+
+/// Leaves only this JDK's order, for a command that describes what a JVM does.
+void keep_real_order(syntax::Program& program);
+
 }  // namespace heapsum::java

@@ -71,5 +71,13 @@ TEST(Models, VersionsAreEquivalentOnlyIfTheyAgreeInEveryOrder) {
   EXPECT_EQ(exit_code("2"), 10);
 }
 
+TEST(Models, AnInferredContractHasTheOrderOfAJvm) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const ToolRun run = heapsum({"contract", folder.write("T.java", R"(class T { static int m() {
+    var s = new java.util.HashSet<Integer>(); s.add(2); s.add(1); return s.iterator().next(); } })")});
+  EXPECT_NE(run.out.find("\\result == 1"), std::string::npos) << run.out << run.err;
+}
+
 }  // namespace
 }  // namespace heapsum::testing::models_test

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
@@ -143,6 +144,7 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
 
 Contract found(programs::Target target, const task::Settings& how,
                const std::function<void(const explore::Result&)>& on_progress) {
+  java::keep_real_order(target.program);
   target.program.watches_writes = true;
   target.program.unwatched_statics.clear();
   Contract made = found_by(kLeastDecided, target, how, on_progress);

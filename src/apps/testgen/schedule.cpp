@@ -2,6 +2,7 @@
 // The order of testgen's attempts: each method in its share, and then higher bounds for the branches that no path takes.
 #include <algorithm>
 
+#include <heapsum/java/other_order.hpp>
 #include <heapsum/task/scheduler.hpp>
 
 #include "method.hpp"
@@ -98,7 +99,11 @@ class TestSchedule {
 }  // namespace
 
 std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings) {
-  return TestSchedule(targets, settings).all();
+  if (std::ranges::none_of(targets.methods, java::has_open_order, &programs::Target::program))
+    return TestSchedule(targets, settings).all();
+  programs::Targets as_on_jvm = targets;
+  for (programs::Target& target : as_on_jvm.methods) java::keep_real_order(target.program);
+  return TestSchedule(as_on_jvm, settings).all();
 }
 
 }  // namespace heapsum::testgen

@@ -17,6 +17,8 @@ public final class HeapsumOrder {
 
   private static native boolean isReal();
 
+  private static native boolean isSuspended();
+
   private static native long word(int index);
 
   private static native void tooManyEntries();
@@ -26,7 +28,7 @@ public final class HeapsumOrder {
 
   /** Reads the input only once, so that --unwind does not count the iterations over a known table. */
   public static boolean isOpen(Object table) {
-    if (same(table, hidden$)) return false;
+    if (isSuspended() || same(table, hidden$)) return false;
     if (!isDecided$) {
       isDecided$ = true;
       if (!isReal()) isOther$ = true;
