@@ -1,5 +1,6 @@
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class Keys {
     if (o == null || o.getClass().getClassLoader() != null) return;
     try {
       if (o instanceof HashMap || (o instanceof TreeMap<?, ?> tree && !isStub.test(tree.comparator()))) inMap((Map<Object, Object>) o);
+      else if (o instanceof HashSet) markPresent(Reflection.get(o, HashSet.class, "map"));
       else if (o instanceof PriorityQueue<?> queue && !isStub.test(queue.comparator())) inQueue((PriorityQueue<Object>) o);
     } catch (RuntimeException | AssertionError | StackOverflowError failed) {
       failures.add(failed);
@@ -52,6 +54,12 @@ final class Keys {
     if (map instanceof HashMap) Reflection.set(map, HashMap.class, "loadFactor", 0.75f);
     map.clear();
     anew.forEach(map::put);
+  }
+
+  /** HashSet.remove compares the value with a constant, which no input has. */
+  private static void markPresent(Map<Object, Object> map) {
+    Object present = Reflection.get(null, HashSet.class, "PRESENT");
+    if (map != null) map.replaceAll((key, value) -> present);
   }
 
   private void inQueue(PriorityQueue<Object> queue) {
