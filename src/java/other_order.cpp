@@ -4,17 +4,17 @@
 #include <algorithm>
 #include <optional>
 
+#include <heapsum/lower/order_input.hpp>
+
 namespace heapsum::java {
 
 namespace {
-
-constexpr std::string_view kOrderInput = "HeapsumOrder.other-order";
 
 std::optional<std::size_t> order_slot(const syntax::Program& program) {
   if (!program.statics) return {};
   const auto& fields = program[*program.statics].fields;
   for (std::size_t f = 0; f < fields.size(); ++f)
-    if (fields[f].name == kOrderInput) return f;
+    if (fields[f].name == lower::kOrderInput) return f;
   return {};
 }
 

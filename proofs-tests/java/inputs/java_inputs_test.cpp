@@ -51,9 +51,7 @@ TEST(JavaInputs, NoDefectIsToldThatNeedsAMisplacedKey) {
   EXPECT_EQ(found["unconfirmed"].size(), 0U);
   EXPECT_EQ(found["methods"].size(), 5U);
   for (const auto& m : found["methods"])
-    EXPECT_TRUE(m["entry"] == "Keyed.points" ? m["verdict"] == "safe"
-                                             : has(m["reasons"].dump(), "only on collections"))
-        << m;
+    EXPECT_TRUE(has(m["reasons"].dump(), "only on collections")) << m;
   HS_NEEDS_JUNIT();
   const ToolRun run = heapsum({"testgen", source, "--class", "Keyed", "-o", folder.path("out")});
   EXPECT_TRUE(has(run.out, "KeyedTest.java") && !has(run.out, "KeyedDefectTest.java")) << run.out;
