@@ -61,8 +61,8 @@ public final class HeapsumOrder {
       int place = forks ? HeapsumKeys.literal(draw(), i) : draw();
       Object moved = nodes[i];
       for (int j = 0; j < i; j++) {
-        nodes[i] = select(equal(place, j), nodes[j], nodes[i]);
-        nodes[j] = select(equal(place, j), moved, nodes[j]);
+        nodes[i] = select(place == j, nodes[j], nodes[i]);
+        nodes[j] = select(place == j, moved, nodes[j]);
       }
     }
   }
