@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include <heapsum/semantics/intrinsics.hpp>
+
 #include "intrinsics/intrinsics.hpp"
 #include "intrinsics/sequence.hpp"
 #include "policies/policy.hpp"
@@ -139,3 +141,14 @@ void apply(const Intrinsic& intrinsic, const Call& call, syntax::ExprId at,
 }
 
 }  // namespace heapsum::semantics::intrinsics
+
+namespace heapsum::semantics {
+
+void answer_nothing_known(syntax::Program& program) {
+  for (std::size_t i = 0; i < program.methods.size(); ++i)
+    if (const auto* one = intrinsics::find(program, MethodId(i));
+        one != nullptr && (one->name == "isKnown" || one->name == "most"))
+      program.methods[i].name.insert(0, "plain-");
+}
+
+}  // namespace heapsum::semantics

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/semantics/intrinsics.hpp>
 #include <heapsum/task/reasons.hpp>
 
 #include "lock_step.hpp"
@@ -90,7 +91,9 @@ std::string complaint(const Settings& settings) {
 }
 
 DiffFindings compared(const programs::Target& target, const Settings& settings) {
-  const Sides sides = sides_of(target, settings);
+  programs::Target alike = target;
+  semantics::answer_nothing_known(alike.program);
+  const Sides sides = sides_of(alike, settings);
   // A limit on work promises the same result every time.
   const bool is_parallel = settings.how.jobs > 1 && !settings.how.budget.work();
   const Walked walk = is_parallel

@@ -43,7 +43,8 @@ const char* why_flows_differ(const RowsAtBound& rows) {
   if (any([](const Figures& f) { return f.stats.cut > 0; }))
     return "A bound cut paths, and may count differently in each policy; heapsum diff compares "
            "them step by step.";
-  return "No bound explains this; heapsum diff shows where the policies disagree.";
+  return "No bound explains this. In Java, a model may take a shorter way where a policy knows a "
+         "value; heapsum diff compares the policies without these ways.";
 }
 
 }  // namespace
