@@ -31,7 +31,8 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   private native Node<K, V>[] uncheckedTable();
 
   static int hash(Object key) {
-    int code = key == null ? 0 : HeapsumKeys.hashOf(key);
+    if (key == null) return 0;
+    int code = key instanceof Enum ? HeapsumKeys.hashOf(key) : key.hashCode();
     return code ^ code >>> 16;
   }
 
@@ -52,7 +53,9 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   /** The number of an object is symbolic only in a merged state, where it is one of a few literals. */
   private boolean usesBins(int hash, Object key) {
-    return !isGuarded() && (isKnown(hash) && (table != null || isKnown(threshold)) || HeapsumKeys.isNumbered(key));
+    if (!made$ || entries$ != null) return !isGuarded();
+    if (isKnown(hash) && table != null) return true;
+    return isKnown(hash) && isKnown(threshold) || HeapsumKeys.isNumbered(key);
   }
 
   private HeapsumEntries<K, V> listed(int bins) {
@@ -99,7 +102,11 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   final Node<K, V> find(int hash, Object key) {
     if (!usesBins(hash, key)) return entries().find(hash, key);
-    Node<K, V> node = table == null ? null : table[hash & table.length - 1];
+    Node<K, V>[] bins = uncheckedTable();
+    return bins == null ? null : findInBin(bins[hash & bins.length - 1], hash, key);
+  }
+
+  private Node<K, V> findInBin(Node<K, V> node, int hash, Object key) {
     if (node instanceof HashMap.TreeNode<K, V> tree) return tree.getTreeNode(hash, key);
     while (node != null && !(node.hash == hash && (key == node.key || key != null && key.equals(node.key)))) node = node.next;
     return node;
@@ -116,7 +123,14 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     return select(isAbsent, new Node<K, V>(0, null, otherwise, null), node).value;
   }
 
-  public V get(Object key) { return valueOf(getNode(key), null); }
+  public V get(Object key) {
+    Node<K, V>[] bins = made$ && entries$ == null ? uncheckedTable() : null;
+    if (bins == null) return valueOf(getNode(key), null);
+    int hash = hash(key);
+    if (!isKnown(hash) || bins != uncheckedTable()) return valueOf(find(hash, key), null);
+    Node<K, V> node = findInBin(bins[hash & bins.length - 1], hash, key);
+    return node == null ? null : node.value;
+  }
 
   public V getOrDefault(Object key, V otherwise) { return valueOf(getNode(key), otherwise); }
 
@@ -127,6 +141,23 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
   public V remove(Object key) { return valueOf(removeNode(hash(key), key, null, false, true), null); }
 
   final V putVal(int hash, K key, V value, boolean onlyIfAbsent, boolean evicts) {
+    // Most keys with a known hash code find their bin empty, or are its first. That takes far fewer steps than the general case.
+    Node<K, V>[] bins;
+    if (made$ && entries$ == null && isKnown(hash) && (bins = uncheckedTable()) != null) {
+      Node<K, V> first = bins[hash & bins.length - 1];
+      if (first == null) {
+        bins[hash & bins.length - 1] = newNode(hash, key, value, null);
+        modCount++;
+        if (++size > threshold) resize();
+        afterNodeInsertion(evicts);
+        return null;
+      }
+      if (onlyIfAbsent || first.hash != hash || first.key != key) return original$putVal(hash, key, value, onlyIfAbsent, evicts);
+      V old = first.value;
+      first.value = value;
+      afterNodeAccess(first);
+      return old;
+    }
     if (usesBins(hash, key)) return original$putVal(hash, key, value, onlyIfAbsent, evicts);
     HeapsumEntries<K, V> all = entries();
     Node<K, V> node = all.find(hash, key);

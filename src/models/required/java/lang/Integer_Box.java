@@ -13,10 +13,10 @@ class Integer_Box {
   }
 
   public static Integer valueOf(int n) {
+    if (isKnown(n) && (n > 127 || n < -128)) return new Integer(n);
     boolean isSmall = both(-128 <= n, n <= 127);
     int slot = n + 128;
     if (!isKnown(n)) return allocate(n, select(isSmall, HeapsumBoxes.INTEGER + slot, 0));
-    if (!isSmall) return new Integer(n);
     Integer[] cache = IntegerCache.cache;
     if (cache[slot] == null) cache[slot] = allocate(n, HeapsumBoxes.INTEGER + slot);
     return cache[slot];

@@ -13,10 +13,10 @@ class Long_Box {
   }
 
   public static Long valueOf(long n) {
+    if (isKnown(n) && (n > 127 || n < -128)) return new Long(n);
     boolean isSmall = both(-128 <= n, n <= 127);
     int slot = (int) n + 128;
     if (!isKnown(n)) return allocate(n, select(isSmall, HeapsumBoxes.LONG + slot, 0));
-    if (!isSmall) return new Long(n);
     Long[] cache = LongCache.cache;
     if (cache[slot] == null) cache[slot] = allocate(n, HeapsumBoxes.LONG + slot);
     return cache[slot];
