@@ -51,9 +51,9 @@ Span bound_span(Span where, const std::vector<Binding>& bindings) {
   return where.end == 0 ? where : std::get<Span>(bindings[where.begin]);
 }
 
-SymbolId Symbols::add_new(std::string key, Resolver resolver) {
+SymbolId Symbols::add_new(const std::string& key, Resolver resolver) {
   const SymbolId id(resolvers_.size());
-  by_key_.emplace(std::move(key), id);
+  by_key_.emplace(key, id);
   bindings_.push_back(resolver(world_, method_));
   resolvers_.push_back(std::move(resolver));
   return id;

@@ -54,18 +54,18 @@ class Symbols {
 
   /// `wrong` and `takes_receiver` are no symbols, so they must be the same in every program.
   template <typename Resolve>
-  Member member(std::string key, Resolve resolve) {
-    return member_of(add(std::move(key), std::move(resolve)));
+  Member member(const std::string& key, Resolve resolve) {
+    return member_of(add(key, std::move(resolve)));
   }
   /// `resolve` returns a Filler.
   template <typename Resolve>
-  SymbolId hole(std::string key, Resolve resolve) {
-    return add(std::move(key), std::move(resolve));
+  SymbolId hole(const std::string& key, Resolve resolve) {
+    return add(key, std::move(resolve));
   }
   /// Tells each program something about the body.
   template <typename Tell>
-  void note(std::string key, Tell tell) {
-    add(std::move(key), [tell = std::move(tell)](World& world, const MethodPlace& method) {
+  void note(const std::string& key, Tell tell) {
+    add(key, [tell = std::move(tell)](World& world, const MethodPlace& method) {
       invoke(tell, world, method);
       return std::monostate{};
     });
@@ -96,14 +96,13 @@ class Symbols {
   }
 
   template <typename Resolve>
-  SymbolId add(std::string key, Resolve resolve) {
+  SymbolId add(const std::string& key, Resolve resolve) {
     if (const auto known = by_key_.find(key); known != by_key_.end()) return known->second;
-    return add_new(std::move(key),
-                   [resolve = std::move(resolve)](World& world, const MethodPlace& method) {
-                     return Binding(invoke(resolve, world, method));
-                   });
+    return add_new(key, [resolve = std::move(resolve)](World& world, const MethodPlace& method) {
+      return Binding(invoke(resolve, world, method));
+    });
   }
-  SymbolId add_new(std::string key, Resolver resolver);
+  SymbolId add_new(const std::string& key, Resolver resolver);
   [[nodiscard]] Member member_of(SymbolId symbol) const;
 
   World& world_;

@@ -32,6 +32,7 @@ bool BitCore::collect_nodes(const Question& q) {
 
 std::vector<int> BitCore::assumptions(const Question& q, std::span<const Bound> bounds) {
   std::vector<int> all;
+  all.reserve(q.sent.size() + 1 + 2 * bounds.size());
   for (const guard::Formula f : q.sent) all.push_back(blaster_->literal(f));
   all.push_back(blaster_->literal(q.goal));
   for (const auto& [unknown, least, greatest] : bounds) {
