@@ -11,6 +11,7 @@
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/classfile/archive.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/library.hpp>
 #include <heapsum/programs/project.hpp>
@@ -122,7 +123,19 @@ Result<Subject, std::string> class_file(const Wanted& wanted) {
   return subject;
 }
 
-/// Where `java` looks for it. A verdict knows the classes of its folder, as it does for a class file.
+/// Returns the classes of the class's package, if the jar has that class.
+std::vector<std::string> package_in_jar(const std::string& jar, const std::string& name) {
+  const auto archive = classfile::Archive::open(jar);
+  if (!archive) return {};
+  std::vector<std::string> all = archive.value().classes();
+  if (std::ranges::count(all, name) == 0) return {};
+  const auto package = [](const std::string& of) { return of.substr(0, of.rfind('/') + 1); };
+  std::erase_if(all, [&](const std::string& other) { return package(other) != package(name); });
+  std::ranges::sort(all);
+  return all;
+}
+
+/// Where `java` looks for it. A verdict knows the classes of its package, as it does for a class file.
 Result<Subject, std::string> named_class(const Wanted& wanted) {
   Subject subject{wanted.program, {}, {}};
   std::ranges::replace(subject.name, '.', '/');
@@ -132,6 +145,8 @@ Result<Subject, std::string> named_class(const Wanted& wanted) {
     const fs::path file = fs::absolute(fs::path(entry) / (subject.name + ".class"));
     if (std::error_code failed; fs::exists(file, failed))
       subject.beside = classes_among(fs::directory_iterator(file.parent_path(), failed));
+    else if (fs::is_regular_file(entry, failed))
+      subject.beside = package_in_jar(entry, subject.name);
   }
   return subject;
 }

@@ -198,6 +198,10 @@ TEST(JudgeFindings, AClassThatIsGivenByItsNameHasTheSubclassesOfItsFolder) {
   EXPECT_EQ(exit_code_of("T", {"-cp", classes, "--include", "own"}), 10);
   EXPECT_EQ(exit_code_of("T", {"-cp", classes, "--entry", "given"}), 10);
   EXPECT_EQ(exit_code_of("Unrelated", {"-cp", classes}), 0);
+  const std::string jar = folder.path("all.jar");
+  ASSERT_EQ(shell("cd " + classes + " && jar cf " + jar + " *.class").exit_code, 0);
+  EXPECT_EQ(exit_code_of("T", {"-cp", jar, "--include", "own"}), 10);
+  EXPECT_EQ(exit_code_of("Unrelated", {"-cp", jar}), 0);
 }
 
 TEST(JudgeFindings, AMethodIsComparedOnASubclassThatInheritsItThroughABridge) {
