@@ -22,7 +22,6 @@ class Places {
   Span span(const Klass& in, std::uint32_t line);
   /// Of code that no source has: "System.java (model)", or "(model)" where it belongs to no class of Java.
   Span model_span(const std::string& of);
-  [[nodiscard]] std::uint32_t line(Span span) const { return lines_[span.begin].line; }
   std::vector<SourceLine> take_lines() {
     numbers_.clear();
     return std::exchange(lines_, {});
