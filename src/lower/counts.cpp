@@ -10,16 +10,10 @@ namespace heapsum::lower {
 
 namespace {
 
-struct Tally {
-  std::size_t lowered = 0;
-  std::unordered_set<std::string> methods{};
-
-  [[nodiscard]] Counts::Bodies bodies() const { return {lowered, methods.size()}; }
-};
-
 struct Tallies {
   std::mutex mutex{};
-  Tally stored{}, entries{}, whole{};
+  Counts counts{};
+  std::unordered_set<std::string> methods{};
 };
 
 Tallies& tallies() {
@@ -29,20 +23,20 @@ Tallies& tallies() {
 
 }  // namespace
 
-void count_body(const Job& job, bool is_stored) {
-  std::string method = java_name(job.place).append(job.place.method->descriptor);
+void count_body(const Job& job, bool is_stored, const std::string& overlay) {
+  std::string method = overlay + java_name(job.place).append(job.place.method->descriptor);
   Tallies& all = tallies();
   const std::lock_guard lock(all.mutex);
-  Tally& linked = job.is_entry ? all.entries : all.stored;
-  Tally& tally = is_stored ? linked : all.whole;
-  ++tally.lowered;
-  tally.methods.insert(std::move(method));
+  Counts::Bodies& linked = job.is_entry ? all.counts.entries : all.counts.stored;
+  Counts::Bodies& bodies = is_stored ? linked : all.counts.whole;
+  ++bodies.lowered;
+  if (all.methods.insert(std::move(method)).second) ++bodies.distinct;
 }
 
 Counts counts() {
   Tallies& all = tallies();
   const std::lock_guard lock(all.mutex);
-  return {all.stored.bodies(), all.entries.bodies(), all.whole.bodies()};
+  return all.counts;
 }
 
 }  // namespace heapsum::lower

@@ -6,6 +6,7 @@
 
 namespace heapsum::lower {
 
-void count_body(const Job& job, bool is_stored);
+/// `overlay` tells apart generated classes of one name.
+void count_body(const Job& job, bool is_stored, const std::string& overlay);
 
 }  // namespace heapsum::lower

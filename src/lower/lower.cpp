@@ -154,6 +154,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
   world.by_contract = start.by_contract;
+  world.serves_contracts = start.serves_contracts || !start.by_contract.empty();
   const auto entry = find_entry(world, start.entry);
   if (!entry) return Failure{entry.error()};
   if (begins_between_calls(start, *entry.value().method)) world.first_values.use();

@@ -34,19 +34,16 @@ class LoweredBodies {
 /// Has all that a MethodCode shows of the program, and the options that decide which calls are supported.
 std::string key_of_body(World& world, const Job& job) {
   return fmt::format("{}.{}{} {:d}{:d}{:d} {}", job.place.owner->name, job.place.method->name,
-                     job.place.method->descriptor, world.entry.has_input(),
-                     world.by_contract.empty(), world.fields.passes_over(),
-                     fmt::join(world.answers.added_patterns(), " "));
+                     job.place.method->descriptor, world.serves_inputs(), world.serves_contracts,
+                     world.fields.passes_over(), fmt::join(world.answers.added_patterns(), " "));
 }
 
 }  // namespace
 
 std::optional<std::string> lower_body(World& world, const Job& job, Resumption& resumption) {
-  LoweredBodies::Entry unshared;  // the store of drivers keeps the linked body itself
-  LoweredBodies::Entry& entry =
-      world.part.is_stored_
-          ? unshared
-          : world.hierarchy.path().derived<LoweredBodies>()[key_of_body(world, job)];
+  classfile::ClassPath& path = world.hierarchy.path();
+  const std::string& owner = job.place.owner->name;
+  LoweredBodies::Entry& entry = path.derived<LoweredBodies>(owner)[key_of_body(world, job)];
   std::unique_lock lock(entry.mutex);
   if (entry.body) {
     lock.unlock();
@@ -61,7 +58,7 @@ std::optional<std::string> lower_body(World& world, const Job& job, Resumption& 
   Symbols symbols(world, planned.place);
   auto body = relocatable_body(MethodCode(world, planned, symbols));
   if (!body) return {};
-  count_body(job, world.part.is_stored_);
+  count_body(job, world.part.is_stored_, path.overlay_with(owner));
   link_body(*body, symbols.take_bindings(), world, planned);
   // A class that cannot be read is an error of each program that needs it.
   if (world.hierarchy.trouble().empty()) entry.body = std::move(body);

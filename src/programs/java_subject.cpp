@@ -158,7 +158,9 @@ JavaSubject::JavaSubject(Wanted wanted, JavaPlace place, std::shared_ptr<cage::S
       scratch_(std::move(scratch)),
       name_(std::move(name)),
       beside_(std::move(beside)),
-      shared_classes_(std::move(classes)) {}
+      shared_classes_(std::move(classes)) {
+  if (!place_.store) place_.store = lower::empty_store(shared_classes_);
+}
 
 JavaSubject::~JavaSubject() = default;
 
@@ -201,6 +203,7 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
                      wanted_.purpose == Purpose::judge,
                      wanted_.unknown};
   start.implementations = wanted_.implementations;
+  start.serves_contracts = wanted_.by_contract.every || !wanted_.by_contract.methods.empty();
   start.is_library_raw = wanted_.is_library_raw;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)

@@ -39,6 +39,12 @@ class ClassPath {
   /// Adds a directory at the end. A class that was not found before stays missing.
   void add_directory(std::string name);
 
+  /// Returns a path with the classes of this one, which must outlive it, and those of a directory. No class of this path may refer
+  /// to these, so the two paths share all that is derived from its classes.
+  ClassPath with_overlay(std::string directory);
+  /// Returns that directory if find() has found the class in it, and otherwise an empty string.
+  std::string overlay_with(const std::string& class_name);
+
   /// By internal name. Null where there is no such class; otherwise it lives as long as the path.
   Result<const ClassFile*, Complaint> find(std::string_view class_name);
   /// The same as bytes, which are not kept.
@@ -58,15 +64,17 @@ class ClassPath {
   std::set<std::string> classes_named_in(const ClassFile& file);
 
   /// Returns the path's one object of the type, in which another module keeps what it has derived from the classes.
+  /// For a class of an overlay, that is the overlay's own object.
   template <typename T>
-  T& derived() {
+  T& derived(const std::string& class_name = {}) {
     const auto make = []() -> std::shared_ptr<void> { return std::make_shared<T>(); };
-    return *static_cast<T*>(derived(typeid(T), make));
+    return *static_cast<T*>(derived(class_name, typeid(T), make));
   }
 
  private:
   struct Content;
-  void* derived(std::type_index type, std::shared_ptr<void> (*make)());
+  void* derived(const std::string& class_name, std::type_index type,
+                std::shared_ptr<void> (*make)());
   explicit ClassPath(std::unique_ptr<Content> content);
 
   std::unique_ptr<Content> content_;

@@ -6,13 +6,15 @@
 
 namespace heapsum::lower {
 
+/// A body counts for the kind of program that needed it first.
 struct Counts {
   struct Bodies {
-    std::size_t lowered = 0, distinct = 0;
+    std::size_t lowered = 0;
+    std::size_t distinct = 0;  // that no program of any kind had lowered before
   };
-  Bodies stored{};   // into a store
-  Bodies entries{};  // of the programs that were linked from a store, which does not keep them
-  Bodies whole{};    // into programs of their own
+  Bodies stored{};   // that drivers call
+  Bodies entries{};  // of the drivers themselves
+  Bodies whole{};    // of closed programs
 };
 
 Counts counts();

@@ -134,6 +134,7 @@ struct Start {
   std::map<std::string, std::vector<std::string>> implementations{};
   bool is_library_raw = false;          // nothing is assumed of the runtime's objects in the input
   assumptions::Facts* facts = nullptr;  // shared by several entries; null: derived for this one
+  bool serves_contracts = false;        // other programs call by contract, and share the bodies
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.
@@ -146,7 +147,7 @@ bool asks_unknowns(classfile::ClassPath& classes, const std::vector<std::string>
                    const std::vector<std::string>& patterns);
 
 class Store;  // store.hpp
-std::shared_ptr<Store> empty_store();
+std::shared_ptr<Store> empty_store(std::shared_ptr<classfile::ClassPath> classes);
 
 /// Fails with a message for people.
 Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start);

@@ -12,6 +12,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/syntax/linker.hpp>
@@ -22,10 +23,10 @@ class StoredCode;
 
 class Store {
  public:
-  /// Adds a folder with classes whose names are new, or whose code is that of their namesakes. The first call opens the class path,
-  /// and the others must name the same. Returns what is wrong, for people.
-  std::optional<std::string> add(const std::string& folder, const std::string& class_path,
-                                 const std::string& java_home);
+  explicit Store(std::shared_ptr<classfile::ClassPath> classes) : classes_(std::move(classes)) {}
+
+  /// Adds a folder with classes whose names are new, or whose code is that of their namesakes. Returns what is wrong, for people.
+  std::optional<std::string> add(const std::string& folder);
 
   /// The program can grow for as long as this lives.
   struct Link {
@@ -38,7 +39,7 @@ class Store {
 
  private:
   std::mutex mutex_{};
-  std::string class_path_{};
+  std::shared_ptr<classfile::ClassPath> classes_;
   std::shared_ptr<StoredCode> code_{};
 };
 

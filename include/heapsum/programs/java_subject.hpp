@@ -28,9 +28,9 @@ struct Target;
 
 /// What a machine needs to run it.
 struct JavaPlace {
-  std::string class_path;  // its own classes first, without those of the runtime
-  std::string home;        // of Java; empty: there is none
-  std::shared_ptr<lower::Store> store = lower::empty_store();  // all copies share it
+  std::string class_path;                 // its own classes first, without those of the runtime
+  std::string home;                       // of Java; empty: there is none
+  std::shared_ptr<lower::Store> store{};  // of a subject; all copies share it
 };
 
 /// A class, and those that it may need, for as long as it is looked into. Errors are ready to print.

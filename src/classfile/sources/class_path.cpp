@@ -148,6 +148,8 @@ struct ClassPath::Content {
   std::map<Rewrite, ClassPath> views;
   Content* viewed = nullptr;  // a view has no places of its own
   Rewrite rewrite = nullptr;
+  ClassPath* below = nullptr;  // an overlay has one directory of its own
+  std::set<std::string> overlaid;
   std::recursive_mutex mutex;  // for all of the above: libzip is not thread-safe
 
   std::optional<Complaint> open_runtime_once();
@@ -182,10 +184,18 @@ Search ClassPath::Content::bytes_of(std::string_view class_name) {
   if (const auto wrong = open_runtime_once()) return Failure{*wrong};
   for (const Place& place : places)
     if (Search found = find_in(place, class_name); !found || found.value()) return found;
-  return std::optional<FoundClass>();
+  return below != nullptr ? below->bytes_of(class_name) : Search(std::optional<FoundClass>());
 }
 
 Result<ClassPtr, Complaint> ClassPath::Content::load(std::string_view class_name) {
+  if (below != nullptr) {
+    const auto& shared = below->content_->find(class_name);
+    if (!shared || shared.value()) return shared;
+    auto own =
+        viewed != nullptr ? viewed->find(class_name) : read_found(bytes_of(class_name), class_name);
+    if (own && own.value()) overlaid.emplace(class_name);
+    return own;
+  }
   if (viewed == nullptr) return read_found(bytes_of(class_name), class_name);
   const auto& found = viewed->find(class_name);
   if (!found) return found;
@@ -221,7 +231,24 @@ Result<ClassPath, Complaint> ClassPath::open(const std::string& path,
   return ClassPath(std::move(content));
 }
 
-void* ClassPath::derived(std::type_index type, std::shared_ptr<void> (*make)()) {
+ClassPath ClassPath::with_overlay(std::string directory) {
+  auto content = std::make_unique<Content>();
+  content->places.emplace_back(Directory{std::move(directory)});
+  content->below = this;
+  return ClassPath(std::move(content));
+}
+
+std::string ClassPath::overlay_with(const std::string& class_name) {
+  const std::lock_guard lock(content_->mutex);
+  return content_->overlaid.contains(class_name)
+             ? std::get<Directory>(content_->root().places[0]).name
+             : "";
+}
+
+void* ClassPath::derived(const std::string& class_name, std::type_index type,
+                         std::shared_ptr<void> (*make)()) {
+  if (content_->below != nullptr && overlay_with(class_name).empty())
+    return content_->below->derived(class_name, type, make);
   const std::lock_guard lock(content_->mutex);
   std::shared_ptr<void>& one = content_->derived[type];
   if (!one) one = make();
@@ -243,6 +270,7 @@ ClassPath& ClassPath::rewritten(Rewrite rewrite) {
   auto view = std::make_unique<Content>();
   view->viewed = content_.get();
   view->rewrite = rewrite;
+  if (content_->below != nullptr) view->below = &content_->below->rewritten(rewrite);
   const std::lock_guard lock(content_->mutex);
   return content_->views.try_emplace(rewrite, ClassPath(std::move(view))).first->second;
 }

@@ -21,12 +21,9 @@ class MethodCode {
   Hierarchy& hierarchy;
   Generics& generics;
 
-  /// The program has input objects.
-  [[nodiscard]] bool has_input() const { return world_.entry.has_input(); }
-  /// The program is a driver, whose inputs are numbers and strings.
-  [[nodiscard]] bool is_of_driver() const { return world_.part.is_stored_; }
-  [[nodiscard]] bool is_symbolic() const { return world_.part.is_symbolic(); }
-  [[nodiscard]] bool calls_by_contract() const { return !world_.by_contract.empty(); }
+  /// The body has holes for what is assumed of input objects. Only a concrete run, which they would slow down, does without.
+  [[nodiscard]] bool serves_inputs() const { return world_.serves_inputs(); }
+  [[nodiscard]] bool serves_contracts() const { return world_.serves_contracts; }
   [[nodiscard]] bool is_late() const { return world_.is_late(); }
   /// Says why the class cannot be used, or returns an empty string.
   [[nodiscard]] std::string wrong_class(const std::string& name) const {
@@ -36,10 +33,10 @@ class MethodCode {
     return world_.keys.may_have_keys(type);
   }
   [[nodiscard]] bool may_be_shared(const std::string& type) const {
-    return world_.shared.may_be_shared(type);
+    return serves_inputs() && world_.shared.may_be_shared(type);
   }
   [[nodiscard]] bool may_have_facts(const FieldPlace& field) const {
-    return world_.kept.may_have_facts(field);
+    return serves_inputs() && Kept::may_have_facts(field);
   }
   [[nodiscard]] bool may_start(const std::string& of, const std::string& in) const {
     return world_.initialisers.may_start(of, in);

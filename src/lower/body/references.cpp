@@ -39,9 +39,21 @@ syntax::ExprId same_reference(const HoleSite& at) {
   return at.add(syntax::Equal{at.operands[0], at.operands[1]});
 }
 
+/// A string that a driver draws may be the one of the pool.
+std::optional<Member> same_string(World& world, const std::string& in, const ComparedTypes& types) {
+  const std::string string(kString);
+  if (!world.part.is_stored_ || std::ranges::count(types, string) == 0 ||
+      classfile::is_of_the_runtime(in))
+    return {};
+  return model_in(world, {string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z"});
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
                      const ComparedTypes& types) {
+  if (!world.part.is_symbolic()) return same_reference;
+  if (auto of_strings = same_string(world, in.owner->name, types))
+    return call_of(std::move(of_strings));
   const auto of_boxes = same_box(world, in.owner->name, types);
   Filler unshared = of_boxes ? call_of(of_boxes) : same_reference;
   if (!world.entry.has_input()) return unshared;
@@ -109,22 +121,8 @@ Value References::constant_for(const Value& v) {
   return expr_.through(method_.symbols.hole("shared " + v.type.of, resolve), v);
 }
 
-/// A string of the input may be the one of the pool.
-std::optional<Value> References::same_string(const Value& a, const Value& b) {
-  const std::string string(kString);
-  if (a.type.kind != Type::Kind::object || b.type.kind != Type::Kind::object ||
-      (a.type.of != string && b.type.of != string) ||
-      classfile::is_of_the_runtime(method_.owner().name))
-    return {};
-  const Member by =
-      method_.symbols.model({string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z"});
-  return expr_.invoked(by, kBoolean, {a, b});
-}
-
 std::optional<Value> References::same_value(const Value& a, const Value& b, classfile::Pc pc) {
-  if (method_.is_of_driver())
-    if (auto same = same_string(a, b)) return same;
-  if (!method_.is_symbolic() || a.type.kind != Type::Kind::object ||
+  if (!method_.serves_inputs() || a.type.kind != Type::Kind::object ||
       b.type.kind != Type::Kind::object)
     return {};
   const auto is_resolved = [&](const std::string& of) {
@@ -146,11 +144,15 @@ std::optional<Value> References::same_value(const Value& a, const Value& b, clas
 void References::start(const std::string& owner) {
   // An object of the input is there before anything was initialised.
   const classfile::Method& m = method_.declared();
-  const bool is_on_input = method_.has_input() && !m.flags.is_static() && m.name != "<init>";
-  const std::string in = is_on_input ? "" : method_.owner().name;
-  if (!started_.insert(owner).second || !method_.may_start(owner, in)) return;
+  const bool is_on_object = method_.serves_inputs() && !m.flags.is_static() && m.name != "<init>";
+  if (!started_.insert(owner).second ||
+      !method_.may_start(owner, is_on_object ? "" : method_.owner().name))
+    return;
   expr_.may_throw();
-  const auto resolve = [owner, in](World& w) { return code_of(w.initialisers.started(owner, in)); };
+  const auto resolve = [owner, is_on_object](World& w, const MethodPlace& in) {
+    return code_of(
+        w.initialisers.started(owner, is_on_object && w.entry.has_input() ? "" : in.owner->name));
+  };
   stack_.emit(expr_.hole(method_.symbols.hole("start " + owner, resolve)));
 }
 
@@ -177,7 +179,7 @@ Value References::with_keys_noted(const Value& v, bool of_lists) {
   const std::string keys = TypeArguments(method_).keys_of(v, of_lists);
   if (keys.empty()) return v;
   const KeyedCollection collection{v.type.of, v.generic->name, keys};
-  return expr_.through(method_.symbols.hole(collection.key(), collection), v);
+  return expr_.through(method_.symbols.input_hole(collection.key(), collection), v);
 }
 
 Value References::with_elements_noted(const Value& v, const FieldPlace& place) {
@@ -188,7 +190,7 @@ Value References::with_elements_noted(const Value& v, const FieldPlace& place) {
   const auto resolve = [collection, field](World& w) {
     return w.first_values.without_null(field.field_in(w)) != 0 ? collection(w) : Filler{};
   };
-  return expr_.through(method_.symbols.hole(field.key(collection.key()), resolve), v);
+  return expr_.through(method_.symbols.input_hole(field.key(collection.key()), resolve), v);
 }
 
 Value References::without_excluded(const Value& v) {
@@ -197,23 +199,22 @@ Value References::without_excluded(const Value& v) {
     return [type, generic](const HoleSite& at) { return exclude_classes(at, type, *generic); };
   };
   const std::string key = fmt::format("excluded {};{}", v.type.of, key_of_type(*v.generic));
-  return expr_.through(method_.symbols.hole(key, resolve), v);
+  return expr_.through(method_.symbols.input_hole(key, resolve), v);
 }
 
 Value References::taken(const Value& v) {
   if (!says_arguments(v.generic) || !TypeArguments(method_).is_generic(v)) return v;
-  const Member by =
-      method_.symbols.member(fmt::format("taken {};{}", v.type.of, key_of_type(*v.generic)),
-                             [of = v.type.of, generic = v.generic](World& w) {
-                               return w.instantiations.noting(of, generic);
-                             });
-  return expr_.invoked(by, v.type, {v});
+  const auto resolve = [of = v.type.of, generic = v.generic](World& w) {
+    return call_of(w.instantiations.noting(of, generic));
+  };
+  const std::string key = fmt::format("taken {};{}", v.type.of, key_of_type(*v.generic));
+  return expr_.through(method_.symbols.input_hole(key, resolve), v);
 }
 
 Value References::stored(const Value& v) {
   if (!TypeArguments(method_).is_generic(v)) return v;
-  const auto resolve = [of = v.type.of](World& w) { return w.instantiations.sparing(of); };
-  return expr_.invoked(method_.symbols.member("stored " + v.type.of, resolve), v.type, {v});
+  const auto resolve = [of = v.type.of](World& w) { return call_of(w.instantiations.sparing(of)); };
+  return expr_.through(method_.symbols.input_hole("stored " + v.type.of, resolve), v);
 }
 
 Value References::receiver_for(const Value& v, const classfile::MethodRef& ref) {

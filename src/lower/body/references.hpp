@@ -48,8 +48,6 @@ class References {
   Value stored(const Value& v);
 
  private:
-  std::optional<Value> same_string(const Value& a, const Value& b);
-
   const MethodCode& method_;
   Expressions& expr_;
   Operands& stack_;

@@ -38,6 +38,11 @@ Filler code_of(std::string javalite) {
   };
 }
 
+Member model_in(World& world, const ModelName& name) {
+  std::string method = world.models.called(name.owner, name.name, name.descriptor);
+  return {world.classes.home(name.owner).name, std::move(method)};
+}
+
 void bind_name(std::string& name, const std::vector<Binding>& bindings) {
   if (!name.starts_with(kOwnerOfSymbol) && !name.starts_with(kNameOfSymbol)) return;
   std::size_t number = 0;
@@ -101,15 +106,7 @@ Member Symbols::constructor(const classfile::MethodRef& ref) {
 
 Member Symbols::model(const ModelName& name) {
   return member(fmt::format("model {}.{}{}", name.owner, name.name, name.descriptor),
-                [name](World& w) {
-                  std::string method = w.models.called(name.owner, name.name, name.descriptor);
-                  return Member{w.classes.home(name.owner).name, std::move(method)};
-                });
-}
-
-void Symbols::trust(assumptions::Trust what, const std::string& subject) {
-  note(fmt::format("trust {} {}", static_cast<int>(what), subject),
-       [what, subject](World& w) { w.remarks.trust(what, subject); });
+                [name](World& w) { return model_in(w, name); });
 }
 
 void Symbols::may_be_given(const std::string& type) {

@@ -37,6 +37,9 @@ Filler call_of(std::optional<Member> method);
 /// Is the Javalite expression, unless that is empty.
 Filler code_of(std::string javalite);
 
+/// Makes a method of a model part of the program.
+Member model_in(World& world, const ModelName& name);
+
 using Binding = std::variant<std::monostate, Member, Span, Filler>;
 using Resolver = std::function<Binding(World&, const MethodPlace&)>;
 using SymbolId = Id<struct SymbolTag>;
@@ -62,6 +65,13 @@ class Symbols {
   SymbolId hole(const std::string& key, Resolve resolve) {
     return add(key, std::move(resolve));
   }
+  /// The same for a hole that stays empty in a program without input objects.
+  template <typename Resolve>
+  SymbolId input_hole(const std::string& key, Resolve resolve) {
+    return add(key, [resolve = std::move(resolve)](World& world, const MethodPlace& method) {
+      return world.entry.has_input() ? invoke(resolve, world, method) : Filler{};
+    });
+  }
   /// Tells each program something about the body.
   template <typename Tell>
   void note(const std::string& key, Tell tell) {
@@ -79,7 +89,6 @@ class Symbols {
   Member constructor(const classfile::MethodRef& ref);
   /// Returns a method that a model has.
   Member model(const ModelName& name);
-  void trust(assumptions::Trust what, const std::string& subject = {});
   /// An input may have the type.
   void may_be_given(const std::string& type);
 

@@ -17,7 +17,7 @@ bool is_bridge(const classfile::Method& m) {
 
 /// The runtime's code moves values of all types alike.
 bool TypeArguments::is_followed() const {
-  return method_.has_input() && !method_.owner().is_made() &&
+  return method_.serves_inputs() && !method_.owner().is_made() &&
          !classfile::is_of_the_runtime(method_.owner().name);
 }
 
@@ -97,7 +97,7 @@ bool TypeArguments::are_comparable(const Value& a, const Value& b) const {
 }
 
 bool TypeArguments::promises(const Value& v, const std::string& target) const {
-  if (v.type.kind != Type::Kind::object || !method_.has_input()) return false;
+  if (v.type.kind != Type::Kind::object || !method_.serves_inputs()) return false;
   if (method_.owner().is_lambda()) return true;
   if (!is_followed()) return false;
   if (is_bridge(method_.declared())) return true;

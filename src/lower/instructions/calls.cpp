@@ -11,15 +11,16 @@ namespace heapsum::lower {
 namespace {
 
 /// Whoever checks a method against its contract runs what the method does.
-std::optional<Member> own_body(Body& b, const MethodRef& ref) {
+std::optional<Member> own_body(Body& b, const MethodRef& ref, CallKind kind) {
   const bool is_check = b.method.declared().name == fmt::format("{}$contract", ref.name);
-  if (!is_check || !b.method.calls_by_contract() || ref.owner.name != b.method.owner().name)
+  if (!is_check || !b.method.serves_contracts() || ref.owner.name != b.method.owner().name)
     return {};
+  if (const auto place = b.hierarchy.method(ref); !place || !has_body(*place)) return {};
   const MemberName name(ref);
-  Member own = b.symbols.member(name.key("own"), [name](World& w) {
-    return w.calls.own(name.method()).value_or(Member{.wrong = "a method without a body"});
+  return b.symbols.member(name.key("own"), [name, kind](World& w) {
+    if (w.by_contract.empty()) return w.calls.call(name.method(), kind);
+    return w.calls.own(name.method()).value();
   });
-  return own.wrong.empty() ? std::optional(std::move(own)) : std::nullopt;
 }
 
 /// It keeps its type in the source.
@@ -69,10 +70,11 @@ bool call_instruction(Body& b, const Instruction& i) {
     for (Value& v : values) v = b.refs.with_keys_noted(v, true);
   if (ref.name == "<init>") return construct(b, ref, values), true;
   if (replace_call(b, ref, values)) return true;
-  Member m = b.symbols.call(ref, of_class                            ? CallKind::of_class
-                                 : i.opcode == Opcode::invokespecial ? CallKind::of_this_class
-                                                                     : CallKind::on_object);
-  if (const auto own = own_body(b, ref)) m = *own;
+  const CallKind on_receiver =
+      i.opcode == Opcode::invokespecial ? CallKind::of_this_class : CallKind::on_object;
+  const CallKind kind = of_class ? CallKind::of_class : on_receiver;
+  Member m = b.symbols.call(ref, kind);
+  if (const auto own = own_body(b, ref, kind)) m = *own;
   if (!m.wrong.empty()) return no_call(b, m.wrong, values), true;
   if (!of_class && i.opcode != Opcode::invokespecial) dispatch(b, ref);
   if (m.takes_receiver) values.insert(values.begin(), b.stack.pop());

@@ -13,7 +13,6 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
       {"toString", "deepToString", "equals", "deepEquals", "hashCode", "deepHashCode", "hash",
        "copyOf", "copyOfRange", "sort", "stream", "binarySearch", "format", "printf", "join", "of",
        "requireNonNull"});
-  if (b.method.is_of_driver()) return;
   if (!classfile::is_of_the_runtime(ref.owner.name) || std::ranges::count(kReaders, ref.name) > 0)
     return;
   const auto& parameters = ref.type->parameters;
@@ -24,7 +23,7 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
     if (!is_target || !of.starts_with("[L")) continue;
     b.symbols.note(fmt::format("may store {} {} {}", i.pc, word, of),
                    [of, word, pc = i.pc](World& w, const MethodPlace& in) {
-                     if (w.assumed.may_be_input(*in.method, pc, word))
+                     if (!w.part.is_stored_ && w.assumed.may_be_input(*in.method, pc, word))
                        w.arrays.stores_into(name_of(element_of(of)));
                    });
   }
@@ -54,22 +53,26 @@ void assume_comparable(Body& b, const MethodRef& ref) {
   if (ref.name != "compareTo" || !(is_of_enums || is_of_objects) ||
       !b.types.are_comparable(b.stack.below_top(1), b.stack.below_top(0)))
     return;
-  const Member by =
-      is_of_objects
-          ? b.symbols.member("comparable", [](World& w) { return w.fitting.comparable(); })
-          : b.symbols.model(
-                {std::string(kEnum), "assume-one", "(Ljava/lang/Enum;Ljava/lang/Enum;)V"});
+  const SymbolId assumption =
+      b.symbols.input_hole("comparable " + std::string(ref.owner.name), [is_of_objects](World& w) {
+        return call_of(is_of_objects ? w.fitting.comparable()
+                                     : model_in(w, {std::string(kEnum), "assume-one",
+                                                    "(Ljava/lang/Enum;Ljava/lang/Enum;)V"}));
+      });
   b.stack.spill_effects();
   for (const std::size_t depth : {1U, 0U})
     b.stack.below_top(depth) = b.stack.in_variable(b.stack.below_top(depth));
-  b.stack.emit(b.expr.invoked(by, kBoolean, {b.stack.below_top(1), b.stack.below_top(0)}).expr);
+  b.expr.may_throw();
+  b.stack.emit(b.expr.hole(assumption,
+                           {b.expr.use(b.stack.below_top(1)), b.expr.use(b.stack.below_top(0))}));
 }
 
 /// The receiver is on top of the stack.
 void dispatch(Body& b, const MethodRef& ref) {
   const std::string of(ref.owner.name);
   const auto place = b.hierarchy.method(of, ref.name, ref.descriptor);
-  if (!b.method.has_input() || of.starts_with('[') || !place || place->method->flags.is_private())
+  if (!b.method.serves_inputs() || of.starts_with('[') || !place ||
+      place->method->flags.is_private())
     return;
   const classfile::ClassFile* file = b.hierarchy.find(of).file;
   const bool is_own =
@@ -78,7 +81,10 @@ void dispatch(Body& b, const MethodRef& ref) {
                                     file->permitted_subclasses.empty()
                               : of == kObject || of == "java/lang/Comparable";
   if (is_open && !place->method->flags.is_final())
-    b.symbols.trust(assumptions::Trust::closed_world, classfile::java_name(of));
+    b.symbols.note("open " + of, [of](World& w) {
+      if (w.entry.has_input())
+        w.remarks.trust(assumptions::Trust::closed_world, classfile::java_name(of));
+    });
   if (!place->method->flags.is_final()) b.stack.push(b.refs.receiver_for(b.stack.pop(), ref));
 }
 

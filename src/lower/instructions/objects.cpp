@@ -81,7 +81,7 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
                         place->field->flags.is_final();
     return b.stack.push(typed(is_own ? v : b.refs.constant_for(v), {}));
   }
-  if (b.method.calls_by_contract()) {
+  if (b.method.serves_contracts()) {
     const auto resolve = [of = field.owner](World& w) { return code_of(before_read(w, of)); };
     b.stack.emit(b.expr.hole(b.symbols.hole("before read " + field.owner, resolve)));
   }
@@ -145,10 +145,13 @@ void put_field(Body& b, const Instruction& i, bool of_class) {
 
 /// The value, of which the types of the source promise that it is of the type.
 Value promised(Body& b, const Value& v, const Type& type) {
-  b.symbols.trust(assumptions::Trust::type_arguments);
-  const Member by = b.symbols.member("promised " + type.of,
-                                     [of = type.of](World& w) { return w.fitting.promised(of); });
-  return b.expr.invoked(by, object(std::string(kObject)), {v});
+  const auto resolve = [of = type.of](World& w) {
+    w.remarks.trust(assumptions::Trust::type_arguments, {});
+    return call_of(w.fitting.promised(of));
+  };
+  Value any = b.expr.through(b.symbols.input_hole("promised " + type.of, resolve), v);
+  any.type = object(std::string(kObject));
+  return any;
 }
 
 void class_test(Body& b, const Instruction& i) {

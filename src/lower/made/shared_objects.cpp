@@ -40,13 +40,12 @@ Member SharedObjects::resolver(const std::string& of) {
 }
 
 bool SharedObjects::may_be_shared(const std::string& of) {
-  return has_input_ && !of.starts_with('[') &&
-         (enum_of(of) != nullptr ||
-          (!classfile::is_of_the_runtime(of) && !hierarchy_.find(of).is_interface()));
+  return !of.starts_with('[') && (enum_of(of) != nullptr || (!classfile::is_of_the_runtime(of) &&
+                                                             !hierarchy_.find(of).is_interface()));
 }
 
 std::optional<Member> SharedObjects::constant_for(const std::string& of) {
-  if (!may_be_shared(of)) return {};
+  if (!has_input_ || !may_be_shared(of)) return {};
   const auto is_below = [&](const std::string& c) { return hierarchy_.is_below(c, of); };
   if (enum_of(of) == nullptr && std::ranges::none_of(facts_.shared_classes(), is_below)) return {};
   return resolvers_[classes_.reach(of).as.name] = resolver(of);

@@ -255,9 +255,9 @@ std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
       has_object ? "p1" : "");
 }
 
-bool Kept::may_have_facts(const FieldPlace& field) const {
-  return has_input_ && (!classfile::is_of_the_runtime(field.owner->name) ||
-                        is_only_made(*field.owner) || kept_model(field));
+bool Kept::may_have_facts(const FieldPlace& field) {
+  return !classfile::is_of_the_runtime(field.owner->name) || is_only_made(*field.owner) ||
+         kept_model(field);
 }
 
 std::optional<Member> Kept::read(const FieldPlace& field) {

@@ -30,7 +30,7 @@ class Kept : Part {
   /// nothing true of the field. That of a static field takes no object.
   std::optional<Member> read(const FieldPlace& field);
   /// There are facts with which `read` returns a method for the instance field.
-  [[nodiscard]] bool may_have_facts(const FieldPlace& field) const;
+  [[nodiscard]] static bool may_have_facts(const FieldPlace& field);
   /// Of arrays that fields of the program's own classes are known to hold.
   [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
   /// The methods that texts call as {late name D}, with their descriptors: generics/key_types.hpp makes them.

@@ -132,23 +132,19 @@ void name_entry(StoredCode& code, const std::string& owner, syntax::Program& pro
 
 }  // namespace
 
-std::shared_ptr<Store> empty_store() { return std::make_shared<Store>(); }
+std::shared_ptr<Store> empty_store(std::shared_ptr<classfile::ClassPath> classes) {
+  return std::make_shared<Store>(std::move(classes));
+}
 
-std::optional<std::string> Store::add(const std::string& folder, const std::string& class_path,
-                                      const std::string& java_home) {
+std::optional<std::string> Store::add(const std::string& folder) {
   const std::lock_guard lock(mutex_);
   if (!code_) {
-    auto opened = classfile::ClassPath::open(class_path, java_home);
-    if (!opened) return render(opened.error());
-    classfile::ClassPath path = std::move(opened).value();
-    if (const auto object = path.find(kObject); !object || object.value() == nullptr)
+    if (const auto object = classes_->find(kObject); !object || object.value() == nullptr)
       return "there is no JDK class library";
-    code_ = std::make_shared<StoredCode>(std::move(path));
+    code_ = std::make_shared<StoredCode>(classes_);
     declare_tables(*code_);
-    class_path_ = class_path;
   }
-  HS_CHECK(class_path == class_path_);
-  code_->world().hierarchy.path().add_directory(folder);
+  classes_->add_directory(folder);
   return {};
 }
 

@@ -29,10 +29,10 @@ std::string generated_key(const std::string& owner, const std::string& name) {
 
 }  // namespace
 
-StoredCode::StoredCode(classfile::ClassPath path)
+StoredCode::StoredCode(std::shared_ptr<classfile::ClassPath> path)
     : path_(std::move(path)),
-      no_facts_(path_, {}, {}),
-      world_(models::applied_to(path_, models::Selection::all), no_facts_, /*makes_stubs=*/true,
+      no_facts_(*path_, {}, {}),
+      world_(models::applied_to(*path_, models::Selection::all), no_facts_, /*makes_stubs=*/true,
              /*has_input=*/false, /*is_first=*/true,
              /*is_stored=*/true) {
   world_.fields.pass_over();

@@ -22,7 +22,7 @@ using StoredBody = std::shared_ptr<const syntax::Library::Body>;
 /// Classes have their internal names here, and methods their numbers in the world's program.
 class StoredCode {
  public:
-  explicit StoredCode(classfile::ClassPath path);
+  explicit StoredCode(std::shared_ptr<classfile::ClassPath> path);
 
   /// All other members require this lock.
   [[nodiscard]] std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_); }
@@ -36,7 +36,7 @@ class StoredCode {
   /// Returns null for a generated method.
   const Job* job(syntax::MethodId id);
 
-  /// Declares a method whose body is not kept: a scan has more entries than its class path has methods.
+  /// Declares a method whose linked body is not kept: a scan has more entries than its class path has methods.
   syntax::MethodId add_entry(const MethodPlace& place);
   /// Declares a static method, unless the class has it. `text` is called when its body is needed.
   void add_function(const ModelName& name, std::function<std::string()> text);
@@ -63,7 +63,7 @@ class StoredCode {
   syntax::Library::Body take_body(syntax::MethodId id);
 
   std::mutex mutex_{};
-  classfile::ClassPath path_;
+  std::shared_ptr<classfile::ClassPath> path_;
   assumptions::Facts no_facts_;
   World world_;
   Resumption resumption_{world_};

@@ -48,7 +48,7 @@ struct Drivers::Content {
   JavaPlace place;
   std::vector<ClausePlace> clauses;
   std::string folder;
-  std::optional<std::string> trouble = place.store->add(folder, place.class_path, place.home);
+  std::optional<std::string> trouble = place.store->add(folder);
   FieldUses uses{api};
   SizeParameters sizes{api};
   std::set<std::string> installed{};

@@ -42,9 +42,11 @@ class JavaVersions : public Versions {
     auto changes = merge_classes(files_, two_, folder);
     if (!changes) return Error{changes.error()};
     merged_.changes = std::move(changes).value();
-    merged_.place = {
+    auto path = classfile::ClassPath::open(
         fmt::format("{}:{}:{}", folder, java_before->class_path, java_after->class_path),
-        java_before->home};
+        java_before->home);
+    if (!path) return Error{render(path.error())};
+    merged_.classes = std::make_shared<classfile::ClassPath>(std::move(path).value());
     merged_.names.assign(files_.names.begin(), files_.names.end());
     merged_.subtypes = files_.below;
     affected_ = affected_by(merged_.changes.methods, files_);

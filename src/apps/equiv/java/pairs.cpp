@@ -32,6 +32,7 @@ Error as_reason(const std::string& message) {
 
 /// The class path and the facts of one lowering.
 struct Lowering {
+  std::shared_ptr<classfile::ClassPath> merged;
   classfile::ClassPath classes;
   classfile::Hierarchy hierarchy{classes,
                                  [](std::string_view) { return std::optional<std::string>(); }};
@@ -39,7 +40,8 @@ struct Lowering {
   std::optional<lower::Lowered> lowered{};
   std::map<syntax::MethodId, lower::MethodOrigin> origins{};
 
-  explicit Lowering(classfile::ClassPath path) : classes(std::move(path)) {}
+  Lowering(std::shared_ptr<classfile::ClassPath> path, std::string drivers)
+      : merged(std::move(path)), classes(merged->with_overlay(std::move(drivers))) {}
 };
 
 class PairBuilder {
@@ -88,7 +90,6 @@ class PairBuilder {
 
   void add(const Driver& driver) {
     is_written_ &= write_class(folder_ + "/lowered", driver.entry.owner, driver.lowered);
-    has_drivers_ = true;
   }
 
   /// The analysis follows references by itself. An input may also have a subclass that nothing refers to.
@@ -112,10 +113,7 @@ class PairBuilder {
 
   std::optional<Error> lower_with(const std::optional<Driver>& reading) {
     if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
-    const std::string drivers = has_drivers_ ? folder_ + "/lowered:" : "";
-    auto path = classfile::ClassPath::open(drivers + merged_.place.class_path, merged_.place.home);
-    if (!path) return as_reason(render(path.error()));
-    now_ = std::make_shared<Lowering>(std::move(path).value());
+    if (!now_) now_ = std::make_shared<Lowering>(merged_.classes, folder_ + "/lowered");
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
     // Lowering takes a main for a first call, whatever its parameters, if it is named without them.
@@ -475,7 +473,7 @@ class PairBuilder {
   task::Deadline deadline_;
   std::string folder_;
   std::shared_ptr<Lowering> now_{};
-  bool is_written_ = true, has_drivers_ = false;
+  bool is_written_ = true;
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <atomic>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,7 +17,7 @@ namespace heapsum::equiv {
 /// The merged classes. Threads share it.
 struct MergedClasses {
   std::string scratch{};
-  programs::JavaPlace place{};
+  std::shared_ptr<classfile::ClassPath> classes{};
   programs::Wanted wanted{};           // its invariants have their whole names
   std::vector<std::string> names{};    // sorted
   std::vector<std::string> ignored{};  // fields
