@@ -40,14 +40,37 @@ TEST(ProgramStore, CodeThatIsLinkedLateBehavesAsOnAJvm) {
   EXPECT_EQ(all.dump().find("new String("), std::string::npos) << all;
 }
 
+/// `kinds` is the number of counters that --stats has to print.
+void expect_lowered_once(const ToolRun& run, int kinds) {
+  const std::regex counter(R"(bodies lowered [a-z ]+: (\d+) \((\d+) distinct)");
+  int seen = 0;
+  for (std::sregex_iterator at(run.err.begin(), run.err.end(), counter), end; at != end; ++at) {
+    EXPECT_EQ(at->str(1), at->str(2)) << run.err;
+    ++seen;
+  }
+  EXPECT_EQ(seen, kinds) << run.err;
+}
+
 TEST(ProgramStore, LowersNoBodyTwiceForAllThreadsAndRounds) {
   HS_NEEDS_JDK();
-  const ToolRun run = scan("--stats -j 4 --replay off");
-  std::smatch counts;
-  ASSERT_TRUE(
-      std::regex_search(run.err, counts, std::regex(R"(into the store: (\d+) \((\d+) distinct)")))
-      << run.err;
-  EXPECT_EQ(counts.str(1), counts.str(2));
+  expect_lowered_once(scan("--stats -j 4 --replay off"), 3);
+}
+
+TEST(ProgramStore, LowersNoBodyTwiceWithAndWithoutContracts) {
+  HS_NEEDS_JDK();
+  expect_lowered_once(shell("heapsum check examples/specifications/Seats.java --k 1 --unwind 2 "
+                            "--modular --replay off --max-work 200000 --stats"),
+                      1);
+}
+
+TEST(ProgramStore, LowersNoBodyTwiceForAllPairsOfEquiv) {
+  HS_NEEDS_JDK();
+  const ToolRun run = shell(
+      "heapsum equiv proofs-tests/java/scan/paired/before/Paired.java "
+      "proofs-tests/java/scan/paired/after/Paired.java --replay off --stats -j 2");
+  EXPECT_NE(run.out.find("Paired.low"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("Paired.high"), std::string::npos) << run.out;
+  expect_lowered_once(run, 1);
 }
 
 ToolRun check(const std::string& options) {
@@ -59,12 +82,7 @@ ToolRun check(const std::string& options) {
 
 TEST(ProgramStore, LowersNoBodyTwiceForAllMethodsOfACheck) {
   HS_NEEDS_JDK();
-  const ToolRun run = check("--stats -j 4");
-  std::smatch counts;
-  ASSERT_TRUE(
-      std::regex_search(run.err, counts, std::regex(R"(symbolic inputs: (\d+) \((\d+) distinct)")))
-      << run.err;
-  EXPECT_EQ(counts.str(1), counts.str(2));
+  expect_lowered_once(check("--stats -j 4"), 1);
 }
 
 TEST(ProgramStore, ASharedBodyGetsTheNamesAndInitializersOfEachProgram) {
