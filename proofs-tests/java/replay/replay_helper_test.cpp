@@ -59,7 +59,8 @@ TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
   const std::string file =
       folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));
   const auto check = [&](const std::string& cache) {
-    const ToolRun run = shell(fmt::format("XDG_CACHE_HOME={} heapsum check -v {}", cache, file));
+    const ToolRun run = shell(fmt::format("cd {} && XDG_CACHE_HOME={} heapsum check -v {}",
+                                          folder_.path(""), cache, file));
     return run.out.substr(0, run.out.find("\n\n"));
   };
   const std::string cache = folder_.path("cache");
