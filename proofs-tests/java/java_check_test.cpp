@@ -325,6 +325,22 @@ TEST(JavaCheck, NamesTheErrorOfARecursionWithoutAnEnd) {
   EXPECT_EQ(defect["replayed_on"], "the concrete machine and a Java virtual machine");
 }
 
+TEST(JavaCheck, PlacesAStackOverflowInTheRecursionAndNotInItsCallee) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(class Spin {
+      static int same(int n) { return n; }
+      static int spin(int n) {
+        int next = same(n);
+        return spin(next);
+      } })",
+                         ".java");
+  const Json found =
+      Json::parse(heapsum({"check", file.name(), "--entry", "spin", "--report", "json"}).out);
+  ASSERT_EQ(found["defects"].size(), 1U) << found.dump(1);
+  EXPECT_EQ(found["defects"][0]["exception"], "StackOverflowError");
+  EXPECT_EQ(found["defects"][0]["where"]["line"], 5);
+}
+
 TEST(JavaCheck, StartsInConstructorsThatDoSomethingWithArguments) {
   HS_NEEDS_JDK();
   const ScratchFile file(R"(class Made {

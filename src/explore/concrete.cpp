@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/explore/concrete.hpp>
 
+#include <algorithm>
+#include <map>
 #include <utility>
 
 #include <heapsum/explore/engine.hpp>
@@ -62,6 +64,17 @@ bool is_assuming(const syntax::Program& program, const semantics::Config& c) {
   return is;
 }
 
+/// Returns the innermost call that repeats, if possible outside a model, which has no lines. A stack may fill in a callee of the
+/// recursion, and a JVM's in another each time.
+syntax::ExprId recursive_call(const syntax::Program& program, const std::vector<Active>& stack) {
+  std::map<syntax::ExprId, std::size_t> counts;
+  for (const Active& a : stack) ++counts[a.at];
+  const auto rank = [&](const Active& a) {
+    return std::pair(counts[a.at] > 1, program.source.place(program[a.at].where.begin).line != 0);
+  };
+  return std::ranges::max_element(stack, {}, rank)->at;
+}
+
 }  // namespace
 
 void run_concretely(const syntax::Program& program, const semantics::InputHeap& input,
@@ -117,7 +130,7 @@ std::optional<syntax::ExprId> beyond_stack(const syntax::Program& program,
     const semantics::Outcome& o = c.outcome();
     if (o.kind == semantics::OutcomeKind::cut && o.bound == semantics::Bound::stack &&
         !is_assuming(program, c))
-      call = o.where;
+      call = recursive_call(program, active(program, c, o.where));
   };
   run(program, input, most_steps, {{}, plain(ended)}, {}, bounds);
   return call;
