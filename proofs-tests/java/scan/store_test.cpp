@@ -40,6 +40,21 @@ TEST(ProgramStore, CodeThatIsLinkedLateBehavesAsOnAJvm) {
   EXPECT_EQ(all.dump().find("new String("), std::string::npos) << all;
 }
 
+TEST(ProgramStore, ADriverDoesNotAssumeThatElementsFitTheirTypeArgument) {
+  HS_NEEDS_JDK();
+  const ScratchFile file(R"(class Mixed {
+      public static int count(int n) {
+        java.util.List<String> all = new java.util.ArrayList<>();
+        if (n == 12345) ((java.util.List) all).add(n);
+        return all.toArray(new String[0]).length;
+      } })",
+                         ".java");
+  const ToolRun run =
+      heapsum({"scan", file.name(), "--search", "symbolic", "--max-work", "4000000"});
+  EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
+  EXPECT_NE(run.out.find("Mixed.count(12345);"), std::string::npos) << run.out;
+}
+
 /// `kinds` is the number of counters that --stats has to print.
 void expect_lowered_once(const ToolRun& run, int kinds) {
   const std::regex counter(R"(bodies lowered [a-z ]+: (\d+) \((\d+) distinct)");

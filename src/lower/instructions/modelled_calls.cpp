@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "instructions.hpp"
+#include "made/literals.hpp"
 #include "models/models.hpp"
 
 namespace heapsum::lower {
@@ -30,6 +31,27 @@ std::string new_elements(const MethodCode& method, const Instruction& i) {
 /// Takes the arguments from the stack.
 bool call_instead(Body& b, const MethodRef& ref, const ModelName& m) {
   call_model(b, ref, m, pop_arguments(b, parameters_of(m.descriptor)));
+  return true;
+}
+
+/// The same for a virtual method with one parameter and a result, which a program without input objects calls as it is.
+bool call_instead_on_input(Body& b, const MethodRef& ref, const ModelName& m) {
+  const std::vector<Value> values = pop_arguments(b, parameters_of(m.descriptor));
+  const MemberName name(ref);
+  const SymbolId call = b.symbols.hole(name.key("instead"), [name, m](World& w) -> Filler {
+    if (w.entry.has_input()) return call_of(model_in(w, m));
+    const Member own = w.calls.call(name.method(), CallKind::on_object);
+    if (!own.wrong.empty()) return code_of(fmt::format("(unsupported {})", literal_of(own.wrong)));
+    return [method = own.name](const HoleSite& at) {
+      return at.add(syntax::Invoke{at.operands[0], method, {at.operands[1]}});
+    };
+  });
+  Value result{type_of(ref.type->returns.value()), Value::How::effect};
+  result.expr = b.expr.hole(call, {b.expr.use(values[0]), b.expr.use(values[1])});
+  for (const Value& v : values) result.reads_what(v);
+  result.generic = b.types.result({}, {b.types.of(values[0]), b.types.of(values[1])}, ref);
+  b.expr.may_throw();
+  b.stack.push(std::move(result));
   return true;
 }
 
@@ -106,7 +128,7 @@ bool made_an_array(Body& b, const Instruction& i, const MethodRef& ref) {
   if (std::ranges::any_of(b.method.code().instructions, leads_here))
     return false;  // with another array
   return !elements.empty() && b.types.promises_elements(b.stack.below_top(1), of, elements) &&
-         call_instead(b, ref, fitting);
+         call_instead_on_input(b, ref, fitting);
 }
 
 }  // namespace
