@@ -12,6 +12,7 @@
 #include <heapsum/base/match.hpp>
 
 #include <heapsum/options/options.hpp>
+#include "allocator.hpp"
 #include "commands/check.hpp"
 #include "commands/compare.hpp"
 #include "commands/diff.hpp"
@@ -63,6 +64,7 @@ int run_command(const options::Command& command, cluster::Job* job) {
 }  // namespace
 
 int run_command_line(int argc, char** argv, cluster::Link* link) {
+  tune_allocator();
   try {
     if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
     options::Invocation invocation = options::read(argc, argv);
