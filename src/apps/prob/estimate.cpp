@@ -23,7 +23,9 @@ using semantics::OutcomeKind;
 constexpr double kOneSide = 0.025;
 
 Estimate::Row row(std::string what, std::uint64_t hits, std::uint64_t draws) {
-  using Binomial = boost::math::binomial_distribution<>;
+  // Boost's initialisers for long double throw under Valgrind, before main.
+  using InDouble = boost::math::policies::policy<boost::math::policies::promote_double<false>>;
+  using Binomial = boost::math::binomial_distribution<double, InDouble>;
   const auto n = static_cast<double>(draws), k = static_cast<double>(hits);
   return {std::move(what), hits, Binomial::find_lower_bound_on_p(n, k, kOneSide),
           Binomial::find_upper_bound_on_p(n, k, kOneSide)};
