@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <utility>
 #include <vector>
@@ -56,11 +57,14 @@ ClassFile read_model(const EmbeddedClass& model) {
   return std::move(read).value();
 }
 
-/// A modelled class, and the files that own its names.
-struct Modelled {
-  classfile::MadeClass merged{};
-  std::vector<ClassFile> models{};
-};
+/// A model is read once and kept, since it owns the names of the classes that it is merged into.
+const ClassFile& file_of(const EmbeddedClass& model) {
+  static std::mutex mutex;
+  static std::map<const EmbeddedClass*, ClassFile> files;
+  const std::lock_guard lock(mutex);
+  const auto at = files.find(&model);
+  return at != files.end() ? at->second : files.emplace(&model, read_model(model)).first->second;
+}
 
 std::vector<const EmbeddedClass*> models_of(std::string_view name, Selection selection) {
   std::vector<const EmbeddedClass*> all;
@@ -78,16 +82,15 @@ SharedClass with_models(std::string_view name, const SharedClass& library) {
     return !library || model->bytes.find(kReader) == std::string_view::npos;
   });
   if (own.empty() && readers.empty()) return library;
-  const auto result = std::make_shared<Modelled>();
-  if (library) result->merged.file = *library;
+  const auto merged = std::make_shared<classfile::MadeClass>();
+  if (library) merged->file = *library;
   for (const EmbeddedClass* model : own)
     if (model->name == name || (!library && name != outermost))
-      mark_members(result->merged.file = result->models.emplace_back(read_model(*model)));
+      mark_members(merged->file = file_of(*model));
     else if (library)
-      apply_overlay(result->merged, *library, result->models.emplace_back(read_model(*model)));
-  for (const EmbeddedClass* model : readers)
-    redirect_reads(result->merged.file, result->models.emplace_back(read_model(*model)));
-  return result->models.empty() ? library : SharedClass(result, &result->merged.file);
+      apply_overlay(*merged, *library, file_of(*model));
+  for (const EmbeddedClass* model : readers) redirect_reads(merged->file, file_of(*model));
+  return merged->file.name.empty() ? library : SharedClass(merged, &merged->file);
 }
 
 }  // namespace

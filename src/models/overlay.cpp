@@ -28,9 +28,10 @@ AccessFlags with_code(AccessFlags flags) {
   return {static_cast<std::uint16_t>((flags.bits & ~kWithoutCode) | kModelFlag)};
 }
 
-std::vector<Constant> constants_of(const ClassFile& file) {
-  std::vector<Constant> all(file.pool.size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = file.pool[PoolIndex(i)];
+std::vector<Constant> constants_of(const ClassFile& file, std::size_t room) {
+  std::vector<Constant> all;
+  all.reserve(file.pool.size() + room);
+  for (std::size_t i = 0; i < file.pool.size(); ++i) all.push_back(file.pool[PoolIndex(i)]);
   return all;
 }
 
@@ -43,7 +44,7 @@ class Merger {
         bootstraps_(static_cast<std::uint16_t>(into.file.bootstrap_methods.size())) {}
 
   void add_constants(const ClassFile& overlay) {
-    std::vector<Constant> all = constants_of(into_.file);
+    std::vector<Constant> all = constants_of(into_.file, overlay.pool.size());
     for (std::size_t i = 0; i < overlay.pool.size(); ++i)
       std::visit(match{[&](MethodHandle& c) { shift(c.reference); },
                        [&](Dynamic& c) { c.bootstrap_method += bootstraps_; },
@@ -124,7 +125,7 @@ void apply_overlay(MadeClass& into, const ClassFile& library, const ClassFile& o
 }
 
 void redirect_reads(ClassFile& into, const ClassFile& overlay) {
-  std::vector<Constant> constants = constants_of(into);
+  std::vector<Constant> constants = constants_of(into, 0);
   for (Method& method : into.methods) {
     if (!method.code || is_model(method.flags)) continue;
     for (Instruction& i : method.code->instructions) {

@@ -112,7 +112,7 @@ class Hierarchy {
 
   classfile::ClassPath& path_;
   BuiltIn built_in_;
-  std::map<std::string, std::unique_ptr<Klass>, std::less<>> classes_{};
+  std::unordered_map<std::string, std::unique_ptr<Klass>> classes_{};
   std::vector<std::unique_ptr<MadeClass>> made_{};
   std::unordered_map<std::string, std::set<std::string>> above_{};  // names, by class
   Klass object_{};

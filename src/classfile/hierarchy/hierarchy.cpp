@@ -200,11 +200,15 @@ void Hierarchy::add_interfaces(const Klass& k, std::vector<std::string>& all) {
 std::optional<FieldPlace> Hierarchy::field(const std::string& in, std::string_view name,
                                            std::string_view descriptor) {
   if (is_array(in)) return {};
-  for (const Klass* k : above_of(in)) {
-    if (k->file == nullptr) continue;
-    for (const classfile::Field& f : k->file->fields)
-      if (f.name == name && f.descriptor == descriptor) return FieldPlace{k, &f};
-  }
+  const auto declared_in = [&](const Klass& k) -> std::optional<FieldPlace> {
+    if (k.file == nullptr) return {};
+    for (const classfile::Field& f : k.file->fields)
+      if (f.name == name && f.descriptor == descriptor) return FieldPlace{&k, &f};
+    return {};
+  };
+  if (const auto own = declared_in(find(in))) return own;
+  for (const Klass* k : above_of(in))
+    if (const auto inherited = declared_in(*k)) return inherited;
   return {};
 }
 

@@ -11,28 +11,15 @@ std::string bytes_in_words(std::size_t n) { return n == 1 ? "1 byte" : fmt::form
 
 }  // namespace
 
-Bytes Cursor::take(std::size_t size, std::string_view what) {
-  last_ = at_;
-  if (trouble_->any()) return {};
-  if (size > left()) {
-    fail(fmt::format("expected {} ({}), found {} before the end", what, bytes_in_words(size),
-                     bytes_in_words(left())));
-    return {};
-  }
-  const Bytes taken = bytes_.subspan(at_, size);
-  at_ += size;
-  return taken;
+void Cursor::fail_at_end(std::size_t size, std::string_view what) {
+  if (trouble_->any()) return;
+  fail(fmt::format("expected {} ({}), found {} before the end", what, bytes_in_words(size),
+                   bytes_in_words(left())));
 }
 
 Cursor Cursor::part(std::size_t size, std::string_view what) {
   const std::size_t from = offset();
   return {take(size, what), from, *trouble_};
-}
-
-std::uint64_t Cursor::number(std::size_t size, std::string_view what) {
-  std::uint64_t value = 0;
-  for (const std::uint8_t byte : take(size, what)) value = value << 8 | byte;
-  return value;
 }
 
 std::size_t Cursor::count(std::size_t least_size, std::string_view what) {

@@ -44,7 +44,15 @@ class Cursor {
   std::uint32_t u4(std::string_view what) { return static_cast<std::uint32_t>(number(4, what)); }
   std::uint64_t u8(std::string_view what) { return number(8, what); }
   /// The next bytes.
-  Bytes take(std::size_t size, std::string_view what);
+  Bytes take(std::size_t size, std::string_view what) {
+    last_ = at_;
+    if (size > left()) {
+      fail_at_end(size, what);
+      return {};
+    }
+    at_ += size;
+    return bytes_.subspan(last_, size);
+  }
   /// A cursor over the next bytes only.
   Cursor part(std::size_t size, std::string_view what);
   /// A count of things that follow and take at least so many bytes each.
@@ -63,7 +71,12 @@ class Cursor {
   void fail(std::string message) { trouble_->at(start_ + last_, std::move(message)); }
 
  private:
-  std::uint64_t number(std::size_t size, std::string_view what);
+  std::uint64_t number(std::size_t size, std::string_view what) {
+    std::uint64_t value = 0;
+    for (const std::uint8_t byte : take(size, what)) value = value << 8 | byte;
+    return value;
+  }
+  void fail_at_end(std::size_t size, std::string_view what);
 
   Bytes bytes_;
   std::size_t start_;

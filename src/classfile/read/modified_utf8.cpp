@@ -44,9 +44,9 @@ void append_pair(std::string& out, std::uint32_t high, std::uint32_t low) {
 }  // namespace
 
 Result<std::string, std::size_t> utf8_of_modified(Bytes bytes) {
-  std::string out;
-  out.reserve(bytes.size());
   std::size_t i = 0;
+  while (i < bytes.size() && bytes[i] != 0 && bytes[i] < 0x80) ++i;
+  std::string out(reinterpret_cast<const char*>(bytes.data()), i);
   while (i < bytes.size()) {
     const auto first = unit(bytes.subspan(i));
     if (!first) return Failure{i};

@@ -114,7 +114,11 @@ void Symbols::may_be_given(const std::string& type) {
 }
 
 std::string MemberName::key(std::string_view kind) const {
-  return fmt::format("{} {}.{};{}", kind, owner, name, descriptor);
+  std::string all;
+  all.reserve(kind.size() + owner.size() + name.size() + descriptor.size() + 3);
+  all.append(kind).append(" ").append(owner).append(".").append(name).append(";").append(
+      descriptor);
+  return all;
 }
 
 FieldPlace MemberName::field_in(World& world) const {

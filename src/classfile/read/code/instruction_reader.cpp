@@ -20,6 +20,7 @@ std::int16_t signed16(std::uint16_t value) { return static_cast<std::int16_t>(va
 
 std::vector<Instruction> InstructionReader::read() {
   std::vector<Instruction> instructions;
+  instructions.reserve(at_.left() * 3 / 5 + 1);  // javac's instructions average under two bytes
   while (at_.left() > 0) instructions.push_back(next());
   return instructions;
 }
