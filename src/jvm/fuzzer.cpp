@@ -87,6 +87,7 @@ Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
 }
 
 std::optional<FailedRun> Fuzzer::shrink(const DriverClasses& driver, const Draws& draws,
+                                        const std::vector<std::size_t>& positive,
                                         const cage::Patience& patience) {
   std::string lines;
   for (const auto& [slot, draw] : draws) {
@@ -94,7 +95,9 @@ std::optional<FailedRun> Fuzzer::shrink(const DriverClasses& driver, const Draws
     for (const char16_t unit : draw.units) lines += fmt::format("{:04x}", unsigned{unit});
     lines += '\n';
   }
-  Fuzzed result = ask(driver, lines + "shrink " + driver.begin()->first, patience);
+  lines += "shrink " + driver.begin()->first;
+  for (const std::size_t slot : positive) lines += fmt::format(" {}", slot);
+  Fuzzed result = ask(driver, lines, patience);
   if (result.failures.empty()) return {};
   return std::move(result.failures[0]);
 }

@@ -67,7 +67,9 @@ class Fuzzer {
   Fuzzed search(const DriverClasses& driver, const Campaign& campaign,
                 const cage::Patience& patience);
   /// Returns the same failure with the most ordinary values that it finds; nothing if it does not fail again.
+  /// It prefers positive values for the parameters in `positive`.
   std::optional<FailedRun> shrink(const DriverClasses& driver, const Draws& draws,
+                                  const std::vector<std::size_t>& positive,
                                   const cage::Patience& patience);
 
  private:

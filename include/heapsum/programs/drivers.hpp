@@ -55,7 +55,12 @@ struct Oddity {
   bool has_negative = false, has_huge = false;  // outside strings
   bool has_alias = false;                       // an object is passed again
   bool has_lambda = false;
-  std::size_t arrays = 0;  // the rows of a matrix count too
+  bool has_index_lambda = false;  // a lambda returns an int
+  std::size_t arrays = 0;         // the rows of a matrix count too
+  bool has_slice = false;  // a call before the last gets an array and an int, or a string and two
+  /// The parameters that are numeric arguments of the constructors and factories before the last call.
+  std::vector<std::size_t> settings{};
+  bool has_nonpositive_setting = false;  // one of them is not positive
 };
 
 struct Driver {

@@ -77,6 +77,10 @@ std::optional<Location> Collection::place(Failed& failed) const {
   return at;
 }
 
+bool Collection::has_source(const Defect& placed) const {
+  return labeller_.has_source(*own_frame(placed));
+}
+
 bool Collection::is_bug(Failed failed) const {
   return place(failed) && failed.defect.label == Label::bug;
 }

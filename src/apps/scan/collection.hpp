@@ -42,6 +42,7 @@ class Collection {
   /// Labels the defect and gives it the project's path.
   [[nodiscard]] std::optional<Location> place(report::Defect& defect) const;
   [[nodiscard]] bool is_bug(Failed failed) const;
+  [[nodiscard]] bool has_source(const report::Defect& placed) const;
   [[nodiscard]] classfile::ClassPath& classes() const { return project_.class_path(); }
   [[nodiscard]] const check::Labeller& labeller() const { return labeller_; }
 

@@ -132,7 +132,10 @@ class ConcretePass {
       return;
     }
     if (!is_bug && !listed_.insert(*at).second) return;
-    const auto least = with_.fuzzer.shrink(driver.classes, run.draws, attempt_.patience);
+    // Without a source, a setting of 0 excuses a failure, so only a failure that needs one may keep it.
+    std::vector<std::size_t> positive;
+    if (!with_.collection.has_source(defect)) positive = driver.oddity(run.draws).settings;
+    const auto least = with_.fuzzer.shrink(driver.classes, run.draws, positive, attempt_.patience);
     std::optional<Failed> failed;
     if (least && least->exception != kNoMemory) failed = replayed(into.goal.wish, *least);
     // Another method may have a more ordinary input for this failure, but a run without an end is costly to examine.

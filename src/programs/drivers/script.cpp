@@ -2,9 +2,7 @@
 #include "script.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <charconv>
-#include <cmath>
 #include <functional>
 #include <set>
 #include <string_view>
@@ -37,39 +35,6 @@ std::string with_slots(std::string_view text, const std::function<std::string(st
 std::size_t within(const jvm::Draw& draw, std::size_t least, std::size_t most) {
   const auto n = static_cast<std::size_t>(draw.bits);
   return n < least ? most : std::min(n, most);
-}
-
-/// Returns the number that a value is, or the longest that a string contains.
-double number_in(const jvm::Draw& draw, const std::string& descriptor) {
-  if (descriptor == "C") return 0;
-  if (descriptor == "D") return std::bit_cast<double>(draw.bits);
-  if (descriptor == "F") return std::bit_cast<float>(static_cast<std::uint32_t>(draw.bits));
-  auto largest = static_cast<double>(draw.bits);
-  double digits = 0;
-  for (const char16_t unit : draw.units) {
-    digits = unit >= '0' && unit <= '9' ? 10 * digits + (unit - '0') : 0;
-    largest = std::max(largest, digits);
-  }
-  return largest;
-}
-
-void add_oddity(const Script& script, const Block& block, const jvm::Draws& draws, Oddity& all) {
-  constexpr double kHuge = 1e18;
-  for (const Statement& s : block) {
-    if (s.kind == Statement::Kind::choice) add_oddity(script, chosen_option(s, draws), draws, all);
-    for (const Operation& o : s.value.code) {
-      if (o.kind == Operation::Kind::new_array) ++all.arrays;
-      all.has_lambda |= o.kind == Operation::Kind::lambda;
-      if (o.kind != Operation::Kind::slot) continue;
-      const Slot& slot = script.slots[o.number];
-      const double n = number_in(draw_of(draws, o.number), slot.descriptor);
-      all.has_negative |= n < 0 && slot.descriptor != "B";
-      all.has_huge |= std::abs(n) > kLargestSize && slot.descriptor.size() == 1;
-      all.has_alias |= s.kind == Statement::Kind::condition && slot.kind == Slot::Kind::expression;
-      all.largest =
-          std::max(all.largest, static_cast<std::uint64_t>(std::fmin(std::abs(n), kHuge)));
-    }
-  }
 }
 
 class ChosenJava {
@@ -215,13 +180,6 @@ bool Driver::has_prefix(const jvm::Draws& draws) const {
            return draw.first < slots.size() &&
                   slots[draw.first].kind == Slot::Kind::prefix_parameter;
          });
-}
-
-Oddity Driver::oddity(const jvm::Draws& draws) const {
-  Oddity all;
-  add_oddity(*script, script->setup, draws, all);
-  add_oddity(*script, script->last, draws, all);
-  return all;
 }
 
 }  // namespace heapsum::programs

@@ -15,7 +15,7 @@ public class Labelled {
   public static int exact(int n) { return Math.negateExact(n); } // rejected argument
   public static int length(String text) { return text.length(); } // null argument
   public static int optional(@Nullable String text) { return text.length(); } // bug
-  public static void asserted(char c, long n, float f) { assert c != '\u00e9' || n != 1L << 40 || f == f; } // bug
+  public static void asserted(char c, long n, float f) { assert c != '\u00e9' || n != 1L << 40 || f == f; } // bug, jar: rejected argument
   public static int cleanedUp(int[] values) {
     try {
       return values[1]; // bug
@@ -68,6 +68,32 @@ public class Labelled {
     public Scale(int unit) { this.unit = unit; }
     public int ticks() { return 60 / unit; } // bug, jar: rejected argument
     public char sign() { return "+".charAt(unit >> 31); } // bug, jar: rejected argument
+  }
+
+  public static void tested(int n) { assert throughHelper(n) != 3; } // bug
+  public static void computed(int n) { int twice = n + n; assert twice != 6; } // bug
+  public static int header(java.nio.ByteBuffer from) { return from == null ? 0 : from.get() + 1; } // bug, jar: rejected argument
+  public static void fill(int[] into) { into[2] = 1; } // bug, jar: rejected argument
+  public static String word(String text) { Object token = text.isEmpty() ? (Object) 0 : text; return (String) token; } // bug
+  public static int slope(int[] values, int at) { return values.length == 2 ? 9 / values[at & 1] : 0; } // bug
+
+  public static class Window {
+    private final int[] cells;
+    private final int end;
+    public Window(int[] cells, int end) { this.cells = cells; this.end = end; }
+    public int last() { return end > 0 && end < 9 ? cells[end - 1] : 0; } // bug, jar: rejected argument
+  }
+
+  public static class Ring {
+    private final int room;
+    public Ring(int room) { this.room = room; }
+    public int initial(String name) { return name.charAt(0) + room; } // bug
+  }
+
+  public static class Cipher {
+    private int[] keys;
+    public void init(int seed) { keys = new int[] {seed}; }
+    public int rounds() { return keys.length; } // bug, jar: null argument
   }
 
   public interface Source { String text(); }

@@ -13,9 +13,9 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/api.hpp>
-#include <heapsum/programs/data_flow.hpp>
 
 #include "argument_flow.hpp"
+#include "expectations.hpp"
 #include "java/origins.hpp"
 #include "outline.hpp"
 
@@ -34,7 +34,8 @@ constexpr auto kVague =
 // The JDK's signals that an operation is not possible now.
 constexpr auto kRefusals = std::to_array<std::string_view>(
     {"NoSuchElementException", "EmptyStackException", "IllegalStateException",
-     "IllegalMonitorStateException", "UnsupportedOperationException"});
+     "IllegalMonitorStateException", "UnsupportedOperationException", "BufferOverflowException",
+     "BufferUnderflowException"});
 constexpr auto kChecks = std::to_array<std::string_view>(
     {"requireNonNull", "requireNonNullElse", "requireNonNullElseGet", "checkIndex",
      "checkFromToIndex", "checkFromIndexSize"});
@@ -45,38 +46,6 @@ std::string_view simple_name(std::string_view internal_name) {
 
 bool has_line(const Method& m, std::uint32_t line) {
   return m.code && std::ranges::count(m.code->line_numbers, line, &classfile::LineNumber::line) > 0;
-}
-
-bool assigns(const ClassFile& c, const Method& m, std::string_view field) {
-  return m.code && std::ranges::any_of(m.code->instructions, [&](const auto& i) {
-           return i.opcode == classfile::Opcode::putfield && field_of(c, i).name == field;
-         });
-}
-
-/// The field has a setter, and a constructor leaves it to that.
-bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
-  const auto is_setter = [&](const Method& m) {
-    return m.flags.is_public() && m.name != "<init>" && m.type->parameters.size() == 1 &&
-           m.type->parameters[0] == field.type && assigns(c, m, field.name);
-  };
-  const auto omits_it = [&](const Method& m) {
-    return m.name == "<init>" && std::ranges::count(m.type->parameters, field.type) == 0;
-  };
-  return field.type.is_reference() && std::ranges::any_of(c.methods, is_setter) &&
-         std::ranges::any_of(c.methods, omits_it);
-}
-
-/// A public constructor stores one of its arguments in the field, "p/C.unit", as it is.
-bool is_given_to_constructor(const ClassFile* c, const std::string& field) {
-  return c != nullptr && std::ranges::any_of(c->methods, [&](const Method& m) {
-           if (m.name != "<init>" || !m.flags.is_public() || !m.code) return false;
-           const programs::DataFlow flow(*c, m);
-           return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
-             return i.opcode == classfile::Opcode::putfield && flow.operand(i, 0).parameter &&
-                    !flow.operand(i, 0).is_scaled &&
-                    field == std::string(c->name).append(".").append(field_of(*c, i).name);
-           });
-         });
 }
 
 }  // namespace
@@ -153,7 +122,9 @@ class Labeller::Rules {
     if (own_.empty()) return;
     entry_ = code.method(*own_.back());
     has_source_ = code.outline(own_.back()->owner) != nullptr;
-    if (!is_deliberate()) flow_ = argument_flow(code.classes(), own_lines(), thrown_.front());
+    if (is_deliberate()) return;
+    lines_ = own_lines();
+    flow_ = argument_flow(code.classes(), lines_, thrown_.front());
   }
 
   [[nodiscard]] const ArgumentFlow& flow() const { return flow_; }
@@ -177,8 +148,7 @@ class Labeller::Rules {
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
     if (is("ArithmeticException") && !has_source_ &&
-        (flow_.from_number != Flow::none ||
-         is_given_to_constructor(code_.find(own_.front()->owner), flow_.field)))
+        (flow_.from_number == Flow::direct || is_from_numbers_alone()))
       return "a divisor from the arguments, in code without a source";
     return cause_.is_by_throw ? refusal_by_jdk() : "";
   }
@@ -204,6 +174,16 @@ class Labeller::Rules {
     return entry_ != nullptr && entry_->type->parameters.empty() &&
            (entry_->flags.is_static() || entry_->name == "<init>");
   }
+  /// The caller chooses the class of no object.
+  [[nodiscard]] bool has_only_text_and_numbers() const {
+    return entry_ != nullptr && (entry_->flags.is_static() || entry_->name == "<init>") &&
+           std::ranges::all_of(entry_->type->parameters, [](const classfile::FieldType& type) {
+             return type.class_name.empty() || type.class_name == classfile::kString;
+           });
+  }
+  [[nodiscard]] bool is_from_numbers_alone() const {
+    return flow_.from_number != Flow::none && flow_.from_object == Flow::none;
+  }
   [[nodiscard]] bool is(std::string_view name) const {
     return std::ranges::count(thrown_, name) > 0;
   }
@@ -218,15 +198,10 @@ class Labeller::Rules {
 
   /// Such classes say in prose which setters must be called before their objects are used. Object's methods must work anyway.
   [[nodiscard]] bool lacks_setter_call() const {
-    const Method* m = has_source_ || own_.empty() ? nullptr : code_.method(*own_.front());
-    if (m == nullptr || !m->code || m->name == "equals" || m->name == "hashCode" ||
-        m->name == "toString")
-      return false;
-    const ClassFile& c = *code_.find(own_.front()->owner);
-    return std::ranges::any_of(m->code->instructions, [&](const auto& i) {
-      return i.opcode == classfile::Opcode::getfield &&
-             m->code->line_of(i.pc) == own_.front()->line && is_left_to_setter(c, field_of(c, i));
-    });
+    if (has_source_ || lines_.empty()) return false;
+    const std::string_view name = lines_.front().method->name;
+    return name != "equals" && name != "hashCode" && name != "toString" &&
+           expects_earlier_call(lines_.front());
   }
 
   [[nodiscard]] std::vector<CodeLine> own_lines() const {
@@ -296,11 +271,12 @@ class Labeller::Rules {
   [[nodiscard]] std::string_view bad_index() const {
     if (flow_.from_number == Flow::direct && !flow_.is_checked)
       return "an index or size that is passed on as it is";
-    if (is("NegativeArraySizeException") && flow_.from_number != Flow::none &&
-        flow_.from_object == Flow::none)
+    if (is("NegativeArraySizeException") && is_from_numbers_alone())
       return "a negative or huge size";
     if (flow_.from_number != Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
+    if (!cause_.is_by_throw && !has_source_ && expects_array_length(lines_))
+      return "an array that is too short, in code without a source";
     if (cause_.is_by_throw && !has_source_ && is_delegation() &&
         (callee_->owner.starts_with("java/util/") || flow_.from_object == Flow::direct))
       return "a refusal of the JDK that is passed on";
@@ -309,7 +285,7 @@ class Labeller::Rules {
 
   /// Drivers use raw types, so they can break what generic code may assume.
   [[nodiscard]] std::string_view bad_type() const {
-    if (entry_name() == "equals" || flow_.is_allocated) return {};
+    if (entry_name() == "equals" || flow_.is_allocated || has_only_text_and_numbers()) return {};
     const ClassFile* c = code_.find(own_.back()->owner);
     const bool is_generic =
         (entry_ != nullptr && entry_->signature) || (c != nullptr && c->signature);
@@ -334,6 +310,7 @@ class Labeller::Rules {
   const Cause::Frame* callee_ = nullptr;    // the library method that the user's code called
   const Method* entry_ = nullptr;
   bool has_source_ = false;
+  std::vector<CodeLine> lines_{};  // the innermost first
   ArgumentFlow flow_{};
 };
 

@@ -11,13 +11,15 @@ import java.util.Set;
 final class Campaign {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
-  private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200;
+  private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
   private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, THOROUGH = 200_000;
 
   private final Method main;
   private final List<Trial> corpus = new ArrayList<>();
   private final Set<Probes.Body> entered = new HashSet<>();
   private final Map<String, Trial> failures = new LinkedHashMap<>();
+  /** The parameters whose ordinary values are positive. */
+  private final Set<Integer> positive = new HashSet<>();
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
@@ -79,7 +81,7 @@ final class Campaign {
     }
     String key = trial.key();
     Trial known = failures.get(key);
-    if (key != null && (known == null ? failures.size() < MOST_FAILURES : trial.oddity() < known.oddity())) failures.put(key, trial);
+    if (key != null && (known == null ? failures.size() < MOST_FAILURES : oddity(trial) < oddity(known))) failures.put(key, trial);
   }
 
   /** The last values are those of the call that refused them. */
@@ -106,7 +108,8 @@ final class Campaign {
   }
 
   /** Records the most ordinary input that it finds with the same failure. A run that is only long is no failure. */
-  void shrink(Map<Integer, Value> given) throws IllegalAccessException {
+  void shrink(Map<Integer, Value> given, List<String> positiveSlots) throws IllegalAccessException {
+    for (String slot : positiveSlots) positive.add(Integer.valueOf(slot));
     Trial best = run(given, null, Trial.FUEL);
     if (best.key() == null) return;
     for (Trial before = null; before != best; ) {
@@ -118,10 +121,20 @@ final class Campaign {
     if (best.isBuilt) record(best);
   }
 
+  private double oddity(Integer slot, Value v) {
+    return v.oddity() + (positive.contains(slot) && !(v.number() > 0) ? ODDITY_OF_ZERO : 0);
+  }
+
+  private double oddity(Trial trial) {
+    double all = 0;
+    for (Map.Entry<Integer, Value> one : trial.drawn.entrySet()) all += 1 + oddity(one.getKey(), one.getValue());
+    return all;
+  }
+
   private Trial simplified(Trial trial, Integer slot) throws IllegalAccessException {
     Value old = trial.drawn.get(slot);
     for (Value simpler : old == null ? List.<Value>of() : old.simpler()) {
-      if (simpler.oddity() >= old.oddity()) continue;
+      if (oddity(slot, simpler) >= oddity(slot, old)) continue;
       Map<Integer, Value> alone = new HashMap<>(trial.drawn), together = new HashMap<>(trial.drawn);
       alone.put(slot, simpler);
       // Values that have to be equal can only change together.
@@ -132,7 +145,7 @@ final class Campaign {
       for (Map<Integer, Value> values : alone.equals(together) ? List.of(alone) : List.of(alone, together)) {
         if (work > WORK_OF_SHRINKING || isStopped) return null;
         Trial other = run(values, null, Trial.FUEL);
-        if (trial.key().equals(other.key()) && other.oddity() < trial.oddity()) return other;
+        if (trial.key().equals(other.key()) && oddity(other) < oddity(trial)) return other;
       }
     }
     return null;

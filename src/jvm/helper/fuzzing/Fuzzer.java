@@ -152,7 +152,7 @@ final class Fuzzer implements Runnable {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
       campaign = new Campaign(main);
-      if (request[0].equals("shrink")) campaign.shrink(given);
+      if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
           Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted);
     } catch (Throwable e) {

@@ -143,12 +143,6 @@ final class Trial {
     return false;
   }
 
-  double oddity() {
-    double all = 0;
-    for (Value v : drawn.values()) all += 1 + v.oddity();
-    return all;
-  }
-
   /** Appends their number, and each value after its parameter. */
   void writeValues(StringBuilder to) {
     to.append(' ').append(drawn.size());

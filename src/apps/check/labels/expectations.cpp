@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "expectations.hpp"
+
+#include <algorithm>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/data_flow.hpp>
+
+namespace heapsum::check {
+
+using classfile::ClassFile;
+using classfile::Instruction;
+using classfile::Method;
+using classfile::Opcode;
+
+namespace {
+
+bool assigns(const ClassFile& c, const Method& m, std::string_view field) {
+  return m.code && std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
+           return i.opcode == Opcode::putfield && field_of(c, i).name == field;
+         });
+}
+
+bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
+  const auto is_setter = [&](const Method& m) {
+    return m.flags.is_public() && m.name != "<init>" && m.type->parameters.size() == 1 &&
+           m.type->parameters[0] == field.type && assigns(c, m, field.name);
+  };
+  const auto omits_it = [&](const Method& m) {
+    return m.name == "<init>" && std::ranges::count(m.type->parameters, field.type) == 0;
+  };
+  return std::ranges::any_of(c.methods, is_setter) && std::ranges::any_of(c.methods, omits_it);
+}
+
+/// A class that compares a field with null knows that it may be null.
+bool is_tested(const ClassFile& c, std::string_view field) {
+  return std::ranges::any_of(c.methods, [&](const Method& m) {
+    if (!m.code) return false;
+    const programs::DataFlow flow(c, m);
+    return std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
+      if (i.opcode != Opcode::ifnull && i.opcode != Opcode::ifnonnull) return false;
+      const Instruction* read = flow.operand(i, 0).producer;
+      return read != nullptr && read->opcode == Opcode::getfield &&
+             field_of(c, *read).name == field;
+    });
+  });
+}
+
+bool is_left_to_initialiser(const ClassFile& c, std::string_view field) {
+  const auto calls_own_code = [&](const Instruction& i) {
+    return classfile::is_call(i.opcode) && called(c, i).owner.name == c.name;
+  };
+  const auto omits_it = [&](const Method& m) {
+    return m.name == "<init>" && m.code && !assigns(c, m, field) &&
+           std::ranges::none_of(m.code->instructions, calls_own_code);
+  };
+  const auto initialises = [&](const Method& m) {
+    return m.name != "<init>" && assigns(c, m, field);
+  };
+  return std::ranges::any_of(c.methods, omits_it) && std::ranges::any_of(c.methods, initialises) &&
+         !is_tested(c, field);
+}
+
+}  // namespace
+
+bool expects_earlier_call(const CodeLine& at) {
+  const ClassFile& c = *at.file;
+  const classfile::Code& code = *at.method->code;
+  return std::ranges::any_of(code.instructions, [&](const Instruction& i) {
+    if (i.opcode != Opcode::getfield || code.line_of(i.pc).value_or(0) != at.line) return false;
+    const classfile::FieldRef& field = field_of(c, i);
+    return field.type.is_reference() &&
+           (is_left_to_setter(c, field) ||
+            (field.owner.name == c.name && is_left_to_initialiser(c, field.name)));
+  });
+}
+
+bool expects_array_length(const std::vector<CodeLine>& stack) {
+  const auto takes_array = [](const CodeLine& line) {
+    return std::ranges::any_of(line.method->type->parameters, &classfile::FieldType::is_array);
+  };
+  if (stack.empty() || !std::ranges::all_of(stack, takes_array)) return false;
+  const CodeLine& at = stack.front();
+  const classfile::Code& code = *at.method->code;
+  const programs::DataFlow flow(*at.file, *at.method);
+  programs::Parameters on_line, accessed, relied_on, measured;
+  for (const Instruction& i : code.instructions) {
+    const bool is_store = is_within(i.opcode, Opcode::iastore, Opcode::sastore);
+    const bool is_length = i.opcode == Opcode::arraylength;
+    if (!is_store && !is_length && !is_within(i.opcode, Opcode::iaload, Opcode::saload)) continue;
+    const auto array = flow.operand(i, stack_effect(*at.file, i).takes - 1).parameter;
+    if (!array) continue;
+    if (is_length) measured.set(*array);
+    if (is_store || accessed[*array]) relied_on.set(*array);
+    if (code.line_of(i.pc).value_or(0) == at.line) on_line.set(*array);
+    accessed.set(*array);
+  }
+  return (on_line & relied_on & ~measured).any();
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the bytecode of a class shows that it expects of its callers. Without a source, this stands in for the documentation.
+#pragma once
+
+#include "argument_flow.hpp"
+
+namespace heapsum::check {
+
+/// The line reads a field that a constructor leaves to a setter or to another initialising call.
+bool expects_earlier_call(const CodeLine& at);
+
+/// The line accesses an array argument whose length the method never reads, although it fills the array or reads it repeatedly.
+/// That line is the first of the stack, whose other methods take arrays too.
+bool expects_array_length(const std::vector<CodeLine>& stack);
+
+}  // namespace heapsum::check
