@@ -112,6 +112,16 @@ TEST_F(ScanPasses, EachGivesTheSameLabelsGroupsAndFingerprints) {
   EXPECT_EQ(fingerprints["concrete"], fingerprints["symbolic"]);
 }
 
+TEST_F(ScanPasses, AnOverridingStepRunsThroughTheInheritedMethodsThatAreNotExcluded) {
+  const std::string file = source("Filters");
+  for (const std::string pass : {"concrete", "symbolic"}) {
+    const json found = scanned(file, "--include Unquote --exclude Base.twice --search " + pass);
+    EXPECT_EQ(bugs(found), marked(file)) << pass;
+    EXPECT_EQ(of_entry(found["methods"], "apply")["called"], true) << pass;
+    EXPECT_TRUE(of_entry(found["methods"], "twice").is_null()) << pass;
+  }
+}
+
 TEST_F(ScanPasses, ObjectsComeFromClassesThatAreNotIncluded) {
   EXPECT_EQ(bugs(scanned(source("Evidence"), "--replay off --include Evidence.density")).size(),
             1U);

@@ -87,11 +87,10 @@ class ConcretePass {
         found.goals.push_back({goal, {.obstacle = driver.error()}});
         continue;
       }
-      const jvm::Fuzzed fuzzed =
-          with_.fuzzer.search(driver.value().classes,
-                              {goal.wish.owner + "." + goal.wish.method, goal.wish.seed,
-                               search_.work, goal.numbers == Numbers::small},
-                              patience);
+      const jvm::Fuzzed fuzzed = with_.fuzzer.search(
+          driver.value().classes,
+          {body_of(goal.wish), goal.wish.seed, search_.work, goal.numbers == Numbers::small},
+          patience);
       if (fuzzed.end == End::unavailable)
         return {.trouble = "the concrete pass did not run, because " + fuzzed.why};
       if (fuzzed.end == End::late && fuzzed.failures.empty()) break;
@@ -103,6 +102,13 @@ class ConcretePass {
   }
 
  private:
+  /// Returns "p/C.m(I)V" with the class that declares the method.
+  [[nodiscard]] std::string body_of(const programs::DriverWish& wish) const {
+    const auto& inherited = with_.group.inherited_from;
+    const auto at = inherited.find({wish.owner, wish.method});
+    return (at == inherited.end() ? wish.owner : at->second) + "." + wish.method;
+  }
+
   /// All the work is charged, since a program that reads the clock would use another amount each time.
   [[nodiscard]] Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed) const {
     goal.wish.values = programs::Values::after_prefix;

@@ -3,7 +3,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <set>
 #include <utility>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/selection.hpp>
 
 namespace heapsum::scan {
 
@@ -35,21 +40,57 @@ Group& group_for(const programs::Project& project, const std::string& file, prog
   return group;
 }
 
+/// The method fills in a step of a superclass's methods.
+bool is_hook(programs::Api& api, const classfile::ClassFile& c, const classfile::Method& m) {
+  if (m.flags.is_static() || m.name == "<init>" || !c.super_name) return false;
+  const auto above = api.hierarchy().method(std::string(*c.super_name), m.name, m.descriptor);
+  return above && !classfile::is_of_the_runtime(above->owner->name);
+}
+
+/// Adds the public methods of superclasses, unless the scan starts in them anyway.
+void add_inherited(const programs::Selection& selection, const classfile::ClassFile& heir,
+                   Group& to) {
+  const std::string name(heir.name);
+  std::set<std::string> seen;
+  for (const auto& [owner, m] : to.api->methods(heir)) {
+    const std::string method = std::string(m->name).append(m->descriptor);
+    if (owner->flags.is_interface() || classfile::is_visibility_bridge(*owner, *m) ||
+        !seen.insert(method).second)
+      continue;
+    if (owner == &heir || !m->flags.is_public() || m->flags.is_static() ||
+        m->flags.is_synthetic() || m->name.find_first_of("<$") != std::string_view::npos)
+      continue;
+    const programs::Entry declared{std::string(owner->name), method};
+    if (!selection.has(name, method) || selection.excludes(owner->name, method) ||
+        std::ranges::count(to.methods, declared, &Group::Method::entry) > 0)
+      continue;
+    to.methods.push_back({{name, method}, true});
+    to.inherited_from[{name, method}] = declared.owner;
+  }
+}
+
 }  // namespace
 
 std::deque<Group> groups_of(const programs::Project& project) {
   const programs::Access access = access_to(project);
   std::deque<Group> groups;
+  std::map<std::string, Group*> with_hooks;
   for (const std::string& file : project.files()) {
     Group& group = group_for(project, file, access, groups);
     for (programs::Entry& entry : project.declared(file).methods) {
       const classfile::ClassFile* c = group.api->find(entry.owner);
       const classfile::Method* m = c ? programs::declared_method(*c, entry.method) : nullptr;
-      if (m != nullptr && group.api->is_open(*c, *m, programs::package_of(entry.owner)))
+      if (m == nullptr) continue;
+      if (group.api->is_open(*c, *m, programs::package_of(entry.owner)))
         group.methods.push_back(
             {std::move(entry), m->flags.is_public() && programs::is_public(*c)});
+      else if (programs::is_public(*c) && !c->flags.is_abstract() && is_hook(*group.api, *c, *m))
+        with_hooks.emplace(entry.owner, &group);
     }
   }
+  const programs::Selection selection(project.wanted());
+  for (const auto& [name, group] : with_hooks)
+    add_inherited(selection, *group->api->find(name), *group);
   return groups;
 }
 

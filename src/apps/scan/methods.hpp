@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -23,9 +24,11 @@ struct Group {
   std::unique_ptr<programs::Api> api{};
   std::vector<programs::ClausePlace> clauses{};
   std::vector<Method> methods{};
+  std::map<programs::Entry, std::string> inherited_from{};
 };
 
-/// Takes only the public methods of a class in an archive.
+/// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it
+/// inherits, since only they lead there.
 std::deque<Group> groups_of(const programs::Project& project);
 
 }  // namespace heapsum::scan

@@ -145,6 +145,7 @@ void Api::find_inner_methods() {
   using Place = std::pair<const ClassFile*, const Method*>;
   std::multimap<std::pair<std::string_view, std::string_view>, Place> hidden;
   std::vector<Place> pending;
+  std::set<const Method*> inherited;
   for (const std::string& name : own_) {
     const ClassFile* c = find(name);
     if (c == nullptr) continue;
@@ -153,6 +154,11 @@ void Api::find_inner_methods() {
         hidden.emplace(std::pair(m.name, m.descriptor), Place(c, &m));
       else if (m.name != "main")
         pending.emplace_back(c, &m);
+    if (!is_public(*c) || c->flags.is_abstract()) continue;
+    for (const auto& [above, m] : methods(*c))
+      if (above != c && m->flags.is_public() && !m->flags.is_static() && m->name != "<init>" &&
+          inherited.insert(m).second)
+        pending.emplace_back(above, m);
   }
   while (!pending.empty()) {
     const auto [c, m] = pending.back();

@@ -158,8 +158,9 @@ Planner::Value Planner::argument(const Member& callee, std::size_t n, const Valu
   if (&m == entry_.method && type.name == classfile::kObject && type.dimensions == 0) {
     if (m.name == "equals") alternatives.emplace_back([&] { return value({wish_.owner}, effort); });
     if (is_sampled() && !type.is_variable && !callee.owner->signature)
-      for (const char* other : {"java/lang/String", "java/lang/Long"})
-        alternatives.emplace_back([&, other] { return value({other}, effort); });
+      for (const ValueType& other :
+           {ValueType{"java/lang/String"}, {"java/lang/Long"}, {"java/util/List"}, {"I", 1, true}})
+        alternatives.emplace_back([&, other] { return value(other, effort); });
   }
   if (is_nullable(m, n))
     alternatives.emplace_back([&] {

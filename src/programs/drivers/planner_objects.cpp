@@ -46,6 +46,12 @@ bool is_repeatable(const Producer& p) {
          (p.method->name != "now" && !p.method->type->parameters.empty());
 }
 
+/// Such a producer adds no choices to a script, so a sample can have many.
+bool has_no_arguments(const Producer* p) {
+  return p->method == nullptr ||
+         (p->method->flags.is_static() && p->method->type->parameters.empty());
+}
+
 }  // namespace
 
 bool Planner::in_prefix(const ScriptBuilder::Option& option) {
@@ -77,7 +83,9 @@ Planner::Value Planner::object(const std::string& type, Effort effort) {
   std::vector<ScriptBuilder::Option> options;
   bool has_direct = false;  // a producer that needs no other object as its receiver
   const bool takes_all = is_sampled() && effort.depth == 0;
-  for (const Producer* p : producers_of(type, effort))
+  const std::vector<const Producer*> producers = producers_of(type, effort);
+  options.reserve(producers.size());
+  for (const Producer* p : producers)
     options.emplace_back([&, p] {
       if ((p->needs_receiver() && has_direct && !takes_all) || !produce(*p, slot, effort.inner()))
         return false;
@@ -87,6 +95,8 @@ Planner::Value Planner::object(const std::string& type, Effort effort) {
   std::size_t most = effort.depth == 1 ? 2 : 1;
   if (effort.depth == 0) most = is_sampled() ? kProducersOfSample : kProducersOfInput;
   if (api_.find(type)->flags.is_enum()) most = kProducersTried;
+  if (is_sampled())
+    most = std::max<std::size_t>(most, std::ranges::count_if(producers, has_no_arguments));
   Value built;
   in_prefix([&] {
     if (builder_.choose(options, most)) built = derived({type, builder_.use(slot)}, effort);

@@ -17,11 +17,11 @@
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
 
+#include <heapsum/programs/selection.hpp>
 #include "catalog.hpp"
 #include "contracts/contracts.hpp"
 #include "entries.hpp"
 #include "layout.hpp"
-#include "selection.hpp"
 #include "sources/sketch.hpp"
 #include "subject.hpp"
 #include "subjects.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "selection.hpp"
+#include <heapsum/programs/selection.hpp>
 
 #include <algorithm>
 #include <sstream>

@@ -43,4 +43,24 @@ public class Inputs {
     for (int at = 0; (at = line.indexOf(';', at)) >= 0; ) n++; // bug
     return n;
   }
+
+  public static Object head(Object any) {
+    if (any instanceof java.util.List<?> list) return 6 / list.size(); // bug
+    return any instanceof int[] cells ? cells[0] : any; // bug
+  }
+
+  public static final class Coin {
+    private final int cents;
+    private Coin(int cents) { this.cents = cents; }
+    public static Coin penny() { return new Coin(1); }
+    public static Coin nickel() { return new Coin(5); }
+    public static Coin dime() { return new Coin(10); }
+    public static Coin quarter() { return new Coin(25); }
+    public static Coin half() { return new Coin(50); }
+    public static Coin dollar() { return new Coin(100); }
+  }
+
+  public static int change(Coin[] purse) {
+    return purse.length == 2 ? 100 / (purse[0].cents + purse[1].cents - 150) : 0; // bug
+  }
 }

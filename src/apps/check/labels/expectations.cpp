@@ -23,8 +23,8 @@ bool assigns(const ClassFile& c, const Method& m, std::string_view field) {
 
 bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
   const auto is_setter = [&](const Method& m) {
-    return m.flags.is_public() && m.name != "<init>" && m.type->parameters.size() == 1 &&
-           m.type->parameters[0] == field.type && assigns(c, m, field.name);
+    return m.flags.is_public() && m.name != "<init>" &&
+           std::ranges::count(m.type->parameters, field.type) > 0 && assigns(c, m, field.name);
   };
   const auto omits_it = [&](const Method& m) {
     return m.name == "<init>" && std::ranges::count(m.type->parameters, field.type) == 0;

@@ -277,6 +277,8 @@ class Labeller::Rules {
       return "an index or size from the arguments, in code without a source";
     if (!cause_.is_by_throw && !has_source_ && expects_array_length(lines_))
       return "an array that is too short, in code without a source";
+    if (!has_source_ && callee_ != nullptr && callee_->owner.starts_with("java/nio/"))
+      return "a buffer that is too short, in code without a source";
     if (cause_.is_by_throw && !has_source_ && is_delegation() &&
         (callee_->owner.starts_with("java/util/") || flow_.from_object == Flow::direct))
       return "a refusal of the JDK that is passed on";
