@@ -80,6 +80,12 @@ TEST(Progress, IsShownWhenItIsAskedForAndOnlyThen) {
   EXPECT_NE(heapsum_interrupted(forever({})).err.find(" paths, "), std::string::npos);
 }
 
+TEST(Work, OfASearchTreeDoesNotMultiplyWithTheAliasesOfItsUnreadKeys) {
+  const ToolRun run = heapsum(
+      {"run", "examples/papers/kiasan-avl.javalite", "--k", "4", "--max-work", "10000000", "-q"});
+  EXPECT_NE(run.out.find("7099 complete paths"), std::string::npos) << run.out;
+}
+
 TEST(Scope, BoundsTheObjectsOfAClass) {
   const json found =
       findings(kEndless, {"--scope", "Node=1", "--scope", "Data=1", "--k", "5", "--witness"});

@@ -69,10 +69,12 @@ bool CaseTable::assume(std::size_t level, Formula f) {
 /// Rows that multiply at every level are independent choices, which the SAT core handles well, so they overflow early. Rows
 /// that grow slowly are the cycles of a walk, which it refutes only by a long search.
 std::size_t CaseTable::row_limit() const {
-  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 4;
+  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 4, kRowsWithNumbers = 8192;
   const std::size_t earlier =
       levels_.size() > kLevels ? levels_[levels_.size() - 1 - kLevels].before.rows.rows : 0;
-  return std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
+  const std::size_t most = std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
+  // A comparison of numbers is evaluated for each row, and not for 64 at once.
+  return constraints_.size() > 1 ? std::min(most, kRowsWithNumbers) : most;
 }
 
 /// Lists a split for each row in which f is open. Returns false as soon as they would give more than `most` live rows.
