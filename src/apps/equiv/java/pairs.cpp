@@ -18,6 +18,9 @@ namespace heapsum::equiv {
 
 namespace {
 
+constexpr const char* kStoppedAnalysis =
+    "--timeout or an interrupt stopped the analysis of the classes";
+
 std::string entry_text(const MemberName& m) {
   return fmt::format("{}.{}{}", classfile::java_name(m.owner), m.name, m.descriptor);
 }
@@ -113,6 +116,7 @@ class PairBuilder {
 
   std::optional<Error> lower_with(const std::optional<Driver>& reading) {
     if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
+    if (has_to_stop()) return Error{kStoppedAnalysis};
     if (!now_) now_ = std::make_shared<Lowering>(merged_.classes, folder_ + "/lowered");
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
@@ -130,7 +134,7 @@ class PairBuilder {
     bool has_given_up = false;
     start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name,
                                        [&] { return has_given_up = has_to_stop(); });
-    if (has_given_up) return Error{"--timeout or an interrupt stopped the analysis of the classes"};
+    if (has_given_up) return Error{kStoppedAnalysis};
     auto lowered = lower::lower_with_origins(now_->classes, start);
     if (!lowered)
       return fails_by_options(start) ? Error{lowered.error(), true} : as_reason(lowered.error());
