@@ -106,7 +106,8 @@ cluster::Finish Walker::walk(const cluster::Unit& unit) {
   guarded([&] {
     const bool has_started = start(search, way);
     is_whole = has_started &&
-               (frontier->joins() || way.turns.empty() || search.unroll(links_ahead(way))) &&
+               (frontier->joins() || way.turns.empty() ||
+                search.unroll(links_ahead(way, worker_.machine->policy_name()))) &&
                search.run();
     lost = has_started || way.turns.empty() ? 0 : 1;
   });

@@ -7,6 +7,7 @@
 #include <cstddef>
 
 #include <heapsum/explore/way.hpp>
+#include <heapsum/semantics/policy_name.hpp>
 
 namespace heapsum::explore {
 
@@ -18,7 +19,9 @@ inline constexpr std::size_t kLongestTrail = 256;
 
 /// A way that has turned at each of its last forks runs along a chain, such as the lengths of a list. Its worker follows the
 /// chain for as many links again, and so has side branches to give away. A chain of n links then changes hands log n times.
-inline std::size_t links_ahead(const Way& way) {
+/// The lazy policies have such ways in any wide tree, where following them would leave only tiny branches to give away.
+inline std::size_t links_ahead(const Way& way, semantics::PolicyName policy) {
+  if (policy != semantics::PolicyName::summary) return 0;
   constexpr std::size_t kShortestChain = 8;
   const auto gap =
       std::adjacent_find(way.turns.rbegin(), way.turns.rend(),

@@ -32,7 +32,8 @@ int main(int argc, char** argv) {
       "one rank, s  ranks  wall, s  efficiency  walked twice  idle  rank 0 serves   units\n");
   for (const double seconds : {tree[0].total, kHour})
     for (std::size_t ranks = 16; ranks <= 1024; ranks *= 2) {
-      const simulation::Outcome o = simulation::simulated(tree, seconds / tree[0].total, ranks, {});
+      const simulation::Outcome o =
+          simulation::simulated(tree, how.mode.policy, seconds / tree[0].total, ranks, {});
       if (std::abs(o.useful / seconds - 1) > 0.01)
         return refuse("simulate: error: work was lost or done twice\n");
       const double all = o.wall * static_cast<double>(ranks) / 100;

@@ -15,8 +15,9 @@ namespace {
 
 class Cluster {
  public:
-  Cluster(const std::vector<Node>& tree, double stretch, std::size_t ranks, const Network& network)
-      : tree_(tree), stretch_(stretch), network_(network), workers_(ranks) {}
+  Cluster(const std::vector<Node>& tree, semantics::PolicyName policy, double stretch,
+          std::size_t ranks, const Network& network)
+      : tree_(tree), policy_(policy), stretch_(stretch), network_(network), workers_(ranks) {}
 
   Outcome run() {
     for (std::size_t w = 0; w < workers_.size(); ++w) scheduler_.idle(w);
@@ -92,7 +93,7 @@ class Cluster {
     explore::Way way;
     for (const std::size_t n : turns_to(worker.waiting[0]))
       way.turns.push_back({tree_[n].depth, 1});
-    for (std::size_t links = explore::links_ahead(way); links > 0; --links) {
+    for (std::size_t links = explore::links_ahead(way, policy_); links > 0; --links) {
       const Node& node = tree_[worker.waiting.front()];
       if (node.children == 0) return;
       worker.waiting.pop_front();
@@ -164,6 +165,7 @@ class Cluster {
   }
 
   const std::vector<Node>& tree_;
+  semantics::PolicyName policy_;
   double stretch_;
   Network network_;
   std::vector<Worker> workers_;
@@ -175,9 +177,9 @@ class Cluster {
 
 }  // namespace
 
-Outcome simulated(const std::vector<Node>& tree, double stretch, std::size_t ranks,
-                  const Network& network) {
-  return Cluster(tree, stretch, ranks, network).run();
+Outcome simulated(const std::vector<Node>& tree, semantics::PolicyName policy, double stretch,
+                  std::size_t ranks, const Network& network) {
+  return Cluster(tree, policy, stretch, ranks, network).run();
 }
 
 }  // namespace heapsum::simulation

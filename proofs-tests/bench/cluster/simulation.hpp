@@ -24,7 +24,7 @@ struct Outcome {
 };
 
 /// Every recorded time is multiplied by `stretch`.
-Outcome simulated(const std::vector<Node>& tree, double stretch, std::size_t ranks,
-                  const Network& network);
+Outcome simulated(const std::vector<Node>& tree, semantics::PolicyName policy, double stretch,
+                  std::size_t ranks, const Network& network);
 
 }  // namespace heapsum::simulation
