@@ -76,6 +76,20 @@ auto rank_of(const Producer& p, const std::string& type) {
                     !is_constructor, p.method == nullptr, cost);
 }
 
+/// Returns the public methods that callers can run on objects of these classes, and that a supertype declares.
+std::vector<std::pair<const ClassFile*, const Method*>> inherited_methods(
+    Api& api, const std::vector<std::string>& heirs) {
+  std::set<std::pair<const ClassFile*, const Method*>> all;
+  for (const std::string& name : heirs) {
+    const ClassFile* c = api.find(name);
+    if (c == nullptr || !is_public(*c) || c->flags.is_abstract()) continue;
+    for (const auto& [above, m] : api.methods(*c))
+      if (above != c && m->flags.is_public() && !m->flags.is_static() && m->name != "<init>")
+        all.emplace(above, m);
+  }
+  return {all.begin(), all.end()};
+}
+
 }  // namespace
 
 bool is_public(const ClassFile& c) {
@@ -144,8 +158,7 @@ bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package)
 void Api::find_inner_methods() {
   using Place = std::pair<const ClassFile*, const Method*>;
   std::multimap<std::pair<std::string_view, std::string_view>, Place> hidden;
-  std::vector<Place> pending;
-  std::set<const Method*> inherited;
+  std::vector<Place> pending = inherited_methods(*this, own_);
   for (const std::string& name : own_) {
     const ClassFile* c = find(name);
     if (c == nullptr) continue;
@@ -154,11 +167,6 @@ void Api::find_inner_methods() {
         hidden.emplace(std::pair(m.name, m.descriptor), Place(c, &m));
       else if (m.name != "main")
         pending.emplace_back(c, &m);
-    if (!is_public(*c) || c->flags.is_abstract()) continue;
-    for (const auto& [above, m] : methods(*c))
-      if (above != c && m->flags.is_public() && !m->flags.is_static() && m->name != "<init>" &&
-          inherited.insert(m).second)
-        pending.emplace_back(above, m);
   }
   while (!pending.empty()) {
     const auto [c, m] = pending.back();
