@@ -114,6 +114,7 @@ TEST_F(ScanPasses, EachGivesTheSameLabelsGroupsAndFingerprints) {
 
 TEST_F(ScanPasses, AnOverridingStepRunsThroughTheInheritedMethodsThatAreNotExcluded) {
   const std::string file = source("Filters");
+  EXPECT_EQ(bugs(scanned(file, "--include Unquote.step")), marked(file));
   for (const std::string pass : {"concrete", "symbolic"}) {
     const json found = scanned(file, "--include Unquote --exclude Base.twice --search " + pass);
     EXPECT_EQ(bugs(found), marked(file)) << pass;

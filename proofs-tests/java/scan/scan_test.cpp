@@ -117,6 +117,9 @@ TEST(Scan, TakesMoreFailuresForRejectionsInAJar) {
   ASSERT_EQ(built.exit_code, 0) << built.err;
   EXPECT_EQ(labels_in(scanned(folder.path("a.jar") + " --show all --fail-on none", 0)),
             expected_labels(false));
+  EXPECT_EQ(scanned(folder.path("a.jar") + " --include Ring.initial --search symbolic",
+                    10)["counts"]["bug"],
+            1);
 }
 
 TEST(Scan, ABaselineSurvivesMovedLinesAndLetsOnlyNewBugsFail) {

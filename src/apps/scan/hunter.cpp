@@ -89,7 +89,9 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
     attempt.java = trusted_ && search.input == Input::built ? &*trusted_ : &sandboxed_;
   reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
   for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
-    const programs::Oddity oddity = driver.value().oddity(driver.value().draws_in(d.scenario));
+    programs::Oddity oddity = driver.value().oddity(driver.value().draws_in(d.scenario));
+    // The solver gives 0 to any number that does not matter, so a 0 is evidence only for a divisor.
+    oddity.has_nonpositive_setting &= d.kind == report::OutcomeKind::division_by_zero;
     reached.failures.push_back({std::move(d), oddity});
   }
   return reached;

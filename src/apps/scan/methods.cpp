@@ -61,7 +61,7 @@ void add_inherited(const programs::Selection& selection, const classfile::ClassF
         m->flags.is_synthetic() || m->name.find_first_of("<$") != std::string_view::npos)
       continue;
     const programs::Entry declared{std::string(owner->name), method};
-    if (!selection.has(name, method) || selection.excludes(owner->name, method) ||
+    if (selection.excludes(name, method) || selection.excludes(owner->name, method) ||
         std::ranges::count(to.methods, declared, &Group::Method::entry) > 0)
       continue;
     to.methods.push_back({{name, method}, true});

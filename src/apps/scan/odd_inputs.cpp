@@ -21,7 +21,9 @@ bool is_precondition(const classfile::ClassFile& c, const classfile::Code& code,
     const bool is_test = callee != nullptr && !callee->type->parameters.empty() &&
                          !classfile::is_of_the_runtime(callee->owner.name);
     if (callee != nullptr && callee->name == "<init>") {
-      if (is_inside && code.line_of(i.pc).value_or(0) == line) return true;
+      if (is_inside && callee->owner.name == "java/lang/AssertionError" &&
+          code.line_of(i.pc).value_or(0) == line)
+        return true;
     } else if (is_inside ? is_test : !is_within(i.opcode, Opcode::iload, Opcode::aload_3)) {
       return false;
     }

@@ -71,6 +71,7 @@ public class Labelled {
   }
 
   public static void tested(int n) { assert throughHelper(n) != 3; } // bug
+  public static void built(int n) { assert new Ring(n).initial("a") != 100; } // bug
   public static void computed(int n) { int twice = n + n; assert twice != 6; } // bug
   public static int header(java.nio.ByteBuffer from) { return from == null ? 0 : from.get() + 1; } // bug, jar: rejected argument
   public static int flag(java.nio.ByteBuffer from) { return from == null ? 0 : from.get(0) + 1; } // bug, jar: rejected argument
