@@ -141,7 +141,14 @@ LocationSet value_set(const Step& s, Config& c, const Places& places) {
   LocationSet values;
   for (const auto& [guard, l, f] : places)
     add_under(s, c, guard, std::get<Reference>(c.heap[l].fields[f.index()]).set(), values);
-  return live(s, c, std::move(values));
+  const bool had_aliases = values.size() > 2;
+  values = live(s, c, std::move(values));
+  // What a case table has found here takes a query once the table has overflowed.
+  const std::array anything{guard::yes()};
+  if (had_aliases && values.size() == 1 &&
+      !s.oracle.refutes_under(c.path, guard::yes(), anything).empty())
+    c.for_dead_aliases.rewarded();
+  return values;
 }
 
 LocationSet first_value_set(const Step& s, const Config& c, const Place& place) {

@@ -39,7 +39,7 @@ class Chain : public Solver {
     steps_.push_back({std::move(layer), answered, seconds});
   }
   void add_table(const ChainOptions& options) {
-    auto layer = std::make_unique<TableLayer>(*terms_, options, stats_.counted_work);
+    auto layer = std::make_unique<TableLayer>(*terms_, trail_, options, stats_.counted_work);
     table_ = layer.get();
     add(std::move(layer), &Stats::model);
   }
@@ -71,7 +71,7 @@ class Chain : public Solver {
                                   std::span<const Formula> goals) override {
     if (table_ == nullptr) return {};
     trail_.follow(path);
-    return table_->refuted(trail_.conjuncts(), given, goals);
+    return table_->refuted(given, goals);
   }
 
   std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {

@@ -21,6 +21,7 @@ class Trail {
   explicit Trail(Supports& supports) : supports_(&supports) {}
   void follow(const guard::Path& path);
   [[nodiscard]] const std::vector<guard::Formula>& conjuncts() const { return conjuncts_; }
+  [[nodiscard]] const std::vector<const guard::PathNode*>& nodes() const { return nodes_; }
   [[nodiscard]] bool contains(guard::Formula f) const {
     return f.code() < occurs_.size() && occurs_[f.code()] > 0;
   }

@@ -153,6 +153,37 @@ TEST(CaseTables, DoLittleMoreWorkAfterTheyForgetValues) {
         << name;
 }
 
+TEST(CaseTables, HaveTheAnswersOfZ3WhereTheyDeferFacts) {
+  for (const auto& [name, k] : {std::pair("aliasing/jobs", 5U), std::pair("aliasing/tags", 3U),
+                                std::pair("aliasing/mirror", 2U)})
+    EXPECT_EQ(
+        stats_of(name, k, {.limits = {}, .cross_check = true, .table_rows = kManyRows}).glances, 0U)
+        << name;
+}
+
+TEST(CaseTables, KeepASummaryExactWhereTheyDeferFactsAndDropTargets) {
+  for (const auto& [name, k] : {std::pair("aliasing/tags", 3U), std::pair("aliasing/mirror", 2U)}) {
+    const syntax::Program program = benchmark(name);
+    const Bounds bounds{.k = k, .unwind = k + 1, .scope = {}};
+    const Explored e = explored(program, PolicyName::summary, bounds, with_rows(kManyRows));
+    const std::vector<Judged> heaps = enumerate(program, {.bounds = bounds});
+    EXPECT_GT(heaps.size(), 20U) << name;
+    for (const Judged& judged : heaps) ASSERT_EQ(path_of(program, e, judged).wrong, "") << name;
+  }
+}
+
+TEST(CaseTables, DoNotGrowWithReferencesThatAreOnlyTestedForNull) {
+  EXPECT_EQ(stats_of("aliasing/jobs", 30, {.limits = {}, .table_rows = 256}).glances, 0U);
+}
+
+TEST(CaseTables, LeaveTheSearchForDeadAliasesToTheSolverAfterAnOverflow) {
+  const auto stats = [](std::size_t rows) {
+    return stats_of("aliasing/jobs", 30, {.limits = {}, .table_rows = rows});
+  };
+  EXPECT_GT(stats(24).glances, 0U);
+  EXPECT_LE(stats(24).glances, stats(0).glances);
+}
+
 TEST(CaseTables, RefuteTheSameGoalsWhateverWasAskedBefore) {
   const Explored e = explored(benchmark("aliasing/union"), PolicyName::summary,
                               {.k = 3, .unwind = 4, .scope = {}}, with_rows(24));

@@ -184,11 +184,27 @@ bool is_whole(const Step& s, Config& c, Location l, const Uninitialised& field) 
   return rest.is_false() || s.ask(c, rest).answer == guard::Answer::unsat;
 }
 
+/// The targets, without the aliases that the oracle sees not to exist under φx.
+std::vector<Target> live_targets(const Step& s, Config& c, const Discovery& d, Formula when) {
+  std::vector<Target> all = targets(s, c, d, when);
+  std::vector<Formula> there;
+  there.reserve(all.size());
+  for (const Target& t : all) there.push_back(t.available);
+  const std::vector<bool> dead = s.oracle.refutes_under(c.path, when, there);
+  // Paths with the same targets share their formulas, which is worth more than a few dead ones cost.
+  constexpr std::ptrdiff_t kTargetsPerDead = 4;
+  if (kTargetsPerDead * std::ranges::count(dead, true) < std::ssize(all)) return all;
+  std::vector<Target> alive;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (!dead[i] || !all[i].location.is_input()) alive.push_back(all[i]);
+  return alive;
+}
+
 }  // namespace
 
 std::optional<LocationSet> summarise(const Step& s, Config& c, const Discovery& d, Formula when,
                                      Formula kept) {
-  Offer offer = offered(s, c, targets(s, c, d, when));
+  Offer offer = offered(s, c, live_targets(s, c, d, when));
   const std::vector<Location> known = known_before(s, c, d, offer);
   if (offer.locations.empty()) {
     if (!cover(s, c, !when)) return std::nullopt;

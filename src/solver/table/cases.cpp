@@ -55,7 +55,8 @@ std::optional<PathCases> cases_of(const guard::Terms& terms, const guard::Path& 
                                   const ChoiceGuards& guards) {
   constexpr std::size_t kMostRows = 2048, kMostCases = 128;
   table::CaseTable table(terms, {}, kMostRows);
-  if (!table.follow(path.conjuncts()) || table.rows().live_count() > kMostCases)
+  if (!std::ranges::all_of(path.conjuncts(), [&](guard::Formula f) { return table.add(f); }) ||
+      table.rows().live_count() > kMostCases)
     return std::nullopt;
   std::vector<table::Row> rows;
   table.rows().for_each([](std::uint32_t) { return ~table::Word{0}; },

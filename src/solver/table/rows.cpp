@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "table/rows.hpp"
 
+#include <algorithm>
+
 namespace heapsum::solver::table {
 namespace {
 
@@ -18,11 +20,12 @@ std::size_t Rows::first_split(Unknown u) const {
   return after == 0 ? splits_.size() : after - 1;
 }
 
-bool Rows::was_split_on(Row row, Unknown u) const {
-  for (const std::size_t first = first_split(u); row != 0 && rows_[row].split >= first;
+const Split* Rows::last_split_on(Row row, Unknown u, std::size_t since) const {
+  for (since = std::max(since, first_split(u)); row != 0 && rows_[row].split >= since;
        row = origin(row).parent)
-    if (origin(row).kind != Split::Kind::comparison && origin(row).unknown == u) return true;
-  return false;
+    if (origin(row).kind != Split::Kind::comparison && origin(row).unknown == u)
+      return &origin(row);
+  return nullptr;
 }
 
 std::size_t Rows::live_count() const {

@@ -51,11 +51,13 @@ class Rows {
   [[nodiscard]] std::span<const Split> splits() const { return splits_; }
   /// The index of the first split on a choice or boolean, or the number of splits.
   [[nodiscard]] std::size_t first_split(Unknown u) const;
+  [[nodiscard]] bool has_split_on(Unknown u) const { return first_split(u) != splits_.size(); }
   /// The split that created a row other than row 0.
   [[nodiscard]] const Split& origin(Row row) const { return splits_[rows_[row].split]; }
   [[nodiscard]] ConstraintId constraint(Row row) const { return rows_[row].constraint; }
   [[nodiscard]] Row first_child(Row split_row) const { return rows_[split_row].first_child; }
-  [[nodiscard]] bool was_split_on(Row row, Unknown u) const;
+  /// Looks at the splits from the one with the index `since` on.
+  [[nodiscard]] const Split* last_split_on(Row row, Unknown u, std::size_t since = 0) const;
 
   /// The words of the bit vector of live rows; those before the first are 0.
   [[nodiscard]] std::uint32_t first_word() const { return first_word_; }

@@ -3,27 +3,29 @@
 #pragma once
 
 #include "table/case_table.hpp"
+#include "trail.hpp"
 
 namespace heapsum::solver {
 
 class TableLayer : public Layer {
  public:
-  TableLayer(const guard::Terms& terms, const ChainOptions& options, std::uint64_t& counted_work)
+  TableLayer(const guard::Terms& terms, const Trail& trail, const ChainOptions& options,
+             std::uint64_t& counted_work)
       : terms_(terms),
+        trail_(trail),
         table_(terms, options.limits, options.table_rows),
         counted_work_(counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     if (terms_.choice_count() == 0) return std::nullopt;
-    std::optional<guard::Verdict> verdict = table_.ask(q.conjuncts, q.goal);
+    std::optional<guard::Verdict> verdict = table_.ask(trail_.nodes(), q.goal);
     count_work();
     return verdict;
   }
 
   /// Answers guard::Oracle::refutes_under.
-  std::vector<bool> refuted(std::span<const guard::Formula> conjuncts, guard::Formula given,
-                            std::span<const guard::Formula> goals) {
-    if (!table_.follow(conjuncts)) return {};
+  std::vector<bool> refuted(guard::Formula given, std::span<const guard::Formula> goals) {
+    if (!table_.follow(trail_.nodes())) return {};
     std::vector<bool> marks = table_.refutes(given, goals);
     count_work();
     return marks;
@@ -36,6 +38,7 @@ class TableLayer : public Layer {
   }
 
   const guard::Terms& terms_;
+  const Trail& trail_;
   table::CaseTable table_;
   std::uint64_t& counted_work_;
   std::uint64_t counted_ = 0;

@@ -29,6 +29,17 @@ struct Truth {
   [[nodiscard]] bool holds(Row row) const {
     return ((*this)[row / kWordBits].holds & bit_of(row)) != 0;
   }
+  [[nodiscard]] bool holds_everywhere(const Rows& rows) const {
+    if (words == nullptr && !negated) return true;
+    for (std::uint32_t w = rows.first_word(); w < rows.end_word(); ++w)
+      if ((rows.live(w) & ~(*this)[w].holds) != 0) return false;
+    return true;
+  }
+  [[nodiscard]] bool is_open_somewhere(const Rows& rows) const {
+    for (std::uint32_t w = rows.first_word(); words != nullptr && w < rows.end_word(); ++w)
+      if ((rows.live(w) & (*this)[w].open()) != 0) return true;
+    return false;
+  }
   [[nodiscard]] bool is_open(Row row) const {
     return ((*this)[row / kWordBits].open() & bit_of(row)) != 0;
   }
