@@ -92,6 +92,16 @@ TEST_F(ScanPasses, TheConcreteOneStaysInTheSandboxWhenReplaysAreTrusted) {
   EXPECT_EQ(heapsum({"scan", file, "--search", "concrete", "--replay", "off"}).exit_code, 1);
 }
 
+TEST_F(ScanPasses, AMainMethodThatRunsLongIsNoEndlessLoop) {
+  const std::string file = folder_.write(
+      "Bench.java",
+      std::string("public class Bench { static double sum; public static void main(String[] a) { "
+                  "for (long i = 0; i < 90_000_000_000L; i++) sum += i; } }"));
+  const json found = scanned(file, "--search concrete -j 1");
+  EXPECT_EQ(of_entry(found["methods"], "main")["called"], true);
+  EXPECT_EQ(bugs(found), Lines());
+}
+
 TEST_F(ScanPasses, BothTogetherFindWhatNeitherDoesAlone) {
   EXPECT_EQ(bugs(scanned(source("Vault"), "--include Vault.open")), marked(source("Vault")));
   for (const std::string pass : {"concrete", "symbolic"})

@@ -43,6 +43,11 @@ bool is_without_end(const jvm::FailedRun& run) {
   return run.exception.empty() || run.exception == kOverflow;
 }
 
+/// A main method chooses its own numbers, and is often a benchmark.
+bool may_just_be_long(const programs::DriverWish& wish, const programs::Oddity& oddity) {
+  return oddity.largest > kSmallNumber || wish.method == "main([Ljava/lang/String;)V";
+}
+
 std::string obstacle_in(const jvm::Fuzzed& fuzzed) {
   switch (fuzzed.end) {
     case End::blocked: return "a call sleeps or waits";
@@ -168,7 +173,7 @@ class ConcretePass {
     for (Defect& d : described.defects)
       if (d.is_on_jvm) return Failed{std::move(d), oddity};
     // Only the machine knows which clause of a contract a line belongs to.
-    if (!with_.group.clauses.empty() || (run.exception.empty() && oddity.largest > kSmallNumber))
+    if (!with_.group.clauses.empty() || (run.exception.empty() && may_just_be_long(wish, oddity)))
       return {};
     Defect d = defect_of(run);
     if (!with_.collection.place(d)) return {};

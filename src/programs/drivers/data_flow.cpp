@@ -49,6 +49,7 @@ bool join_words(FlowWords& into, const FlowWords& other) {
     }
     joined.is_scaled |= o.is_scaled;
     joined.from |= o.from;
+    joined.summands |= o.summands;
     has_changed |= std::exchange(into[n].origin, joined) != joined;
   }
   return has_changed;
@@ -103,12 +104,20 @@ struct FlowFrame {
     const auto [takes, puts] = stack_effect(c, i);
     const FlowWords taken = pop(takes);
     ValueOrigin result{.producer = &i};
-    for (const FlowWord& word : taken) result.from |= word.origin.from;
-    if (is_comparison(i.opcode))
-      for (const FlowWord& word : taken)
-        if (word.local && word.origin.is_scaled) local(*word.local).origin.from |= result.from;
+    Parameters summands;
+    for (const FlowWord& word : taken) {
+      result.from |= word.origin.from;
+      summands |= word.origin.summands;
+    }
+    for (const FlowWord& word : taken)
+      if (is_comparison(i.opcode) && word.local && word.origin.is_scaled) {
+        local(*word.local).origin.from |= result.from;
+        local(*word.local).origin.summands |= summands;
+      }
     if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
       stack.back().origin.from |= result.from;  // the new object
+    if (i.opcode == Opcode::arraylength && taken[0].origin.parameter)
+      result.summands.set(*taken[0].origin.parameter);
     if (keeps_value(c, i)) result = taken[0].origin;
     if (is_within(i.opcode, Opcode::iadd, Opcode::ddiv) ||
         is_within(i.opcode, Opcode::ishl, Opcode::lushr)) {
@@ -116,6 +125,7 @@ struct FlowFrame {
       const ValueOrigin& other = is_constant(right) ? left : right;
       if (is_constant(left) || is_constant(right))
         result = {other.parameter, other.producer, true, result.from};
+      result.summands = summands;
     }
     push(FlowWords(puts, {result}));
   }
@@ -125,8 +135,10 @@ FlowFrame entry_frame(const classfile::Method& m) {
   FlowFrame frame{FlowWords(m.code->max_locals)};
   std::size_t index = m.flags.is_static() ? 0 : 1;
   for (std::size_t n = 0; n < std::min(m.type->parameters.size(), Parameters().size()); ++n) {
-    frame.local(index).origin = {.parameter = static_cast<std::uint8_t>(n),
-                                 .from = Parameters().set(n)};
+    frame.local(index).origin = {
+        .parameter = static_cast<std::uint8_t>(n),
+        .from = Parameters().set(n),
+        .summands = Parameters().set(n, !m.type->parameters[n].is_reference())};
     index += m.type->parameters[n].slots();
   }
   return frame;

@@ -157,7 +157,7 @@ Planner::Value Planner::argument(const Member& callee, std::size_t n, const Valu
   Alternatives alternatives{[&] { return value(type, effort); }};
   if (&m == entry_.method && type.name == classfile::kObject && type.dimensions == 0) {
     if (m.name == "equals") alternatives.emplace_back([&] { return value({wish_.owner}, effort); });
-    if (is_sampled() && !type.is_variable && !callee.owner->signature)
+    if (is_sampled() && !type.is_variable && !callee.owner->signature.value_or("").starts_with('<'))
       for (const ValueType& other :
            {ValueType{"java/lang/String"}, {"java/lang/Long"}, {"java/util/List"}, {"I", 1, true}})
         alternatives.emplace_back([&, other] { return value(other, effort); });

@@ -44,6 +44,25 @@ public class Evidence {
     public int length() { return text.length(); }
   }
 
+  public static class Ranges {
+    private final int[] cells = new int[4];
+    public int cell(int row, int column) { return cells[2 * row + column]; }
+    public int bucket(int key) { return cells[key % 4]; } // bug
+    public int guarded(int n) { return n < 1 || n > 5 ? 0 : cells[n - 1]; } // bug
+    public static void clear(int[] all, int from, int to) { for (int i = from; i < to; i++) all[i] = 0; }
+    public static void copy(int[] from, int[] to) { for (int i = 0; i < from.length; i++) to[i] = from[i]; }
+    public static void clearAll(int[] all) { wipe(all, all.length); }
+    private static void wipe(int[] all, int last) { for (int i = 0; i <= last; i++) all[i] = 0; } // bug
+    public static int table(int n) { int[] own = new int[n]; return own[n - 1]; } // bug
+    public static void main(String[] words) { words[0].isEmpty(); }
+  }
+
+  public static class Halves extends AbstractList<Integer> {
+    private final int[] low = {1}, high = {2};
+    @Override public int size() { return 2; }
+    @Override public Integer get(int at) { return at < low.length ? low[at] : high[at - low.length]; }
+  }
+
   public interface Span { int from(); int to(); }
   public record Point(int from) implements Span { public int to() { return from; } }
   public static int density(Span span) { return 100 / (span.to() - span.from()); } // bug

@@ -24,6 +24,15 @@ bool is_produced_by(const ValueOrigin& o, Opcode op) {
   return o.producer != nullptr && o.producer->opcode == op;
 }
 
+bool has_summand(const ValueOrigin& o) { return o.summands.any(); }
+
+programs::Parameters arrays_of(const classfile::Method& m) {
+  programs::Parameters all;
+  for (std::size_t n = 0; n < std::min(m.type->parameters.size(), all.size()); ++n)
+    all[n] = m.type->parameters[n].is_array();
+  return all;
+}
+
 bool is_element_access(Opcode op) {
   return is_within(op, Opcode::iaload, Opcode::saload) ||
          is_within(op, Opcode::iastore, Opcode::sastore);
@@ -64,9 +73,10 @@ class LineFlow {
 
   /// Returns what the line passes for the values of its callee.
   [[nodiscard]] std::vector<ValueOrigin> passed(const std::vector<ValueOrigin>& values) const {
-    programs::Parameters from, unchanged;
+    programs::Parameters from, unchanged, summands;
     for (const ValueOrigin& value : values) {
       from |= value.from;
+      summands |= value.summands;
       if (value.parameter && !value.is_scaled) unchanged.set(*value.parameter);
     }
     std::vector<ValueOrigin> all;
@@ -75,7 +85,10 @@ class LineFlow {
       const std::vector<ValueOrigin> arguments = flow_.arguments(*i);
       for (std::size_t n = 0; n < std::min(arguments.size(), from.size()); ++n)
         if (from[n])
-          all.push_back(unchanged[n] ? arguments[n] : ValueOrigin{.from = arguments[n].from});
+          all.push_back(unchanged[n]
+                            ? arguments[n]
+                            : ValueOrigin{.from = arguments[n].from,
+                                          .summands = summands[n] ? arguments[n].summands : 0});
     }
     return all;
   }
@@ -96,6 +109,24 @@ class LineFlow {
         return o.parameter == parameter && !o.is_scaled;
       };
       return is_it(flow_.operand(i, 0)) || is_it(first_operand(i));
+    });
+  }
+
+  /// A comparison among the parameters, or with a counter that runs up to one, is no limit.
+  [[nodiscard]] bool limits(classfile::ClassPath& classes,
+                            const programs::Parameters& numbers) const {
+    const auto has_one = [&](const ValueOrigin& o) { return (o.summands & numbers).any(); };
+    const auto is_limit = [&](const ValueOrigin& o) {
+      return o.summands.none() || (o.summands & arrays_of(*at_.method)).any();
+    };
+    for (std::size_t n = 0; n < numbers.size(); ++n)
+      if (numbers[n] && passes_to_check(classes, n)) return true;
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (!programs::is_comparison(i.opcode)) return std::ranges::any_of(flow_.sizes(i), has_one);
+      const ValueOrigin left = first_operand(i), right = flow_.operand(i, 0);
+      if (stack_effect(*at_.file, i).takes == 1)
+        return has_one(left) && left.parameter && !left.is_scaled;
+      return (has_one(left) && is_limit(right)) || (has_one(right) && is_limit(left));
     });
   }
 
@@ -194,22 +225,29 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
     values = &at == &stack.front() ? line.operands(thrown) : line.passed(values);
     if (&at == &stack.front()) {
       flow.is_returned = line.returns_result();
+      flow.is_callers_position = thrown != "ArrayIndexOutOfBoundsException" || !at.callee.empty() ||
+                                 std::ranges::all_of(values, has_summand);
       flow.field = only_field(*at.file, values);
       flow.is_allocated = !values.empty() && std::ranges::all_of(values, [](const ValueOrigin& o) {
         return is_produced_by(o, Opcode::new_) || is_produced_by(o, Opcode::anewarray) ||
                is_produced_by(o, Opcode::multianewarray);
       });
     }
+    programs::Parameters summands;
     for (const ValueOrigin& o : values) {
+      summands |= o.summands;
       flow.is_element |= is_produced_by(o, Opcode::aaload) && o.from.any();
       if (o.parameter && !o.is_scaled && !at.method->type->parameters[*o.parameter].is_reference())
         flow.is_checked |=
             line.compares(*o.parameter) || line.passes_to_check(classes, *o.parameter);
     }
+    flow.is_callers_position &= summands.any() && (summands & arrays_of(*at.method)).none() &&
+                                !line.limits(classes, summands);
     if (values.empty()) break;
   }
   for (const ValueOrigin& value : values)
     add_parameters(classes, *stack.back().method, value, flow);
+  flow.is_sum_of_arguments = std::ranges::any_of(values, has_summand);
   flow.is_element &= flow.from_object != ArgumentFlow::Kind::none;
   return flow;
 }

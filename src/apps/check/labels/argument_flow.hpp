@@ -25,8 +25,12 @@ struct ArgumentFlow {
   Kind from_number = Kind::none, from_object = Kind::none;
   bool is_checked =
       false;  // the code compares the number, or passes it to a method that does and may throw
-  bool is_element = false;    // the operand is an element of an argument
-  bool is_allocated = false;  // the operand is an object that the method has just allocated
+  /// The operand is computed from numeric arguments as a position is, and no method on the stack takes charge of its range:
+  /// none compares them with a limit, or allocates an array of a size that depends on them.
+  bool is_callers_position = false;
+  bool is_sum_of_arguments = false;  // of numbers or the lengths of arrays, limited or not
+  bool is_element = false;           // the operand is an element of an argument
+  bool is_allocated = false;         // the operand is an object that the method has just allocated
   bool is_returned =
       false;            // the method would have returned the result of the failing call as it is
   std::string field{};  // the one field that the operands come from: "p/C.next"

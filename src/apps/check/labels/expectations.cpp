@@ -61,6 +61,47 @@ bool is_left_to_initialiser(const ClassFile& c, std::string_view field) {
          !is_tested(c, field);
 }
 
+/// What a method does with its array parameters.
+struct ArrayUses {
+  programs::Parameters on_line{}, measured{};
+  programs::Parameters relied_on{};  // written, or accessed more than once
+  bool has_other_on_line = false;    // an array that is not a parameter
+};
+
+ArrayUses array_uses(const CodeLine& at) {
+  const classfile::Code& code = *at.method->code;
+  const programs::DataFlow flow(*at.file, *at.method);
+  ArrayUses uses;
+  programs::Parameters accessed;
+  for (const Instruction& i : code.instructions) {
+    const bool is_store = is_within(i.opcode, Opcode::iastore, Opcode::sastore);
+    const bool is_length = i.opcode == Opcode::arraylength;
+    if (!is_store && !is_length && !is_within(i.opcode, Opcode::iaload, Opcode::saload)) continue;
+    const auto array = flow.operand(i, stack_effect(*at.file, i).takes - 1).parameter;
+    const bool is_on_line = code.line_of(i.pc).value_or(0) == at.line;
+    uses.has_other_on_line |= is_on_line && !array;
+    if (!array) continue;
+    if (is_length) uses.measured.set(*array);
+    if (is_store || accessed[*array]) uses.relied_on.set(*array);
+    if (is_on_line) uses.on_line.set(*array);
+    accessed.set(*array);
+  }
+  return uses;
+}
+
+bool all_take_arrays(const std::vector<CodeLine>& stack) {
+  return !stack.empty() && std::ranges::all_of(stack, [](const CodeLine& at) {
+    return std::ranges::any_of(at.method->type->parameters, &classfile::FieldType::is_array);
+  });
+}
+
+bool only_passes_arrays_on(const classfile::Code& code) {
+  return std::ranges::none_of(code.instructions, [](const Instruction& i) {
+    return is_within(i.opcode, Opcode::newarray, Opcode::arraylength) ||
+           i.opcode == Opcode::multianewarray;
+  });
+}
+
 }  // namespace
 
 bool expects_earlier_call(const CodeLine& at) {
@@ -76,26 +117,18 @@ bool expects_earlier_call(const CodeLine& at) {
 }
 
 bool expects_array_length(const std::vector<CodeLine>& stack) {
-  const auto takes_array = [](const CodeLine& line) {
-    return std::ranges::any_of(line.method->type->parameters, &classfile::FieldType::is_array);
-  };
-  if (stack.empty() || !std::ranges::all_of(stack, takes_array)) return false;
-  const CodeLine& at = stack.front();
-  const classfile::Code& code = *at.method->code;
-  const programs::DataFlow flow(*at.file, *at.method);
-  programs::Parameters on_line, accessed, relied_on, measured;
-  for (const Instruction& i : code.instructions) {
-    const bool is_store = is_within(i.opcode, Opcode::iastore, Opcode::sastore);
-    const bool is_length = i.opcode == Opcode::arraylength;
-    if (!is_store && !is_length && !is_within(i.opcode, Opcode::iaload, Opcode::saload)) continue;
-    const auto array = flow.operand(i, stack_effect(*at.file, i).takes - 1).parameter;
-    if (!array) continue;
-    if (is_length) measured.set(*array);
-    if (is_store || accessed[*array]) relied_on.set(*array);
-    if (code.line_of(i.pc).value_or(0) == at.line) on_line.set(*array);
-    accessed.set(*array);
-  }
-  return (on_line & relied_on & ~measured).any();
+  if (!all_take_arrays(stack)) return false;
+  const ArrayUses uses = array_uses(stack.front());
+  return (uses.on_line & uses.relied_on & ~uses.measured).any();
+}
+
+bool leaves_length_to_caller(const std::vector<CodeLine>& stack) {
+  if (!all_take_arrays(stack)) return false;
+  const ArrayUses uses = array_uses(stack.front());
+  return (uses.on_line & ~uses.measured).any() && !uses.has_other_on_line &&
+         std::ranges::all_of(stack, [&](const CodeLine& at) {
+           return at.method == stack.front().method || only_passes_arrays_on(*at.method->code);
+         });
 }
 
 }  // namespace heapsum::check

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the bytecode of a class shows that it expects of its callers. Without a source, this stands in for the documentation.
+// What the bytecode of a class shows that it expects of its callers.
 #pragma once
 
 #include "argument_flow.hpp"
@@ -12,5 +12,8 @@ bool expects_earlier_call(const CodeLine& at);
 /// The line accesses an array argument whose length the method never reads, although it fills the array or reads it repeatedly.
 /// That line is the first of the stack, whose other methods take arrays too.
 bool expects_array_length(const std::vector<CodeLine>& stack);
+
+/// The failing line indexes only parameters. No method on the stack reads the length of one of them, or could have allocated it.
+bool leaves_length_to_caller(const std::vector<CodeLine>& stack);
 
 }  // namespace heapsum::check

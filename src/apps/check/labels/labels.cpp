@@ -181,6 +181,10 @@ class Labeller::Rules {
              return type.class_name.empty() || type.class_name == classfile::kString;
            });
   }
+  [[nodiscard]] bool is_in_main() const {
+    return lines_.size() == 1 && lines_[0].method->name == "main" &&
+           lines_[0].method->descriptor == "([Ljava/lang/String;)V";
+  }
   [[nodiscard]] bool is_from_numbers_alone() const {
     return flow_.from_number != Flow::none && flow_.from_object == Flow::none;
   }
@@ -257,10 +261,21 @@ class Labeller::Rules {
     });
   }
 
+  /// java.util.List documents the exception for every method whose first parameter is an int.
+  [[nodiscard]] bool implements_list_access() const {
+    const ClassFile* list = code_.find("java/util/List");
+    return entry_ != nullptr && list != nullptr && entry_->descriptor.starts_with("(I") &&
+           std::ranges::count(code_.supertypes(own_.back()->owner), list->name) > 0 &&
+           std::ranges::count(list->methods, entry_->name, &Method::name) > 0;
+  }
+
   /// Only the entry's documentation counts: a caller of a method that documents an exception has to avoid it.
   [[nodiscard]] bool is_documented() const {
-    if (!has_source_) return false;
     const Cause::Frame& entry = *own_.back();
+    if (is("IndexOutOfBoundsException") && flow_.from_number != Flow::none &&
+        implements_list_access())
+      return true;
+    if (!has_source_) return false;
     std::set<std::string> names = code_.outline(entry.owner)->documented_at(entry.line);
     for (const std::string_view type : code_.supertypes(entry.owner))
       if (const Outline* above = type == entry.owner ? nullptr : code_.outline(type))
@@ -273,6 +288,13 @@ class Labeller::Rules {
       return "an index or size that is passed on as it is";
     if (is("NegativeArraySizeException") && is_from_numbers_alone())
       return "a negative or huge size";
+    if (flow_.is_callers_position)
+      return "a position from the arguments that the code does not limit";
+    if (!cause_.is_by_throw && leaves_length_to_caller(lines_)) {
+      if (is_in_main()) return "a missing command-line argument";
+      if (flow_.is_sum_of_arguments)
+        return "an array that is shorter than the other arguments require";
+    }
     if (flow_.from_number != Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
     if (!cause_.is_by_throw && !has_source_ && expects_array_length(lines_))
@@ -295,7 +317,10 @@ class Labeller::Rules {
   }
 
   [[nodiscard]] std::string_view refusal_by_jdk() const {
-    if (is("IllegalArgumentException")) {
+    if (is_in_main() && (is("NumberFormatException") ||
+                         (callee_ != nullptr && callee_->owner == "java/util/Scanner")))
+      return "input of a main method that is missing or malformed";
+    if (is("IllegalArgumentException") || is("DateTimeException")) {
       const bool is_passed_on = flow_.from_number != Flow::none || flow_.from_object != Flow::none;
       return !has_source_ || (is_passed_on && !is("IllegalFormatException"))
                  ? "an argument that the JDK rejects"
