@@ -133,6 +133,14 @@ TEST_F(ScanPasses, AnOverridingStepRunsThroughTheInheritedMethodsThatAreNotExclu
   }
 }
 
+TEST_F(ScanPasses, APublicClassRunsTheMethodsOfASuperclassThatIsNotPublic) {
+  const std::string file = folder_.write(
+      "Tray.java", std::string("public class Tray extends Holder { public Tray() {} }\n"
+                               "abstract class Holder { private int[] cells; public int size() { "
+                               "return cells.length; } }"));
+  EXPECT_EQ(bugs(scanned(file, "--include Tray")), Lines({2}));
+}
+
 TEST_F(ScanPasses, ObjectsComeFromClassesThatAreNotIncluded) {
   EXPECT_EQ(bugs(scanned(source("Evidence"), "--replay off --include Evidence.density")).size(),
             1U);

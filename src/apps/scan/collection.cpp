@@ -54,7 +54,11 @@ Collection::Collection(const programs::Project& project)
           project.wanted().encoding) {}
 
 std::optional<Location> Collection::place(Defect& defect) const {
-  const report::Cause::Frame* frame = defect.cause ? own_frame(defect) : nullptr;
+  if (!defect.cause) return {};
+  // Code outside the project has no file to show, even where it has a position in the user's code.
+  for (report::Cause::Frame& frame : defect.cause->stack)
+    frame.is_users &= project_.has(frame.owner);
+  const report::Cause::Frame* frame = own_frame(defect);
   if (frame == nullptr) return {};
   labeller_.label(defect);
   // A handler that throws again is not where the failure is.

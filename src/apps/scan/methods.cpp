@@ -47,6 +47,14 @@ bool is_hook(programs::Api& api, const classfile::ClassFile& c, const classfile:
   return above && !classfile::is_of_the_runtime(above->owner->name);
 }
 
+/// Callers reach the public methods of a superclass that is not public only through the objects of this constructor.
+bool exposes_superclass(programs::Api& api, const classfile::ClassFile& c,
+                        const classfile::Method& m) {
+  const classfile::ClassFile* above =
+      m.name == "<init>" && c.super_name ? api.find(*c.super_name) : nullptr;
+  return above != nullptr && !programs::is_public(*above);
+}
+
 /// Adds the public methods of superclasses, unless the scan starts in them anyway.
 void add_inherited(const programs::Selection& selection, const classfile::ClassFile& heir,
                    Group& to) {
@@ -74,23 +82,24 @@ void add_inherited(const programs::Selection& selection, const classfile::ClassF
 std::deque<Group> groups_of(const programs::Project& project) {
   const programs::Access access = access_to(project);
   std::deque<Group> groups;
-  std::map<std::string, Group*> with_hooks;
+  std::map<std::string, Group*> heirs;
   for (const std::string& file : project.files()) {
     Group& group = group_for(project, file, access, groups);
     for (programs::Entry& entry : project.declared(file).methods) {
       const classfile::ClassFile* c = group.api->find(entry.owner);
       const classfile::Method* m = c ? programs::declared_method(*c, entry.method) : nullptr;
       if (m == nullptr) continue;
-      if (group.api->is_open(*c, *m, programs::package_of(entry.owner)))
+      const bool is_open = group.api->is_open(*c, *m, programs::package_of(entry.owner));
+      if (programs::is_public(*c) && !c->flags.is_abstract() &&
+          (exposes_superclass(*group.api, *c, *m) || (!is_open && is_hook(*group.api, *c, *m))))
+        heirs.emplace(entry.owner, &group);
+      if (is_open)
         group.methods.push_back(
             {std::move(entry), m->flags.is_public() && programs::is_public(*c)});
-      else if (programs::is_public(*c) && !c->flags.is_abstract() && is_hook(*group.api, *c, *m))
-        with_hooks.emplace(entry.owner, &group);
     }
   }
   const programs::Selection selection(project.wanted());
-  for (const auto& [name, group] : with_hooks)
-    add_inherited(selection, *group->api->find(name), *group);
+  for (const auto& [name, group] : heirs) add_inherited(selection, *group->api->find(name), *group);
   return groups;
 }
 
