@@ -21,8 +21,7 @@ struct ValueOrigin {
   const classfile::Instruction* producer = nullptr;
   bool is_scaled = false;  // it is that value after arithmetic with constants
   Parameters from{};       // all that it depends on; a counter depends on its limit
-  Parameters
-      summands{};  // those whose value or array length reaches it by +, -, *, / and shifts alone
+  Parameters summands{};   // the numbers among them that reach it by +, -, *, / and shifts alone
   bool operator==(const ValueOrigin&) const = default;
 };
 

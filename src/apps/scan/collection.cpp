@@ -77,9 +77,6 @@ std::optional<Location> Collection::place(Failed& failed) const {
       m != nullptr && !labeller_.has_source(frame))
     d.label_reason =
         rejection_by_input(d, *failed.oddity, *classes().find(frame.owner).value(), *m);
-  if (d.kind == report::OutcomeKind::negative_size &&
-      (failed.oddity->has_negative || failed.oddity->has_huge))
-    d.label_reason = "a negative or huge size";
   d.label = d.label_reason.empty() ? Label::bug : Label::rejected_argument;
   return at;
 }

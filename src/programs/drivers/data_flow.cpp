@@ -116,8 +116,6 @@ struct FlowFrame {
       }
     if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
       stack.back().origin.from |= result.from;  // the new object
-    if (i.opcode == Opcode::arraylength && taken[0].origin.parameter)
-      result.summands.set(*taken[0].origin.parameter);
     if (keeps_value(c, i)) result = taken[0].origin;
     if (is_within(i.opcode, Opcode::iadd, Opcode::ddiv) ||
         is_within(i.opcode, Opcode::ishl, Opcode::lushr)) {

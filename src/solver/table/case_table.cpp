@@ -64,7 +64,10 @@ bool CaseTable::split_or_defer(Formula fact) {
   if (!found) return split_until_decided(fact);
   if (!split_until_decided(found->when)) return false;
   const auto is_open = [&](Formula f) { return truths_.evaluate(f).is_open_somewhere(rows_); };
-  if (std::ranges::none_of(found->absent, is_open) ||
+  // A few unread aliases cost less than the dead cells that a deferred fact hides.
+  constexpr std::ptrdiff_t kTargetsPerUnread = 12;
+  if (kTargetsPerUnread * std::ranges::count_if(found->absent, is_open) <
+          terms_.values(found->choice) ||
       rows_.has_split_on({UnknownKind::choice, found->choice.value}))
     return split_until_decided(fact);
   levels_.back().restricts = found->choice;

@@ -50,7 +50,10 @@ public class Evidence {
     public int bucket(int key) { return cells[key % 4]; } // bug
     public int guarded(int n) { return n < 1 || n > 5 ? 0 : cells[n - 1]; } // bug
     public static void clear(int[] all, int from, int to) { for (int i = from; i < to; i++) all[i] = 0; }
-    public static void copy(int[] from, int[] to) { for (int i = 0; i < from.length; i++) to[i] = from[i]; }
+    public static boolean same(int[] a, int[] b) { for (int i = 0; i < a.length; i++) if (a[i] != b[i]) return false; return true; } // bug
+    private static boolean isInside(int n) { return n >= 0 && n < 3; }
+    public int tested(int n) { return isInside(n) ? cells[2 * n] : 0; } // bug
+    public static String key(String text, int skip) { return text.substring(skip / 2, text.indexOf('=')); } // bug
     public static void clearAll(int[] all) { wipe(all, all.length); }
     private static void wipe(int[] all, int last) { for (int i = 0; i <= last; i++) all[i] = 0; } // bug
     public static int table(int n) { int[] own = new int[n]; return own[n - 1]; } // bug
@@ -61,6 +64,7 @@ public class Evidence {
     private final int[] low = {1}, high = {2};
     @Override public int size() { return 2; }
     @Override public Integer get(int at) { return at < low.length ? low[at] : high[at - low.length]; }
+    @Override public Integer remove(int at) { Objects.checkIndex(at, 2); return low[at]; } // bug
   }
 
   public interface Span { int from(); int to(); }

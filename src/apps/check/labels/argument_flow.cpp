@@ -26,13 +26,6 @@ bool is_produced_by(const ValueOrigin& o, Opcode op) {
 
 bool has_summand(const ValueOrigin& o) { return o.summands.any(); }
 
-programs::Parameters arrays_of(const classfile::Method& m) {
-  programs::Parameters all;
-  for (std::size_t n = 0; n < std::min(m.type->parameters.size(), all.size()); ++n)
-    all[n] = m.type->parameters[n].is_array();
-  return all;
-}
-
 bool is_element_access(Opcode op) {
   return is_within(op, Opcode::iaload, Opcode::saload) ||
          is_within(op, Opcode::iastore, Opcode::sastore);
@@ -116,12 +109,14 @@ class LineFlow {
   [[nodiscard]] bool limits(classfile::ClassPath& classes,
                             const programs::Parameters& numbers) const {
     const auto has_one = [&](const ValueOrigin& o) { return (o.summands & numbers).any(); };
-    const auto is_limit = [&](const ValueOrigin& o) {
-      return o.summands.none() || (o.summands & arrays_of(*at_.method)).any();
+    const auto is_limit = [](const ValueOrigin& o) {
+      return o.summands.none() || o.from != o.summands;
     };
     for (std::size_t n = 0; n < numbers.size(); ++n)
       if (numbers[n] && passes_to_check(classes, n)) return true;
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (classfile::is_call(i.opcode))
+        return may_be_check(i) && std::ranges::any_of(flow_.arguments(i), has_one);
       if (!programs::is_comparison(i.opcode)) return std::ranges::any_of(flow_.sizes(i), has_one);
       const ValueOrigin left = first_operand(i), right = flow_.operand(i, 0);
       if (stack_effect(*at_.file, i).takes == 1)
@@ -147,6 +142,12 @@ class LineFlow {
   }
 
  private:
+  [[nodiscard]] bool may_be_check(const Instruction& call) const {
+    const classfile::MethodRef& callee = called(*at_.file, call);
+    return !is_active_call(call) && callee.name != at_.method->name &&
+           (callee.descriptor.ends_with(")V") || callee.descriptor.ends_with(")Z"));
+  }
+
   static void append(const std::vector<ValueOrigin>& more, std::vector<ValueOrigin>& to) {
     to.insert(to.end(), more.begin(), more.end());
   }
@@ -241,13 +242,11 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
         flow.is_checked |=
             line.compares(*o.parameter) || line.passes_to_check(classes, *o.parameter);
     }
-    flow.is_callers_position &= summands.any() && (summands & arrays_of(*at.method)).none() &&
-                                !line.limits(classes, summands);
+    flow.is_callers_position &= summands.any() && !line.limits(classes, summands);
     if (values.empty()) break;
   }
   for (const ValueOrigin& value : values)
     add_parameters(classes, *stack.back().method, value, flow);
-  flow.is_sum_of_arguments = std::ranges::any_of(values, has_summand);
   flow.is_element &= flow.from_object != ArgumentFlow::Kind::none;
   return flow;
 }

@@ -95,13 +95,6 @@ bool all_take_arrays(const std::vector<CodeLine>& stack) {
   });
 }
 
-bool only_passes_arrays_on(const classfile::Code& code) {
-  return std::ranges::none_of(code.instructions, [](const Instruction& i) {
-    return is_within(i.opcode, Opcode::newarray, Opcode::arraylength) ||
-           i.opcode == Opcode::multianewarray;
-  });
-}
-
 }  // namespace
 
 bool expects_earlier_call(const CodeLine& at) {
@@ -122,13 +115,9 @@ bool expects_array_length(const std::vector<CodeLine>& stack) {
   return (uses.on_line & uses.relied_on & ~uses.measured).any();
 }
 
-bool leaves_length_to_caller(const std::vector<CodeLine>& stack) {
-  if (!all_take_arrays(stack)) return false;
-  const ArrayUses uses = array_uses(stack.front());
-  return (uses.on_line & ~uses.measured).any() && !uses.has_other_on_line &&
-         std::ranges::all_of(stack, [&](const CodeLine& at) {
-           return at.method == stack.front().method || only_passes_arrays_on(*at.method->code);
-         });
+bool indexes_unmeasured_parameter(const CodeLine& at) {
+  const ArrayUses uses = array_uses(at);
+  return (uses.on_line & ~uses.measured).any() && !uses.has_other_on_line;
 }
 
 }  // namespace heapsum::check

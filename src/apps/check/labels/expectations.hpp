@@ -13,7 +13,7 @@ bool expects_earlier_call(const CodeLine& at);
 /// That line is the first of the stack, whose other methods take arrays too.
 bool expects_array_length(const std::vector<CodeLine>& stack);
 
-/// The failing line indexes only parameters. No method on the stack reads the length of one of them, or could have allocated it.
-bool leaves_length_to_caller(const std::vector<CodeLine>& stack);
+/// The line indexes only parameters, and among them one whose length its method never reads.
+bool indexes_unmeasured_parameter(const CodeLine& at);
 
 }  // namespace heapsum::check

@@ -246,7 +246,11 @@ class Labeller::Rules {
     const ClassFile& c = *code_.find(own_.back()->owner);
     return throws_it(c, entry_) ||
            std::ranges::any_of(entry_->code->instructions, [&](const auto& i) {
-             if (!classfile::is_call(i.opcode) || called(c, i).type->returns) return false;
+             if (!classfile::is_call(i.opcode)) return false;
+             if (called(c, i).owner.name == "java/util/Objects" &&
+                 called(c, i).name.starts_with("check"))
+               return is("IndexOutOfBoundsException");
+             if (called(c, i).type->returns) return false;
              const CodeLine callee = callee_of(code_.classes(), called(c, i));
              return callee.file != nullptr && throws_it(*callee.file, callee.method);
            });
@@ -288,13 +292,10 @@ class Labeller::Rules {
       return "an index or size that is passed on as it is";
     if (is("NegativeArraySizeException") && is_from_numbers_alone())
       return "a negative or huge size";
-    if (flow_.is_callers_position)
+    if (flow_.is_callers_position && flow_.from_object != Flow::computed)
       return "a position from the arguments that the code does not limit";
-    if (!cause_.is_by_throw && leaves_length_to_caller(lines_)) {
-      if (is_in_main()) return "a missing command-line argument";
-      if (flow_.is_sum_of_arguments)
-        return "an array that is shorter than the other arguments require";
-    }
+    if (!cause_.is_by_throw && is_in_main() && indexes_unmeasured_parameter(lines_.front()))
+      return "a missing command-line argument";
     if (flow_.from_number != Flow::none && !has_source_)
       return "an index or size from the arguments, in code without a source";
     if (!cause_.is_by_throw && !has_source_ && expects_array_length(lines_))
