@@ -147,7 +147,7 @@ LocationSet value_set(const Step& s, Config& c, const Places& places) {
   const std::array anything{guard::yes()};
   if (had_aliases && values.size() == 1 &&
       !s.oracle.refutes_under(c.path, guard::yes(), anything).empty())
-    c.for_dead_aliases.rewarded();
+    c.for_dead_aliases.renewed();
   return values;
 }
 

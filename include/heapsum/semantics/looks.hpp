@@ -13,6 +13,7 @@ class Looks {
   [[nodiscard]] bool are_left() const { return left_ > 0; }
   void in_vain() { --left_; }
   void rewarded() { left_ = kAfterFind; }
+  void renewed() { left_ = std::max(left_, kAtFirst); }
   void encouraged() { left_ = std::max<std::uint8_t>(left_, 1); }
 
  private:
