@@ -19,9 +19,15 @@ struct ValueOrigin {
   // Casts, conversions and unboxing keep a value.
   std::optional<std::uint8_t> parameter{};
   const classfile::Instruction* producer = nullptr;
-  bool is_scaled = false;  // it is that value after arithmetic with constants
-  Parameters from{};       // all that it depends on; a counter depends on its limit
-  Parameters summands{};   // the numbers among them that reach it by +, -, *, / and shifts alone
+  bool is_scaled = false;   // it is that value after arithmetic with constants
+  Parameters from{};        // all that it depends on; a counter depends on its limit
+  Parameters summands{};    // the numbers among them that reach it by +, -, *, / and shifts alone
+  Parameters element_of{};  // the arrays and collections that it is an element of, at any depth
+
+  /// Returns the parameters that the elements of this value are elements of.
+  [[nodiscard]] Parameters containers() const {
+    return parameter ? Parameters().set(*parameter) : element_of;
+  }
   bool operator==(const ValueOrigin&) const = default;
 };
 
@@ -45,5 +51,7 @@ class DataFlow {
 
 /// The instruction orders two numbers, or a number and 0.
 bool is_comparison(classfile::Opcode op);
+/// The instruction loads or stores an element of an array.
+bool is_element_access(classfile::Opcode op);
 
 }  // namespace heapsum::programs

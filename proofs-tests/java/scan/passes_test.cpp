@@ -102,6 +102,27 @@ TEST_F(ScanPasses, AMainMethodThatRunsLongIsNoEndlessLoop) {
   EXPECT_EQ(bugs(found), Lines());
 }
 
+TEST_F(ScanPasses, ALoopOverAllPermutationsIsNoEndlessLoop) {
+  const std::string file = folder_.write(
+      "Orders.java",
+      std::string("public class Orders { public static long all() { return count(18); }\n"
+                  "private static long count(int left) { long n = 1;\n"
+                  "for (int i = 0; i < left; i++) n += count(left - 1);\nreturn n; } }"));
+  const json found = scanned(file, "--search concrete -j 1");
+  EXPECT_EQ(of_entry(found["methods"], "all")["called"], true);
+  EXPECT_EQ(bugs(found), Lines());
+}
+
+TEST_F(ScanPasses, EachPassesArgumentsThatFitEachOther) {
+  for (const std::string pass : {"concrete", "symbolic"}) {
+    const json found = scanned(source("Fitting"), "-j 1 --search " + pass);
+    EXPECT_EQ(bugs(found), marked(source("Fitting"))) << pass;
+    EXPECT_EQ(of_entry(found["findings"], "shifted")["call"],
+              "Fitting.shifted(new int[] {0}, new int[] {0});")
+        << pass;
+  }
+}
+
 TEST_F(ScanPasses, BothTogetherFindWhatNeitherDoesAlone) {
   EXPECT_EQ(bugs(scanned(source("Vault"), "--include Vault.open")), marked(source("Vault")));
   for (const std::string pass : {"concrete", "symbolic"})

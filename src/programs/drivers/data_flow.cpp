@@ -36,6 +36,15 @@ bool keeps_value(const classfile::ClassFile& c, const Instruction& i) {
          m.name == java_name(*m.type->returns) + "Value";
 }
 
+/// An iterator counts as an element, since it has the same containers.
+bool takes_element(const classfile::ClassFile& c, const Instruction& i) {
+  if (is_within(i.opcode, Opcode::iaload, Opcode::saload)) return true;
+  if (i.opcode != Opcode::invokevirtual && i.opcode != Opcode::invokeinterface) return false;
+  const classfile::MethodRef& m = called(c, i);
+  return m.owner.name.starts_with("java/util/") &&
+         (m.name == "get" || m.name == "iterator" || m.name == "next");
+}
+
 /// Returns whether `into` has changed.
 bool join_words(FlowWords& into, const FlowWords& other) {
   bool has_changed = false;
@@ -50,6 +59,7 @@ bool join_words(FlowWords& into, const FlowWords& other) {
     joined.is_scaled |= o.is_scaled;
     joined.from |= o.from;
     joined.summands |= o.summands;
+    joined.element_of |= o.element_of;
     has_changed |= std::exchange(into[n].origin, joined) != joined;
   }
   return has_changed;
@@ -116,6 +126,7 @@ struct FlowFrame {
       }
     if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
       stack.back().origin.from |= result.from;  // the new object
+    if (takes_element(c, i)) result.element_of = taken[0].origin.containers();
     if (keeps_value(c, i)) result = taken[0].origin;
     if (is_within(i.opcode, Opcode::iadd, Opcode::ddiv) ||
         is_within(i.opcode, Opcode::ishl, Opcode::lushr)) {
@@ -147,6 +158,11 @@ FlowFrame entry_frame(const classfile::Method& m) {
 bool is_comparison(Opcode op) {
   return op == Opcode::lcmp || is_within(op, Opcode::iflt, Opcode::ifle) ||
          is_within(op, Opcode::if_icmplt, Opcode::if_icmple);
+}
+
+bool is_element_access(Opcode op) {
+  return is_within(op, Opcode::iaload, Opcode::saload) ||
+         is_within(op, Opcode::iastore, Opcode::sastore);
 }
 
 DataFlow::DataFlow(const classfile::ClassFile& c, const classfile::Method& m)

@@ -135,6 +135,7 @@ Planner::Value Planner::call(const Member& callee, const Object& on, Effort effo
     }
     arguments.push_back(*std::move(given));
   }
+  require_lengths(callee, arguments);
   const Method& m = with_contract(*callee.owner, *callee.method);
   // The class that declares an inherited method need not be accessible.
   const std::string owner =
@@ -154,7 +155,10 @@ Planner::Value Planner::argument(const Member& callee, std::size_t n, const Valu
     return number;
   }
   if (!type.is_primitive && !api_.is_named(type.name, package_)) return {};
-  Alternatives alternatives{[&] { return value(type, effort); }};
+  Alternatives alternatives{[&] {
+    return type.dimensions == 2 ? array(type, effort, assumed_lengths(callee, n))
+                                : value(type, effort);
+  }};
   if (&m == entry_.method && type.name == classfile::kObject && type.dimensions == 0) {
     if (m.name == "equals") alternatives.emplace_back([&] { return value({wish_.owner}, effort); });
     if (is_sampled() && !type.is_variable && !callee.owner->signature.value_or("").starts_with('<'))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program, and
-// planner_values.cpp the values of the language and of the JDK.
+// Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program,
+// planner_values.cpp the values of the language and of the JDK, and planner_fitting.cpp what has to fit among them.
 #pragma once
 
 #include <optional>
@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "array_shapes.hpp"
 #include "effects.hpp"
 #include "script_builder.hpp"
 #include "sizes.hpp"
@@ -26,6 +27,7 @@ class Planner {
   /// None if the value cannot be built.
   using Value = std::optional<Expression>;
   using Alternatives = std::vector<std::function<Value()>>;
+  using Lengths = std::vector<std::size_t>;  // of an array, by dimension
   /// How much effort goes into a value.
   struct Effort {
     unsigned depth = 0;     // 0 for the method's receiver and arguments
@@ -89,7 +91,9 @@ class Planner {
   Expression parameter(const std::string& descriptor);
   Value class_object(const ValueType& type);
   Value one_of(const ValueType& type, const Alternatives& alternatives);
-  Value array(const ValueType& type, Effort effort);
+  /// Without `shapes`, the array has any small size.
+  Value array(const ValueType& type, Effort effort, std::vector<Lengths> shapes = {});
+  std::vector<Lengths> small_lengths(const ValueType& type, Effort effort);
   Value array_literal(const ValueType& type, std::vector<std::size_t> lengths, Effort effort);
   Value collection(const ValueType& type, Effort effort);
   bool add_element(const Expression& to, const ValueType& type, Effort effort);
@@ -99,12 +103,24 @@ class Planner {
   Value by_recipe(const ValueType& type, const classfile::MemberName& recipe, Effort effort);
   static bool is_collection(const ValueType& type);
 
+  // planner_fitting.cpp
+  /// Returns the sizes of a matrix argument whose rows are as long as the method assumes; none if it assumes nothing.
+  std::vector<Lengths> assumed_lengths(const Member& callee, std::size_t n);
+  /// The driver gives up if an array is shorter than the method assumes from another argument.
+  void require_lengths(const Member& callee, const std::vector<Expression>& arguments);
+  /// Code outside the class can set its links.
+  bool is_node(const classfile::FieldType& type);
+  /// The member builds or changes an object of the type from parts that its caller has to get right: nodes, or an array whose
+  /// length it never reads beside other sizes. A wrong part would make every later call fail.
+  bool takes_raw_parts(const Member& member, const std::string& type);
+
   Api& api_;
   FieldUses& uses_;
   SizeParameters& sizes_;
   const DriverWish& wish_;
   std::string package_;
   std::mt19937 random_;
+  ArrayShapes shapes_{api_};
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first

@@ -72,6 +72,9 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
   if (effort.depth < 2) shuffle(all, 1);
   const std::size_t most = (effort.depth < 2 ? kProducersTried : 2) * (is_sampled() ? 2 : 1);
   all.resize(std::min(all.size(), most));
+  std::ranges::stable_partition(all, [&](const Producer* p) {
+    return p->needs_receiver() || !takes_raw_parts({p->owner, p->method}, type);
+  });
   return all;
 }
 
@@ -87,8 +90,9 @@ Planner::Value Planner::object(const std::string& type, Effort effort) {
   options.reserve(producers.size());
   for (const Producer* p : producers)
     options.emplace_back([&, p] {
-      if ((p->needs_receiver() && has_direct && !takes_all) || !produce(*p, slot, effort.inner()))
-        return false;
+      const bool is_last_resort =
+          takes_raw_parts({p->owner, p->method}, type) || (p->needs_receiver() && !takes_all);
+      if ((is_last_resort && has_direct) || !produce(*p, slot, effort.inner())) return false;
       has_direct |= !p->needs_receiver();
       return true;
     });
@@ -303,8 +307,13 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
               all.end());
   std::map<std::string_view, std::size_t> overloads;
   std::vector<Member> few;
+  std::set<std::string_view> plain;  // the names that have an overload without raw parts
   for (const Member& m : all)
+    if (!takes_raw_parts(m, type)) plain.insert(m.method->name);
+  for (const Member& m : all) {
+    if (takes_raw_parts(m, type) && plain.contains(m.method->name)) continue;
     if (++overloads[m.method->name] <= kOverloadsOfStep || wish_.seed % 2 == 1) few.push_back(m);
+  }
   return few;
 }
 

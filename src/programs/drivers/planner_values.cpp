@@ -179,15 +179,20 @@ Planner::Value Planner::one_of(const ValueType& type, const Alternatives& altern
 }
 
 /// A matrix is rectangular, as most code that takes one assumes.
-Planner::Value Planner::array(const ValueType& type, Effort effort) {
-  if (type.dimensions > 2 || (!type.is_primitive && !api_.is_named(type.name, package_))) return {};
-  std::vector<std::vector<std::size_t>> shapes{{0}, {1}, {2}};
+std::vector<Planner::Lengths> Planner::small_lengths(const ValueType& type, Effort effort) {
+  std::vector<Lengths> shapes{{0}, {1}, {2}};
   if (effort.depth == 0) shapes.push_back({3});
   if (is_sampled() && effort.depth < 2 &&
       (type.is_primitive || package_of(type.name) == "java/lang"))
     shapes.insert(shapes.end(), {{4}, {5 + random_() % 12}});
   if (type.dimensions == 2) shapes = {{0, 0}, {1, 1}, {1, 2}, {2, 1}, {2, 2}};
   if (type.dimensions == 2 && is_sampled() && type.is_primitive) shapes.push_back({3, 3});
+  return shapes;
+}
+
+Planner::Value Planner::array(const ValueType& type, Effort effort, std::vector<Lengths> shapes) {
+  if (type.dimensions > 2 || (!type.is_primitive && !api_.is_named(type.name, package_))) return {};
+  if (shapes.empty()) shapes = small_lengths(type, effort);
   Alternatives alternatives;
   for (const std::vector<std::size_t>& lengths : shapes)
     alternatives.emplace_back([&] { return array_literal(type, lengths, effort); });

@@ -16,6 +16,7 @@ namespace {
 
 using classfile::Instruction;
 using classfile::Opcode;
+using programs::is_element_access;
 using programs::ValueOrigin;
 
 constexpr int kMostSuperclasses = 16;
@@ -25,11 +26,6 @@ bool is_produced_by(const ValueOrigin& o, Opcode op) {
 }
 
 bool has_summand(const ValueOrigin& o) { return o.summands.any(); }
-
-bool is_element_access(Opcode op) {
-  return is_within(op, Opcode::iaload, Opcode::saload) ||
-         is_within(op, Opcode::iastore, Opcode::sastore);
-}
 
 bool dereferences(Opcode op) {
   return is_element_access(op) || is_within(op, Opcode::getfield, Opcode::invokevirtual) ||
@@ -66,10 +62,11 @@ class LineFlow {
 
   /// Returns what the line passes for the values of its callee.
   [[nodiscard]] std::vector<ValueOrigin> passed(const std::vector<ValueOrigin>& values) const {
-    programs::Parameters from, unchanged, summands;
+    programs::Parameters from, unchanged, summands, containers;
     for (const ValueOrigin& value : values) {
       from |= value.from;
       summands |= value.summands;
+      containers |= value.element_of;
       if (value.parameter && !value.is_scaled) unchanged.set(*value.parameter);
     }
     std::vector<ValueOrigin> all;
@@ -78,10 +75,12 @@ class LineFlow {
       const std::vector<ValueOrigin> arguments = flow_.arguments(*i);
       for (std::size_t n = 0; n < std::min(arguments.size(), from.size()); ++n)
         if (from[n])
-          all.push_back(unchanged[n]
-                            ? arguments[n]
-                            : ValueOrigin{.from = arguments[n].from,
-                                          .summands = summands[n] ? arguments[n].summands : 0});
+          all.push_back(
+              unchanged[n]
+                  ? arguments[n]
+                  : ValueOrigin{.from = arguments[n].from,
+                                .summands = summands[n] ? arguments[n].summands : 0,
+                                .element_of = containers[n] ? arguments[n].containers() : 0});
     }
     return all;
   }
@@ -122,6 +121,20 @@ class LineFlow {
       if (stack_effect(*at_.file, i).takes == 1)
         return has_one(left) && left.parameter && !left.is_scaled;
       return (has_one(left) && is_limit(right)) || (has_one(right) && is_limit(left));
+    });
+  }
+
+  /// The method may check the range of the elements of these parameters, or compute it.
+  [[nodiscard]] bool orders_elements(const programs::Parameters& containers) const {
+    const auto is_one = [&](const ValueOrigin& o) { return (o.element_of & containers).any(); };
+    const auto has_one = [&](const ValueOrigin& o) { return (o.containers() & containers).any(); };
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (programs::is_comparison(i.opcode))
+        return is_one(first_operand(i)) || is_one(flow_.operand(i, 0));
+      return i.opcode == Opcode::invokestatic && !is_active_call(i) &&
+             called(*at_.file, i).name != at_.method->name &&
+             called(*at_.file, i).name != "valueOf" &&
+             std::ranges::any_of(flow_.arguments(i), has_one);
     });
   }
 
@@ -191,11 +204,17 @@ bool is_numeric(classfile::ClassPath& classes, const classfile::FieldType& type)
   return c && c.value() != nullptr && c.value()->super_name == "java/lang/Number";
 }
 
+/// Bytes and characters are data, and a table has to cover them all.
+bool may_hold_ints(const classfile::FieldType& type) {
+  return descriptor_of(type).ends_with("[I") || type.class_name.starts_with("java/util/");
+}
+
 void add_parameters(classfile::ClassPath& classes, const classfile::Method& entry,
                     const ValueOrigin& value, ArgumentFlow& flow) {
   using enum ArgumentFlow::Kind;
   for (std::size_t n = 0; n < value.from.size(); ++n) {
     if (!value.from[n]) continue;
+    flow.is_int_element |= value.element_of[n] && may_hold_ints(entry.type->parameters[n]);
     ArgumentFlow::Kind& kind =
         is_numeric(classes, entry.type->parameters[n]) ? flow.from_number : flow.from_object;
     kind = std::max(kind, value.parameter == n && !value.is_scaled ? direct : computed);
@@ -234,8 +253,9 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
                is_produced_by(o, Opcode::multianewarray);
       });
     }
-    programs::Parameters summands;
+    programs::Parameters summands, containers;
     for (const ValueOrigin& o : values) {
+      containers |= o.element_of;
       summands |= o.summands;
       flow.is_element |= is_produced_by(o, Opcode::aaload) && o.from.any();
       if (o.parameter && !o.is_scaled && !at.method->type->parameters[*o.parameter].is_reference())
@@ -243,6 +263,7 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
             line.compares(*o.parameter) || line.passes_to_check(classes, *o.parameter);
     }
     flow.is_callers_position &= summands.any() && !line.limits(classes, summands);
+    flow.is_checked_element |= line.orders_elements(containers);
     if (values.empty()) break;
   }
   for (const ValueOrigin& value : values)

@@ -28,8 +28,11 @@ struct ArgumentFlow {
   /// The operand is computed from numeric arguments as a position is, and no method on the stack takes charge of its range:
   /// none compares them with a limit, or allocates an array of a size that depends on them.
   bool is_callers_position = false;
-  bool is_element = false;    // the operand is an element of an argument
-  bool is_allocated = false;  // the operand is an object that the method has just allocated
+  bool is_element = false;  // the operand is an element of an argument
+  bool is_int_element =
+      false;  // it is an unchanged element of an int array or a collection among the arguments
+  bool is_checked_element = false;  // the code compares such elements
+  bool is_allocated = false;        // the operand is an object that the method has just allocated
   bool is_returned =
       false;            // the method would have returned the result of the failing call as it is
   std::string field{};  // the one field that the operands come from: "p/C.next"

@@ -95,6 +95,25 @@ bool all_take_arrays(const std::vector<CodeLine>& stack) {
   });
 }
 
+programs::Parameters matrices_of(const Method& m) {
+  programs::Parameters all;
+  for (std::size_t n = 0; n < std::min(m.type->parameters.size(), all.size()); ++n)
+    all[n] = m.type->parameters[n].dimensions > 1;
+  return all;
+}
+
+/// The method gets a matrix, and neither measures it nor allocates another.
+bool takes_matrix_unseen(const CodeLine& at) {
+  const programs::Parameters matrices = matrices_of(*at.method);
+  const programs::DataFlow flow(*at.file, *at.method);
+  return matrices.any() &&
+         std::ranges::none_of(at.method->code->instructions, [&](const Instruction& i) {
+           return i.opcode == Opcode::multianewarray ||
+                  (i.opcode == Opcode::arraylength &&
+                   (flow.operand(i, 0).containers() & matrices).any());
+         });
+}
+
 }  // namespace
 
 bool expects_earlier_call(const CodeLine& at) {
@@ -113,6 +132,21 @@ bool expects_array_length(const std::vector<CodeLine>& stack) {
   if (!all_take_arrays(stack)) return false;
   const ArrayUses uses = array_uses(stack.front());
   return (uses.on_line & uses.relied_on & ~uses.measured).any();
+}
+
+bool expects_matrix_size(const std::vector<CodeLine>& stack) {
+  return !stack.empty() && std::ranges::all_of(stack, takes_matrix_unseen) &&
+         (array_uses(stack.front()).on_line & matrices_of(*stack.front().method)).any();
+}
+
+bool reads_standard_input(const CodeLine& at) {
+  return std::ranges::any_of(at.file->methods, [&](const Method& m) {
+    return m.code && (&m == at.method || m.name.starts_with('<')) &&
+           std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
+             return i.opcode == Opcode::getstatic && field_of(*at.file, i).name == "in" &&
+                    field_of(*at.file, i).owner.name == "java/lang/System";
+           });
+  });
 }
 
 bool indexes_unmeasured_parameter(const CodeLine& at) {

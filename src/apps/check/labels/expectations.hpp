@@ -13,6 +13,12 @@ bool expects_earlier_call(const CodeLine& at);
 /// That line is the first of the stack, whose other methods take arrays too.
 bool expects_array_length(const std::vector<CodeLine>& stack);
 
+/// The first line of the stack indexes a matrix argument, and no method of the stack reads any of its lengths.
+bool expects_matrix_size(const std::vector<CodeLine>& stack);
+
+/// The method, or an initializer of its class, uses System.in.
+bool reads_standard_input(const CodeLine& at);
+
 /// The line indexes only parameters, and among them one whose length its method never reads.
 bool indexes_unmeasured_parameter(const CodeLine& at);
 

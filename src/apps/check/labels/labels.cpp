@@ -144,6 +144,7 @@ class Labeller::Rules {
       if (is_declared()) return "a declared exception";
       if (is_documented()) return "a documented exception";
     }
+    if (lacks_standard_input()) return "standard input that is missing";
     if (has_no_input() && !is_delegation()) return {};
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
@@ -184,6 +185,11 @@ class Labeller::Rules {
   [[nodiscard]] bool is_in_main() const {
     return lines_.size() == 1 && lines_[0].method->name == "main" &&
            lines_[0].method->descriptor == "([Ljava/lang/String;)V";
+  }
+  [[nodiscard]] bool lacks_standard_input() const {
+    return is("NoSuchElementException") && callee_ != nullptr &&
+           callee_->owner == "java/util/Scanner" &&
+           std::ranges::any_of(lines_, reads_standard_input);
   }
   [[nodiscard]] bool is_from_numbers_alone() const {
     return flow_.from_number != Flow::none && flow_.from_object == Flow::none;
@@ -294,6 +300,11 @@ class Labeller::Rules {
       return "a negative or huge size";
     if (flow_.is_callers_position && flow_.from_object != Flow::computed)
       return "a position from the arguments that the code does not limit";
+    if (flow_.is_int_element && !flow_.is_checked_element && !flow_.is_checked &&
+        (callee_ == nullptr || callee_name() == "get"))
+      return "an element of an argument that is used as an index as it is";
+    if (!cause_.is_by_throw && expects_matrix_size(lines_))
+      return "a matrix whose size the code takes for granted";
     if (!cause_.is_by_throw && is_in_main() && indexes_unmeasured_parameter(lines_.front()))
       return "a missing command-line argument";
     if (flow_.from_number != Flow::none && !has_source_)

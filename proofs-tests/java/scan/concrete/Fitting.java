@@ -1,0 +1,38 @@
+// Methods whose arguments have to fit each other. Each line with a bug says so.
+import java.util.*;
+
+public class Fitting {
+  public static int dot(int[] a, int[] b) { int s = 0; for (int i = 0; i < a.length; i++) s += a[i] + b[i]; return s; }
+  public static int viaHelper(int[] a, int[] b) { return upTo(b, a.length); }
+  private static int upTo(int[] b, int n) { int s = 0; for (int i = 0; i < n; i++) s += b[i]; return s; }
+  public static int shifted(int[] a, int[] b) { int s = 0; for (int i = 0; i < a.length; i++) s += b[i + 1]; return s; } // bug
+  public static int measured(int[] a, int[] b) { int s = b.length; for (int i = 0; i < a.length; i++) s += b[i]; return s; } // bug
+
+  public static int trace(int[][] m) { int s = 0; for (int i = 0; i < m.length; i++) s += m[i][i]; return s; }
+  public static int above(int[][] m) { int s = 0; for (int i = 0; i < m.length; i++) s += m[i][i + 1]; return s; } // bug
+  public static void swapped(int[][] m) { for (int i = 0; i < m.length; i++) for (int j = 0; j < m[i].length; j++) m[j][i] = 0; } // bug
+  public static int weight(int[][] edges) { int s = 0; for (int[] e : edges) s += e[2]; return s; }
+  public static int speed(int[][] trips) { int s = 0; for (int[] t : trips) s += 60 / t[4]; return s; } // bug
+  public static int corners(int[][] board) { return board[0][0] + board[7][7]; }
+
+  public static void visit(int[] order) { boolean[] seen = new boolean[order.length]; for (int v : order) seen[v] = true; }
+  public static void visit(List<Integer> order) { boolean[] seen = new boolean[2]; for (int v : order) seen[v] = true; }
+  public static void tally(int[] marks) { int[] n = new int[6]; for (int m : marks) if (m >= 0 && m <= 6) n[m]++; } // bug
+  public static void tally(byte[] data) { int[] n = new int[256]; for (byte b : data) n[b]++; } // bug
+  public static void count(int[] all) { int most = 0; for (int v : all) most = Math.max(most, v); int[] n = new int[most & 3]; for (int v : all) n[v]++; } // bug
+
+  public static int asked() { return 1 + new Scanner(System.in).nextInt(); }
+
+  public static class Grid {
+    private final int[] cells;
+    private final int used;
+    public Grid() { this(new int[2], 2); }
+    public Grid(int[] cells, int used) { this.cells = cells; this.used = used; }
+    public int last() { return cells[used - 1]; }
+    public int beyond() { return cells[used]; } // bug
+  }
+
+  public static class Link { public Link next; }
+  public static Link closed(Link only) { only.next = only; return only; }
+  public static int length(Link first) { return first.next == null ? 1 : 1 + length(first.next); }
+}
