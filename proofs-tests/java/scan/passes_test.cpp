@@ -95,8 +95,10 @@ TEST_F(ScanPasses, TheConcreteOneStaysInTheSandboxWhenReplaysAreTrusted) {
 TEST_F(ScanPasses, AMainMethodThatRunsLongIsNoEndlessLoop) {
   const std::string file = folder_.write(
       "Bench.java",
-      std::string("public class Bench { static double sum; public static void main(String[] a) { "
-                  "for (long i = 0; i < 90_000_000_000L; i++) sum += i; } }"));
+      std::string(
+          "public class Bench { static double sum; public static void main(String[] a) { "
+          "for (long i = 0; i < 90_000_000_000L; i++) sum += i; }\n"
+          "public static void again() { for (long i = 0; i < 90_000_000_000L; i++) sum += i; } }"));
   const json found = scanned(file, "--search concrete -j 1");
   EXPECT_EQ(of_entry(found["methods"], "main")["called"], true);
   EXPECT_EQ(bugs(found), Lines());
@@ -105,7 +107,7 @@ TEST_F(ScanPasses, AMainMethodThatRunsLongIsNoEndlessLoop) {
 TEST_F(ScanPasses, ALoopOverAllPermutationsIsNoEndlessLoop) {
   const std::string file = folder_.write(
       "Orders.java",
-      std::string("public class Orders { public static long all() { return count(18); }\n"
+      std::string("public class Orders { public long all() { return count(18); }\n"
                   "private static long count(int left) { long n = 1;\n"
                   "for (int i = 0; i < left; i++) n += count(left - 1);\nreturn n; } }"));
   const json found = scanned(file, "--search concrete -j 1");

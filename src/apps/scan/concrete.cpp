@@ -43,18 +43,21 @@ bool is_without_end(const jvm::FailedRun& run) {
   return run.exception.empty() || run.exception == kOverflow;
 }
 
-/// A main method chooses its own numbers, and is often a benchmark. A loop that recurses, as one over all permutations does,
-/// takes long on small inputs too.
-bool may_just_be_long(const programs::DriverWish& wish, const programs::Oddity& oddity,
-                      const jvm::FailedRun& run) {
+/// A main method, or a static one without parameters, chooses its own numbers and is often a benchmark.
+bool has_own_input(const classfile::Method* entry) {
+  return entry != nullptr && entry->flags.is_static() &&
+         (entry->type->parameters.empty() || entry->name == "main");
+}
+
+/// A loop that recurses, as one over all permutations does, takes long on small inputs too.
+bool may_just_be_long(const programs::Oddity& oddity, const jvm::FailedRun& run) {
   const auto is_repeated = [&](const auto& frame) {
     return frame.method == run.stack[0].method &&
            std::ranges::count_if(run.stack, [&](const auto& other) {
              return other.method == frame.method && other.line == frame.line;
            }) > 1;
   };
-  return oddity.largest > kSmallNumber || wish.method == "main([Ljava/lang/String;)V" ||
-         std::ranges::any_of(run.stack, is_repeated);
+  return oddity.largest > kSmallNumber || std::ranges::any_of(run.stack, is_repeated);
 }
 
 std::string obstacle_in(const jvm::Fuzzed& fuzzed) {
@@ -182,11 +185,11 @@ class ConcretePass {
     for (Defect& d : described.defects)
       if (d.is_on_jvm) return Failed{std::move(d), oddity};
     // Only the machine knows which clause of a contract a line belongs to.
-    if (!with_.group.clauses.empty() ||
-        (run.exception.empty() && may_just_be_long(wish, oddity, run)))
-      return {};
+    if (!with_.group.clauses.empty()) return {};
     Defect d = defect_of(run);
     if (!with_.collection.place(d)) return {};
+    const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
+    if (run.exception.empty() && (has_own_input(entry) || may_just_be_long(oddity, run))) return {};
     with_.drivers.install(driver);
     d.scenario.call.method = {driver.classes.begin()->first, "main", "()Z"};
     lower::JavaNames names;

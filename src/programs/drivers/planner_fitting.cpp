@@ -64,7 +64,10 @@ bool Planner::takes_raw_parts(const Member& member, const std::string& type) {
   const auto sizes = std::ranges::count_if(
       parameters, [](const FieldType& one) { return one.is_array() || one == FieldType{}; });
   // A function from nodes to nodes alone relinks them, such as a tree into a ring.
-  const bool relinks = member.method->flags.is_static() && parameters.size() == 1;
+  const bool relinks = parameters.size() == 1 &&
+                       (member.method->flags.is_static() ||
+                        (member.method->name != "<init>" &&
+                         !api_.hierarchy().is_below(type, std::string(member.owner->name))));
   for (std::size_t n = 0; n < parameters.size(); ++n) {
     if (parameters[n].is_array() && !shapes[n].is_measured && sizes > 1) return true;
     if (is_node(parameters[n]) &&

@@ -22,6 +22,7 @@ public class Fitting {
   public static void count(int[] all) { int most = 0; for (int v : all) most = Math.max(most, v); int[] n = new int[most & 3]; for (int v : all) n[v]++; } // bug
 
   public static int asked() { return 1 + new Scanner(System.in).nextInt(); }
+  public static int typed() throws java.io.IOException { return new java.io.BufferedReader(new java.io.InputStreamReader(System.in)).readLine().length(); }
 
   public static class Grid {
     private final int[] cells;
@@ -34,5 +35,6 @@ public class Fitting {
 
   public static class Link { public Link next; }
   public static Link closed(Link only) { only.next = only; return only; }
+  public Link tied(Link only) { only.next = only; return only; }
   public static int length(Link first) { return first.next == null ? 1 : 1 + length(first.next); }
 }

@@ -139,6 +139,14 @@ bool expects_matrix_size(const std::vector<CodeLine>& stack) {
          (array_uses(stack.front()).on_line & matrices_of(*stack.front().method)).any();
 }
 
+bool reads_line(const CodeLine& at) {
+  const classfile::Code& code = *at.method->code;
+  return std::ranges::any_of(code.instructions, [&](const Instruction& i) {
+    return classfile::is_call(i.opcode) && called(*at.file, i).name == "readLine" &&
+           code.line_of(i.pc) == at.line;
+  });
+}
+
 bool reads_standard_input(const CodeLine& at) {
   return std::ranges::any_of(at.file->methods, [&](const Method& m) {
     return m.code && (&m == at.method || m.name.starts_with('<')) &&

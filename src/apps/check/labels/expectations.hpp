@@ -16,6 +16,9 @@ bool expects_array_length(const std::vector<CodeLine>& stack);
 /// The first line of the stack indexes a matrix argument, and no method of the stack reads any of its lengths.
 bool expects_matrix_size(const std::vector<CodeLine>& stack);
 
+/// The line calls readLine, which returns null at the end of its input.
+bool reads_line(const CodeLine& at);
+
 /// The method, or an initializer of its class, uses System.in.
 bool reads_standard_input(const CodeLine& at);
 

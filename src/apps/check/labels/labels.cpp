@@ -135,6 +135,7 @@ class Labeller::Rules {
       return {};
     if (is_deliberate()) return "a deliberate throw";
     if (is_by_helper()) return "a precondition check of the JDK";
+    if (lacks_standard_input()) return "standard input that is missing";
     if (is("NullPointerException")) return {};
     if (!is("RuntimeException") && !is("Error")) return "a declared exception";
     // Where the code has its own check, the documentation means that, and not an overrun behind it.
@@ -144,7 +145,6 @@ class Labeller::Rules {
       if (is_declared()) return "a declared exception";
       if (is_documented()) return "a documented exception";
     }
-    if (lacks_standard_input()) return "standard input that is missing";
     if (has_no_input() && !is_delegation()) return {};
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
@@ -187,9 +187,11 @@ class Labeller::Rules {
            lines_[0].method->descriptor == "([Ljava/lang/String;)V";
   }
   [[nodiscard]] bool lacks_standard_input() const {
-    return is("NoSuchElementException") && callee_ != nullptr &&
-           callee_->owner == "java/util/Scanner" &&
-           std::ranges::any_of(lines_, reads_standard_input);
+    const bool is_at_end =
+        is("NoSuchElementException")
+            ? callee_ != nullptr && callee_->owner == "java/util/Scanner"
+            : is("NullPointerException") && !lines_.empty() && reads_line(lines_.front());
+    return is_at_end && std::ranges::any_of(lines_, reads_standard_input);
   }
   [[nodiscard]] bool is_from_numbers_alone() const {
     return flow_.from_number != Flow::none && flow_.from_object == Flow::none;
