@@ -28,18 +28,26 @@ void add_access(const ValueOrigin& array, const ValueOrigin& index, std::size_t 
         std::max<std::size_t>(shape.width, offset(Opcode::iconst_0, index.producer->opcode) + 1);
 }
 
-/// `first` and `second` are the first operands of the instruction, and `n` is the parameter of the shape.
+bool compares_two(const classfile::ClassFile& c, const Instruction& i) {
+  if (classfile::is_call(i.opcode))
+    return called(c, i).name == "equals" || called(c, i).name == "compareTo";
+  return is_within(i.opcode, Opcode::lcmp, Opcode::dcmpg) ||
+         is_within(i.opcode, Opcode::if_icmpeq, Opcode::if_acmpne);
+}
+
+/// `n` is the parameter of the shape. The operands are an array and its index, or the values that are compared.
 void add_operation(Opcode op, const std::pair<ValueOrigin, ValueOrigin>& operands, std::size_t n,
                    ArrayShape& shape) {
   const auto& [first, second] = operands;
-  if (is_element_access(op)) add_access(first, second, n, shape);
-  if (op == Opcode::arraylength) {
+  if (is_element_access(op)) {
+    add_access(first, second, n, shape);
+  } else if (op == Opcode::arraylength) {
     shape.is_measured |= first.parameter == n;
     shape.has_measured_row |= first.element_of[n];
-  }
-  if (op == Opcode::if_icmpeq || op == Opcode::if_icmpne)
+  } else {
     shape.is_compared |= first.element_of.any() && second.element_of.any() &&
                          first.element_of[n] != second.element_of[n];
+  }
 }
 
 }  // namespace
@@ -56,8 +64,9 @@ const std::vector<ArrayShape>& ArrayShapes::of(const classfile::ClassFile& c,
     if (classfile::is_call(i.opcode) && calls > 0)
       add_call(called(c, i), flow.arguments(i), calls - 1, shapes);
     const bool is_access = is_element_access(i.opcode);
-    const std::size_t depth = is_access ? stack_effect(c, i).takes - 1 : 0;
-    const std::pair operands(flow.operand(i, depth), flow.operand(i, is_access ? depth - 1 : 1));
+    if (!is_access && i.opcode != Opcode::arraylength && !compares_two(c, i)) continue;
+    const std::size_t depth = stack_effect(c, i).takes - 1;
+    const std::pair operands(flow.operand(i, depth), flow.operand(i, is_access ? depth - 1 : 0));
     for (std::size_t n = 0; n < shapes.size(); ++n) add_operation(i.opcode, operands, n, shapes[n]);
   }
   return shapes;

@@ -69,7 +69,8 @@ bool Planner::takes_raw_parts(const Member& member, const std::string& type) {
                         (member.method->name != "<init>" &&
                          !api_.hierarchy().is_below(type, std::string(member.owner->name))));
   for (std::size_t n = 0; n < parameters.size(); ++n) {
-    if (parameters[n].is_array() && !shapes[n].is_measured && sizes > 1) return true;
+    // One number beside an array is as often a setting as a length.
+    if (parameters[n].is_array() && !shapes[n].is_measured && sizes > 2) return true;
     if (is_node(parameters[n]) &&
         (relinks || !api_.hierarchy().is_below(type, std::string(parameters[n].class_name))))
       return true;

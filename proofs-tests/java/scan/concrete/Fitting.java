@@ -7,7 +7,10 @@ public class Fitting {
   private static int upTo(int[] b, int n) { int s = 0; for (int i = 0; i < n; i++) s += b[i]; return s; }
   public static int shifted(int[] a, int[] b) { int s = 0; for (int i = 0; i < a.length; i++) s += b[i + 1]; return s; } // bug
   public static int measured(int[] a, int[] b) { int s = b.length; for (int i = 0; i < a.length; i++) s += b[i]; return s; } // bug
+  public static boolean same(long[] a, long[] b) { for (int i = 0; i < a.length; i++) if (a[i] != b[i]) return false; return true; } // bug
+  public static boolean same(String[] a, String[] b) { for (int i = 0; i < a.length; i++) if (!a[i].equals(b[i])) return false; return true; } // bug
 
+  public static int cell(int[][] m, int rows, int r) { return r < 0 || r > rows ? 0 : m[r][0]; } // bug
   public static int trace(int[][] m) { int s = 0; for (int i = 0; i < m.length; i++) s += m[i][i]; return s; }
   public static int above(int[][] m) { int s = 0; for (int i = 0; i < m.length; i++) s += m[i][i + 1]; return s; } // bug
   public static void swapped(int[][] m) { for (int i = 0; i < m.length; i++) for (int j = 0; j < m[i].length; j++) m[j][i] = 0; } // bug
@@ -27,10 +30,17 @@ public class Fitting {
   public static class Grid {
     private final int[] cells;
     private final int used;
-    public Grid() { this(new int[2], 2); }
-    public Grid(int[] cells, int used) { this.cells = cells; this.used = used; }
+    public Grid() { this(new int[2], 1, 2); }
+    public Grid(int[] cells, int rows, int columns) { this.cells = cells; used = rows * columns; }
     public int last() { return cells[used - 1]; }
     public int beyond() { return cells[used]; } // bug
+  }
+
+  public static class Smoother {
+    private final int window;
+    public Smoother(int[] data) { this(data, 1); }
+    public Smoother(int[] data, int window) { this.window = window; }
+    public int step() { return 10 / (window - 2); } // bug
   }
 
   public static class Link { public Link next; }

@@ -305,7 +305,7 @@ class Labeller::Rules {
     if (flow_.is_int_element && !flow_.is_checked_element && !flow_.is_checked &&
         (callee_ == nullptr || callee_name() == "get"))
       return "an element of an argument that is used as an index as it is";
-    if (!cause_.is_by_throw && expects_matrix_size(lines_))
+    if (!cause_.is_by_throw && !flow_.is_checked && expects_matrix_size(lines_))
       return "a matrix whose size the code takes for granted";
     if (!cause_.is_by_throw && is_in_main() && indexes_unmeasured_parameter(lines_.front()))
       return "a missing command-line argument";
