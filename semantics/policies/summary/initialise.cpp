@@ -33,16 +33,12 @@ struct Uninitialised {
   Formula when;  // φx = φ0 ∧ ψ
 };
 
-/// 𝕌ℕ(L, R, r, f) at one place. Nothing where φx cannot hold. The path goes on with a model of φx: the new object will exist in
-/// it, so that what is asked about that object has an answer at hand.
+/// 𝕌ℕ(L, R, r, f) at one place. Nothing where φx cannot hold.
 std::optional<Uninitialised> uninitialised(const Step& s, Config& c, const Place& place) {
   const auto old = std::get<Reference>(c.heap[place.location].fields[place.field.index()]);
   const Formula psi = old.guard_of(Location::uninitialised());
   const Formula when = s.terms.both(place.guard, psi);
-  if (when.is_false()) return std::nullopt;
-  const guard::Verdict v = s.ask(c, when);
-  if (!v.may_hold()) return std::nullopt;
-  if (v.model && c.path.model()) c.path = c.path.with_model(v.model);
+  if (!adopt_model(s, c, when)) return std::nullopt;
   return Uninitialised{psi, s.bounds.has_published_rule ? place.guard : when};
 }
 
@@ -201,6 +197,13 @@ std::vector<Target> live_targets(const Step& s, Config& c, const Discovery& d, F
 }
 
 }  // namespace
+
+bool adopt_model(const Step& s, Config& c, Formula when) {
+  if (when.is_false()) return false;
+  const guard::Verdict v = s.ask(c, when);
+  if (v.model && c.path.model()) c.path = c.path.with_model(v.model);
+  return v.may_hold();
+}
 
 std::optional<LocationSet> summarise(const Step& s, Config& c, const Discovery& d, Formula when,
                                      Formula kept) {

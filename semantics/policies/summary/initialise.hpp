@@ -5,6 +5,10 @@
 
 namespace heapsum::semantics::summary {
 
+/// Returns whether φx may hold. If so, the path goes on with a model of φx. The new object will exist in that model, so
+/// queries about the object need no search.
+bool adopt_model(const Step& s, Config& c, Formula when);
+
 /// Initialises each of the places where it is the one that is meant and uninitialised. Where the
 /// bounds leave nothing to point to, c ends as cut.
 void initialise(const Step& s, Config& c, const Places& places);

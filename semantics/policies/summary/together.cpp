@@ -75,7 +75,7 @@ bool initialise_together(const Step& s, Config& c, const Reference& r, const Pla
   if (open.empty() || (!r.origin() && open.size() / 2 < s.bounds.shares_from)) return false;
   Formula any = guard::no();
   for (const Place& place : open) any = s.terms.either(any, place.guard);
-  if (!s.may_hold(c, any)) return true;
+  if (!adopt_model(s, c, any)) return true;
   const std::size_t references = c.inputs.references.size();
   const auto targets = summarise(s, c, discovery_at_all(s, c, r.origin(), open), any, guard::yes());
   if (!targets) return c.ends({.kind = OutcomeKind::cut, .bound = Bound::inputs}), true;
