@@ -85,15 +85,18 @@ Planner::Value Planner::object(const std::string& type, Effort effort) {
   const std::size_t slot = variable(Slot::Kind::variable, {type});
   std::vector<ScriptBuilder::Option> options;
   bool has_direct = false;  // a producer that needs no other object as its receiver
+  bool has_whole = false;   // such a producer that takes no raw parts
   const bool takes_all = is_sampled() && effort.depth == 0;
   const std::vector<const Producer*> producers = producers_of(type, effort);
   options.reserve(producers.size());
   for (const Producer* p : producers)
     options.emplace_back([&, p] {
-      const bool is_last_resort =
-          takes_raw_parts({p->owner, p->method}, type) || (p->needs_receiver() && !takes_all);
-      if ((is_last_resort && has_direct) || !produce(*p, slot, effort.inner())) return false;
+      const bool is_raw = takes_raw_parts({p->owner, p->method}, type);
+      const bool is_needless =
+          p->needs_receiver() ? has_direct && (is_raw || !takes_all) : is_raw && has_whole;
+      if (is_needless || !produce(*p, slot, effort.inner())) return false;
       has_direct |= !p->needs_receiver();
+      has_whole |= !p->needs_receiver() && !is_raw;
       return true;
     });
   std::size_t most = effort.depth == 1 ? 2 : 1;

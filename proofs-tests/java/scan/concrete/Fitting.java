@@ -24,6 +24,13 @@ public class Fitting {
   public static void tally(byte[] data) { int[] n = new int[256]; for (byte b : data) n[b]++; } // bug
   public static void count(int[] all) { int most = 0; for (int v : all) most = Math.max(most, v); int[] n = new int[most & 3]; for (int v : all) n[v]++; } // bug
 
+  public static int middle(int[] a, int low, int high) { return low > high || high - low > 9 ? 0 : a[(low + high) / 2]; }
+  public static void join(int[] a, int[] b, int[] out) { int n = 0; for (int v : a) out[n++] = v; for (int v : b) out[n++] = v; }
+  public static int guarded(int[] a, int low, int high) { if (low < 0 || low > high || high > a.length) return 0; return a[high]; } // bug
+  public static int find(int[] a, int n, int key) { if (n < 1) return -1; for (int i = 0; i <= n; i++) if (a[i] == key) return i; return -1; } // bug
+  public static int last(int[] a, int least, int most) { return Math.min(most, Math.max(least, at(a, a.length))); }
+  private static int at(int[] a, int i) { return a[i]; } // bug
+
   public static int asked() { return 1 + new Scanner(System.in).nextInt(); }
   public static int typed() throws java.io.IOException { return new java.io.BufferedReader(new java.io.InputStreamReader(System.in)).readLine().length(); }
 
@@ -34,6 +41,14 @@ public class Fitting {
     public Grid(int[] cells, int rows, int columns) { this.cells = cells; used = rows * columns; }
     public int last() { return cells[used - 1]; }
     public int beyond() { return cells[used]; } // bug
+  }
+
+  public static class Window {
+    private int width = 1, height = 1;
+    public Window(int[] data, int from, int to) { width = 0; }
+    public Window(long[] data, int from, int to) { height = 0; }
+    public int columns() { return 10 / width; } // bug
+    public int rows() { return 10 / height; } // bug
   }
 
   public static class Smoother {

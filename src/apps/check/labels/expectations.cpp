@@ -65,8 +65,14 @@ bool is_left_to_initialiser(const ClassFile& c, std::string_view field) {
 struct ArrayUses {
   programs::Parameters on_line{}, measured{};
   programs::Parameters relied_on{};  // written, or accessed more than once
+  programs::Parameters counted{};    // on the line, by a counter from a constant up to a parameter
   bool has_other_on_line = false;    // an array that is not a parameter
 };
+
+bool is_counter(const programs::ValueOrigin& index) {
+  return index.from.any() && index.producer != nullptr &&
+         is_within(index.producer->opcode, Opcode::iconst_0, Opcode::iconst_5);
+}
 
 ArrayUses array_uses(const CodeLine& at) {
   const classfile::Code& code = *at.method->code;
@@ -77,13 +83,16 @@ ArrayUses array_uses(const CodeLine& at) {
     const bool is_store = is_within(i.opcode, Opcode::iastore, Opcode::sastore);
     const bool is_length = i.opcode == Opcode::arraylength;
     if (!is_store && !is_length && !is_within(i.opcode, Opcode::iaload, Opcode::saload)) continue;
-    const auto array = flow.operand(i, stack_effect(*at.file, i).takes - 1).parameter;
+    const std::size_t depth = stack_effect(*at.file, i).takes - 1;
+    const auto array = flow.operand(i, depth).parameter;
     const bool is_on_line = code.line_of(i.pc).value_or(0) == at.line;
     uses.has_other_on_line |= is_on_line && !array;
     if (!array) continue;
     if (is_length) uses.measured.set(*array);
     if (is_store || accessed[*array]) uses.relied_on.set(*array);
     if (is_on_line) uses.on_line.set(*array);
+    if (is_on_line && !is_length && is_counter(flow.operand(i, depth - 1)))
+      uses.counted.set(*array);
     accessed.set(*array);
   }
   return uses;
@@ -95,16 +104,17 @@ bool all_take_arrays(const std::vector<CodeLine>& stack) {
   });
 }
 
-programs::Parameters matrices_of(const Method& m) {
+/// The parameters with at least so many dimensions.
+programs::Parameters arrays_of(const Method& m, unsigned dimensions) {
   programs::Parameters all;
   for (std::size_t n = 0; n < std::min(m.type->parameters.size(), all.size()); ++n)
-    all[n] = m.type->parameters[n].dimensions > 1;
+    all[n] = m.type->parameters[n].dimensions >= dimensions;
   return all;
 }
 
 /// The method gets a matrix, and neither measures it nor allocates another.
 bool takes_matrix_unseen(const CodeLine& at) {
-  const programs::Parameters matrices = matrices_of(*at.method);
+  const programs::Parameters matrices = arrays_of(*at.method, 2);
   const programs::DataFlow flow(*at.file, *at.method);
   return matrices.any() &&
          std::ranges::none_of(at.method->code->instructions, [&](const Instruction& i) {
@@ -112,6 +122,18 @@ bool takes_matrix_unseen(const CodeLine& at) {
                   (i.opcode == Opcode::arraylength &&
                    (flow.operand(i, 0).containers() & matrices).any());
          });
+}
+
+/// The method has an array parameter that it does not measure, and neither throws nor tests the sign of a parameter.
+bool trusts_arguments(const CodeLine& at) {
+  const programs::DataFlow flow(*at.file, *at.method);
+  const auto is_check = [&](const Instruction& i) {
+    if (i.opcode != Opcode::iflt && i.opcode != Opcode::ifge) return i.opcode == Opcode::athrow;
+    const programs::ValueOrigin number = flow.operand(i, 0);
+    return number.parameter && !number.is_scaled;
+  };
+  return (arrays_of(*at.method, 1) & ~array_uses(at).measured).any() &&
+         std::ranges::none_of(at.method->code->instructions, is_check);
 }
 
 }  // namespace
@@ -136,7 +158,18 @@ bool expects_array_length(const std::vector<CodeLine>& stack) {
 
 bool expects_matrix_size(const std::vector<CodeLine>& stack) {
   return !stack.empty() && std::ranges::all_of(stack, takes_matrix_unseen) &&
-         (array_uses(stack.front()).on_line & matrices_of(*stack.front().method)).any();
+         (array_uses(stack.front()).on_line & arrays_of(*stack.front().method, 2)).any();
+}
+
+bool expects_fitting_arguments(const std::vector<CodeLine>& stack) {
+  if (stack.empty() || !std::ranges::all_of(stack, trusts_arguments)) return false;
+  const auto sizes = std::ranges::count_if(
+      stack.back().method->type->parameters,
+      [](const auto& type) { return type.is_array() || type == classfile::FieldType{}; });
+  // Drivers pass the length that a counter needs, so its overrun is the method's fault.
+  const ArrayUses uses = array_uses(stack.front());
+  return sizes > 2 && !uses.has_other_on_line &&
+         (uses.on_line & ~uses.measured & ~uses.counted).any();
 }
 
 bool reads_line(const CodeLine& at) {

@@ -16,6 +16,10 @@ bool expects_array_length(const std::vector<CodeLine>& stack);
 /// The first line of the stack indexes a matrix argument, and no method of the stack reads any of its lengths.
 bool expects_matrix_size(const std::vector<CodeLine>& stack);
 
+/// The entry takes three or more arrays and ints, such as an array with a range, and leaves it to its caller that they fit.
+/// No method of the stack checks them, and the first line indexes an array argument whose length is never read.
+bool expects_fitting_arguments(const std::vector<CodeLine>& stack);
+
 /// The line calls readLine, which returns null at the end of its input.
 bool reads_line(const CodeLine& at);
 
