@@ -17,6 +17,14 @@ TEST(Questions, DeadAliasesAreNotLookedForWhereAllLive) {
   EXPECT_LT(questions("examples/lists/contains.javalite", {"--k", "20", "--stats"}), 2500);
 }
 
+/// The model in which every node is new leads to a model of each of the 42 paths.
+TEST(Questions, AWalkThroughSharedReadsNeedsFewSearches) {
+  const auto found = findings("proofs-tests/bench/aliasing/linked.javalite",
+                              {"--k", "20", "--unwind", "21", "-j", "1", "--stats"});
+  EXPECT_EQ(found["stats"]["paths"]["complete"], 42);
+  EXPECT_LT(found["stats"]["queries"].at("sat").get<int>(), 5);
+}
+
 }  // namespace
 
 }  // namespace heapsum::testing::few_questions_test
