@@ -17,6 +17,12 @@ namespace {
 
 constexpr std::chrono::milliseconds kLongestCampaign{120'000}, kForLateReply{200};
 
+std::string word_of(const std::vector<char16_t>& units) {
+  std::string word = "x";
+  for (const char16_t unit : units) word += fmt::format("{:04x}", unsigned{unit});
+  return word;
+}
+
 Draws read_draws(std::istream& words) {
   Draws all;
   std::size_t count = 0, slot = 0;
@@ -41,6 +47,7 @@ Fuzzed read_fuzzed(const std::string& reply) {
   if (word == "stuck") all.end = Fuzzed::End::stuck;
   words >> all.is_built >> all.is_called >> all.is_saturated >> all.unreached;
   all.witness = read_draws(words);
+  for (auto& [number, draw] : read_draws(words)) all.strings.push_back(std::move(draw.units));
   while (words >> word) {
     FailedRun run{word == "-" ? "" : word, read_draws(words)};
     std::size_t count = 0;
@@ -79,22 +86,22 @@ void Fuzzer::reset(const std::string& class_path) {
 
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
-  return ask(
-      driver,
-      fmt::format("search {} {} {} {} {}", driver.begin()->first, hexadecimal(campaign.method, "%"),
-                  campaign.seed, campaign.work, campaign.is_tame),
-      patience);
+  std::string lines;
+  for (const std::vector<char16_t>& text : campaign.strings)
+    lines += "string " + word_of(text) + "\n";
+  return ask(driver,
+             lines + fmt::format("search {} {} {} {} {}", driver.begin()->first,
+                                 hexadecimal(campaign.method, "%"), campaign.seed, campaign.work,
+                                 campaign.is_tame),
+             patience);
 }
 
 std::optional<FailedRun> Fuzzer::shrink(const DriverClasses& driver, const Draws& draws,
                                         const std::vector<std::size_t>& positive,
                                         const cage::Patience& patience) {
   std::string lines;
-  for (const auto& [slot, draw] : draws) {
-    lines += fmt::format("value {} {} x", slot, draw.bits);
-    for (const char16_t unit : draw.units) lines += fmt::format("{:04x}", unsigned{unit});
-    lines += '\n';
-  }
+  for (const auto& [slot, draw] : draws)
+    lines += fmt::format("value {} {} {}\n", slot, draw.bits, word_of(draw.units));
   lines += "shrink " + driver.begin()->first;
   for (const std::size_t slot : positive) lines += fmt::format(" {}", slot);
   Fuzzed result = ask(driver, lines, patience);

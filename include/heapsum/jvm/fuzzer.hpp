@@ -16,6 +16,8 @@
 
 namespace heapsum::jvm {
 
+using Strings = std::vector<std::vector<char16_t>>;
+
 struct FailedRun {
   struct Frame {
     std::string owner{}, method{};  // "p/C" and "m"
@@ -31,6 +33,7 @@ struct Campaign {
   std::uint32_t seed = 0;
   std::uint64_t work = 0;  // about as many microseconds
   bool is_tame = false;    // no number is large
+  Strings strings{};       // to start from, the most promising last
 };
 
 struct Fuzzed {
@@ -50,6 +53,7 @@ struct Fuzzed {
   bool is_saturated = false;  // the last runs took no new branch
   unsigned unreached = 100;   // percent of the branches in the methods that the runs entered
   Draws witness{};            // of the call that covered the most
+  Strings strings{};          // of the runs that took a new branch, in their order
   std::vector<FailedRun> failures{};
 };
 

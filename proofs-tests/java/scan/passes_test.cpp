@@ -115,6 +115,13 @@ TEST_F(ScanPasses, ALoopOverAllPermutationsIsNoEndlessLoop) {
   EXPECT_EQ(bugs(found), Lines());
 }
 
+TEST_F(ScanPasses, TheConcreteOneKeepsAnInfiniteArgumentAndTheStringsOfOtherSearches) {
+  const json found = scanned(source("Carried"), "--search concrete -j 1");
+  EXPECT_EQ(bugs(found), marked(source("Carried")));
+  EXPECT_EQ(of_entry(found["findings"], "climb")["call"],
+            "Carried.climb(Double.NEGATIVE_INFINITY);");
+}
+
 TEST_F(ScanPasses, EachPassesArgumentsThatFitEachOther) {
   for (const std::string pass : {"concrete", "symbolic"}) {
     const json found = scanned(source("Fitting"), "-j 1 --search " + pass);

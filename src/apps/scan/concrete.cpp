@@ -104,10 +104,11 @@ class ConcretePass {
         found.goals.push_back({goal, {.obstacle = driver.error()}});
         continue;
       }
-      const jvm::Fuzzed fuzzed = with_.fuzzer.search(
-          driver.value().classes,
-          {body_of(goal.wish), goal.wish.seed, search_.work, goal.numbers == Numbers::small},
-          patience);
+      const jvm::Fuzzed fuzzed =
+          with_.fuzzer.search(driver.value().classes,
+                              {body_of(goal.wish), goal.wish.seed, search_.work,
+                               goal.numbers == Numbers::small, goal.strings},
+                              patience);
       if (fuzzed.end == End::unavailable)
         return {.trouble = "the concrete pass did not run, because " + fuzzed.why};
       if (fuzzed.end == End::late && fuzzed.failures.empty()) break;
@@ -130,6 +131,7 @@ class ConcretePass {
   [[nodiscard]] Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed) const {
     goal.wish.values = programs::Values::after_prefix;
     goal.wish.given = fuzzed.witness;
+    goal.strings = fuzzed.strings;
     if (fuzzed.end == End::stuck && goal.numbers == Numbers::any)
       goal.numbers = Numbers::small;
     else if (fuzzed.end == End::stuck || fuzzed.end == End::blocked || fuzzed.end == End::exited)

@@ -18,6 +18,7 @@
 
 #include "hunter.hpp"
 #include "rounds.hpp"
+#include "string_corpus.hpp"
 
 namespace heapsum::scan {
 
@@ -85,9 +86,7 @@ class Scan {
   }
 
   report::ScanFindings run() && {
-    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
-      for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
-        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
+    run_passes();
     std::move(collection_).move_into(found_, settings_.baseline);
     for (std::vector<Method>& group : methods_)
       for (Method& m : group) {
@@ -98,6 +97,30 @@ class Scan {
   }
 
  private:
+  /// Symbolic rounds can take any time. So after a third of the timeout, they wait for the concrete rounds of two passes.
+  void run_passes() {
+    const task::Scheduler::Slice whole =
+        settings_.budget.work() ? std::nullopt : scheduler_.time_share(1);
+    std::vector<std::pair<std::size_t, Work>> waiting;
+    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
+      for (std::size_t n = 0; n < kRounds.size(); ++n) {
+        const bool is_late = whole && scheduler_.time_share(1) < *whole * 2 / 3;
+        const bool may_wait =
+            kRounds[n].input != Input::concrete && kRounds[n].takes != Takes::uncalled;
+        if (factor == kThirdPass || (is_late && may_wait))
+          waiting.emplace_back(n, factor);
+        else
+          run_in_groups(n, factor);
+      }
+    for (const auto& [n, factor] : waiting) run_in_groups(n, factor);
+  }
+
+  void run_in_groups(std::size_t round, Work factor) {
+    round_ = round;
+    factor_ = factor;
+    for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
+  }
+
   [[nodiscard]] const Round& round() const { return kRounds[round_]; }
 
   [[nodiscard]] bool is_concrete() const { return round().input == Input::concrete; }
@@ -198,6 +221,7 @@ class Scan {
     if (is_concrete()) {
       goal.wish.seed = ++m.samples;
       goal.wish.values = programs::Values::drawn;
+      goal.strings = corpus_.newest(m.entry.owner, round().work * factor_);
     } else {
       goal.bookmark = std::exchange(bookmark_of(m), {});
     }
@@ -245,7 +269,7 @@ class Scan {
     is_over();
   }
 
-  void take_progress(Method& m, const Reached& reached) const {
+  void take_progress(Method& m, const Reached& reached) {
     const check::Attempted& result = reached.attempted;
     m.stopped[round_] = result.is_stopped;
     m.shown.is_tried = true;
@@ -256,6 +280,7 @@ class Scan {
       case Input::concrete:
         // Another sample has other calls, which may reach the rest.
         if (factor_ == 1 && reached.unreached > 0) m.stopped.set(round_);
+        corpus_.add(m.entry.owner, reached.goal.strings);
         m.numbers = reached.goal.numbers;
         m.unreached = std::min(m.unreached, reached.unreached);
         if (reached.is_prefix) m.prefix = reached.goal.wish;
@@ -316,6 +341,7 @@ class Scan {
   task::Scheduler scheduler_;
   std::deque<std::vector<Method>> methods_{};  // by group
   std::set<Location> examined_{};
+  StringCorpus corpus_{};
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   task::Scheduler::Slice slice_{};  // of each method in this round

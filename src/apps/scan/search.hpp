@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/task/ladder.hpp>
 
 #include "collection.hpp"
@@ -36,6 +37,7 @@ struct Goal {
   Numbers numbers = Numbers::any;
   Extent extent{};
   task::Bookmark bookmark{};
+  jvm::Strings strings{};  // as in jvm::Campaign, and in a result as in jvm::Fuzzed
 };
 
 struct Search {

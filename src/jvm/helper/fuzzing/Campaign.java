@@ -3,6 +3,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ final class Campaign {
 
   private final Method main;
   private final List<Trial> corpus = new ArrayList<>();
+  private final Set<String> strings = new LinkedHashSet<>();  // of the corpus
   private final Set<Probes.Body> entered = new HashSet<>();
   private final Map<String, Trial> failures = new LinkedHashMap<>();
   /** The parameters whose ordinary values are positive. */
@@ -41,8 +43,9 @@ final class Campaign {
   }
 
   /** Runs until the work is done, or nothing new has come for long. Adds a string that the method takes to `accepted`. */
-  void search(String method, long seed, long most, boolean isTame, List<String> accepted) throws IllegalAccessException {
-    Generator generator = new Generator(seed + 31L * method.hashCode(), accepted);
+  void search(String method, long seed, long most, boolean isTame, List<String> accepted, List<String> earlier)
+      throws IllegalAccessException {
+    Generator generator = new Generator(seed + 31L * method.hashCode(), accepted, earlier);
     Probes.forgetEdges();
     Trial last = null;
     for (long n = 0, latest = 0, repairs = 0; work < most && !isStopped && !isSaturated; n++) {
@@ -57,7 +60,7 @@ final class Campaign {
           for (Object constant : body.constants) generator.learn(constant);
         }
       if (!isCostly && Probes.recordEdges()) {
-        corpus.add(last);
+        keep(last);
         latest = n;
       }
       // A loop over a large number is mostly just long, so only a thorough search has it examined.
@@ -68,6 +71,11 @@ final class Campaign {
     if (witness != null)
       for (Value v : witness.drawn.values())
         if (v.text.length() > 1 && accepted.size() < MOST_ACCEPTED && !accepted.contains(v.text)) accepted.add(v.text);
+  }
+
+  private synchronized void keep(Trial trial) {
+    corpus.add(trial);
+    for (Value v : trial.drawn.values()) if (v.text.length() > 1) strings.add(v.text);
   }
 
   private synchronized void record(Trial trial) {
@@ -135,6 +143,8 @@ final class Campaign {
     Value old = trial.drawn.get(slot);
     for (Value simpler : old == null ? List.<Value>of() : old.simpler()) {
       if (oddity(slot, simpler) >= oddity(slot, old)) continue;
+      // A large number in place of an infinite one would turn an endless run into a long one.
+      if (trial.isWithoutEnd() && simpler.isLarge() && !old.isLarge()) continue;
       Map<Integer, Value> alone = new HashMap<>(trial.drawn), together = new HashMap<>(trial.drawn);
       alone.put(slot, simpler);
       // Values that have to be equal can only change together.
@@ -164,6 +174,9 @@ final class Campaign {
     all.append(' ').append(probes == 0 ? 100 : (100 * unreached + probes - 1) / probes);
     if (witness == null) all.append(" 0");
     else witness.writeValues(all);
+    all.append(' ').append(strings.size());
+    int number = 0;
+    for (String text : strings) all.append(' ').append(number++).append(' ').append(Value.of(text));
     for (Trial failure : failures.values()) failure.writeFailure(all);
     return all.toString();
   }

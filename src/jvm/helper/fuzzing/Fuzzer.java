@@ -35,6 +35,7 @@ final class Fuzzer implements Runnable {
   private final List<URL> path = new ArrayList<>();
   private final Map<String, byte[]> driver = new HashMap<>();
   private final Map<Integer, Value> given = new HashMap<>();
+  private final List<String> strings = new ArrayList<>();
   private String[] request;
   private volatile Campaign campaign;
   private volatile String refusal;
@@ -95,6 +96,7 @@ final class Fuzzer implements Runnable {
         case "path" -> path.add(Path.of(URLDecoder.decode(request[1], StandardCharsets.UTF_8)).toUri().toURL());
         case "class" -> driver.put(request[1].replace('/', '.'), HexFormat.of().parseHex(request[2]));
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
+        case "string" -> strings.add(Value.parse("0", request[1]).text);
         case "reset" -> reset();
         default -> {
           String number = request[request.length - 1];
@@ -154,7 +156,7 @@ final class Fuzzer implements Runnable {
       campaign = new Campaign(main);
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
-          Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted);
+          Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);
     } catch (Throwable e) {
       refusal = e.toString().replace('\n', ' ');
     }

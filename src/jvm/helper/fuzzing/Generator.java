@@ -31,12 +31,13 @@ final class Generator {
   private final List<String> words = new ArrayList<>();
   private final List<String> letters = new ArrayList<>();
   private final Set<Object> known = new HashSet<>();
-  private final List<String> accepted;
+  private final List<String> accepted, untried;
   /** No large value is returned. */
   boolean isTame;
 
-  /** `accepted` has strings that other methods have accepted. */
-  Generator(long seed, List<String> accepted) {
+  /** `accepted` has strings that other methods have accepted. Each of `earlier` is tried once, the last one first. */
+  Generator(long seed, List<String> accepted, List<String> earlier) {
+    untried = new ArrayList<>(earlier);
     random = new SplittableRandom(seed);
     this.accepted = accepted;
   }
@@ -99,6 +100,7 @@ final class Generator {
   }
 
   private String string() {
+    if (!untried.isEmpty() && below(2) == 0) return untried.remove(untried.size() - 1);
     int way = below(10);
     if (way == 0) return below(2) == 0 ? "" : "a";
     if (way < 3 && !accepted.isEmpty()) return pick(accepted);
