@@ -28,6 +28,9 @@ public class Fitting {
   public static void join(int[] a, int[] b, int[] out) { int n = 0; for (int v : a) out[n++] = v; for (int v : b) out[n++] = v; }
   public static int guarded(int[] a, int low, int high) { if (low < 0 || low > high || high > a.length) return 0; return a[high]; } // bug
   public static int find(int[] a, int n, int key) { if (n < 1) return -1; for (int i = 0; i <= n; i++) if (a[i] == key) return i; return -1; } // bug
+  public static int upToEither(int[] a, int x, int y) { int i = 0; while (a[i] != x && a[i] != y) i++; return i; } // bug
+  public static int after(byte[] a, int from, int n) { check(a, from, n); return a[from + n]; } // bug
+  private static void check(byte[] a, int from, int n) { if (from < 0 || n < 0 || n > a.length - from) throw new IllegalArgumentException(); }
   public static int last(int[] a, int least, int most) { return Math.min(most, Math.max(least, at(a, a.length))); }
   private static int at(int[] a, int i) { return a[i]; } // bug
 

@@ -124,10 +124,18 @@ bool takes_matrix_unseen(const CodeLine& at) {
          });
 }
 
-/// The method has an array parameter that it does not measure, and neither throws nor tests the sign of a parameter.
-bool trusts_arguments(const CodeLine& at) {
+bool may_reject(classfile::ClassPath& classes, const classfile::MethodRef& call) {
+  const Method* m = callee_of(classes, call).method;
+  return call.owner.name == "java/util/Objects" ||
+         (m != nullptr &&
+          std::ranges::count(m->code->instructions, Opcode::athrow, &Instruction::opcode) > 0);
+}
+
+/// The method has an array parameter that it does not measure. It does not throw, call a check or test a parameter's sign.
+bool trusts_arguments(classfile::ClassPath& classes, const CodeLine& at) {
   const programs::DataFlow flow(*at.file, *at.method);
   const auto is_check = [&](const Instruction& i) {
+    if (classfile::is_call(i.opcode)) return may_reject(classes, called(*at.file, i));
     if (i.opcode != Opcode::iflt && i.opcode != Opcode::ifge) return i.opcode == Opcode::athrow;
     const programs::ValueOrigin number = flow.operand(i, 0);
     return number.parameter && !number.is_scaled;
@@ -161,14 +169,17 @@ bool expects_matrix_size(const std::vector<CodeLine>& stack) {
          (array_uses(stack.front()).on_line & arrays_of(*stack.front().method, 2)).any();
 }
 
-bool expects_fitting_arguments(const std::vector<CodeLine>& stack) {
-  if (stack.empty() || !std::ranges::all_of(stack, trusts_arguments)) return false;
-  const auto sizes = std::ranges::count_if(
-      stack.back().method->type->parameters,
-      [](const auto& type) { return type.is_array() || type == classfile::FieldType{}; });
+bool expects_fitting_arguments(classfile::ClassPath& classes, const std::vector<CodeLine>& stack,
+                               const ArgumentFlow& index) {
+  const auto trusts = [&](const CodeLine& at) { return trusts_arguments(classes, at); };
+  if (stack.empty() || !std::ranges::all_of(stack, trusts)) return false;
+  const auto& parameters = stack.back().method->type->parameters;
+  auto parts = std::ranges::count_if(parameters, &classfile::FieldType::is_array);
+  if (parts > 1 || index.from_number != ArgumentFlow::Kind::none)
+    parts += std::ranges::count(parameters, classfile::FieldType{});
   // Drivers pass the length that a counter needs, so its overrun is the method's fault.
   const ArrayUses uses = array_uses(stack.front());
-  return sizes > 2 && !uses.has_other_on_line &&
+  return parts > 2 && !uses.has_other_on_line &&
          (uses.on_line & ~uses.measured & ~uses.counted).any();
 }
 

@@ -18,7 +18,8 @@ bool expects_matrix_size(const std::vector<CodeLine>& stack);
 
 /// The entry takes three or more arrays and ints, such as an array with a range, and leaves it to its caller that they fit.
 /// No method of the stack checks them, and the first line indexes an array argument whose length is never read.
-bool expects_fitting_arguments(const std::vector<CodeLine>& stack);
+bool expects_fitting_arguments(classfile::ClassPath& classes, const std::vector<CodeLine>& stack,
+                               const ArgumentFlow& index);
 
 /// The line calls readLine, which returns null at the end of its input.
 bool reads_line(const CodeLine& at);

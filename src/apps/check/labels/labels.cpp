@@ -307,7 +307,7 @@ class Labeller::Rules {
       return "an element of an argument that is used as an index as it is";
     if (!cause_.is_by_throw && !flow_.is_checked && expects_matrix_size(lines_))
       return "a matrix whose size the code takes for granted";
-    if (!cause_.is_by_throw && expects_fitting_arguments(lines_))
+    if (!cause_.is_by_throw && expects_fitting_arguments(code_.classes(), lines_, flow_))
       return "arrays and positions that the caller has to fit to each other";
     if (!cause_.is_by_throw && is_in_main() && indexes_unmeasured_parameter(lines_.front()))
       return "a missing command-line argument";
