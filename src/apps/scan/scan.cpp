@@ -86,7 +86,9 @@ class Scan {
   }
 
   report::ScanFindings run() && {
-    run_passes();
+    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
+      for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
+        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
     std::move(collection_).move_into(found_, settings_.baseline);
     for (std::vector<Method>& group : methods_)
       for (Method& m : group) {
@@ -97,30 +99,6 @@ class Scan {
   }
 
  private:
-  /// Symbolic rounds can take any time. So after a third of the timeout, they wait for the concrete rounds of two passes.
-  void run_passes() {
-    const task::Scheduler::Slice whole =
-        settings_.budget.work() ? std::nullopt : scheduler_.time_share(1);
-    std::vector<std::pair<std::size_t, Work>> waiting;
-    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
-      for (std::size_t n = 0; n < kRounds.size(); ++n) {
-        const bool is_late = whole && scheduler_.time_share(1) < *whole * 2 / 3;
-        const bool may_wait =
-            kRounds[n].input != Input::concrete && kRounds[n].takes != Takes::uncalled;
-        if (factor == kThirdPass || (is_late && may_wait))
-          waiting.emplace_back(n, factor);
-        else
-          run_in_groups(n, factor);
-      }
-    for (const auto& [n, factor] : waiting) run_in_groups(n, factor);
-  }
-
-  void run_in_groups(std::size_t round, Work factor) {
-    round_ = round;
-    factor_ = factor;
-    for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
-  }
-
   [[nodiscard]] const Round& round() const { return kRounds[round_]; }
 
   [[nodiscard]] bool is_concrete() const { return round().input == Input::concrete; }
