@@ -54,9 +54,9 @@ struct Oddity {
   std::uint64_t largest = 0;                    // magnitude of a number, also of one in a string
   bool has_negative = false, has_huge = false;  // outside strings
   bool has_alias = false;                       // an object is passed again
-  bool has_lambda = false;
-  bool has_index_lambda = false;  // a lambda returns an int
-  std::size_t arrays = 0;         // the rows of a matrix count too
+  bool has_lambda_result = false;  // a lambda returns a value, which is always the same
+  bool has_index_lambda = false;   // a lambda returns an int
+  std::size_t arrays = 0;          // the rows of a matrix count too
   bool has_slice = false;  // a call before the last gets an array and an int, or a string and two
   /// The parameters that are numeric arguments of the constructors and factories before the last call.
   std::vector<std::size_t> settings{};

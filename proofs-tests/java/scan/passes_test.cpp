@@ -132,6 +132,16 @@ TEST_F(ScanPasses, EachPassesArgumentsThatFitEachOther) {
   }
 }
 
+TEST_F(ScanPasses, EachExcusesAnEndlessLoopOnlyByALambdaWithAResult) {
+  for (const std::string pass : {"concrete", "symbolic"}) {
+    const json all =
+        scanned(source("Pump"), "-j 1 --show bug,rejected --search " + pass)["findings"];
+    EXPECT_EQ(of_entry(all, "await")["label"], "rejected argument") << pass;
+    EXPECT_EQ(of_entry(all, "skipBlanks")["label"], "rejected argument") << pass;
+    EXPECT_EQ(of_entry(all, "each")["label"], "bug") << pass;
+  }
+}
+
 TEST_F(ScanPasses, BothTogetherFindWhatNeitherDoesAlone) {
   EXPECT_EQ(bugs(scanned(source("Vault"), "--include Vault.open")), marked(source("Vault")));
   for (const std::string pass : {"concrete", "symbolic"})

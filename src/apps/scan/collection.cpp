@@ -34,7 +34,7 @@ std::string without_numbers(std::string_view name) {
 /// In units of one statement.
 std::size_t rank_of(const programs::Oddity& oddity) {
   return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
-         (oddity.has_negative ? 3U : 0U) + (oddity.has_lambda ? 2U : 0U);
+         (oddity.has_negative ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
 }
 
 Location line_of(Location at) {
@@ -73,8 +73,11 @@ std::optional<Location> Collection::place(Failed& failed) const {
   auto at = place(d);
   if (!at || !failed.oddity || d.label != Label::unreached_state) return at;
   const report::Cause::Frame& frame = *own_frame(d);
-  if (const classfile::Method* m = labeller_.method_of(frame);
-      m != nullptr && !labeller_.has_source(frame))
+  const classfile::Method* m = labeller_.method_of(frame);
+  // Many a correct loop waits for a lambda to return another value.
+  if (d.is_endless_loop() && failed.oddity->has_lambda_result)
+    d.label_reason = "a function that always returns the same value";
+  else if (m != nullptr && !labeller_.has_source(frame))
     d.label_reason =
         rejection_by_input(d, *failed.oddity, *classes().find(frame.owner).value(), *m);
   d.label = d.label_reason.empty() ? Label::bug : Label::rejected_argument;

@@ -181,8 +181,10 @@ class ConcretePass {
     if (!made) return {};
     const programs::Driver& driver = made.value();
     const programs::Oddity oddity = driver.oddity(run.draws);
-    // A lambda that always returns the same value keeps many a correct loop going.
-    if (run.exception.empty() && oddity.has_lambda) return {};
+    // Such a loop is a rejection, and its replay is costly.
+    if (run.exception.empty() && oddity.has_lambda_result &&
+        !with_.shown.contains(report::Label::rejected_argument))
+      return {};
     check::Attempted described = check::attempt_driver(with_.drivers, driver, attempt_);
     for (Defect& d : described.defects)
       if (d.is_on_jvm) return Failed{std::move(d), oddity};

@@ -40,9 +40,9 @@ std::string_view rejection_by_input(const report::Defect& defect, const programs
     return classfile::is_call(i.opcode) && called(c, i).name == "hasNext" &&
            m.code->line_of(i.pc) == defect.where.line;
   };
-  if (defect.is_endless_loop() &&
-      (oddity.has_lambda || (m.code && std::ranges::any_of(m.code->instructions, asks_iterator))))
-    return "a function or iterator that never ends the loop, in code without a source";
+  if (defect.is_endless_loop() && m.code &&
+      std::ranges::any_of(m.code->instructions, asks_iterator))
+    return "an iterator that never ends the loop, in code without a source";
   const std::string& thrown = defect.cause->thrown;
   if (thrown == "java/util/ConcurrentModificationException" && oddity.has_alias)
     return "a collection that is its own argument, in code without a source";

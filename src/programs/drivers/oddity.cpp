@@ -32,7 +32,8 @@ void add_oddity(const Script& script, const Block& block, const jvm::Draws& draw
     if (s.kind == Statement::Kind::choice) add_oddity(script, chosen_option(s, draws), draws, all);
     for (const Operation& o : s.value.code) {
       if (o.kind == Operation::Kind::new_array) ++all.arrays;
-      all.has_lambda |= o.kind == Operation::Kind::lambda;
+      all.has_lambda_result |=
+          o.kind == Operation::Kind::lambda && !o.member.descriptor.ends_with(")V");
       all.has_index_lambda |=
           o.kind == Operation::Kind::lambda && o.member.descriptor.ends_with(")I");
       if (o.kind != Operation::Kind::slot) continue;
