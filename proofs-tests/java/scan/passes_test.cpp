@@ -122,6 +122,14 @@ TEST_F(ScanPasses, TheConcreteOneKeepsAnInfiniteArgumentAndTheStringsOfOtherSear
             "Carried.climb(Double.NEGATIVE_INFINITY);");
 }
 
+TEST_F(ScanPasses, TheConcreteOneChangesNumbersInAStringAlsoBesideTheSymbolicOne) {
+  for (const std::string passes : {"--search concrete", ""}) {
+    const ToolRun run =
+        shell("heapsum scan --timeout 0 --format json " + source("Stamp") + " " + passes);
+    EXPECT_EQ(bugs(json::parse(run.out)), marked(source("Stamp"))) << passes;
+  }
+}
+
 TEST_F(ScanPasses, EachPassesArgumentsThatFitEachOther) {
   for (const std::string pass : {"concrete", "symbolic"}) {
     const json found = scanned(source("Fitting"), "-j 1 --search " + pass);

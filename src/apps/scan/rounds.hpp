@@ -43,7 +43,7 @@ inline constexpr auto kRounds = std::to_array<Round>({
     {Input::symbolic, Takes::unexplored, 100'000},
     {Input::prefixed, Takes::suspected, 200'000},
     {Input::built, Takes::unsettled, 400'000, 2},
-    {Input::concrete, Takes::suspected, 600'000, 3},
+    {Input::concrete, Takes::unsettled, 600'000, 3},
     {Input::built, Takes::suspected, 400'000, 1, true},
     {Input::built, Takes::bounded, 600'000, 0, false, 8},
     {Input::built, Takes::longer, 600'000, 0, false, 8},

@@ -110,9 +110,23 @@ final class Generator {
     return all.toString();
   }
 
+  private static boolean isDigit(String text, int at) {
+    return at >= 0 && at < text.length() && Character.isDigit(text.charAt(at));
+  }
+
+  /** Replaces the number around a digit by one that is as wide, so that a date or an address keeps its format. */
+  private String renumbered(String text, int at) {
+    int from = at, to = at;
+    while (isDigit(text, from - 1)) from--;
+    while (isDigit(text, to)) to++;
+    String digits = "0".repeat(to - from) + String.valueOf(number('J')).replace("-", "");
+    return text.substring(0, from) + digits.substring(digits.length() - (to - from)) + text.substring(to);
+  }
+
   private String mutated(String text) {
     int from = below(text.length() + 1);
     int to = Math.min(from + 1 + below(1 + below(6)), text.length());
+    if (isDigit(text, from) && below(3) == 0) return renumbered(text, from);
     String head = text.substring(0, from), middle = text.substring(from, to), tail = text.substring(to);
     String result = switch (below(10)) {
       case 0 -> head;
