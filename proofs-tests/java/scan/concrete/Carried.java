@@ -14,8 +14,11 @@ public class Carried {
       if (n == 1 && is(line, n, 'u')) n++;
       if (n == 2 && is(line, n, 'i')) n++;
       if (n == 3 && is(line, n, 't')) n++;
-      if (n == 4 && is(line, n, '!')) n++;
-      rest = n == 5 ? null : line;
+      if (n == 4 && is(line, n, 'n')) n++;
+      if (n == 5 && is(line, n, 'o')) n++;
+      if (n == 6 && is(line, n, 'w')) n++;
+      if (n == 7 && is(line, n, '!')) n++;
+      rest = n == 8 ? null : line;
     }
 
     private static boolean is(String line, int n, char c) { return n < line.length() && line.charAt(n) == c; }
