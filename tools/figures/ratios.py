@@ -18,6 +18,7 @@ class Run:
     seconds: float
     paths: int | None  # complete paths; None if the run was stopped
     cut: int = 0
+    megabytes: int = 0
 
     @property
     def stopped(self) -> bool:
@@ -82,9 +83,15 @@ class Program:
         done = self.bench.measure(str(self.bench.binary), "run", self.file, *flags.split(), "--mode", policy,
                                   "-q", "-j", "1", "--format", "json", "--timeout", "0", limit=limit)
         if done.killed or not done.report["complete"]:
-            return Run(policy, done.seconds, None)
+            return Run(policy, done.seconds, None, megabytes=done.megabytes)
         paths = done.report["stats"]["paths"]
-        return Run(policy, max(done.seconds, 0.001), paths["complete"], paths["cut"])
+        return Run(policy, max(done.seconds, 0.001), paths["complete"], paths["cut"], done.megabytes)
+
+    def flows(self, flags: str, policy: str) -> int | None:
+        """Counts the flows among the complete paths. It has no time limit, so it is for a run that is known to end."""
+        row = self.bench.heapsum("compare", self.file, *flags.split(), "--modes", policy, "--format", "json",
+                                 "--timeout", "0").report["rows"][0]
+        return int(row["figures"]["flows"]) if row["status"] == "finished" else None
 
     def probe(self, flags: str, policy: str) -> Ratio:
         """Compares the summary with one lazy policy only."""
