@@ -8,6 +8,7 @@
 
 #include "arrays.hpp"
 #include "expression_checker.hpp"
+#include "mistakes/java_habits.hpp"
 #include "numbers.hpp"
 #include "words.hpp"
 
@@ -46,7 +47,7 @@ Typing resolve(TypeName& type, const Symbols& table, Complaints& complaints) {
                    "the type is written (array T)");
   else
     complaints.add(type.where, fmt::format("no class {}", quoted(type.name)),
-                   did_you_mean(type.name, table.class_names()));
+                   java_hint(type.name, did_you_mean(type.name, table.class_names())));
   return {};
 }
 
@@ -133,7 +134,7 @@ void ExpressionChecker::unknown_variable(const std::string& name, Span where) {
   if (table_.find_field(owner_, name))
     hint = fmt::format("the field is (this $ {})", shown(name));
   else
-    hint = did_you_mean(name, scope_.names());
+    hint = java_hint(name, did_you_mean(name, scope_.names()));
   complaints_.add(where, fmt::format("no variable {} here", quoted(name)), std::move(hint));
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "infix.hpp"
+#include "mistakes/java_habits.hpp"
 #include "strings.hpp"
 #include "words.hpp"
 
@@ -73,6 +74,9 @@ ExprId ExpressionParser::list(DatumId at) {
   if (depth_ >= kMaxNesting)
     return not_an_expression(span, fmt::format("expressions nested deeper than {}", kMaxNesting),
                              "give the inner part a method of its own");
+  // A word such as `&&` or `a.b` fits no form, and says more than the shape of its list.
+  for (const DatumId item : items)
+    if (!is_name(word_at(item)) && !java_hint(word_at(item)).empty()) return atom(item);
   ++depth_;
   const ExprId id = form(span, items);
   --depth_;
@@ -115,9 +119,10 @@ ExprId ExpressionParser::unknown_form(Span span, const Items& items) {
       return not_an_expression(span, fmt::format("{} is one word", quoted(word)),
                                std::string(kBlanksHint));
   if (is_name(head) && !is_reserved(head))
-    return not_an_expression(span, fmt::format("{} does not begin an expression", quoted(head)),
-                             fmt::format("a call is written (this @ {} {})", shown(head),
-                                         notation_ == Notation::thesis ? "(e ...)" : "e ..."));
+    return not_an_expression(
+        span, fmt::format("{} does not begin an expression", quoted(head)),
+        java_hint(head, fmt::format("a call is written (this @ {} {})", shown(head),
+                                    notation_ == Notation::thesis ? "(e ...)" : "e ...")));
   return not_an_expression(span, "this list is not an expression",
                            "an expression is like (e $ f), (e @ m e), (e = e) or (if e e else e)");
 }
@@ -134,8 +139,9 @@ ExprId ExpressionParser::atom(DatumId at) {
   if (is_reserved(word))
     return not_an_expression(where(at), fmt::format("{} is a reserved word", quoted(word)),
                              "it cannot be used as an expression");
-  return not_an_expression(where(at), fmt::format("{} is not an expression", quoted(word)),
-                           lacks_blanks(word) ? std::string(kBlanksHint) : std::string{});
+  return not_an_expression(
+      where(at), fmt::format("{} is not an expression", quoted(word)),
+      java_hint(word, lacks_blanks(word) ? std::string(kBlanksHint) : std::string{}));
 }
 
 ExprId ExpressionParser::number(DatumId at) {

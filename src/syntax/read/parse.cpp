@@ -12,6 +12,8 @@
 #include "check/complaints.hpp"
 #include "contract_parser.hpp"
 #include "expression_parser.hpp"
+#include "mistakes/brackets.hpp"
+#include "mistakes/java_habits.hpp"
 #include "notations.hpp"
 #include "racket/selection.hpp"
 #include "reader.hpp"
@@ -259,16 +261,33 @@ ProgramParser::Items ProgramParser::list_of(DatumId at, std::string_view shape) 
 void ProgramParser::wrong(DatumId at, std::string message, std::string_view shape) {
   std::string hint(shape);
   if (!hint.starts_with("a program")) hint.insert(0, "its form is ");
-  complaints_.add(expressions_.where(at), std::move(message), std::move(hint));
+  complaints_.add(expressions_.where(at), std::move(message),
+                  java_hint(expressions_.word_at(at), std::move(hint)));
+}
+
+Result<Program, Diagnostics> parse_javalite(Source source) {
+  const auto tree = read(source);
+  if (!tree) return Failure{Diagnostics{tree.error()}};
+  return ProgramParser(std::move(source), tree.value()).run();
+}
+
+/// Finds a mistake that the parser notices only by its consequences.
+std::optional<Diagnostic> cause_of_errors(const Source& source) {
+  if (auto comment = java_comment(source)) return comment;
+  return wrong_bracket(
+      source, [](const Source& repaired) { return static_cast<bool>(parse_javalite(repaired)); });
 }
 
 }  // namespace
 
 Result<Program, Diagnostics> parse(Source source, std::string_view entry) {
   if (!is_racket(source)) {
-    const auto tree = read(source);
-    if (!tree) return Failure{Diagnostics{tree.error()}};
-    return ProgramParser(std::move(source), tree.value()).run();
+    constexpr std::size_t kLongestHandwritten = std::size_t{1} << 20U;
+    if (source.text().size() > kLongestHandwritten) return parse_javalite(std::move(source));
+    auto parsed = parse_javalite(source);
+    if (parsed) return parsed;
+    if (const auto cause = cause_of_errors(source)) return Failure{Diagnostics{*cause}};
+    return parsed;
   }
   const auto selected = select_program(source, entry);
   if (!selected) return Failure{Diagnostics{selected.error()}};

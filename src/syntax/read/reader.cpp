@@ -36,6 +36,7 @@ class Reader {
         at_(where.begin),
         is_racket_(dialect == Dialect::racket) {}
   Result<DatumTree, Diagnostic> run();
+  std::vector<Span> tokens();
 
  private:
   /// A list whose closing bracket, or a prefix whose item, is still to come.
@@ -97,6 +98,22 @@ Result<DatumTree, Diagnostic> Reader::run() {
   }
   if (Wrong wrong = wrong_end()) return Failure{std::move(*wrong)};
   return std::move(tree_);
+}
+
+std::vector<Span> Reader::tokens() {
+  std::vector<Span> all;
+  while (!skip_blanks() && !at_end()) {
+    const std::uint32_t begin = at_;
+    const char c = text_[at_];
+    if (is_opening(c) || is_closing(c))
+      ++at_;
+    else if (sees(kDatumComment))
+      at_ += 2;
+    else if (c == '"' ? string() : word())
+      break;
+    all.push_back({begin, at_});
+  }
+  return all;
 }
 
 /// Outside of all brackets, a Javalite text has one list and comments.
@@ -293,6 +310,11 @@ std::vector<DatumId> DatumTree::items(DatumId list) const {
 Result<DatumTree, Diagnostic> read(const Source& source) {
   const Span all{0, static_cast<std::uint32_t>(source.text().size())};
   return Reader(source, all, Dialect::javalite).run();
+}
+
+std::vector<Span> tokens_of(const Source& source) {
+  const Span all{0, static_cast<std::uint32_t>(source.text().size())};
+  return Reader(source, all, Dialect::javalite).tokens();
 }
 
 Result<DatumTree, Diagnostic> read_racket(const Source& source, std::size_t file) {

@@ -39,6 +39,8 @@ struct DatumTree {
 };
 
 Result<DatumTree, Diagnostic> read(const Source& source);
+/// Returns the brackets and words of a Javalite text, up to a string or comment that is never closed.
+std::vector<Span> tokens_of(const Source& source);
 /// Reads one of the source's files as Racket. The root is the list of its forms.
 Result<DatumTree, Diagnostic> read_racket(const Source& source, std::size_t file);
 

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "brackets.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <limits>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "read/reader.hpp"
+
+namespace heapsum::syntax {
+
+namespace {
+
+constexpr std::size_t kMaxRepairs = 3;  // in one text
+constexpr std::size_t kMaxRepairedBytes = std::size_t{4}
+                                          << 20U;  // of the texts that a search tries
+
+/// Inserts a closing bracket after a token, or removes one.
+struct BracketRepair {
+  enum class Kind : std::uint8_t { insert, remove };
+  Kind kind = Kind::insert;
+  Span token{};
+  std::uint32_t opening = 0;  // offset of the bracket that it closes
+  std::uint32_t line = 0;     // whose indentation disagrees; 0 at the end of the text
+};
+
+char closer_for(char opening) { return opening == '[' ? ']' : ')'; }
+
+/// Compares the indentation of each line with the lists that are open there.
+class Indentation {
+ public:
+  explicit Indentation(const Source& source) : source_(source) {
+    for (const Span token : tokens_of(source)) {
+      if (!take(token)) {
+        repairs_.clear();  // the reader locates a bracket of the wrong kind exactly
+        return;
+      }
+      last_ = token;
+    }
+    if (!open_.empty()) repairs_.push_back({Kind::insert, last_, open_.back()});
+    if (is_balanced()) return;
+    const Kind needed = surplus_ > 0 ? Kind::insert : Kind::remove;
+    std::erase_if(repairs_, [&](const BracketRepair& repair) { return repair.kind != needed; });
+  }
+
+  [[nodiscard]] int surplus() const { return surplus_; }
+  [[nodiscard]] bool is_balanced() const { return surplus_ == 0; }
+  [[nodiscard]] const std::vector<BracketRepair>& repairs() const { return repairs_; }
+
+ private:
+  using Kind = BracketRepair::Kind;
+
+  /// Returns false for a closing bracket of the wrong kind.
+  bool take(Span token) {
+    const char c = source_.text()[token.begin];
+    if (c == ')' || c == ']') return close(token);
+    const Place place = source_.place(token.begin);
+    if (place.line != source_.place(last_.begin).line) begin_line(place);
+    if (c == '(' || c == '[') {
+      open_.push_back(token.begin);
+      ++surplus_;
+    }
+    return true;
+  }
+
+  bool close(Span token) {
+    --surplus_;
+    if (open_.empty()) {
+      repairs_.push_back({Kind::remove, token});
+      return true;
+    }
+    closed_.push_back({Kind::remove, token, open_.back()});
+    open_.pop_back();
+    return source_.text()[token.begin] == closer_for(source_.text()[closed_.back().opening]);
+  }
+
+  /// A line is inside a list if it begins to the right of the list's opening bracket.
+  void begin_line(Place first) {
+    const auto holds_line = [&](std::uint32_t opening) {
+      return source_.place(opening).column < first.column;
+    };
+    if (!open_.empty() && !holds_line(open_.back()))
+      repairs_.push_back({Kind::insert, last_, open_.back(), first.line});
+    const auto early = std::ranges::find_if(closed_, holds_line, &BracketRepair::opening);
+    if (early != closed_.end())
+      repairs_.push_back({Kind::remove, early->token, early->opening, first.line});
+    closed_.clear();
+  }
+
+  const Source& source_;
+  std::vector<std::uint32_t> open_;
+  std::vector<BracketRepair> closed_;  // since the last line began
+  std::vector<BracketRepair> repairs_;
+  Span last_;
+  int surplus_ = 0;  // of opening brackets
+};
+
+Source with_repair(const Source& source, const BracketRepair& repair) {
+  std::string text(source.text());
+  if (repair.kind == BracketRepair::Kind::insert)
+    text.insert(repair.token.end, 1, closer_for(text[repair.opening]));
+  else
+    text[repair.token.begin] = ' ';
+  return {source.name(), std::move(text)};
+}
+
+/// Searches for the repairs after which the text parses, or else agrees best with its indentation.
+class RepairSearch {
+ public:
+  static constexpr std::size_t kUnreadable = std::numeric_limits<std::size_t>::max();
+  static constexpr std::size_t kHasErrors = kUnreadable / 2;
+
+  explicit RepairSearch(const Parses& parses) : parses_(parses) {}
+
+  /// Counts the lines that disagree after this repair and the best `further` ones, and adds kHasErrors unless the text parses.
+  std::size_t damage(const Source& source, const BracketRepair& repair, std::size_t further) {
+    bytes_ += source.text().size();
+    if (bytes_ > kMaxRepairedBytes) return kUnreadable;
+    const Source repaired = with_repair(source, repair);
+    if (further == 0 && !read(repaired)) return kUnreadable;
+    const Indentation indentation(repaired);
+    if (further == 0) return indentation.repairs().size() + (parses_(repaired) ? 0 : kHasErrors);
+    std::size_t least = kUnreadable;
+    for (const BracketRepair& next : indentation.repairs())
+      if (least > 0 && next.token.begin >= repair.token.begin)
+        least = std::min(least, damage(repaired, next, further - 1));
+    return least;
+  }
+
+ private:
+  const Parses& parses_;
+  std::size_t bytes_ = 0;
+};
+
+/// Returns the first of the fewest repairs that help. Balanced brackets are blamed only if that leaves no error.
+std::optional<BracketRepair> best_repair(const Source& source, const Parses& parses) {
+  const Indentation indentation(source);
+  RepairSearch search(parses);
+  std::optional<BracketRepair> best;
+  std::size_t least =
+      indentation.is_balanced() ? RepairSearch::kHasErrors : RepairSearch::kUnreadable;
+  for (std::size_t further = 0; further < kMaxRepairs && !best; ++further)
+    for (const BracketRepair& repair : indentation.repairs()) {
+      const std::size_t damage = search.damage(source, repair, further);
+      if (damage == 0) return repair;
+      if (damage >= least) continue;
+      least = damage;
+      best = repair;
+    }
+  if (best || indentation.is_balanced() || indentation.repairs().empty()) return best;
+  return indentation.repairs().front();
+}
+
+/// Returns the tokens in the order of their distance from a disagreement.
+std::vector<Span> suspect_tokens(const Source& source, const std::vector<BracketRepair>& repairs) {
+  std::vector<std::uint32_t> ends;
+  ends.reserve(repairs.size());
+  for (const BracketRepair& repair : repairs) ends.push_back(repair.token.end);
+  std::ranges::sort(ends);
+  std::vector<Span> tokens = tokens_of(source);
+  // A mistake comes before the disagreement that it causes.
+  std::erase_if(tokens, [&](Span token) { return token.end > ends.back(); });
+  std::ranges::stable_sort(tokens, {}, [&](Span token) {
+    return *std::ranges::lower_bound(ends, token.end) - token.end;
+  });
+  return tokens;
+}
+
+/// Finds one round bracket, anywhere in a line, whose insertion or removal makes the text parse.
+std::optional<Diagnostic> bracket_within_line(const Source& source, const Parses& parses) {
+  const Indentation indentation(source);
+  if (std::abs(indentation.surplus()) != 1 || indentation.repairs().empty()) return {};
+  const bool lacks_closer = indentation.surplus() > 0;
+  const std::string_view lacking = lacks_closer ? ")" : "(";
+  const std::string_view extra = lacks_closer ? "(" : ")";
+  const auto parses_with = [&](Span old, std::string_view replacement) {
+    return parses(
+        {source.name(),
+         std::string(source.text()).replace(old.begin, old.end - old.begin, replacement)});
+  };
+  std::vector<Span> tokens = suspect_tokens(source, indentation.repairs());
+  tokens.resize(std::min(tokens.size(), kMaxRepairedBytes / source.text().size()));
+  for (const Span token : tokens) {
+    if (source.text_of(token) == extra && parses_with(token, " "))
+      return Diagnostic{token, fmt::format("an extra '{}'", extra),
+                        "the program parses without it"};
+    const std::uint32_t at = lacks_closer ? token.end : token.begin;
+    if (parses_with({at, at}, lacking))
+      return Diagnostic{
+          token, fmt::format("a '{}' is missing", lacking),
+          fmt::format("the program parses with one {} this", lacks_closer ? "after" : "before")};
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<Diagnostic> wrong_bracket(const Source& source, const Parses& parses) {
+  const std::optional<BracketRepair> repair = best_repair(source, parses);
+  if (!repair) return {};
+  if (!parses(with_repair(source, *repair)))
+    if (auto exact = bracket_within_line(source, parses)) return exact;
+  const bool is_missing = repair->kind == BracketRepair::Kind::insert;
+  const char opening = source.text()[repair->opening];
+  const Place opened = source.place(repair->opening);
+  const std::string list = fmt::format("the '{}' of {}:{}", opening, opened.line, opened.column);
+  const std::string missing = fmt::format("a '{}' is missing", closer_for(opening));
+  if (repair->line == 0) {
+    // The reader reports a bracket that closes nothing, and one that the last line opens.
+    if (!is_missing || opened.line == source.place(repair->token.begin).line) return {};
+    return Diagnostic{repair->token, missing,
+                      fmt::format("the text ends, but {} is still open", list)};
+  }
+  if (is_missing)
+    return Diagnostic{repair->token, missing,
+                      fmt::format("{} is still open, but line {} is indented as if it were closed",
+                                  list, repair->line)};
+  return Diagnostic{repair->token,
+                    fmt::format("'{}' closes {} too early", closer_for(opening), list),
+                    fmt::format("line {} is indented as if it were still open; remove a closing "
+                                "bracket, or add an opening one",
+                                repair->line)};
+}
+
+}  // namespace heapsum::syntax
