@@ -30,6 +30,16 @@ TEST(CompareTables, HaveThePublishedCountsInEachFormat) {
   EXPECT_EQ(shell(line + "html").exit_code, 1);
 }
 
+TEST(CompareTables, InLatexAreSplitToFitAPage) {
+  const auto columns = [](const std::string& words) {
+    return shell("heapsum compare --format latex " + words + " | grep -oP 'begin.tabular..\\K\\w+'")
+        .out;
+  };
+  EXPECT_EQ(columns(kTrees + " --k 1 --modes summary"), "lrrrr\n");
+  EXPECT_EQ(columns(kTrees + " --k 1"), "lrrrrr\nlrrrrr\nlrrrrr\n");
+  EXPECT_EQ(columns(kList + " --k 1..40 --unwind 1 --modes summary"), "lrrrr\nlrrrr\n");
+}
+
 TEST(CompareTables, EscapeNames) {
   const ScratchFile file("(((class C () ((bool m true)))) (C m))", "a_b|c%.javalite");
   EXPECT_TRUE(says(heapsum({"compare", file.name(), "--format", "latex"}), "a\\_b$|$c\\% & "));

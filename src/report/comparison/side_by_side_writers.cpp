@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table with the modes side by side, as text, Markdown and LaTeX. The LaTeX needs no package.
+// The table with the modes side by side, as text and Markdown.
 #include <fmt/format.h>
 #include <fmt/ostream.h>
 #include <fmt/ranges.h>
@@ -38,11 +38,6 @@ std::string markdown_line(SideBySide::Cells cells) {
   return fmt::format("| {} |\n", fmt::join(cells, " | "));
 }
 
-std::string latex_line(SideBySide::Cells cells) {
-  for (std::string& cell : cells) cell = latex_escaped(cell);
-  return fmt::format("{} \\\\\n", fmt::join(cells, " & "));
-}
-
 }  // namespace
 
 void write_text(Comparisons all, std::ostream& out) {
@@ -69,22 +64,6 @@ void write_markdown(Comparisons all, std::ostream& out) {
   for (const SideBySide::Cells& cells : table.lines) out << markdown_line(cells);
   out << '\n';
   for (const std::string& note : table.notes) fmt::print(out, "- {}\n", markdown_escaped(note));
-}
-
-void write_latex(Comparisons all, std::ostream& out) {
-  const SideBySide table = side_by_side(all);
-  SideBySide::Cells above(table.keys.size());
-  for (const std::string& measure : table.measures)
-    above.push_back(fmt::format("\\multicolumn{{{}}}{{c}}{{{}}}", table.modes.size(), measure));
-  fmt::print(out, "\\begin{{tabular}}{{{}}}\n\\hline\n{} \\\\\n{}",
-             fmt::join(alignments(table, 'l', 'r'), ""), fmt::join(above, " & "),
-             latex_line(mode_headings(table)));
-  for (std::size_t i = 0; i < table.lines.size(); ++i) {
-    if (i == 0 || table.lines[i][0] != table.lines[i - 1][0]) out << "\\hline\n";
-    out << latex_line(table.lines[i]);
-  }
-  out << "\\hline\n\\end{tabular}\n";
-  for (const std::string& note : table.notes) fmt::print(out, "% {}\n", latex_escaped(note));
 }
 
 }  // namespace heapsum::report
