@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.22)
-project(heapsum VERSION 0.1.0 LANGUAGES CXX)
-set(HEAPSUM_DATE 2026-12-01)  # of this version
+project(heapsum VERSION 0.4.0 LANGUAGES CXX)
+set(HEAPSUM_DATE 2026-12-29)  # of this version
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -135,6 +135,19 @@ add_custom_command(OUTPUT source_digest.cpp
   DEPENDS ${all_sources} cmake/source_digest.cmake)
 target_sources(heapsum_cli PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/source_digest.cpp)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/source_digest.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+
+# Git appends to the log of HEAD at each commit and checkout.
+execute_process(COMMAND git -C ${PROJECT_SOURCE_DIR} rev-parse --absolute-git-dir
+                OUTPUT_VARIABLE git_folder OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+if(git_folder)
+  file(GLOB git_head CONFIGURE_DEPENDS ${git_folder}/HEAD ${git_folder}/logs/HEAD)
+endif()
+file(GLOB build_files CONFIGURE_DEPENDS CMakeLists.txt cmake/*)
+add_custom_command(OUTPUT commit.cpp
+  COMMAND ${CMAKE_COMMAND} -DOUT=commit.cpp -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/cmake/commit.cmake
+  DEPENDS ${all_sources} ${build_files} ${git_head})
+target_sources(heapsum_options PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commit.cpp)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/commit.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
 add_executable(heapsum src/cli/main.cpp)
 target_link_libraries(heapsum PRIVATE heapsum_cli)

@@ -29,7 +29,7 @@ install(FILES include/heapsum/api.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/he
 install(EXPORT heapsum NAMESPACE heapsum:: FILE heapsumTargets.cmake DESTINATION ${package} COMPONENT development)
 configure_package_config_file(cmake/heapsumConfig.cmake.in ${CMAKE_BINARY_DIR}/heapsumConfig.cmake
                               INSTALL_DESTINATION ${package})
-write_basic_package_version_file(${CMAKE_BINARY_DIR}/heapsumConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${CMAKE_BINARY_DIR}/heapsumConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES ${CMAKE_BINARY_DIR}/heapsumConfig.cmake ${CMAKE_BINARY_DIR}/heapsumConfigVersion.cmake
         DESTINATION ${package} COMPONENT development)
 
@@ -44,6 +44,7 @@ install(FILES ${CMAKE_BINARY_DIR}/heapsum.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}
 
 install(FILES README.md CHANGELOG.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tool)
 install(DIRECTORY docs examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tool)
+install(SCRIPT cmake/installed_links.cmake COMPONENT tool)
 
 # The binary knows its options: it writes its manual pages and completions.
 install(CODE "set(pages \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\")

@@ -64,6 +64,29 @@ TEST_F(Installed, NamesNoFolderOfTheBuild) {
     EXPECT_EQ(run.out.find(ending), std::string::npos) << run.out;
 }
 
+TEST_F(Installed, HasAManualWhoseLinksResolve) {
+  std::istringstream links(
+      shell("grep -roP --include='*.md' '\\]\\(\\K[^):# ]+(?=[)#])' " + path("prefix/share/doc"))
+          .out);
+  std::size_t count = 0;
+  for (std::string page, target; std::getline(links, page, ':') && std::getline(links, target);
+       ++count)
+    EXPECT_TRUE(fs::exists(fs::path(page).parent_path() / target)) << page << ": " << target;
+  EXPECT_GT(count, 100U);
+}
+
+TEST_F(Installed, ServesAClientOfTheFirstVersionButNotOfAFutureOne) {
+  const auto configure = [](const std::string& version) {
+    return shell(
+        fmt::format("cp -r examples/library {0}/{1} && cd {0}/{1} && "
+                    "sed -i 's/heapsum REQUIRED/heapsum {1} REQUIRED/' CMakeLists.txt && "
+                    "cmake -B build -DCMAKE_PREFIX_PATH={0}/prefix",
+                    path(), version));
+  };
+  EXPECT_EQ(configure("0.1").exit_code, 0);
+  EXPECT_NE(configure("0.99").exit_code, 0);
+}
+
 const std::string kNullFinder =
     "Node.second: line 3: ((this $ next) $ value) is called on null\n  when this.next = null\n";
 

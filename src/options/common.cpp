@@ -133,7 +133,7 @@ void add_bounds(CLI::App& command, task::Settings& into) {
   task::Limits& limits = into.limits;
   add_sizes(command, limits);
   add_whole(command, "--max-string-length", limits.max_string_length,
-            "Allow at most N characters in a symbolic Java string, or half as many beyond Latin-1. "
+            "Allow at most N characters in a symbolic Java string. "
             "This also bounds byte and char arrays (default: --max-array-length)",
             {0, kMostArrayLength});
   add_whole(command, "--unwind", limits.unwind,

@@ -4,6 +4,7 @@
 
 #include <heapsum/base/lines.hpp>
 
+#include "java/java_tools.hpp"
 #include "pages.hpp"
 
 namespace heapsum::testing::help_test {
@@ -101,6 +102,22 @@ TEST(Version, SaysWhatItIsBuiltWith) {
                            "libzip 1.", "zlib 1.", "libseccomp 2.", "released 20", "built by "})
     EXPECT_NE(run.out.find(part), std::string::npos) << part << "\n" << run.out;
   EXPECT_EQ(run.out.find("  "), std::string::npos) << run.out;
+}
+
+TEST(Version, HasTheCommitOnlyOfACheckoutAndMarksChangedSources) {
+  const ScratchFolder folder;
+  const auto commit_after = [&](const std::string& step) {
+    return shell("script=$PWD/cmake/commit.cmake; cd " + folder.path() + " && " + step +
+                 " && cmake -DOUT=out -DROOT=$PWD -P $script && cut -s -d'\"' -f2 out")
+        .out;
+  };
+  EXPECT_EQ(commit_after("true"), "\n");
+  const std::string clean = commit_after(
+      "git init -q && git -c user.name=a -c user.email=a@b commit -q --allow-empty -m a");
+  EXPECT_EQ(clean, shell("git -C " + folder.path() + " rev-parse --short=8 HEAD").out);
+  EXPECT_EQ(commit_after("touch README.md"), clean);
+  EXPECT_EQ(commit_after("mkdir src && touch src/a.cpp"), clean.substr(0, 8) + "-dirty\n");
+  EXPECT_EQ(commit_after("cd src"), "\n");
 }
 
 TEST(Lines, AreFilledAndBrokenAtSpaces) {

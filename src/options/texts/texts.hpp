@@ -33,6 +33,9 @@ std::string help_of(const CLI::App& app);
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags);
 Texts texts_of(const CLI::App& heapsum, const ManFlags& flags);
 Texts texts_of(const CLI::App& heapsum, const HelpFlags& flags);
+/// The commit of the build, or empty if it is not known. CMake generates the definition.
+extern const char* const kCommit;
+
 /// What --version prints.
 std::string version();
 

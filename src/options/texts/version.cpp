@@ -13,7 +13,9 @@
 namespace heapsum::options {
 
 std::string version() {
-  std::string text = fmt::format("heapsum {} ({})\n", task::tool_version(), task::solver_version());
+  const std::string commit = *kCommit == '\0' ? "" : fmt::format(" at commit {}", kCommit);
+  std::string text =
+      fmt::format("heapsum {} ({}){}\n", task::tool_version(), task::solver_version(), commit);
   text += fmt::format("released {}, built by {} {} ({})\n", HEAPSUM_DATE, HEAPSUM_COMPILER,
                       HEAPSUM_COMPILER_VERSION, HEAPSUM_BUILD_TYPE);
   text += fmt::format("with fmt {}, CLI11 {}, nlohmann-json {}, Boost {}.{}.{}, ",

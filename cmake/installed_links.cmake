@@ -1,0 +1,11 @@
+# Runs after the manual is installed. The sources are not installed, so a link to one becomes its path.
+set(documents ${CMAKE_INSTALL_MANIFEST_FILES})
+list(FILTER documents INCLUDE REGEX "\\.md$")
+list(TRANSFORM documents PREPEND "$ENV{DESTDIR}")
+set(source "\\([./]*((src|include|semantics|proofs-tests|tools)/[^)#]*)[^)]*\\)")
+foreach(document IN LISTS documents)
+  file(READ "${document}" text)
+  string(REGEX REPLACE "\\[`[^`]*/[^`]*`\\]${source}" "`\\1`" text "${text}")
+  string(REGEX REPLACE "\\[([^][]*)\\]${source}" "\\1 (`\\2` in the sources)" text "${text}")
+  file(WRITE "${document}" "${text}")
+endforeach()
