@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the tables of docs/benchmarks.md, one run at a time, and writes them with a line that describes the machine."""
+"""Measures the tables of docs/benchmarks.md, one run at a time, draws the README's plot, and records the machine."""
 import argparse
 import re
 import sys
@@ -11,9 +11,10 @@ from pathlib import Path
 sys.dont_write_bytecode = True  # nothing is written into the sources
 from measuring import ROOT, Bench  # noqa: E402
 from ratios import TIMEOUT, Ratio, totals  # noqa: E402
-from tables import TABLES, textbook  # noqa: E402
+from tables import TABLES, code_in, textbook  # noqa: E402
 
-TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "invariants": 20}  # the default of each table
+TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "invariants": 20, "plot": 10}  # the default of each table
+PLOTTED = ["examples/lists/contains.javalite", "--k", "1,2,3,4,5,6,7,8,9,10,12,16,20,25,30,35,40"]
 
 
 def parts_of(page: Path, name: str) -> tuple[str, str, str]:
@@ -58,7 +59,23 @@ def measure(bench: Bench, name: str, page: Path, only: str) -> None:
         lines += ["", totals(ratios)]
     if not only:
         before, _, after = parts_of(page, name)
-        page.write_text(before + "\n".join([*lines, "", bench.machine(), ""]) + after)
+        page.write_text(before + "\n".join([*lines, ""]) + after)
+
+
+def plot(bench: Bench, page: Path) -> None:
+    picture = page.resolve().parent / "pictures/policies.svg"
+    picture.parent.mkdir(exist_ok=True)
+    print(bench.heapsum("compare", *PLOTTED, "-j", "1", "--plot", str(picture)).output)
+
+
+def record_machine(page: Path, name: str, machine: str) -> None:
+    """Each build and machine has one line, which names its tables. Measuring all tables leaves a single line."""
+    before, lines, after = parts_of(page, "machine")
+    machines = {table: line.rpartition(": ")[0] for line in lines.splitlines() for table in code_in(line)} | {name: machine}
+    tables: dict[str, list[str]] = {}
+    for table in sorted(machines):
+        tables.setdefault(machines[table], []).append(f"`{table}`")
+    page.write_text(before + "\n".join(f"{one}: {', '.join(names)}.\n" for one, names in tables.items()) + after)
 
 
 def main() -> None:
@@ -72,10 +89,18 @@ def main() -> None:
     if unknown := set(options.tables) - set(TIMEOUTS):
         parser.error(f"there is no table {min(unknown)}")
     with tempfile.TemporaryDirectory() as scratch:
+        machine = Bench(options.binary.resolve(), Path(scratch), 0).machine()
+        if "-dirty" in machine and not options.only:
+            print("figures: warning: the binary has uncommitted changes, so nobody can repeat its figures", file=sys.stderr)
         for name in options.tables or TIMEOUTS:
             timeout = TIMEOUTS[name] if options.timeout is None else options.timeout
             bench = Bench(options.binary.resolve(), Path(scratch), timeout)
-            measure(bench, name, options.page, options.only)
+            if name != "plot":
+                measure(bench, name, options.page, options.only)
+            elif not options.only:
+                plot(bench, options.page)
+            if not options.only:
+                record_machine(options.page, name, machine)
 
 
 if __name__ == "__main__":

@@ -95,8 +95,6 @@ class Bench:
 
         model = re.search(r"^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(), re.M)
         memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
-        commit = first_line("git", "describe", "--always", "--dirty", "--exclude=*")
-        return (f"Measured with {first_line(str(self.binary), '--version')}{' at commit ' + commit if commit else ''} "
+        return (f"Measured with {first_line(str(self.binary), '--version')} "
                 f"and {first_line('java', '--version')}, on {model[1] if model else platform.machine()} "
-                f"with {len(os.sched_getaffinity(0))} cores and {memory:.0f} GB, at a load of {os.getloadavg()[1]:.1f}. "
-                f"Runs without a limit of their own were stopped after {self.timeout} s.")
+                f"with {len(os.sched_getaffinity(0))} cores and {memory:.0f} GB")

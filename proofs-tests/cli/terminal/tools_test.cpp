@@ -47,9 +47,9 @@ TEST(Figures, AreWrittenIntoTheirTableWithTheMachine) {
   const std::string before =
       "Before.\n<!-- policies: begin -->\n| program | policy | paths | states | seconds | MB "
       "|\n|---|---|---|---|---|---|\n"
-      "| `lists/contains --k 3` | summary | 0 | 0 | 0 | 0 |\n| | lazy | 0 | 0 | 0 | 0 |\n\nAn old "
-      "machine.\n"
-      "<!-- policies: end -->\nAfter.\n";
+      "| `lists/contains --k 3` | summary | 0 | 0 | 0 | 0 |\n| | lazy | 0 | 0 | 0 | 0 |\n"
+      "<!-- policies: end -->\nAfter.\n<!-- machine: begin -->\nAn old machine: `policies`.\n\n"
+      "Another machine: `cache`, `jdk`.\n<!-- machine: end -->\n";
   const std::string page = folder.write("page.md", before);
   const std::string figures =
       "python3 tools/figures/figures.py policies --binary $(command -v heapsum) --page " + page;
@@ -61,7 +61,8 @@ TEST(Figures, AreWrittenIntoTheirTableWithTheMachine) {
   const std::string after = content(page);
   for (const std::string& words : std::initializer_list<std::string>{
            "Before.\n", "| `lists/contains --k 3` | summary | 19 |",
-           "\n| | lazy | " + lazy.dump() + " |", "\nMeasured with heapsum ", "end -->\nAfter.\n"})
+           "\n| | lazy | " + lazy.dump() + " |", "\nMeasured with heapsum ", "end -->\nAfter.\n",
+           " GB: `policies`.\n", "\nAnother machine: `cache`, `jdk`.\n"})
     EXPECT_NE(after.find(words), std::string::npos) << words << "\n" << after;
   EXPECT_EQ(after.find("An old machine"), std::string::npos);
 }
