@@ -41,7 +41,7 @@ class LazyRivals:
             if self.has_flows[policy]:
                 rivals.append(run)
                 limit = limit if run.stopped else min(limit, run.seconds)
-        return min(rivals, key=lambda run: (run.stopped, run.seconds), default=None)
+        return min(rivals, key=lambda run: (run.stopped, run.seconds)) if rivals else None
 
 
 def sweep(program: Program, other: Program | None, limit: float) -> Iterator[Point]:

@@ -117,8 +117,8 @@ def main() -> None:
     files = options.files or generated(range(options.seed, options.seed + options.count), options.output)
     if options.write_only:
         return
-    for file in filter(None, [options.binary, options.against, *files]):
-        if not file.is_file():
+    for file in [options.binary, options.against, *files]:
+        if file and not file.is_file():
             parser.error(f"there is no file {file}")
     if differing := search(files, options):
         sys.exit("\n".join(f"error: the binaries count different paths: {run}" for run in differing))
