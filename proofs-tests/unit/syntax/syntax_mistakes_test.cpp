@@ -66,6 +66,11 @@ TEST(WrongBracket, IsNotBlamedOnUnusualIndentationOrOnComments) {
   EXPECT_EQ(complaints(edited(flat, ":= n)", ":= #)")), "6:25 '#' is not an expression\n");
 }
 
+TEST(WrongBracket, IsNotBlamedForAStringThatIsNeverClosed) {
+  EXPECT_TRUE(
+      complaints(edited(kStack, ":= n)", ":= \"n)")).starts_with("6:25 the string is never"));
+}
+
 TEST(JavaNotation, GetsAHintInAnExpression) {
   for (const auto& [body, hint] : {std::pair("x.mark", "(x $ mark)"),
                                    {"(x.next.next = null)", "((x $ next) $ next)"},

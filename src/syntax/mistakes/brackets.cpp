@@ -35,9 +35,15 @@ char closer_for(char opening) { return opening == '[' ? ']' : ')'; }
 class Indentation {
  public:
   explicit Indentation(const Source& source) : source_(source) {
-    for (const Span token : tokens_of(source)) {
+    const Tokens tokens = tokens_of(source);
+    if (!tokens.is_complete) return;
+    for (const Span token : tokens.spans) {
       if (!take(token)) {
-        repairs_.clear();  // the reader locates a bracket of the wrong kind exactly
+        // A bracket of the wrong kind tells which list was left open.
+        std::erase_if(repairs_, [&](const BracketRepair& repair) {
+          return repair.kind != Kind::insert || repair.opening != closed_.back().opening;
+        });
+        surplus_ = 0;
         return;
       }
       last_ = token;
@@ -162,7 +168,7 @@ std::vector<Span> suspect_tokens(const Source& source, const std::vector<Bracket
   ends.reserve(repairs.size());
   for (const BracketRepair& repair : repairs) ends.push_back(repair.token.end);
   std::ranges::sort(ends);
-  std::vector<Span> tokens = tokens_of(source);
+  std::vector<Span> tokens = tokens_of(source).spans;
   // A mistake comes before the disagreement that it causes.
   std::erase_if(tokens, [&](Span token) { return token.end > ends.back(); });
   std::ranges::stable_sort(tokens, {}, [&](Span token) {

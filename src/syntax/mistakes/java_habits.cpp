@@ -47,7 +47,7 @@ std::string java_hint(std::string_view word, std::string otherwise) {
 }
 
 std::optional<Diagnostic> java_comment(const Source& source) {
-  for (const Span token : tokens_of(source)) {
+  for (const Span token : tokens_of(source).spans) {
     const std::string_view start = source.text_of(token).substr(0, 2);
     if (start == "//" || start == "/*")
       return Diagnostic{{token.begin, token.begin + 2},

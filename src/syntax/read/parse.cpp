@@ -261,8 +261,8 @@ ProgramParser::Items ProgramParser::list_of(DatumId at, std::string_view shape) 
 void ProgramParser::wrong(DatumId at, std::string message, std::string_view shape) {
   std::string hint(shape);
   if (!hint.starts_with("a program")) hint.insert(0, "its form is ");
-  complaints_.add(expressions_.where(at), std::move(message),
-                  java_hint(expressions_.word_at(at), std::move(hint)));
+  if (expressions_.is_word(at, "return")) hint = java_hint("return");
+  complaints_.add(expressions_.where(at), std::move(message), std::move(hint));
 }
 
 Result<Program, Diagnostics> parse_javalite(Source source) {

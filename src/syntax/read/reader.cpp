@@ -36,7 +36,7 @@ class Reader {
         at_(where.begin),
         is_racket_(dialect == Dialect::racket) {}
   Result<DatumTree, Diagnostic> run();
-  std::vector<Span> tokens();
+  Tokens tokens();
 
  private:
   /// A list whose closing bracket, or a prefix whose item, is still to come.
@@ -100,9 +100,10 @@ Result<DatumTree, Diagnostic> Reader::run() {
   return std::move(tree_);
 }
 
-std::vector<Span> Reader::tokens() {
+Tokens Reader::tokens() {
   std::vector<Span> all;
-  while (!skip_blanks() && !at_end()) {
+  while (!skip_blanks()) {
+    if (at_end()) return {.spans = std::move(all), .is_complete = true};
     const std::uint32_t begin = at_;
     const char c = text_[at_];
     if (is_opening(c) || is_closing(c))
@@ -113,7 +114,7 @@ std::vector<Span> Reader::tokens() {
       break;
     all.push_back({begin, at_});
   }
-  return all;
+  return {.spans = std::move(all), .is_complete = false};
 }
 
 /// Outside of all brackets, a Javalite text has one list and comments.
@@ -312,7 +313,7 @@ Result<DatumTree, Diagnostic> read(const Source& source) {
   return Reader(source, all, Dialect::javalite).run();
 }
 
-std::vector<Span> tokens_of(const Source& source) {
+Tokens tokens_of(const Source& source) {
   const Span all{0, static_cast<std::uint32_t>(source.text().size())};
   return Reader(source, all, Dialect::javalite).tokens();
 }

@@ -39,8 +39,12 @@ struct DatumTree {
 };
 
 Result<DatumTree, Diagnostic> read(const Source& source);
-/// Returns the brackets and words of a Javalite text, up to a string or comment that is never closed.
-std::vector<Span> tokens_of(const Source& source);
+/// The brackets and words of a Javalite text.
+struct Tokens {
+  std::vector<Span> spans;
+  bool is_complete = false;  // otherwise they end at a string or comment that is never closed
+};
+Tokens tokens_of(const Source& source);
 /// Reads one of the source's files as Racket. The root is the list of its forms.
 Result<DatumTree, Diagnostic> read_racket(const Source& source, std::size_t file);
 
