@@ -1,8 +1,8 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
 (** The theorems. They hold for every program, well-typed or not, all bounds, and any number of steps.
-    Every term in a statement is defined in model/; the relations are in model/Representation.v. *)
-From Heapsum Require Import Representation Replacement Solver Programs.
-From Heapsum Require Solving Bisimulation Exactness Coverage Replacing Examples.
+    Every term in a statement is defined in model/; the relations are in Representation.v and DeferredRepresentation.v. *)
+From Heapsum Require Import Representation DeferredRepresentation Replacement Solver Programs.
+From Heapsum Require Solving Bisimulation Exactness Coverage Replacing Examples Witnesses DeferredSteps DeferredRuns DeferredExactness.
 
 Section Theorems.
   Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
@@ -107,6 +107,96 @@ Section Theorems.
   Theorem simplified_same_flows : forall d, has_flow lazy p limits d <-> exists b, simplified b /\ ended b = true /\ decisions b = d.
   Proof. exact (Replacing.simplified_flows sat sat_is_right p limits simplify simplify_is_right). Qed.
 End Theorems.
+
+(** * Deferred sets. Only [deferred_some_path] asks that an input is within k; the others hold at the edge of k too. *)
+Section DeferredSets.
+  Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
+  Context (may : trace -> goal -> bool) (may_is_right : decides_goals p limits may).
+  Notation lazy := (lazy sat p limits).
+  Notation summary := (summary sat p limits).
+  Notation deferred := (deferred may).
+  Notation instance_of := (instance_of p limits).
+  Notation takes := (takes p limits).
+
+  (** Each reachable lazy state has an input, so [instance_of] never holds of one for lack of inputs. *)
+  Theorem lazy_paths_have_inputs : forall a, reachable lazy p limits a -> exists input, input_of (store a) input.
+  Proof. exact (Witnesses.lazy_has_input sat sat_is_right p limits). Qed.
+
+  (** Each reachable deferred state has a model, although a read constrains depths without asking the solver. *)
+  Theorem deferred_paths_are_satisfiable : forall b, reachable deferred p limits b -> exists input, takes input b.
+  Proof. exact (DeferredRuns.path_has_model Solving.solve_decides may_is_right). Qed.
+
+  (** The bisimulation relates the initial states. *)
+  Theorem deferred_start : instance_of (start lazy p) (start deferred p).
+  Proof. exact (DeferredSteps.start_is_instance sat p limits may). Qed.
+
+  (** A deferred step matches each lazy step. *)
+  Theorem deferred_forward : forall a b a',
+    reachable lazy p limits a -> instance_of a b -> In a' (step lazy p limits a) ->
+    exists b', In b' (step deferred p limits b) /\ instance_of a' b'.
+  Proof. exact (DeferredRuns.instance_forward sat_is_right may_is_right). Qed.
+
+  (** A deferred step is matched by each related lazy state that shares an input with its result. *)
+  Theorem deferred_backward : forall a b b' input,
+    instance_of a b -> In b' (step deferred p limits b) -> input_of (store a) input -> takes input b' ->
+    exists a', In a' (step lazy p limits a) /\ instance_of a' b' /\ input_of (store a') input.
+  Proof. exact (DeferredRuns.instance_backward sat_is_right may_is_right). Qed.
+
+  (** Such a lazy state exists for each deferred step. *)
+  Theorem deferred_backward_exists : forall b b', reachable deferred p limits b -> In b' (step deferred p limits b) ->
+    exists a a', reachable lazy p limits a /\ instance_of a b /\ In a' (step lazy p limits a) /\ instance_of a' b'.
+  Proof. exact (DeferredRuns.instance_backward_exists sat_is_right may_is_right). Qed.
+
+  (** Deferred sets have the flows of lazy initialisation, and by [same_flows] those of listed sets. *)
+  Theorem deferred_same_flows : forall d, has_flow lazy p limits d <-> has_flow deferred p limits d.
+  Proof. exact (DeferredRuns.deferred_flows sat_is_right may_is_right). Qed.
+
+  Theorem deferred_one_state_per_flow : forall d, has_flow lazy p limits d -> exists! b, final deferred p limits b /\ decisions b = d.
+  Proof. exact (DeferredRuns.one_deferred_state sat_is_right may_is_right). Qed.
+
+  (** The deferred path and the listed path of a flow have the same well-typed inputs, of any size. *)
+  Theorem deferred_same_inputs_as_listed : forall b c input,
+    final deferred p limits b -> final summary p limits c -> decisions b = decisions c ->
+    takes input b <-> well_typed input /\ satisfies input c.
+  Proof. exact (DeferredExactness.same_inputs sat_is_right may_is_right). Qed.
+
+  (** Exactness: a well-typed input within k, on which the concrete run ends, takes a final deferred path. *)
+  Theorem deferred_some_path : forall input c,
+    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    exists b, final deferred p limits b /\ takes input b.
+  Proof. exact (DeferredExactness.some_path Solving.solve_decides may_is_right). Qed.
+
+  (** No input takes two final deferred paths. *)
+  Theorem deferred_one_path : forall input a b,
+    final deferred p limits a -> final deferred p limits b -> takes input a -> takes input b -> a = b.
+  Proof. exact (DeferredExactness.one_path Solving.solve_decides may_is_right). Qed.
+
+  (** The concrete run of an input has the decisions, the outcome and the value of its path, and the write logs give its final heap. *)
+  Theorem deferred_same_result : forall input b, final deferred p limits b -> takes input b ->
+    exists c, final (concrete input) p limits c /\ evaluates_to input b c.
+  Proof. exact (DeferredExactness.path_evaluates Solving.solve_decides may_is_right). Qed.
+
+  (** The flag is set exactly if k kept a new object out of a lazy state that is related to this state or to an earlier one. *)
+  Theorem deferred_left_out_is_exact : forall b, reachable deferred p limits b ->
+    heaps_left_out (store b) = true <->
+    exists a c, reachable deferred p limits c /\ leads deferred p limits c b /\
+                reachable lazy p limits a /\ instance_of a c /\ lazy_left_out limits (store a) = true.
+  Proof. exact (DeferredRuns.flag_is_exact sat_is_right may_is_right). Qed.
+
+  (** "Every input is covered": if the exploration ends and no path has the flag, each well-typed input takes a path. *)
+  Theorem deferred_covers_every_input : forall fuel paths input,
+    explore deferred p limits fuel [start deferred p] [] = Some paths ->
+    (forall b, In b paths -> heaps_left_out (store b) = false) -> well_typed input ->
+    exists b, In b paths /\ final deferred p limits b /\ takes input b.
+  Proof. exact (DeferredExactness.all_covered Solving.solve_decides may_is_right). Qed.
+
+  (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
+  Theorem deferred_safe_on_every_input : forall fuel paths input wider,
+    explore deferred p limits fuel [start deferred p] [] = Some paths ->
+    (forall b, In b paths -> heaps_left_out (store b) = false /\ returns b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
+  Proof. exact (DeferredExactness.all_return Solving.solve_decides may_is_right). Qed.
+End DeferredSets.
 
 (** The procedure [solve] meets the specification of a solver. *)
 Theorem solver_is_right : decides solve.

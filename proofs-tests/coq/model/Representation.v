@@ -93,6 +93,31 @@ Definition states_match (v : valuation) (a : lazy_state) (b : summary_state) : P
 Definition represented (a : lazy_state) (b : summary_state) : Prop :=
   (exists v, lazy_holds v (store a)) /\ forall v, lazy_holds v (store a) -> states_match v a b.
 
+(** * A lazy store on a concrete input *)
+Section Fitting.
+  Context (input : heap).
+  Notation at_ := (object_at input).
+  Notation h0 := (initial (concrete input)).
+
+  (** The input satisfies the lazy path, and the locations of the store are distinct objects. *)
+  Definition fits (s : lazy_store) :=
+    eval (bit_at input) (condition s) = true /\ (forall l f t, In ((l, f), t) (choices s) -> at_ t = at_ (Input l f)) /\
+    forall a b, there s a -> there s b -> at_ a = at_ b -> a = b.
+
+  (** On the input, the lazy store is the heap h. *)
+  Record heaps_match (s : lazy_store) (h : heap) : Prop := {
+    h_closed : closed s;
+    h_fits : fits s;
+    h_routes : forall l, there s l -> l <> Null -> NoDup (Null :: map at_ (route l)) /\ forall x, In x (route l) -> there s x;
+    h_fields : forall l f, there s l -> references h (at_ l, f) = at_ (match fields s (l, f) with Some t => t | None => Input l f end);
+    h_terms : forall l f, there s l -> eval (bit_at input) (terms s (l, f)) = booleans h (at_ l, f);
+    h_absent : forall l f, ~ there s l -> terms s (l, f) = Atom (l, f);
+    h_rest : forall o f, (forall l, there s l -> at_ l <> o) -> references h (o, f) = references h0 (o, f) /\ booleans h (o, f) = booleans h0 (o, f)
+  }.
+End Fitting.
+Arguments h_closed {input}. Arguments h_fits {input}. Arguments h_routes {input}. Arguments h_fields {input}.
+Arguments h_terms {input}. Arguments h_absent {input}. Arguments h_rest {input}.
+
 (** * Exactness: under v, the summary state is the concrete state *)
 Section Exactness.
   Context (input : heap) (v : valuation).

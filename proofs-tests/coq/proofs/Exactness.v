@@ -8,21 +8,10 @@ Section Exactness.
   Notation summary := (summary sat p limits).
   Notation at_ := (object_at input).
   Notation h0 := (initial (concrete input)).
+  Notation fits := (fits input).
+  Notation heaps_match := (heaps_match input).
 
-  Definition fits (s : lazy_store) :=
-    eval (bit_at input) (condition s) = true /\ (forall l f t, In ((l, f), t) (choices s) -> at_ t = at_ (Input l f)) /\
-    forall a b, there s a -> there s b -> at_ a = at_ b -> a = b.
   Definition admitted := well_typed input /\ within input (bound_k limits).
-
-  Record heaps_match (s : lazy_store) (h : heap) : Prop := {
-    h_closed : closed s;
-    h_fits : fits s;
-    h_routes : forall l, there s l -> l <> Null -> NoDup (Null :: map at_ (route l)) /\ forall x, In x (route l) -> there s x;
-    h_fields : forall l f, there s l -> references h (at_ l, f) = at_ (match fields s (l, f) with Some t => t | None => Input l f end);
-    h_terms : forall l f, there s l -> eval (bit_at input) (terms s (l, f)) = booleans h (at_ l, f);
-    h_absent : forall l f, ~ there s l -> terms s (l, f) = Atom (l, f);
-    h_rest : forall o f, (forall l, there s l -> at_ l <> o) -> references h (o, f) = references h0 (o, f) /\ booleans h (o, f) = booleans h0 (o, f)
-  }.
 
   Lemma fits_earlier s t : refines s t -> fits t -> fits s.
   Proof. intros L (A & B & C); pose proof L as (_ & ? & ?); split; [|split]; auto. intros; apply C; auto; now apply (refines_there s). Qed.
@@ -152,6 +141,14 @@ Section Exactness.
     - intros l f T; destruct l; auto. destruct T; now left.
   Qed.
 
+  Lemma satisfying_fits v a b : stores_match v a b -> satisfies_by input v b -> fits a.
+  Proof.
+    intros M (D & _ & Inj); destruct (lazy_path _ _ _ M) as [A B]; split; [|split].
+    - rewrite <- A; symmetry; apply eval_ext; intros []; apply D.
+    - intros l f t I; rewrite <- (B _ _ I); apply D.
+    - intros x y X Y; apply Inj; now apply M.
+  Qed.
+
   Lemma exact_sound b v : final summary p limits b -> satisfies_by input v (store b) ->
     exists c, final (concrete input) p limits c /\ same_result input v b c.
   Proof.
@@ -159,9 +156,7 @@ Section Exactness.
     destruct (Rep v Ha) as (M & Db & Regs); assert (Obj := same_objects _ _ _ M).
     assert (Bits : forall g, eval (bit v) g = eval (bit_at input) g) by (intros g; apply eval_ext; intros []; apply D).
     destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl a Ra) as (c & Rc & W & Dc & Regc).
-    { destruct Ha as [A B]; split; [now rewrite <- Bits | split].
-      - intros l f t I; rewrite <- (B _ _ I); apply D.
-      - intros x y X Y; apply Inj; now apply Obj. }
+    { apply (satisfying_fits v _ _ M); now split. }
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | | |].
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.

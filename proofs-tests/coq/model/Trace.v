@@ -1,0 +1,114 @@
+(* SPDX-License-Identifier: Apache-2.0 *)
+(** The terms and traces of deferred sets, their meaning on an input, and the specification of their solver.
+
+    Nothing here names an object by its access path or lists aliases. A model of a trace is a concrete input of any
+    size, and two terms are in one class if they have the same object on it. *)
+From Heapsum Require Export Inputs.
+
+(** [Load f base n] is base.f after the first n entries of the write log of f. [Bit] is the same for a bool field. *)
+Inductive term := Known (l : location) | Load (f : field) (base : term) (n : nat).
+Inductive test := Same (a b : term) | Bit (f : field) (base : term) (n : nat).
+Definition deferred_value := value term (formula test).
+
+(** A trace has the reads of references, the writes and the literals of a path, newest first. *)
+Inductive event :=
+| Loaded (f : field) (base : term) (n : nat)
+| Stored (f : field) (base : term) (v : deferred_value)
+| Literal (c : formula test).
+Definition trace := list event.
+
+Fixpoint write_log (f : field) (t : trace) : list (term * deferred_value) :=
+  match t with
+  | [] => []
+  | Stored g base v :: older => if field_eq f g then (base, v) :: write_log f older else write_log f older
+  | _ :: older => write_log f older
+  end.
+
+(** * The value of a term, where the heap [version f n] has the field f after n writes *)
+Section Values.
+  Context (version : field -> nat -> heap).
+
+  Fixpoint object_of (r : term) : location :=
+    match r with Known l => l | Load f base n => references (version f n) (object_of base, f) end.
+  Definition passes (x : test) : bool :=
+    match x with
+    | Same a b => same_location (object_of a) (object_of b)
+    | Bit f base n => booleans (version f n) (object_of base, f)
+    end.
+  Definition value_of (v : deferred_value) : value location bool :=
+    match v with Ref r => Ref (object_of r) | Boolean c => Boolean (eval passes c) end.
+End Values.
+
+(** A query asks for a model on which a test holds, or on which reading base.f is at the edge of k. *)
+Inductive goal := Holds (c : formula test) | Edge (base : term) (f : field).
+
+Section Models.
+  Context (p : program) (limits : bounds) (input : heap).
+
+  Fixpoint versions (t : trace) : field -> nat -> heap :=
+    match t with
+    | [] => fun _ _ => initial (concrete input)
+    | Stored g base v :: older =>
+        let before := versions older in
+        fun f n => if field_eq f g
+                   then if n <=? length (write_log f older) then before f n
+                        else concrete_write (before f n) (object_of before base) f (value_of before v)
+                   else before f n
+    | _ :: older => versions older
+    end.
+  Notation object t := (object_of (versions t)).
+
+  (** The input after all writes of the trace. *)
+  Fixpoint heap_after (t : trace) : heap :=
+    match t with
+    | [] => initial (concrete input)
+    | Stored f base v :: older => concrete_write (heap_after older) (object older base) f (value_of (versions older) v)
+    | _ :: older => heap_after older
+    end.
+
+  Fixpoint literals_hold (t : trace) : Prop :=
+    match t with
+    | [] => True
+    | Literal c :: older => eval (passes (versions older)) c = true /\ literals_hold older
+    | _ :: older => literals_hold older
+    end.
+
+  (** * The bound k *)
+
+  (** A class is one deeper than the base of its oldest term. An object without a term has no depth. *)
+  Fixpoint depth (t : trace) (o : location) : option nat :=
+    match t with
+    | [] => if is_fixed o || same_location o (this_of p) then Some 0 else None
+    | Loaded f base n :: older =>
+        match depth older o with
+        | Some d => Some d
+        | None => if location_eq o (object older (Load f base n)) then option_map S (depth older (object older base)) else None
+        end
+    | _ :: older => depth older o
+    end.
+  Definition bounded (t : trace) : Prop := forall o d, depth t o = Some d -> d <= bound_k limits.
+
+  Definition is_model (t : trace) : Prop := well_typed input /\ literals_hold t /\ bounded t.
+
+  (** The path has read or written this reference field, or has it from an allocation. *)
+  Fixpoint touched (t : trace) : place -> bool :=
+    match t with
+    | [] => fun u => is_allocated (fst u)
+    | (Loaded f base _ | Stored f base (Ref _)) :: older => put (touched older) (object older base, f) true
+    | _ :: older => touched older
+    end.
+
+  (** The base has depth k and its field is untouched, so the bound excludes a new object there. *)
+  Definition at_edge (t : trace) (base : term) (f : field) : bool :=
+    match depth t (object t base) with
+    | Some d => (bound_k limits <=? d) && negb (touched t (object t base, f))
+    | None => false
+    end.
+
+  Definition meets (t : trace) (g : goal) : bool :=
+    match g with Holds c => eval (passes (versions t)) c | Edge base f => at_edge t base f end.
+End Models.
+
+(** The rules take the solver as a parameter. The theorems require this of it. *)
+Definition decides_goals (p : program) (limits : bounds) (may : trace -> goal -> bool) : Prop :=
+  forall t g, may t g = true <-> exists input, is_model p limits input t /\ meets p limits input t g = true.

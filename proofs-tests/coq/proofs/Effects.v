@@ -1,0 +1,114 @@
+(* SPDX-License-Identifier: Apache-2.0 *)
+(** The rules map related registers to related effects, for any relation that the operations on values keep. *)
+From Heapsum Require Export LazyStores.
+
+Section Weakening.
+  Context {R1 B1 R2 B2 : Type} (refs refs' : R1 -> R2 -> Prop) (bools bools' : B1 -> B2 -> Prop).
+  Context (weaker : forall a b, refs a b -> refs' a b) (weaker_bools : forall a b, bools a b -> bools' a b).
+
+  Lemma values_weaken a b : values_match refs bools a b -> values_match refs' bools' a b.
+  Proof. destruct 1; constructor; auto. Qed.
+  Lemma envs_weaken a b : envs_match refs bools a b -> envs_match refs' bools' a b.
+  Proof. intros H x; destruct (H x); constructor; auto using values_weaken. Qed.
+  Lemma registers_weaken a b : registers_match refs bools a b -> registers_match refs' bools' a b.
+  Proof.
+    destruct 1 as [? ? ? ? ? ? ? ? C E K]; constructor; auto using envs_weaken.
+    - destruct C; constructor; auto using values_weaken.
+    - induction K as [|? ? ? ? F]; constructor; auto. destruct F; constructor; auto using values_weaken, envs_weaken.
+      induction H; constructor; auto using values_weaken.
+  Qed.
+End Weakening.
+
+Lemma match_ended {R1 B1 S1 R2 B2 S2} refs bools (a : state R1 B1 S1) (b : state R2 B2 S2) :
+  registers_match refs bools (regs a) (regs b) -> ended a = ended b.
+Proof. unfold ended; destruct 1 as [? ? ? ? ? ? ? ? []]; reflexivity. Qed.
+
+Section Effects.
+  Context (sat : guard -> bool) (p : program) (limits : bounds) {R B S : Type} (Q : policy R B S).
+  Context (refs : location -> R -> Prop) (bools : formula place -> B -> Prop).
+  Notation lazy := (lazy sat p limits).
+
+  Inductive effects_match : effect location (formula place) -> effect R B -> Prop :=
+  | match_go c d : registers_match refs bools c d -> effects_match (Go c) (Go d)
+  | match_decide kind b c y1 n1 y2 n2 : bools b c -> effects_match y1 y2 -> (b <> Yes -> effects_match n1 n2) ->
+      effects_match (Decide kind b y1 n1) (Decide kind c y2 n2)
+  | match_reads l r f c d : refs l r -> l <> Null -> registers_match refs bools c d -> effects_match (Read l f c) (Read r f d)
+  | match_writes l r f x y c d : refs l r -> l <> Null -> values_match refs bools x y -> registers_match refs bools c d ->
+      effects_match (Write l f x c) (Write r f y d).
+
+  Context (fixed_matches : forall l, is_fixed l = true -> refs l (certain Q l)).
+  Context (constant_matches : forall b, bools (truth_value b) (constant Q b)).
+  Context (booleans_match : forall a b x y, bools a x -> bools b y -> bools (equivalent a b) (same_boolean Q x y)).
+  Context (references_match : forall a b r q, refs a r -> refs b q -> bools (truth_value (same_location a b)) (same_reference Q r q)).
+
+  Lemma bind_matches x v w (e1 : environment _ _) (e2 : environment R B) :
+    values_match refs bools v w -> envs_match refs bools e1 e2 ->
+    envs_match refs bools (fun y => if y =? x then Some v else e1 y) (fun y => if y =? x then Some w else e2 y).
+  Proof. intros V E y; destruct (y =? x); [now constructor | apply E]. Qed.
+
+  Lemma arguments_match vs ws : Forall2 (values_match refs bools) vs ws -> envs_match refs bools (nth_error vs) (nth_error ws).
+  Proof. induction 1; intros [|n]; simpl; auto; now constructor. Qed.
+
+  Local Ltac go :=
+    repeat first [ assumption | now apply fixed_matches | apply (constant_matches true) | apply (constant_matches false)
+                 | apply constant_matches | apply bind_matches | apply arguments_match | apply Forall2_app
+                 | apply match_go | apply match_registers | apply Forall2_cons | apply Forall2_nil
+                 | lazymatch goal with
+                   | |- controls_match _ _ _ _ => constructor
+                   | |- frames_match _ _ _ _ => constructor
+                   | |- values_match _ _ _ _ => constructor
+                   end ].
+
+  Lemma dereference_matches l r c d e1 e2 : refs l r -> registers_match refs bools c d ->
+    (l <> Null -> effects_match e1 e2) -> effects_match (dereference lazy l c e1) (dereference Q r d e2).
+  Proof.
+    intros P [] E; constructor; [apply references_match; go | go |].
+    intros N; apply E; now intros ->.
+  Qed.
+
+  Lemma evaluate_matches e c d : registers_match refs bools c d -> effects_match (evaluate lazy e c) (evaluate Q e d).
+  Proof.
+    intros [c1 c2 e1 e2 k1 k2 calls n C E K]; destruct e; simpl; try solve [go].
+    - unfold ceks_variable; simpl; destruct (E x); go.
+    - destruct es as [|? []]; go.
+    - constructor; go; easy.
+  Qed.
+
+  Lemma resume_matches k j v w c d :
+    frames_match refs bools k j -> values_match refs bools v w -> registers_match refs bools c d ->
+    effects_match (resume lazy p limits k v c) (resume Q p limits j w d).
+  Proof.
+    intros F V [c1 c2 e1 e2 k1 k2 calls n C E K]; destruct F as [| | | |v0 w0 V0| | |m vs ws rest A|rest|]; simpl; try solve [go].
+    - destruct V as [l r P | ]; simpl; [|go]. apply dereference_matches; go. constructor; go.
+    - unfold common_write_null; simpl; destruct (E x) as [|? ? [l r P |]]; try solve [go].
+      apply dereference_matches; go. constructor; go.
+    - destruct V0 as [l r P | x y X], V as [l' r' P' | x' y' X']; simpl; try solve [go].
+      + constructor; [now apply references_match | intros; go ..].
+      + go. now apply booleans_match.
+    - destruct V; simpl; [go|]. constructor; [assumption | intros; go ..].
+    - destruct rest; [|go].
+      assert (All : Forall2 (values_match refs bools) (vs ++ [v]) (ws ++ [w])) by go.
+      revert All; generalize (vs ++ [v]), (ws ++ [w]); intros xs ys All; assert (Env := arguments_match _ _ All).
+      destruct All as [|? ? ? ? [l r P |]]; simpl; try solve [go].
+      apply dereference_matches; go. intros _; unfold ceks_invoke_cut, ceks_invoke; simpl.
+      destruct (unwind limits <=? _); [go|]. destruct (nth_error (bodies p) m); go.
+    - destruct rest as [|? []]; go.
+  Qed.
+
+  Lemma rule_matches c d : registers_match refs bools c d ->
+    match rule lazy p limits c, rule Q p limits d with
+    | Some e1, Some e2 => effects_match e1 e2
+    | None, None => True
+    | _, _ => False
+    end.
+  Proof.
+    intros M; pose proof M as [c1 c2 e1 e2 k1 k2 calls n C E K]; unfold rule; simpl; destruct C; auto.
+    - apply evaluate_matches; go.
+    - destruct K; [go | apply resume_matches; go].
+  Qed.
+
+  Lemma start_matches : refs (this_of p) (certain Q (this_of p)) -> registers_match refs bools (regs (start lazy p)) (regs (start Q p)).
+  Proof.
+    constructor; [destruct (nth_error _ _); constructor | | constructor]. apply arguments_match; now repeat constructor.
+  Qed.
+End Effects.
