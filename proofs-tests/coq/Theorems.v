@@ -108,7 +108,7 @@ Section Theorems.
   Proof. exact (Replacing.simplified_flows sat sat_is_right p limits simplify simplify_is_right). Qed.
 End Theorems.
 
-(** * Deferred sets. Only [deferred_some_path] asks that an input is within k; the others hold at the edge of k too. *)
+(** * Deferred sets. Only [deferred_some_path] is restricted to inputs within k. *)
 Section DeferredSets.
   Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
   Context (may : trace -> goal -> bool) (may_is_right : decides_goals p limits may).

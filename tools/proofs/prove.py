@@ -13,6 +13,7 @@ SOURCES = ROOT / "proofs-tests/coq"
 LOAD_PATH = ["-R", ".", "Heapsum"]
 # Print Assumptions sees only what a theorem uses; these words are refused everywhere.
 FORBIDDEN = re.compile(r"\b(Admitted|admit|give_up|Axioms?|Parameters?|Conjectures?|bypass_check|Unset\s+\w+\s+Checking)\b")
+STATEMENT = re.compile(r"^\s*(?:Theorem|Lemma|Corollary|Example) (\w+)", re.M)
 
 
 class Failure(Exception):
@@ -57,7 +58,7 @@ def prove(folder: pathlib.Path) -> None:
             line = text.count("\n", 0, found.start()) + 1
             raise Failure(f"proofs-tests/coq/{name}:{line}: error: {found[0]} is not allowed")
     make(folder, sources, *(name + "o" for name in proofs))
-    theorems = re.findall(r"^\s*(?:Theorem|Lemma|Corollary|Example) (\w+)", sources["Theorems.v"], re.M)
+    theorems = STATEMENT.findall(sources["Theorems.v"])
     queries = ["From Heapsum Require Import Theorems.", *(f"Print Assumptions {name}." for name in theorems), ""]
     (folder / "Assumptions.v").write_text("\n".join(queries), encoding="utf-8")
     answers = run(folder, "coqc", "-q", *LOAD_PATH, "Assumptions.v")
@@ -74,15 +75,45 @@ def build_model(program: pathlib.Path) -> None:
     run(folder, "ocamlopt", "-w", "-a", "rules.mli", "rules.ml", "extraction/driver.ml", "-o", str(program))
 
 
+def read_uses(folder: pathlib.Path) -> dict[str, set[str]]:
+    """Maps each lemma and definition, as Module.name, to the names that it mentions, according to coqc's .glob files."""
+    uses: dict[str, set[str]] = {}
+    for file in folder.rglob("*.glob"):
+        mentioned: set[str] = set()
+        for line in file.read_text(encoding="utf-8").splitlines():
+            if defined := re.fullmatch(r"(?:prf|def|var) \S+ \S+ (?:\S+\.)?(\w+)", line):
+                mentioned = uses.setdefault(f"{file.stem}.{defined[1]}", set())
+            elif used := re.fullmatch(r"R\S+ Heapsum\S*\.(\w+) \S+ (?:\S+\.)?(\w+) (?:thm|def|var)", line):
+                mentioned.add(f"{used[1]}.{used[2]}")
+    return uses
+
+
+def dependents(uses: dict[str, set[str]], lemma: str) -> set[str]:
+    found = {lemma}
+    while more := {name for name, mentioned in uses.items() if mentioned & found} - found:
+        found |= more
+    return found
+
+
+def lemma_at(sources: dict[str, str], file: str, line: int) -> str:
+    before = "\n".join(sources[file].splitlines()[:line])
+    return ".".join([pathlib.Path(file).stem, *STATEMENT.findall(before)[-1:]])
+
+
 def check_mutants(folder: pathlib.Path) -> None:
     """A seeded change counts only if the changed definitions compile and a proof then fails."""
     sources = read_sources()
     text = (SOURCES / "mutants.txt").read_text(encoding="utf-8")
-    mutants = re.findall(r"^(.+)\n@ (.+)\n- (.+)\n\+ (.+)(?:\n! (.+))?$", text, re.M)
+    mutants = re.findall(r"^(.+)\n@ (.+)\n- (.+)\n\+ (.+)(?:\n! (.+))?(?:\n= (.+))?$", text, re.M)
     if not mutants or len(mutants) != text.count("\n@ "):
         raise Failure("proofs-tests/coq/mutants.txt: error: a block is malformed")
+    named = {theorem for *_, theorems in mutants for theorem in theorems.split()}
+    for theorem in STATEMENT.findall(sources["Theorems.v"]):
+        if theorem.startswith("deferred_") and theorem not in named:
+            raise Failure(f"proofs-tests/coq/mutants.txt: error: no block names {theorem}")
     make(folder, sources, "Theorems.vo")
-    for name, file, old, new, expected in mutants:
+    uses = read_uses(folder)
+    for name, file, old, new, expected, theorems in mutants:
         if sources.get(file, "").count(old) != 1:
             raise Failure(f"proofs-tests/coq/mutants.txt: error: the text of '{name}' is not in {file} exactly once")
         changed = {**sources, file: sources[file].replace(old, new)}
@@ -95,7 +126,11 @@ def check_mutants(folder: pathlib.Path) -> None:
                 raise
             if expected and where[1] != expected:
                 raise Failure(f"error: the change '{name}' breaks {where[1]}, not {expected}") from failure
-            print(f"{name}: breaks {where[1]}:{where[2]}", flush=True)
+            lemma = lemma_at(sources, where[1], int(where[2]))
+            for theorem in theorems.split():
+                if f"Theorems.{theorem}" not in dependents(uses, lemma):
+                    raise Failure(f"error: the change '{name}' breaks {lemma}, which {theorem} does not use") from failure
+            print(f"{name}: breaks {lemma} at {where[1]}:{where[2]}", flush=True)
         else:
             raise Failure(f"error: all proofs still hold with the change '{name}'")
     print(f"proofs: each of {len(mutants)} seeded changes breaks a proof")
