@@ -10,6 +10,8 @@
 #include "folding.hpp"
 #include "number_rules.hpp"
 
+#include <heapsum/guard/trace/substitution.hpp>
+
 namespace heapsum::guard {
 
 namespace {
@@ -20,11 +22,6 @@ bool is_less(NumberTerm a, NumberTerm b) {
 
 bool is_nan(NumberTerm t) {
   return t.is_literal() && !holds(FormulaKind::equal, t.width(), t.value(), t.value());
-}
-
-Formula compared(Terms& terms, FormulaKind kind, NumberTerm a, NumberTerm b) {
-  if (kind == FormulaKind::same) return terms.same(a, b);
-  return kind == FormulaKind::less ? terms.less(a, b) : terms.equal(a, b);
 }
 
 /// The least number from 0 on whose root is c or more, or above c; c is not below 0. The numbers from 0 on are ordered as
@@ -190,7 +187,7 @@ std::optional<Formula> cases_with_known(Terms& terms, FormulaKind kind, NumberTe
   if (n.kind != NumberKind::if_then_else || !n.left.is_literal() || !n.right.is_literal())
     return std::nullopt;
   const auto of = [&](NumberTerm one) {
-    return sides->is_left ? compared(terms, kind, one, b) : compared(terms, kind, a, one);
+    return sides->is_left ? comparison_of(terms, kind, one, b) : comparison_of(terms, kind, a, one);
   };
   return terms.if_then_else(n.condition, of(n.left), of(n.right));
 }
@@ -200,7 +197,7 @@ std::optional<Formula> before_they_were_wide(Terms& terms, FormulaKind kind, Num
   if (!a.is_wide()) return std::nullopt;
   const auto x = before_widening(terms, a), y = before_widening(terms, b);
   if (!x || !y) return std::nullopt;
-  return compared(terms, kind, *x, *y);
+  return comparison_of(terms, kind, *x, *y);
 }
 
 std::optional<Formula> difference_with_zero(Terms& terms, FormulaKind kind, NumberTerm a,

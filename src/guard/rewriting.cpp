@@ -3,6 +3,7 @@
 #include <heapsum/guard/rewriting.hpp>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/guard/trace/substitution.hpp>
 
 namespace heapsum::guard {
 
@@ -47,7 +48,7 @@ void Rewriting::try_formula(std::uint32_t node) {
       want(n.left);
       want(n.right);
       if (!known(n.left) || !known(n.right)) return;
-      formulas_[node] = comparison(n.kind, answer(n.left), answer(n.right));
+      formulas_[node] = comparison_of(*to_, n.kind, answer(n.left), answer(n.right));
       return;
     case FormulaKind::conjunction:
       want(n.left_child());
@@ -60,11 +61,6 @@ void Rewriting::try_formula(std::uint32_t node) {
       }
       return;
   }
-}
-
-Formula Rewriting::comparison(FormulaKind kind, NumberTerm left, NumberTerm right) {
-  if (kind == FormulaKind::same) return to_->same(left, right);
-  return kind == FormulaKind::less ? to_->less(left, right) : to_->equal(left, right);
 }
 
 Formula Rewriting::atom(const FormulaNode& n) {
@@ -97,20 +93,7 @@ void Rewriting::try_number(std::uint32_t node) {
   want(n.left);
   want(n.right);
   if (!known(n.condition) || !known(n.left) || !known(n.right)) return;
-  numbers_[node] = rewritten(n);
-}
-
-/// A node whose operands are rewritten.
-NumberTerm Rewriting::rewritten(const NumberNode& n) {
-  switch (operation(n.kind).form) {
-    case NumberForm::cases:
-      return to_->if_then_else(answer(n.condition), answer(n.left), answer(n.right));
-    case NumberForm::conversion: return to_->convert(answer(n.left), n.type);
-    case NumberForm::unary: return to_->apply(n.kind, answer(n.left));
-    case NumberForm::binary: return to_->apply(n.kind, answer(n.left), answer(n.right));
-    case NumberForm::leaf: break;
-  }
-  HS_CHECK(false);
+  numbers_[node] = rebuilt(*to_, n, answer(n.condition), {answer(n.left), answer(n.right)});
 }
 
 void Rewriting::want(Formula f) {

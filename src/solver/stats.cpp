@@ -12,7 +12,8 @@ Stats added(Stats a, const Stats& b, int times) {
   const auto more = static_cast<std::uint64_t>(times);
   for (const Counter c :
        {&Stats::queries, &Stats::syntactic, &Stats::model, &Stats::sat, &Stats::orders,
-        &Stats::parts, &Stats::z3, &Stats::unknown, &Stats::glances, &Stats::counted_work})
+        &Stats::parts, &Stats::z3, &Stats::unknown, &Stats::glances, &Stats::counted_work,
+        &Stats::closure, &Stats::cases, &Stats::search, &Stats::relaxation})
     a.*c += more * (b.*c);
   using PartCounter = std::uint64_t PartStats::*;
   for (const PartCounter c :

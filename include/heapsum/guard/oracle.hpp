@@ -15,6 +15,7 @@
 #include <heapsum/base/counted.hpp>
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/model.hpp>
+#include <heapsum/guard/trace.hpp>
 
 namespace heapsum::guard {
 
@@ -71,6 +72,8 @@ struct Verdict {
 class Oracle {
  public:
   virtual ~Oracle() = default;
+  /// Null unless it also decides traces. A summary defers its sets exactly if its oracle does.
+  virtual TraceOracle* traces() { return nullptr; }
   /// Is path ∧ goal satisfiable? The path alone is known to be, or unknown.
   virtual Verdict ask(const Path& path, Formula goal) = 0;
   /// What is asked from now on is asked at this place, a number of the asker's; for statistics.

@@ -79,6 +79,7 @@ inline constexpr std::size_t kSlowest = 5;
 struct Stats {
   std::uint64_t queries = 0;
   std::uint64_t syntactic = 0, model = 0, sat = 0, orders = 0, parts = 0, z3 = 0;
+  std::uint64_t closure = 0, cases = 0, search = 0, relaxation = 0;  // of deferred sets
   std::uint64_t unknown = 0;
   std::uint64_t glances = 0;       // goals looked at without search (Oracle::refutes)
   std::uint64_t counted_work = 0;  // of the case table and of long searches; about microseconds

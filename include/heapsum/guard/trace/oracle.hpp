@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// The queries that the rules of deferred sets ask. Every answer but `unknown` depends on the trace alone, and neither on earlier
+// queries nor on the strategy of a search. Each call leaves the view at the trace that it was given.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include <heapsum/guard/oracle.hpp>
+#include <heapsum/guard/trace/view.hpp>
+
+namespace heapsum::guard {
+
+class TraceOracle {
+ public:
+  /// A path under one side of a decision. The path holds only the conjuncts on numbers and booleans.
+  struct Branch {
+    Answer answer = Answer::unsat;
+    Trace trace{};
+    Path path{};
+  };
+  /// The numbers of a trace whose facts leave one shape of the input.
+  struct Numbers {
+    Path path;                          // over parameters and the following reads
+    std::vector<const Symbol*> inputs;  // each stands for its field at entry
+  };
+
+  virtual ~TraceOracle() = default;
+  virtual TraceView& view() = 0;
+
+  // These do not search: they follow from the literals by congruence.
+
+  /// Returns the first term that is known to equal t.
+  virtual TermId representative(Trace& trace, TermId t) = 0;
+  virtual KindSet kinds(Trace& trace, TermId t) = 0;
+  virtual bool are_apart(Trace& trace, TermId a, TermId b) = 0;
+  /// Sees more than `are_apart`, since it also propagates the facts to the tests on numbers.
+  virtual bool contradicts(Trace& trace, std::span<const Fact> facts) = 0;
+
+  // These are exact within the bounds.
+
+  /// Returns the side on which f holds, and then the other one.
+  virtual std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) = 0;
+  /// In a fact `apart`, one term must be null or the base of a write.
+  virtual Answer admits(Trace& trace, std::span<const Fact> facts) = 0;
+  /// Can the newest term be a fresh object that k or a scope leaves out?
+  virtual Answer exceeds_bounds(Trace& trace) = 0;
+
+  /// Requires that the trace decides each term and its kind.
+  virtual std::optional<Numbers> numbers(Trace& trace) = 0;
+  /// While this is set, queries serve a report: they are not counted, and may end a moment after the deadline.
+  virtual void set_reporting(bool is_reporting) = 0;
+};
+
+}  // namespace heapsum::guard

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/guard/trace/view.hpp>
+
+#include <heapsum/base/match.hpp>
+
+namespace heapsum::guard {
+
+TraceLink::~TraceLink() {
+  while (before.use_count() == 1) {
+    const std::shared_ptr<TraceLink> rest = std::move(before);
+    before = std::move(rest->before);
+  }
+}
+
+void TraceView::append(Trace& trace, Entry entry) {
+  follow(trace);
+  trace.newest = newest_ = std::make_shared<TraceLink>(std::move(entry), std::move(newest_));
+  push(*newest_);
+}
+
+void TraceView::move_to(const Trace& trace) {
+  const TraceLink* link = trace.newest.get();
+  for (; link != nullptr && (link->size > links.size() || links[link->size - 1] != link);
+       link = link->before.get())
+    ahead_.push_back(link);
+  while (links.size() > (link != nullptr ? link->size : 0)) pop();
+  for (; !ahead_.empty(); ahead_.pop_back()) push(*ahead_.back());
+  newest_ = trace.newest;
+}
+
+TraceView::Log& TraceView::log(FieldId field) {
+  if (field >= logs_.size()) logs_.resize(field + 1);
+  return logs_[field];
+}
+
+const Symbol* TraceView::symbol_at(NodeRef n) const {
+  if (n.is_number) {
+    const NumberNode& node = formulas_.number_node(n.index);
+    return node.kind == NumberKind::symbol ? numbers[node.symbol] : nullptr;
+  }
+  const FormulaNode node = formulas_.node(n.index);
+  return node.kind == FormulaKind::symbol ? bools[node.a] : nullptr;
+}
+
+std::optional<Fact> TraceView::fact_of(Formula f) {
+  const Symbol* symbol = symbol_at({false, f.node()});
+  if (symbol == nullptr || symbol->form != Symbol::Form::atom) return std::nullopt;
+  return f.negated() ? negation(symbol->fact) : symbol->fact;
+}
+
+Fact TraceView::negation(Fact f) {
+  HS_CHECK(f.form != Fact::Form::is);
+  if (f.form == Fact::Form::among)
+    return {f.form, f.a, signature.kinds.minus(terms[f.a].kinds, f.b)};
+  return {f.form == Fact::Form::same ? Fact::Form::apart : Fact::Form::same, f.a, f.b};
+}
+
+SymbolMask TraceView::symbols_of(const Content& primitive) {
+  const auto* number = std::get_if<NumberTerm>(&primitive);
+  if (number == nullptr) return symbols_of(std::get<Formula>(primitive));
+  return number->is_literal() ? 0 : symbols_of(NodeRef{true, number->node()});
+}
+
+SymbolMask TraceView::collect_symbols(NodeRef root) {
+  const auto support = [&](NodeRef n) -> SymbolMask& {
+    return supports_[n.is_number ? 1 : 0][n.index];
+  };
+  supports_[0].resize(formulas_.size());
+  supports_[1].resize(formulas_.number_count());
+  post_order(
+      formulas_, root, stack_, [&](NodeRef n) { return support(n) != 0; },
+      [&](NodeRef n) {
+        for_each_child(formulas_, n, [&](NodeRef child) { support(n) |= support(child); });
+        if (support(n) != 0) return;
+        support(n) = SymbolMask{1} << (n.is_number ? formulas_.number_node(n.index).symbol
+                                                   : ~formulas_.node(n.index).a) %
+                                          64;
+      });
+  return support(root);
+}
+
+void TraceView::push(const TraceLink& link) {
+  links.push_back(&link);
+  sizes_.push_back(
+      {static_cast<std::uint32_t>(changes.size()), static_cast<std::uint32_t>(visited_.size())});
+  std::visit([this](const auto& entry) { this->add(entry); }, link.entry);
+}
+
+void TraceView::add(const Term& t) {
+  const TermId id = term_count();
+  terms.push_back(t);
+  marks.push_back(kAbsent);
+  changes.push_back({Change::Form::term, {.a = id}});
+  const Access* access = t.place.access;
+  if (access != nullptr && (access->is_exclusive || access->by_holder.size() > 1))
+    restricted.push_back(id);
+  if (t.form == Term::Form::read) log(access->field).reads.push_back({t.place, id, id});
+  if (t.form == Term::Form::select) selects.push_back(id);
+  if (t.form != Term::Form::object) return;
+  objects.push_back(id);
+  if (t.label >= by_label_.size()) by_label_.resize(t.label + 1, kAbsent);
+  by_label_[t.label] = id;
+}
+
+void TraceView::add(const Write& w) {
+  writes.push_back(&w);
+  log(w.place.access->field).writes.push_back(static_cast<WriteId>(writes.size()));
+  mark(w.place.base);
+}
+
+void TraceView::add(const Symbol& s) {
+  symbols_like(s).push_back(&s);
+  if (s.form == Symbol::Form::read)
+    log(s.place.access->field).reads.push_back({s.place, s.value, term_count()});
+  if (s.form == Symbol::Form::atom && s.fact.form == Fact::Form::same && marks[s.fact.a] == kAbsent)
+    mark(s.fact.b);
+}
+
+void TraceView::add(const Literal& l) {
+  if (const auto fact = fact_of(l.formula)) return add(*fact);
+  tests.push_back({l.formula, symbols_of(l.formula)});
+  post_order(
+      formulas_, {false, l.formula.node()}, stack_,
+      [&](NodeRef n) -> bool { return is_visited(n); },
+      [&](NodeRef n) {
+        is_visited(n) = true;
+        visited_.push_back(n);
+        const Symbol* symbol = symbol_at(n);
+        if (symbol != nullptr && symbol->form != Symbol::Form::parameter)
+          tested.push_back({symbol, symbols_of(n)});
+      });
+}
+
+void TraceView::mark(TermId t) {
+  if (t == kNullTerm || marks[t] != kAbsent) return;
+  marks[t] = static_cast<std::uint32_t>(marked.size());
+  marked.push_back(t);
+  changes.push_back({Change::Form::mark, {.a = t}});
+}
+
+void TraceView::pop() {
+  const bool has_changes = changes.size() > sizes_.back().changes;
+  for (; changes.size() > sizes_.back().changes; changes.pop_back()) {
+    if (changes.back().form != Change::Form::mark) continue;
+    marks[marked.back()] = kAbsent;
+    marked.pop_back();
+  }
+  for (; visited_.size() > sizes_.back().visited; visited_.pop_back()) {
+    is_visited(visited_.back()) = false;
+    if (!tested.empty() && tested.back().symbol == symbol_at(visited_.back())) tested.pop_back();
+  }
+  std::visit(match{[&](const Term&) { remove_term(); },
+                   [&](const Write& w) {
+                     writes.pop_back();
+                     logs_[w.place.access->field].writes.pop_back();
+                   },
+                   [&](const Symbol& s) {
+                     symbols_like(s).pop_back();
+                     if (s.form == Symbol::Form::read)
+                       logs_[s.place.access->field].reads.pop_back();
+                   },
+                   [&](const Literal&) {
+                     if (!has_changes) tests.pop_back();
+                   },
+                   [](const Fact&) {}, [](const Element&) {}},
+             links.back()->entry);
+  links.pop_back();
+  sizes_.pop_back();
+}
+
+void TraceView::remove_term() {
+  const Term& t = terms.back();
+  if (t.form == Term::Form::read) logs_[t.place.access->field].reads.pop_back();
+  if (t.form == Term::Form::object) by_label_[t.label] = kAbsent;
+  terms.pop_back();
+  marks.pop_back();
+  for (std::vector<TermId>* index : {&objects, &selects, &restricted})
+    if (!index->empty() && index->back() == term_count()) index->pop_back();
+}
+
+std::vector<const Symbol*>& TraceView::symbols_like(const Symbol& s) {
+  return std::holds_alternative<Formula>(s.value) ? bools : numbers;
+}
+
+std::vector<bool>::reference TraceView::is_visited(NodeRef n) {
+  const std::size_t at = 2 * std::size_t{n.index} + (n.is_number ? 1 : 0);
+  if (at >= is_visited_.size()) is_visited_.resize(2 * at + 1);
+  return is_visited_[at];
+}
+
+}  // namespace heapsum::guard

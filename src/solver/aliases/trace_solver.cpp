@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+// The queries of guard::TraceOracle as goals for the portfolio.
+#include <heapsum/solver/traces.hpp>
+
+#include "aliases/portfolio.hpp"
+
+namespace heapsum::solver::aliases {
+namespace {
+
+using guard::Answer;
+using guard::Literal;
+using guard::Path;
+using guard::Trace;
+
+Answer answer_of(const Outcome& found) {
+  if (found.form == Outcome::Form::nothing) return Answer::unsat;
+  return found.form == Outcome::Form::model ? Answer::sat : Answer::unknown;
+}
+
+class TraceSolver final : public Solver, public guard::TraceOracle {
+ public:
+  TraceSolver(guard::Terms& terms, const ChainOptions& options)
+      : terms_(terms), options_(options), ws_(terms), exploring_(ws_, terms, options) {}
+
+  guard::Verdict ask(const Path& path, Formula goal) override {
+    return stages_->chain->ask(path, goal);
+  }
+  void about(std::uint32_t place) override { stages_->chain->about(place); }
+  std::vector<bool> refutes(const Path& path, std::span<const Formula> goals) override {
+    return stages_->chain->refutes(path, goals);
+  }
+  TraceOracle* traces() override { return this; }
+  [[nodiscard]] const Stats& stats() const override {
+    stats_ = exploring_.chain->stats() + exploring_.portfolio.stats();
+    stats_.counted_work += ws_.work / kWorkOfUnit;
+    return stats_;
+  }
+
+  guard::TraceView& view() override { return ws_.view; }
+  TermId representative(Trace& trace, TermId t) override { return memo_of(trace).root->find(t); }
+  KindSet kinds(Trace& trace, TermId t) override {
+    const Closure& root = *memo_of(trace).root;
+    return root.nodes[root.find(t)].kinds;
+  }
+  bool are_apart(Trace& trace, TermId a, TermId b) override {
+    const Closure& root = *memo_of(trace).root;
+    const TermId x = root.find(a), y = root.find(b);
+    Why why = 0;
+    return x != y && root.are_apart(x, y, why);
+  }
+  bool contradicts(Trace& trace, std::span<const Fact> facts) override {
+    return portfolio().search().refutes(*memo_of(trace).root, {facts});
+  }
+
+  std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) override {
+    Memo& memo = memo_of(trace);
+    const std::optional<Fact> fact = ws_.view.fact_of(f);
+    std::array<Side, 2> sides{Side{f, path}, Side{!f, path}};
+    for (Side& side : sides) {
+      if (fact) {
+        side.fact = side.formula == f ? *fact : ws_.view.negation(*fact);
+        continue;
+      }
+      guard::Verdict alone = ask(path, side.formula);
+      if (!alone.may_hold()) return only(side.formula != f, {Answer::sat, std::move(trace), path});
+      side.is_in_doubt = alone.answer == Answer::unknown;
+      side.path = path.with(side.formula, std::move(alone.model));
+    }
+    for (Side& side : sides)
+      side.trace.newest = std::make_shared<guard::TraceLink>(Literal{side.formula}, trace.newest);
+    if (Side* side = forced_side(memo, sides)) {
+      std::get<Literal>(side->trace.newest->entry).role = Literal::Role::forced;
+      return only(side->formula == f, branch(*side, std::move(trace.memo), Answer::sat));
+    }
+    portfolio().before_fork(memo);
+    std::shared_ptr<void> copy = std::make_shared<Memo>(memo);
+    return {branch(sides[0], std::move(copy), sides[0].answer()),
+            branch(sides[1], std::move(trace.memo), sides[1].answer())};
+  }
+
+  Answer admits(Trace& trace, std::span<const Fact> facts) override {
+    Memo& memo = memo_of(trace);
+    const Outcome found = portfolio().solve(memo, {facts});
+    if (found.model && (facts.empty() || stages_ != &exploring_)) memo.witness = found.model;
+    return answer_of(found);
+  }
+
+  Answer exceeds_bounds(Trace& trace) override {
+    Memo& memo = memo_of(trace);
+    const TermId t = ws_.view.term_count() - 1;
+    std::array facts{Fact{Fact::Form::is, t, t},
+                     Fact{Fact::Form::among, t, ws_.view.terms[t].place.access->all.fresh}};
+    Answer answer = Answer::unsat;
+    if (portfolio().search().may_exceed_k(*memo.root))
+      answer = answer_of(portfolio().solve(memo, {.facts = facts, .beyond = Goal::Beyond::k}));
+    const KindSet fresh = facts[1].b;
+    for (const guard::Signature::Scope scope : ws_.view.signature.scopes) {
+      facts[1].b = ws_.kinds.inputs_of_class(fresh, scope.of);
+      if (answer == Answer::unsat && facts[1].b != kNoKind && scope.most < t)
+        answer = answer_of(portfolio().solve(
+            memo, {.facts = facts, .beyond = Goal::Beyond::scope, .scope = scope}));
+    }
+    return answer;
+  }
+
+  std::optional<Numbers> numbers(Trace& trace) override {
+    const Outcome found = portfolio().solve(memo_of(trace), {});
+    if (!found.model) return std::nullopt;
+    return portfolio().search().numbers().substituted(*found.model);
+  }
+
+  void set_reporting(bool is_reporting) override {
+    if (!reporting_) {
+      ChainOptions options = options_;
+      // A path that was found in time gets its description and its input.
+      if (options.limits.deadline) *options.limits.deadline += std::chrono::milliseconds(500);
+      reporting_.emplace(ws_, terms_, options);
+    }
+    Stages* next = is_reporting ? &*reporting_ : &exploring_;
+    if (std::exchange(stages_, next) != next) std::swap(ws_.work, other_work_);
+  }
+
+ private:
+  struct Stages {
+    Stages(Workspace& ws, guard::Terms& terms, const ChainOptions& options)
+        : chain(make_chain(terms, options)), portfolio(ws, terms, options) {}
+    std::unique_ptr<Solver>
+        chain;  // for the tests as they stand, with each read as a value of its own
+    Portfolio portfolio;
+  };
+  struct Side {
+    Formula formula;
+    Path path;
+    std::optional<Fact> fact{};
+    Trace trace{};
+    bool is_in_doubt = false;
+    Outcome found{};
+    std::vector<ClosurePtr> cases{};  // that admit only this side
+
+    [[nodiscard]] Goal goal() const {
+      return fact ? Goal{.facts = {&*fact, 1}} : Goal{.with_test = &trace};
+    }
+    [[nodiscard]] Answer answer() const { return is_in_doubt ? Answer::unknown : answer_of(found); }
+  };
+
+  Portfolio& portfolio() { return stages_->portfolio; }
+
+  Memo& memo_of(Trace& trace) {
+    ws_.view.follow(trace);
+    if (!trace.memo) {
+      const auto all = ClosurePtr::make(ws_);
+      Memo first{all, all};
+      first.cases.push(all);
+      trace.memo = std::make_shared<Memo>(std::move(first));
+    }
+    if (trace.memo.use_count() > 1)
+      trace.memo = std::make_shared<Memo>(*static_cast<Memo*>(trace.memo.get()));
+    Memo& memo = *static_cast<Memo*>(trace.memo.get());
+    while (!bring_up(memo.root)) memo.is_contradictory = true;
+    return memo;
+  }
+
+  /// Returns the other side if one has no input.
+  Side* forced_side(Memo& memo, std::array<Side, 2>& sides) {
+    for (const std::size_t i : {0U, 1U}) {
+      sides[i].found = portfolio().at_once(memo, sides[i].goal());
+      if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
+    }
+    for (const std::size_t i : {0U, 1U}) {
+      if (sides[i].found.is_decided()) continue;
+      memo.cases.push_all(sides[i].cases);
+      sides[i].found = portfolio().in_turns(memo, sides[i].goal(), sides[1 - i].cases);
+      if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
+    }
+    return nullptr;
+  }
+
+  static Branch branch(Side& side, std::shared_ptr<void> notes, Answer answer) {
+    Memo& memo = *static_cast<Memo*>(notes.get());
+    if (side.found.model) memo.witness = std::move(side.found.model);
+    memo.cases.push_all(side.cases);
+    return {memo.is_contradictory ? Answer::unsat : answer,
+            {std::move(side.trace.newest), std::move(notes)},
+            std::move(side.path)};
+  }
+
+  static std::array<Branch, 2> only(bool holds, Branch side) {
+    Branch none{.path = side.path};
+    return holds ? std::array{std::move(side), std::move(none)}
+                 : std::array{std::move(none), std::move(side)};
+  }
+
+  guard::Terms& terms_;
+  ChainOptions options_;
+  Workspace ws_;
+  Stages exploring_;
+  std::optional<Stages> reporting_;
+  Stages* stages_ = &exploring_;
+  std::uint64_t other_work_ = 0;
+  mutable Stats stats_;
+};
+
+}  // namespace
+}  // namespace heapsum::solver::aliases
+
+namespace heapsum::solver {
+
+std::unique_ptr<Solver> make_trace_solver(guard::Terms& terms, const ChainOptions& options) {
+  return std::make_unique<aliases::TraceSolver>(terms, options);
+}
+
+}  // namespace heapsum::solver
