@@ -28,6 +28,7 @@ struct Step {
   const std::function<void(RuleId, const Config&)>& hook;
   const std::function<bool(const Event&)>& remembers;
   std::vector<std::optional<Object>>& blanks;
+  guard::TraceOracle* traces;  // null unless sets are deferred
 
   template <typename Node>
   const Node& node(syntax::ExprId at) const {
@@ -67,6 +68,7 @@ struct Step {
     if (f.is_constant()) return take(c, f.is_true(), event, then);
     c.closed.clear();
     oracle.about(event.where.value);
+    if (traces != nullptr) return hand_on(c, decide_on_trace(c, f, std::move(event)), then);
     const guard::Verdict holds = side(c, f);
     const guard::Verdict fails = side(c, !f);
     if (holds.may_hold() && fails.may_hold()) {
@@ -86,7 +88,24 @@ struct Step {
     }
   }
 
+  /// The side that the state has taken, and the other one if that may hold too.
+  struct Decided {
+    bool side = false;
+    std::optional<Config> other{};
+  };
+  /// In policies/deferred/decide.cpp.
+  Decided decide_on_trace(Config& c, Formula f, Event event) const;
+
  private:
+  template <typename Then>
+  void hand_on(Config& c, Decided decided, Then& then) const {
+    if (!c.ended()) then(c, decided.side);
+    if (!decided.other) return;
+    const std::size_t before = forks.size();
+    then(*decided.other, false);
+    fork(*std::move(decided.other), before);
+  }
+
   /// What is asked of one side says nothing of the other: where f cannot be, the path goes on under its negation as surely as
   /// it came.
   [[nodiscard]] guard::Verdict side(Config& c, Formula f) const {

@@ -20,7 +20,7 @@ void equal(const Step& s, Config& c, syntax::ExprId at, const Reference& left,
            const Reference& right) {
   comparable(s, c, left, right, [&](Config& known, const Reference& r0, const Reference& r1) {
     const Event event{.kind = Event::Kind::equality, .where = at, .left = r0, .right = r1};
-    s.decide(known, same_reference(s, r0, r1), event, [&](Config& side, bool same) {
+    s.decide(known, s.policy.tests->same(s, known, r0, r1), event, [&](Config& side, bool same) {
       side.yields(guard::constant(same));
       s.fired(same ? RuleId::common_equal_true : RuleId::common_equal_false, side);
     });

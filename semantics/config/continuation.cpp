@@ -68,6 +68,14 @@ std::vector<Event> History::of_input() const {
   return all;
 }
 
+std::vector<Event> History::with_conditions() const {
+  std::vector<Event> all;
+  for (const Link* at = newest_.get(); at != nullptr; at = at->before.get())
+    if (!at->event.added.is_true()) all.push_back(at->event);
+  std::reverse(all.begin(), all.end());
+  return all;
+}
+
 std::size_t History::shared_with(const History& other) const {
   return shared_links(newest_.get(), other.newest_.get());
 }

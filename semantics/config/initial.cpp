@@ -134,6 +134,7 @@ std::vector<Config> Machine::start() {
     states[0].env.put(LocalSlot(0), Reference(given(program_->entry_owner, root(LocalSlot(0)))));
   if (program_->statics) given(*program_->statics, statics_name());
   add_constants(*program_, states[0]);
+  if (traces_ != nullptr) deferred::begin(s, states[0]);
   for (std::size_t i = 0; i < entry.parameters.size(); ++i) {
     const syntax::Type type = entry.parameters[i].type.resolved;
     const LocalSlot slot(i + 1);

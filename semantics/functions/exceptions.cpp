@@ -3,6 +3,7 @@
 #include <heapsum/syntax/standard.hpp>
 
 #include "functions/functions.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics {
 
@@ -32,8 +33,8 @@ ClassId error_class(const syntax::Program& program, OutcomeKind kind) {
 
 void decide_class(const Step& s, Config& c, const Reference& r, syntax::ExprId at,
                   const std::function<void(Config&, ClassId)>& then) {
-  const std::vector<Side> all =
-      sides(s, c, r, [](ClassId of) { return static_cast<std::uint32_t>(of.index()); });
+  const std::vector<Side> all = s.policy.tests->sides(
+      s, c, r, [](ClassId of) { return static_cast<std::uint32_t>(of.index()); });
   split(s, c, r, all, {.kind = Event::Kind::uncaught, .where = at},
         [&](Config& one, const Side& side) { then(one, ClassId(side.worth)); });
 }

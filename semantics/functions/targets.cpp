@@ -28,7 +28,7 @@ namespace {
 
 /// New objects of class `of`, of the input or made by a call, if the bounds leave room for one.
 void add_new(const Step& s, Config& c, ClassId of, std::uint32_t chain, std::uint32_t call,
-             std::vector<Target>& found) {
+             Formula when, std::vector<Target>& found) {
   Formula room = chain <= s.bounds.k ? guard::yes() : guard::no();
   if (room.is_true() && s.bounds.scope_of(of) != kUnbounded) {
     std::vector<Formula> existing;
@@ -40,7 +40,8 @@ void add_new(const Step& s, Config& c, ClassId of, std::uint32_t chain, std::uin
     }
     room = fewer_than(s.terms, s.bounds.scope_of(of), existing);
   }
-  if (!room.is_true()) c.heaps_left_out = guard::yes();
+  if (room.is_false() || (!c.heaps_left_out.is_true() && s.may_hold(c, s.terms.both(when, !room))))
+    c.heaps_left_out = guard::yes();
   if (!room.is_false()) found.push_back({Location::uninitialised(), room, of, call});
 }
 
@@ -105,8 +106,8 @@ std::vector<Target> objects(const Step& s, Config& c, const Discovery& d, Formul
   }
   if (s.bounds.symbolic_alias) add_handed_over(s, c, d.of, call, found);
   for (const ClassId each : s.program[d.of].concrete) {
-    add_new(s, c, each, d.chain, 0, found);
-    if (call != 0) add_new(s, c, each, d.chain, call, found);
+    add_new(s, c, each, d.chain, 0, when, found);
+    if (call != 0) add_new(s, c, each, d.chain, call, when, found);
   }
   keep_within_k(s, c, d, when, found);
   return found;

@@ -92,6 +92,19 @@ Object unknown_object(const syntax::Program& program, ClassId of, std::uint32_t 
   return object;
 }
 
+Formula is_admitted_length(const syntax::Program& program, guard::Terms& terms,
+                           const Bounds& bounds, ClassId of, NumberTerm length) {
+  const Formula within = terms.less_equal(NumberTerm{}, length);
+  if (!syntax::is_array(program, of) || bounds.is_length_free) return within;
+  const NumberTerm most =
+      NumberTerm::literal(static_cast<std::int32_t>(bounds.longest(program, of)));
+  Formula admitted = terms.less_equal(length, most);
+  for (const std::uint32_t n : bounds.lengths)
+    admitted = terms.either(admitted,
+                            terms.equal(length, NumberTerm::literal(static_cast<std::int32_t>(n))));
+  return terms.both(within, admitted);
+}
+
 /// A heap that the bounds admit satisfies what is added to the path, and so does the model of the path
 /// with an empty array or string.
 void bound_length(const syntax::Program& program, guard::Terms& terms, const Bounds& bounds,
@@ -105,17 +118,9 @@ void bound_length(const syntax::Program& program, guard::Terms& terms, const Bou
                            .type = guard::NumberType::int32});
   const NumberTerm length = terms.symbol(symbol, guard::NumberType::int32);
   c.heap.put(l, syntax::kLength, length);
-  Formula within = terms.less_equal(NumberTerm{}, length);
-  if (syntax::is_array(program, c.heap[l].of) && !bounds.is_length_free) {
-    const NumberTerm most =
-        NumberTerm::literal(static_cast<std::int32_t>(bounds.longest(program, c.heap[l].of)));
-    Formula admitted = terms.less_equal(length, most);
-    for (const std::uint32_t n : bounds.lengths)
-      admitted = terms.either(
-          admitted, terms.equal(length, NumberTerm::literal(static_cast<std::int32_t>(n))));
-    within = terms.both(within, admitted);
+  const Formula within = is_admitted_length(program, terms, bounds, c.heap[l].of, length);
+  if (syntax::is_array(program, c.heap[l].of) && !bounds.is_length_free)
     c.arrays_left_out = guard::yes();
-  }
   guard::ModelPtr model;
   if (c.path.model()) {
     auto empty = std::make_shared<guard::Model>(*c.path.model());

@@ -14,6 +14,22 @@ using Comparable = std::function<void(Config&, const Reference&, const Reference
 /// A state with r known well enough to tell its class.
 using Identified = std::function<void(Config&, const Reference&)>;
 
+/// The tests that the common rules make of references. With deferred sets they may add atoms and reads to the trace.
+struct ReferenceTests {
+  Formula (*same)(const Step&, Config&, const Reference& a, const Reference& b);
+  Formula (*instance)(const Step&, Config&, const Reference& r, ClassId of);
+  /// r is null or an instance.
+  Formula (*fits)(const Step&, Config&, const Reference& r, ClassId of);
+  std::vector<Side> (*sides)(const Step&, Config&, const Reference& r,
+                             const std::function<std::uint32_t(ClassId)>& worth);
+  /// v is null, or an object that the array may hold.
+  Formula (*storable)(const Step&, Config&, const Reference& array, const Reference& v);
+  NumberTerm (*length)(const Step&, Config&, const Reference& array);
+  /// Returns the field if it is known without a step, and else Unread.
+  Value (*peek)(const Step&, const Config&, const Reference& r, FieldSlot f);
+};
+extern const ReferenceTests kListedTests;
+
 struct Policy {
   PolicyName name;
   /// Gives an unknown reference parameter its value: puts it into the slot of c.env, and forks for
@@ -37,6 +53,7 @@ struct Policy {
   /// elements on the path of c.
   void (*write_element)(const Step&, Config&, const Reference& r, NumberTerm t, syntax::ExprId at,
                         const Value& v);
+  const ReferenceTests* tests = &kListedTests;
 };
 
 /// An object that the program has made, or that of its static fields.
@@ -73,6 +90,8 @@ void identified(const Step& s, Config& c, const Reference& r, Then&& then) {
 }
 
 const Policy& policy(PolicyName name);
+/// The summary with deferred sets.
+const Policy& deferred_policy();
 
 /// Elements where references are certain, as fields: policies/certain/element.cpp.
 namespace certain {
@@ -117,5 +136,24 @@ void read_element(const Step&, Config&, const Reference&, NumberTerm, syntax::Ex
 void write_element(const Step&, Config&, const Reference&, NumberTerm, syntax::ExprId,
                    const Value&);
 }  // namespace summary
+
+namespace deferred {
+void parameter(const Step&, Config&, const Discovery&);
+void read(const Step&, Config&, const Reference&, FieldSlot, syntax::ExprId);
+void write(const Step&, Config&, const Reference&, FieldSlot, syntax::ExprId, const Value&);
+void dereference(const Step&, Config&, Location, const Event&, const Dereferenced&);
+void compare(const Step&, Config&, const Reference&, const Reference&, const Comparable&);
+void identify(const Step&, Config&, Location, const Identified&);
+void read_element(const Step&, Config&, const Reference&, NumberTerm, syntax::ExprId);
+void write_element(const Step&, Config&, const Reference&, NumberTerm, syntax::ExprId,
+                   const Value&);
+extern const ReferenceTests kTests;
+/// Starts the trace of an initial state that has its given objects.
+void begin(const Step&, Config&);
+void split(const Step&, Config&, const std::vector<Side>&, Event,
+           const std::function<void(Config&, const Side&)>&);
+/// Returns true, and appends the values, if t is a read that meets a write on every input of the path.
+bool add_written_cases(const Step&, Config&, NumberTerm t, std::vector<NumberTerm>& cases);
+}  // namespace deferred
 
 }  // namespace heapsum::semantics

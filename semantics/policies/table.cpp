@@ -13,8 +13,11 @@ constexpr Policy kLazy    {PolicyName::lazy,         lazy::parameter,         la
 constexpr Policy kLazier  {PolicyName::lazier,       lazier::parameter,       lazier::read,       concrete::write, lazier::dereference,   lazier::compare,   lazier::identify,   certain::read_element,  certain::write_element};
 constexpr Policy kSharp   {PolicyName::lazier_sharp, lazier_sharp::parameter, lazier_sharp::read, concrete::write, lazier::dereference,   lazier::compare,   lazier::identify,   certain::read_element,  certain::write_element};
 constexpr Policy kSummary {PolicyName::summary,      summary::parameter,      summary::read,      summary::write,  concrete::dereference, concrete::compare, concrete::identify, summary::read_element,  summary::write_element};
+constexpr Policy kDeferred{PolicyName::summary,      deferred::parameter,     deferred::read,     deferred::write, deferred::dereference, deferred::compare, deferred::identify, deferred::read_element, deferred::write_element, &deferred::kTests};
 // clang-format on
 }  // namespace
+
+const Policy& deferred_policy() { return kDeferred; }
 
 const Policy& policy(PolicyName name) {
   switch (name) {

@@ -146,6 +146,8 @@ class History {
   [[nodiscard]] std::vector<Event> events_after(std::size_t n) const;
   /// Those that say what the input is (`choice`, `element`), without the decisions between them.
   [[nodiscard]] std::vector<Event> of_input() const;
+  /// Those that have a condition in `added`.
+  [[nodiscard]] std::vector<Event> with_conditions() const;
 
  private:
   struct Link {
@@ -178,6 +180,8 @@ struct Config {
   Control control;    // e
   Continuation kont;  // k
 
+  guard::Trace
+      trace{};  // with deferred sets: the input heap, the writes to it, and all of φ (deferred.hpp)
   Inputs inputs;
   History history;
   Counted<const std::vector<Value>>
@@ -193,11 +197,12 @@ struct Config {
   std::uint64_t steps = 0;
   Looks for_dead_aliases{};  // before reads, along this path
 
+  [[nodiscard]] bool is_deferred() const { return !trace.empty(); }
   [[nodiscard]] bool is_unsure() const { return !unsure.is_false(); }
 
   /// r, or what became of it where it is a symbolic reference that is resolved by now.
   [[nodiscard]] Reference current(const Reference& r) const {
-    if (!r.is_certain() || !r.location().is_symbolic()) return r;
+    if (!r.is_certain() || !r.location().is_symbolic() || is_deferred()) return r;
     const SymbolicReference& symbolic = inputs.symbolic[r.location().index()];
     return symbolic.known == SymbolicReference::Known::all ? Reference(symbolic.location) : r;
   }

@@ -70,6 +70,8 @@ class Location {
 
 using LocationSet = guard::GuardedSet<Location>;
 
+struct Derivation;
+
 /// A path through the input heap as it was at the start: `this.head.next`. It names what is shown
 /// to people; nothing is decided by it.
 struct AccessPath {
@@ -82,6 +84,7 @@ struct AccessPath {
   std::uint32_t call = 0;    // not 0: what that call by contract left, of class owner
   std::uint32_t number = 0;  // not 0: the way depends on the input, so there is only this number
 
+  std::shared_ptr<const Derivation> derivation{};  // with deferred sets (expansion.hpp)
   ~AccessPath();  // a loop: a path of any length is freed without recursion
 };
 using AccessPathPtr = std::shared_ptr<const AccessPath>;
@@ -192,6 +195,9 @@ class Heap {
   void put(Location l, FieldSlot f, Value value);
   /// Of an object of the input.
   void put_exists(Location l, Formula exists) { inputs_.update(l.index()).exists = exists; }
+  void put_name(Location l, AccessPathPtr name) {
+    inputs_.update(l.index()).name = std::move(name);
+  }
   void put_chains(Location l, Counted<const Chains> chains) {
     inputs_.update(l.index()).chains = std::move(chains);
   }

@@ -120,6 +120,7 @@ class Machine {
   Limits limits_;
   guard::Terms* terms_;
   guard::Oracle* oracle_;
+  guard::TraceOracle* traces_;  // null unless sets are deferred
   RuleCounts fired_{};
   std::function<void(RuleId, const Config&)> hook_;
   std::function<bool(const Event&)> remembers_;

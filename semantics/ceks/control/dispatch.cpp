@@ -5,6 +5,7 @@
 
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics::ceks {
 
@@ -23,7 +24,7 @@ MethodId lookup(const Step& s, ClassId of, MethodId declared) {
 //   to     ⟨L[r′ ↦ those (φ0, l)] R φ′ η v (r′ @ M v … * → k)⟩
 void dispatch(const Step& s, Config& c, ExprId at, const Reference& r, MethodId declared,
               const std::function<void(Config&, const Reference&, MethodId)>& then) {
-  const std::vector<Side> all = sides(s, c, r, [&](ClassId of) {
+  const std::vector<Side> all = s.policy.tests->sides(s, c, r, [&](ClassId of) {
     return static_cast<std::uint32_t>(lookup(s, of, declared).index());
   });
   const Event event{.kind = Event::Kind::dispatch, .where = at};

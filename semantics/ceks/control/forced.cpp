@@ -6,6 +6,8 @@
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/operators.hpp>
 
+#include "policies/policy.hpp"
+
 namespace heapsum::semantics::ceks {
 
 namespace {
@@ -44,7 +46,7 @@ class KnownNumbers {
     if (const auto* variable = std::get_if<syntax::Variable>(&e))
       return literal_of(c_.env[variable->slot]);
     if (const auto* n = std::get_if<syntax::Integer>(&e)) return semantics::literal(*n);
-    if (const auto* field = std::get_if<syntax::ReadField>(&e)) return of_field(*field);
+    if (std::holds_alternative<syntax::ReadField>(e)) return literal_of(content(at));
     if (const auto* wider = std::get_if<syntax::Convert>(&e)) {
       const auto n = number(wider->operand);
       return n ? literal_of(made(s_.terms, *wider, Value(*n)).value) : std::nullopt;
@@ -60,26 +62,15 @@ class KnownNumbers {
     return n != nullptr && n->is_literal() ? std::optional(*n) : std::nullopt;
   }
 
-  [[nodiscard]] std::optional<NumberTerm> of_field(const syntax::ReadField& e) const {
-    const auto holder = e.of_class ? std::nullopt : object(e.object);
-    return holder ? literal_of(c_.heap[*holder].fields[e.slot.index()]) : std::nullopt;
-  }
-
-  /// That a variable holds, or a field of one.
-  [[nodiscard]] std::optional<Location> object(ExprId at) const {
+  /// Returns what a variable holds, or a field of one; Unread if that is not known.
+  [[nodiscard]] Value content(ExprId at) const {
     const syntax::Node& e = s_.program[at].node;
-    if (const auto* variable = std::get_if<syntax::Variable>(&e))
-      return certain(c_.env[variable->slot]);
+    if (const auto* variable = std::get_if<syntax::Variable>(&e)) return c_.env[variable->slot];
     const auto* field = std::get_if<syntax::ReadField>(&e);
     if (field == nullptr || field->of_class) return {};
-    const auto holder = object(field->object);
-    return holder ? certain(c_.heap[*holder].fields[field->slot.index()]) : std::nullopt;
-  }
-
-  [[nodiscard]] static std::optional<Location> certain(const Value& v) {
-    const auto* r = std::get_if<Reference>(&v);
-    const bool is = r != nullptr && r->is_certain() && r->location().is_object();
-    return is ? std::optional(r->location()) : std::nullopt;
+    const Value holder = content(field->object);
+    const auto* r = std::get_if<Reference>(&holder);
+    return r != nullptr ? s_.policy.tests->peek(s_, c_, *r, field->slot) : Value{};
   }
 
   const Step& s_;

@@ -6,6 +6,7 @@
 
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics::ceks {
 
@@ -76,7 +77,7 @@ void try_catch(const Step& s, Config& c, const TryOf& k, const Thrown& x) {
                     .where = k.at,
                     .left = x.object,
                     .target = static_cast<std::uint32_t>(k.next)};
-  s.decide(c, instance_guard(s, c, x.object, wanted), event,
+  s.decide(c, s.policy.tests->instance(s, c, x.object, wanted), event,
            [&](Config& side, bool is) { is ? enter(s, side, k, x) : pass(s, side, k, x); });
 }
 

@@ -3,6 +3,7 @@
 // as many as the bound on arrays admits, with the length beside them.
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics::ceks {
 
@@ -19,7 +20,8 @@ struct Room {
 
 /// The greatest literal among the cases of a term; nothing where one is no literal, or there are
 /// too many to look at.
-std::optional<std::int64_t> greatest_case(const guard::Terms& terms, NumberTerm t) {
+std::optional<std::int64_t> greatest_case(const Step& s, Config& c, NumberTerm t) {
+  const guard::Terms& terms = s.terms;
   std::int64_t greatest = 0;
   std::vector<NumberTerm> todo{t};
   for (std::size_t seen = 0; !todo.empty(); ++seen) {
@@ -29,15 +31,16 @@ std::optional<std::int64_t> greatest_case(const guard::Terms& terms, NumberTerm 
       greatest = std::max(greatest, now.value());
     } else if (terms.node(now).kind == guard::NumberKind::if_then_else && seen < kMostLengths) {
       todo.insert(todo.end(), {terms.node(now).left, terms.node(now).right});
-    } else {
+    } else if (!c.is_deferred() || seen >= kMostLengths ||
+               !deferred::add_written_cases(s, c, now, todo)) {
       return std::nullopt;
     }
   }
   return greatest;
 }
 
-Room room(const Step& s, ClassId of, NumberTerm length) {
-  const auto known = greatest_case(s.terms, length);
+Room room(const Step& s, Config& c, ClassId of, NumberTerm length) {
+  const auto known = greatest_case(s, c, length);
   const std::int64_t most = known ? kMostElements : s.bounds.longest(s.program, of);
   if (!known && s.bounds.is_length_free) return {static_cast<std::size_t>(most), guard::yes()};
   return {static_cast<std::size_t>(known ? std::min(*known, most) : most),
@@ -82,7 +85,7 @@ void create_array(const Step& s, Config& c, ExprId at, NumberTerm length) {
       raise(s, side, OutcomeKind::negative_size, at, {{syntax::ErrorNumber::size, length}});
       return s.fired(RuleId::ceks_new_array_negative, side);
     }
-    const Room all = room(s, of, length);
+    const Room all = room(s, side, of, length);
     s.decide(side, all.fits, event, [&](Config& one, bool fits) { make(one, fits, all.elements); });
   });
 }

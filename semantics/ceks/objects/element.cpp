@@ -60,7 +60,7 @@ void within_bounds(const Step& s, Config& c, ExprId at, const Reference& r, Numb
       raise(s, side, OutcomeKind::null_dereference, at);
       return s.fired(RuleId::ceks_element_null, side);
     }
-    const NumberTerm n = length_of(s, side, array);
+    const NumberTerm n = s.policy.tests->length(s, side, array);
     const Formula within = s.terms.both(s.terms.less_equal(NumberTerm{}, t), s.terms.less(t, n));
     const Event event{.kind = Event::Kind::bounds, .where = at, .left = array};
     s.decide(side, within, event, [&](Config& one, bool is_within) {
@@ -70,16 +70,6 @@ void within_bounds(const Step& s, Config& c, ExprId at, const Reference& r, Numb
       s.fired(RuleId::ceks_element_out_of_bounds, one);
     });
   });
-}
-
-/// "v is null, or an object that the array, of which there is one, may hold."
-Formula may_be_stored(const Step& s, const Config& c, const Reference& array, const Reference& v) {
-  Formula fits = v.guard_of(Location::null());
-  for (const auto& [guard, l] : objects_of(s, array)) {
-    const ClassId of = syntax::element_type(s.program, c.heap[l].of).of;
-    fits = s.terms.either(fits, s.terms.both(guard, instance_guard(s, c, v, of)));
-  }
-  return fits;
 }
 
 // RULE   ceks/store-fails                                    ours
@@ -95,11 +85,12 @@ void storable(const Step& s, Config& c, ExprId at, const Reference& array, const
   if (r == nullptr || s.program[declared].concrete.size() == 1) return then(c, v);
   identified(s, c, *r, [&](Config& known, const Reference& object) {
     const Event event{.kind = Event::Kind::class_test, .where = at, .left = object};
-    s.decide(known, may_be_stored(s, known, array, object), event, [&](Config& side, bool fits) {
-      if (fits) return then(side, object);
-      raise(s, side, OutcomeKind::array_store, at);
-      s.fired(RuleId::ceks_store_fails, side);
-    });
+    s.decide(known, s.policy.tests->storable(s, known, array, object), event,
+             [&](Config& side, bool fits) {
+               if (fits) return then(side, object);
+               raise(s, side, OutcomeKind::array_store, at);
+               s.fired(RuleId::ceks_store_fails, side);
+             });
   });
 }
 

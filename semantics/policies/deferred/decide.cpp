@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decisions with deferred sets: each side gets one literal.
+#include "policies/deferred/store.hpp"
+
+namespace heapsum::semantics {
+namespace {
+
+void go_on_as(const Step& s, Config& c, guard::TraceOracle::Branch side, Event event) {
+  c.trace = std::move(side.trace);
+  c.path = std::move(side.path);
+  if (side.answer == guard::Answer::unknown) c.unsure = guard::yes();
+  event.forced ? s.remember_forced(c, std::move(event)) : c.history.add(std::move(event));
+}
+
+}  // namespace
+
+Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
+  const guard::Trace before{c.trace.newest};
+  auto [holds, fails] = traces->decide(std::move(c.trace), c.path, f);
+  event.result = holds.answer != guard::Answer::unsat;
+  event.forced = !event.result || fails.answer == guard::Answer::unsat;
+  if (!event.result && fails.answer == guard::Answer::unsat) {
+    c.trace = before;
+    contradicts(c, event.where);
+    return {};
+  }
+  Decided decided{event.result};
+  if (!event.forced) {
+    Event other = event;
+    other.result = false;
+    other.added = !f;
+    go_on_as(*this, decided.other.emplace(c), std::move(fails), std::move(other));
+  }
+  guard::TraceOracle::Branch& side = event.result ? holds : fails;
+  // A test that perhaps only the bounds force is shown, so that the printed path holds of larger inputs too.
+  if (!event.forced || (side.trace.newest != before.newest && !c.heaps_left_out.is_false()))
+    event.added = event.result ? f : !f;
+  go_on_as(*this, c, std::move(side), std::move(event));
+  return decided;
+}
+
+void deferred::split(const Step& s, Config& c, const std::vector<Side>& all, Event event,
+                     const std::function<void(Config&, const Side&)>& then) {
+  const Config before = c;
+  bool is_first = true;
+  for (const Side& side : all) {
+    Config one = before;
+    event.target = side.worth;
+    if (!s.decide_on_trace(one, side.guard, event).side) continue;
+    const std::size_t place = s.forks.size();
+    then(one, side);
+    if (std::exchange(is_first, false)) {
+      c = std::move(one);
+    } else {
+      s.fork(std::move(one), place);
+    }
+  }
+  if (is_first) contradicts(c, event.where);
+}
+
+}  // namespace heapsum::semantics

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reading with deferred sets. The term t.f@w stands for the value set 𝕍𝕊 that the paper's read would list.
+#include <heapsum/semantics/unknown.hpp>
+
+#include "policies/deferred/accesses.hpp"
+#include "policies/deferred/store.hpp"
+
+namespace heapsum::semantics::deferred {
+
+const guard::Access& Store::access(TermId base, FieldSlot f) {
+  return field_access({s_.program, s_.bounds, view_.signature}, oracle_.kinds(c_.trace, base), f);
+}
+
+std::optional<Location> Store::private_holder(Location base, FieldSlot f) {
+  if (term_at(view_, base) == guard::kAbsent) return base;
+  const TermId t = representative(base);
+  if (view_.terms[t].form != guard::Term::Form::object) return std::nullopt;
+  const guard::Access& field = access(t, f);
+  if (!field.may_be_known || is_published(view_, t, field.field)) return std::nullopt;
+  return location_of(view_, t);
+}
+
+bool Store::may_be_same(TermId a, TermId b) {
+  if (oracle_.are_apart(c_.trace, a, b)) return false;
+  return oracle_.representative(c_.trace, b) == a ||
+         !oracle_.contradicts(c_.trace, std::array{Fact{Fact::Form::same, a, b}});
+}
+
+guard::Place Store::place(Location base, FieldSlot f) {
+  const TermId t = representative(base);
+  const guard::Access& field = access(t, f);
+  publish(field, t);
+  WriteId w = view_.log(field.field).last();
+  while (w != guard::kAtEntry && !may_be_same(t, view_.write(w).place.base)) w = view_.before(w);
+  return {&field, t, w};
+}
+
+const guard::TraceView::Read* Store::last_read(const guard::Place& at) {
+  const auto& reads = view_.log(at.access->field).reads;
+  for (auto read = reads.rbegin(); read != reads.rend() && read->terms_before > at.base; ++read)
+    if (oracle_.representative(c_.trace, read->place.base) == at.base) return &*read;
+  return nullptr;
+}
+
+std::optional<Value> Store::known_at(const guard::Place& at) {
+  if (at.after != guard::kAtEntry) {
+    const guard::Write& last = view_.write(at.after);
+    if (oracle_.representative(c_.trace, last.place.base) == at.base)
+      return value_of(view_, last.value);
+  } else if (at.access->is_ghost) {
+    return default_value(field_type(s_, ClassId(at.access->owner), FieldSlot(at.access->slot)));
+  }
+  const auto* read = last_read(at);
+  if (read == nullptr || read->place.after < at.after) return std::nullopt;
+  return value_of(view_, read->value);
+}
+
+std::optional<Value> Store::known(Location base, FieldSlot f) {
+  if (const auto holder = private_holder(base, f)) return c_.heap[*holder].fields[f.index()];
+  return known_at(place(base, f));
+}
+
+Value Store::read(Location base, FieldSlot f) {
+  if (const auto holder = private_holder(base, f)) return c_.heap[*holder].fields[f.index()];
+  const guard::Place at = place(base, f);
+  if (auto value = known_at(at)) return *std::move(value);
+  const syntax::Type type = field_type(s_, ClassId(at.access->owner), f);
+  return type.is_reference() ? new_reference(at) : new_primitive(at, type);
+}
+
+Value Store::new_reference(const guard::Place& at) {
+  guard::KindTable& table = view_.signature.kinds;
+  guard::Term term{guard::Term::Form::read, at.access->all.admitted, at};
+  if (at.after != guard::kAtEntry) term.kinds = table.join(term.kinds, view_.write(at.after).kinds);
+  if (view_.terms[at.base].form == guard::Term::Form::select)
+    term.kinds = table.join(term.kinds, guard::kOnlyNull);
+  const auto* earlier = at.after != guard::kAtEntry ? last_read(at) : nullptr;
+  if (earlier != nullptr) term.earlier = std::get<TermId>(earlier->value);
+  const TermId t = add(std::move(term));
+  if (view_.terms[t].earlier == guard::kNullTerm) initialise();
+  return Reference(Location::symbolic(t));
+}
+
+Value Store::new_primitive(const guard::Place& at, syntax::Type type) {
+  const guard::Content symbol = next_symbol(type);
+  append(guard::Symbol{guard::Symbol::Form::read, symbol, at});
+  if (at.access->slot == syntax::kLength.value &&
+      syntax::has_length(s_.program, ClassId(at.access->owner)))
+    bound_length(at, std::get<NumberTerm>(symbol));
+  return value_of(view_, symbol);
+}
+
+void Store::bound_length(const guard::Place& at, NumberTerm length) {
+  const Formula is_input = among(location_of(view_, at.base), &guard::Kind::is_input);
+  const Formula admitted = s_.terms.implies(
+      is_input,
+      is_admitted_length(s_.program, s_.terms, s_.bounds, ClassId(at.access->owner), length));
+  if (admitted.is_true()) return;
+  append(guard::Literal{admitted, guard::Literal::Role::bound});
+  c_.path = c_.path.with_fact(admitted, s_.ask(c_, admitted).model);
+}
+
+// RULE   deferred/read                                       ours
+//   from   ⟨T φ η t (* $ f → k)⟩
+//   when   t is not null: common/read-null has split that off
+//          w is the last write of T to f whose base the literals of φ do not tell from t
+//   to     ⟨T φ η v k⟩                    if w writes v to t itself, or v is a read of t.f since w
+//          ⟨T + t.f@w φ′ η t.f@w k⟩       otherwise, with φ′ by deferred/initialise
+//   also   a field of an allocated object is in the ordinary heap until deferred/publish
+void read(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::ExprId) {
+  Value value = Store(s, c).read(r.location(), f);
+  if (c.ended()) return;
+  c.yields(std::move(value));
+  s.fired(RuleId::deferred_read, c);
+}
+
+}  // namespace heapsum::semantics::deferred
