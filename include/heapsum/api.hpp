@@ -55,6 +55,8 @@ struct Request {
   bool with_inputs = false;
   /// As --max-work. With timeout_seconds 0 the answer is the same on every machine.
   std::optional<std::uint64_t> max_work{};
+  /// As --sets listed.
+  bool with_listed_sets = false;
 };
 
 /// What was asked cannot be answered.
@@ -82,6 +84,9 @@ struct Path {
   std::vector<std::string> when{};  // conjuncts on the input; empty: every input
   std::string input{};              // JSON that `heapsum run --heap` reads; empty: not asked for
   bool is_certain = true;           // false: the solver did not answer a question about it
+  /// With deferred sets: the writes by number, such as "a.n := 1", and the meanings of short names (docs/formats.md).
+  std::map<std::uint32_t, std::string> writes{};
+  std::map<std::string, std::string> definitions{};
 };
 
 /// A path's condition, result and final heap as terms over the input. It is the key `graph` of docs/export.md.

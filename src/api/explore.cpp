@@ -26,6 +26,10 @@ Path path_of(const report::PathFinding& found, const std::string& program) {
   path.when = found.condition;
   if (found.witness) path.input = report::to_json(*found.witness);
   path.is_certain = found.certain;
+  if (!found.log) return path;
+  for (const auto& [number, write] : found.log->writes)
+    path.writes[number] = write.left + " := " + write.right;
+  for (const auto& [name, meaning] : found.log->definitions) path.definitions[name] = meaning;
   return path;
 }
 

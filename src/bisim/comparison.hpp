@@ -10,24 +10,22 @@
 
 #include "evidence.hpp"
 #include "homomorphism.hpp"
+#include "traversal.hpp"
 #include "wording.hpp"
 
 namespace heapsum::bisim {
 
-class Comparison {
+class Comparison final : Traversal {
  public:
   /// `before`: of the predecessors, if their unchanged values are still related; else null.
   Comparison(const Wording& words, const semantics::Config& left, const semantics::Config& right,
              guard::Terms& terms, guard::Oracle& oracle, const Unknowns& unknowns, Homomorphism& h,
              const Evidence* before)
-      : words_(words),
-        left_(left),
-        right_(right),
+      : Traversal(words, left, right, before),
         terms_(terms),
         oracle_(oracle),
         unknowns_(unknowns),
-        h_(h),
-        before_(before) {}
+        h_(h) {}
 
   Relation run();
   /// After `run` has found the states related. `h` is the one that it used.
@@ -42,25 +40,13 @@ class Comparison {
   };
 
   // Values, in their places.
-  void compare_control();
-  void compare_continuation();
-  void compare_variables();
   void compare_heap();
   void compare_object(semantics::Location l);
-  void compare_environment(const semantics::Environment& a, const semantics::Environment& b,
-                           std::size_t activation);
-  bool compare_frame(const semantics::Frame& a, const semantics::Frame& b, std::size_t depth,
-                     std::size_t& activation);
-  /// False where they differ in more than values.
-  bool compare_thrown(const semantics::Thrown& a, const semantics::Thrown& b, const Spot& spot);
-  bool compare_completion(const semantics::Completion& a, const semantics::Completion& b,
-                          const Spot& spot);
-  void compare(const semantics::Value& a, const semantics::Value& b, const Spot& spot);
+  void compare(const semantics::Value& a, const semantics::Value& b, const Spot& spot) override;
   void compare_reference(const semantics::Reference& a, const semantics::Reference& b,
                          const Spot& spot);
   void compare_unread(const semantics::Value& b, const Spot& spot);
   void part(const Spot& spot, const semantics::Value& a, const semantics::Value& b);
-  void part_control();
 
   // Conditions.
   /// Returns the path under h. `before` has its beginning, or is null.
@@ -71,21 +57,16 @@ class Comparison {
   bool may_hold(guard::Formula f);
   [[nodiscard]] Parting parting_at(const Demand& d) const;
 
-  const Wording& words_;
-  const semantics::Config& left_;
-  const semantics::Config& right_;
   guard::Terms& terms_;
   guard::Oracle& oracle_;
   const Unknowns& unknowns_;
   Homomorphism& h_;
-  const Evidence* before_;
 
   std::vector<Demand> picked_;      // HC: the guards of the pairs that h picks
   std::vector<Demand> excluded_;    // the guards of the other pairs
   std::vector<Demand> equalities_;  // of bools and ints
   guard::Formula together_{};       // φ_s ∧ HC, as far as it is not known already
   guard::Formula left_condition_{}, right_condition_{};
-  std::optional<Parting> parting_;
   bool open_ = false;
 };
 

@@ -21,12 +21,15 @@ struct Snapshot {
   guard::Formula condition;  // the path under h
 };
 
+struct Interpretation;
+
 struct Evidence {
   std::shared_ptr<Homomorphism> h;
   Snapshot left, right;
   guard::Formula together;  // φ_s ∧ HC
   /// A guard that h picks is not simply true. HC then depends on the values, so all of them are compared again.
   bool has_guards = false;
+  std::shared_ptr<const Interpretation> interpretation{};  // with deferred sets, in place of h
 };
 
 Snapshot snapshot(const semantics::Config& c, guard::Formula condition);

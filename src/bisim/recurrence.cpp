@@ -160,7 +160,8 @@ bool is_deeper(const Config& now, const Config& then, Judge judge) {
 }
 
 bool is_again(const Visit& now, const Visit& then, Judge right, Judge left, auto relation) {
-  return relation(now.right, then.right, right) &&
+  // A trace only grows. But its values are those of the left states, to which both visits are related.
+  return (now.right.is_deferred() || relation(now.right, then.right, right)) &&
          std::ranges::equal(now.left, then.left,
                             [&](const Config& a, const Config& b) { return relation(a, b, left); });
 }

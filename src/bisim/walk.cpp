@@ -11,10 +11,13 @@
 #include <set>
 #include <utility>
 
+#include "deferred_relation.hpp"
 #include "pair.hpp"
 #include "recurrence.hpp"
 #include "successors.hpp"
 #include "wording.hpp"
+
+#include <heapsum/explore/flow.hpp>
 
 namespace heapsum::bisim {
 
@@ -24,8 +27,8 @@ using semantics::Config;
 using semantics::Event;
 using semantics::OutcomeKind;
 
-/// Evidence is much larger than a state. So many left states of a pair keep theirs, and one more for each step of the path.
-constexpr std::uint64_t kMostEvidence = 4096;
+/// Evidence is much larger than a state, so only the first completions of a state keep theirs.
+constexpr std::size_t kMostEvidence = 16;
 
 class Walk {
  public:
@@ -37,7 +40,9 @@ class Walk {
         right_(std::move(right)),
         budget_(budget),
         on_progress_(on_progress),
-        share_(share) {}
+        share_(share) {
+    if (right_.deferring != nullptr) deferred_.emplace(left_.terms, *right_.deferring);
+  }
 
   Result run() {
     std::uint64_t lost = 0;
@@ -48,6 +53,12 @@ class Walk {
       lost = 1;  // the pair at hand
     }
     result_.unexplored = waiting_.size() + lost;
+    if (share_.is_wanted) return std::move(result_);
+    for (auto& [id, orphan] : orphans_)
+      if (result_.stop == explore::Stop::finished && !has_uncompared(result_) &&
+          !result_.batched[id].is_at_edge && lacks_partner(result_.batched, id))
+        report(std::move(orphan));
+    conclude(result_);
     return std::move(result_);
   }
 
@@ -110,19 +121,41 @@ class Walk {
 
   void advance(Pair pair) {
     if (pair.right.ended()) return finish(pair);
+    if (pair.left.size() > pair.batch.most_states()) return split(std::move(pair));
     if (is_at_head(program_, pair.right) && has_come_back(pair)) return;
-    Way way{pair.right, pair.visited, std::move(pair.route)};
+    Way way{pair.right, pair.visited, std::move(pair.route), pair.batch};
     const std::size_t seen_right = pair.right.history.size();
     std::vector<Config> right = successors(right_, std::move(pair.right));
     std::vector<LeftState> left;
     left.reserve(pair.left.size());
+    std::vector<Config> forks;
     for (LeftState& one : pair.left) {
       const std::size_t seen = one.state.history.size();
-      for (Config& next : successors(left_, std::move(one.state)))
-        left.push_back({std::move(next), seen, one.evidence});
-      one.evidence.clear();
+      left_.step(one.state, forks);
+      const std::size_t first = left.size();
+      left.push_back({std::move(one.state), seen, std::move(one.evidence)});
+      for (Config& next : forks) left.push_back({std::move(next), seen, left[first].evidence});
+      forks.clear();
     }
     match(std::move(left), std::move(right), seen_right, std::move(way));
+  }
+
+  void split(Pair pair) {
+    std::vector<LeftState> all = std::exchange(pair.left, {});
+    ++pair.batch.splits;
+    pair.visited = nullptr;
+    for (std::uint32_t i = 0; i < all.size(); ++i) {
+      if (i % pair.batch.most_states() == 0) {
+        waiting_.push_back(pair);
+        if (share_.is_wanted) waiting_.back().route.push_back(i);
+      }
+      waiting_.back().left.push_back(std::move(all[i]));
+    }
+  }
+
+  /// Null for a pair that has all its left states.
+  Segment* segment_of(const Batch& batch) {
+    return batch.splits > 0 ? &result_.batched[batch.segment] : nullptr;
   }
 
   /// True: it is not walked again. Else it is remembered.
@@ -131,7 +164,11 @@ class Walk {
     for (const LeftState& one : pair.left) left.push_back(one.state);
     auto here = std::make_shared<const Visit>(pair.right, std::move(left), pair.visited);
     if (comes_back(*here, {right_.terms, right_.oracle}, {left_.terms, left_.oracle})) {
-      ++result_.came_back;
+      if (Segment* segment = segment_of(pair.batch)) {
+        segment->has_come_back = true;
+      } else {
+        ++result_.came_back;
+      }
       return true;
     }
     pair.visited = std::move(here);
@@ -150,7 +187,7 @@ class Walk {
     const auto binds = [](const Config& c) { return !c.heaps_left_out.is_false(); };
     bound_binds_ =
         std::ranges::any_of(left, binds, &LeftState::state) || std::ranges::any_of(right, binds);
-    evidence_left_ = kMostEvidence + (way.from ? way.from->steps : 0);
+    if (deferred_ && !left_.completions) compare_left_out(left, right, way);
     std::vector<Candidate> candidates;
     candidates.reserve(right.size());
     for (std::uint32_t i = 0; i < right.size(); ++i) {
@@ -158,10 +195,19 @@ class Walk {
       std::vector<Event> decisions = decisions_since(right[i], seen_right);
       Route route = right.size() == 1 ? std::exchange(way.route, {}) : way.route;
       if (right.size() > 1 && share_.is_wanted) route.push_back(i);
+      Batch batch = way.batch;
+      if (right.size() > 1) {
+        batch.segment = explore::FlowDigest{batch.segment, 0}.then(std::uint64_t{i}).first;
+        if (Segment* segment = segment_of(batch)) segment->parent = way.batch.segment;
+      }
       candidates.push_back(
-          {{std::move(right[i]), {}, way.visited, std::move(route)}, std::move(decisions)});
+          {{std::move(right[i]), {}, way.visited, std::move(route), batch}, std::move(decisions)});
     }
     for (Candidate& c : candidates) {
+      if (deferred_) {
+        c.expansion = deferred_->expansion_of(c.pair.right);
+        continue;
+      }
       auto states = completions(right_, c.pair.right);
       c.is_open = !states;
       if (c.is_open) ++result_.too_many;
@@ -174,9 +220,36 @@ class Walk {
       if (!note(one.state)) place(std::move(one), candidates, way);
     for (Candidate& c : candidates) {
       if (c.is_open) continue;
-      if (c.states.empty()) ++result_.at_the_edge;
-      if (!c.states.empty()) keep(std::move(c.pair));
+      if (c.states.empty() && !deferred_) {
+        ++result_.at_the_edge;
+      } else {
+        keep(std::move(c.pair));
+      }
     }
+  }
+
+  /// The right state first leaves heaps out in the step in which one of its left states first does.
+  void compare_left_out(const std::vector<LeftState>& left, const std::vector<Config>& right,
+                        const Way& way) {
+    const auto leaves_out = [](const Config& c) { return !c.heaps_left_out.is_false(); };
+    if ((way.from && leaves_out(*way.from)) || !bound_binds_ || has_uncompared(result_)) return;
+    const auto lazy = std::ranges::find_if(left, leaves_out, &LeftState::state);
+    const auto summary = std::ranges::find_if(right, leaves_out);
+    if (summary == right.end())
+      return report({Disagreement::Kind::parted,
+                     lazy->state.steps,
+                     lazy->state,
+                     right[0],
+                     {"the bounds", "leave heaps out", "leave none out"}});
+    if (Segment* segment = segment_of(way.batch))
+      segment->add({.left_leaves_out = lazy != left.end(), .right_leaves_out = true});
+    if (lazy == left.end())
+      report_orphan({Disagreement::Kind::right_alone,
+                     summary->steps,
+                     {},
+                     *summary,
+                     {"the bounds", "leave no heaps out", "leave some out"}},
+                    way.batch);
   }
 
   /// Takes down what the state says of bounds and answers. True: it takes no part.
@@ -193,9 +266,9 @@ class Walk {
     const std::vector<Event> decisions = decisions_since(left, one.seen);
     if (parts_at_unwind(left, decisions, candidates)) return;
     std::optional<Disagreement> disagreement;
-    const std::optional<std::vector<Config>> found = completions(left_, left);
-    if (!found) return leave_open(left, decisions, candidates);
-    const std::vector<Config>& states = *found;
+    const auto found = left_.completions ? left_.completions(left) : std::nullopt;
+    if (left_.completions && !found) return leave_open(left, decisions, candidates);
+    const std::span<const Config> states = found ? std::span(*found) : std::span(&left, 1);
     if (states.empty()) ++result_.at_the_edge;
     std::set<Candidate*> partners;
     one.evidence.resize(states.size());
@@ -211,7 +284,7 @@ class Walk {
         } else if (relation.kind == Relation::Kind::related) {
           ++result_.pairs;
           partner = &c;
-          if (evidence_left_ > 0) --evidence_left_, one.evidence[i] = relation.evidence;
+          if (i < kMostEvidence) one.evidence[i] = relation.evidence;
         } else if (!disagreement) {
           disagreement = {
               Disagreement::Kind::parted, left.steps, {}, c.pair.right, relation.parting};
@@ -225,6 +298,7 @@ class Walk {
       }
       disagreement.reset();
     }
+    if (partners.size() == 1) return (*partners.begin())->pair.left.push_back(std::move(one));
     for (Candidate* c : partners) c->pair.left.push_back(one);
   }
 
@@ -261,6 +335,10 @@ class Walk {
 
   /// One of the states that the right one is, or stands for, represents the left one.
   Relation represents(Candidate& c, const Config& left, const Evidence* before) {
+    // The completions of a lazier state need not continue those of its predecessor.
+    if (deferred_)
+      return deferred_->relates(left, c.pair.right, c.expansion,
+                                left_.completions ? nullptr : before);
     std::optional<Relation> first;
     for (const auto& representer : c.representers) {
       Relation relation = representer->represents(left, left_.terms, before);
@@ -298,11 +376,30 @@ class Walk {
 
   /// Soundness: a right successor represents some left one.
   void keep(Pair pair) {
-    if (!pair.left.empty()) return waiting_.push_back(std::move(pair));
-    if (pair.right.is_unsure() || is_at_an_edge()) return;
-    Parting parting{"the next step", "no such successor", words_.control(pair.right)};
     const std::uint64_t steps = pair.right.steps;
-    report({Disagreement::Kind::right_alone, steps, {}, std::move(pair.right), std::move(parting)});
+    Segment* segment = segment_of(pair.batch);
+    if (!pair.left.empty()) {
+      if (segment != nullptr) segment->add({.represented = steps + 1});
+      if (segment != nullptr && !lacks_partner(result_.batched, pair.batch.segment))
+        orphans_.erase(pair.batch.segment);
+      return waiting_.push_back(std::move(pair));
+    }
+    if (pair.right.is_unsure() || (segment == nullptr && is_at_an_edge())) return;
+    if (segment != nullptr)
+      segment->add({.alone = steps + 1,
+                    .is_at_edge = bound_binds_ && (left_.completions || right_.completions)});
+    Parting parting{"the next step", "no such successor", words_.control(pair.right)};
+    report_orphan(
+        {Disagreement::Kind::right_alone, steps, {}, std::move(pair.right), std::move(parting)},
+        pair.batch);
+  }
+
+  /// Another batch may still have the partner.
+  void report_orphan(Disagreement d, const Batch& batch) {
+    if (batch.splits == 0) return report(std::move(d));
+    d.right->trace.memo = nullptr;
+    if (!share_.is_wanted && lacks_partner(result_.batched, batch.segment))
+      orphans_.insert_or_assign(batch.segment, std::move(d));
   }
 
   void report(Disagreement d) {
@@ -313,10 +410,15 @@ class Walk {
   }
 
   void finish(const Pair& pair) {
-    ++result_.right_ended;
     result_.left_ended += pair.left.size();
     const semantics::Outcome& outcome = pair.right.outcome();
-    if (outcome.kind == OutcomeKind::cut) ++result_.cuts[{outcome.bound, outcome.where}];
+    const auto cut = outcome.kind == OutcomeKind::cut
+                         ? std::optional(explore::CutAt{outcome.bound, outcome.where})
+                         : std::nullopt;
+    if (Segment* segment = segment_of(pair.batch))
+      return segment->add({.has_ended = true, .cut = cut});
+    ++result_.right_ended;
+    if (cut) ++result_.cuts[*cut];
   }
 
   const syntax::Program& program_;
@@ -326,8 +428,9 @@ class Walk {
   const std::function<void(const Result&)>& on_progress_;
   const Share& share_;
   std::deque<Pair> waiting_;
-  std::uint64_t evidence_left_ = 0;  // for the states that are being matched
-  bool bound_binds_ = false;         // in the states that are being matched
+  std::optional<DeferredRelation> deferred_;
+  std::map<Segment::Id, Disagreement> orphans_;
+  bool bound_binds_ = false;  // in the states that are being matched
   Result result_;
 };
 

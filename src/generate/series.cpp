@@ -33,7 +33,7 @@ syntax::Program program_of_series(std::uint64_t seed, std::uint64_t number) {
   std::mt19937 bits(seeds);
   std::vector<std::uint32_t> choices(kFewestChoices + bits() % kFurtherChoices);
   for (std::uint32_t& choice : choices) choice = static_cast<std::uint32_t>(bits());
-  return make_program(choices, vocabulary_in_turn(number));
+  return number % 5 < 2 ? make_walk(choices) : make_program(choices, vocabulary_in_turn(number));
 }
 
 }  // namespace heapsum::generate

@@ -239,6 +239,16 @@ task::BoundKinds bounds_not_given(const CLI::App& command) {
           .arrays = !is_given("--max-array-length")};
 }
 
+void add_sets(CLI::App& command, task::Settings& into) {
+  static const std::map<std::string, task::Sets> kSets{{"deferred", task::Sets::deferred},
+                                                       {"listed", task::Sets::listed}};
+  into.sets = task::Sets::deferred;
+  add_choice(command, "--sets", into.sets, kSets,
+             "Choose when a summary lists the aliases of a reference; the paths are the same "
+             "(default deferred)\n"
+             "deferred: when a decision depends on them\nlisted: at each access, as in the paper");
+}
+
 void add_merge(CLI::App& command, task::Settings& into) {
   static const std::map<std::string, explore::Merge> kMerges{{"none", explore::Merge::none},
                                                              {"calls", explore::Merge::calls},

@@ -93,6 +93,8 @@ void check_invariant(const programs::Wanted& what, task::Settings& how);
 /// Returns the bounds that --bounds auto may raise. A scope says how large heaps are.
 task::BoundKinds bounds_not_given(const CLI::App& command);
 /// --merge. check_merge refuses what does not go with it.
+/// Also makes deferred sets the default.
+void add_sets(CLI::App& command, task::Settings& into);
 void add_merge(CLI::App& command, task::Settings& into);
 void check_merge(const task::Settings& how);
 void add_progress(CLI::App& command, When& into);

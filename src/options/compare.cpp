@@ -136,6 +136,7 @@ void add_compare(CLI::App& compare, Compare& into) {
            "FILE.svg");
   compare.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   add_progress(compare, into.progress);
+  add_sets(compare, into.how.how);
   add_limits(compare, into.how.how.limits);
 }
 

@@ -85,6 +85,7 @@ void add_diff(CLI::App& diff, Diff& into) {
              "cut paths");
   add_whole(diff, "-j,--jobs", into.how.how.jobs, "Compare on N threads; the result is the same",
             kJobs);
+  add_sets(diff, into.how.how);
   add_series(diff, into.series);
   diff.callback([&diff, &into] { settle_series(diff, into); });
   add_reports(diff, into, kDiffFormats);

@@ -76,6 +76,7 @@ void check_concrete(const CLI::App& run, const Run& o) {
 void add_exploration(CLI::App& run, Run& into) {
   add_mode(run, into.how.mode, Modes::all);
   add_merge(run, into.how);
+  add_sets(run, into.how);
   add_invariant(run, into.how);
   add_contracts(run, into.what);
   add_whole(run, "--max-paths", into.how.budget.max_paths, "Stop after N paths",

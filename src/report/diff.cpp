@@ -14,6 +14,7 @@
 
 #include "describe/conditions.hpp"
 #include "describe/naming.hpp"
+#include "describe/outline.hpp"
 #include "text/text_layout.hpp"
 
 namespace heapsum::report {
@@ -44,8 +45,9 @@ std::string bounds(const Options& options) {
 }
 
 std::string sides_text(const auto& f) {
-  return fmt::format("{} and {}{}{}", f.left, f.right,
-                     f.has_published_rule ? " with the published rule" : "", bounds(f.options));
+  return fmt::format("{} and {}{}{}{}", f.left, f.right,
+                     f.has_published_rule ? " with the published rule" : "", bounds(f.options),
+                     f.sets.empty() || f.has_published_rule ? "" : "\nlocation sets: " + f.sets);
 }
 
 const char* conclusion(const std::string& verdict) {
@@ -101,6 +103,7 @@ Json common_json(const auto& f) {
   if (o.k) options["k"] = *o.k;
   if (o.max_array_length) options["max_array_length"] = *o.max_array_length;
   if (o.unwind) options["unwind"] = *o.unwind;
+  if (!f.sets.empty()) options["sets"] = f.sets;
   if (f.has_published_rule) options["published_rule"] = true;
   return {{"schema_version", 1},  {"left", f.left},       {"right", f.right}, {"options", options},
           {"verdict", f.verdict}, {"reasons", f.reasons}, {"pairs", f.pairs}};
@@ -113,6 +116,7 @@ Json json_of(const DiffFindings& f) {
                {"left_ended", f.left_ended},
                {"right_ended", f.right_ended},
                {"came_back", f.came_back}});
+  if (f.related_k) json["related_k"] = *f.related_k;
   if (f.disagreement) json["disagreement"] = json_of(*f.disagreement);
   return json;
 }
@@ -123,21 +127,22 @@ void write_indented(const Json& json, std::ostream& out) {
 
 /// The events of a state that need not have ended.
 Derivation derivation(const syntax::Program& program, const guard::Terms& terms,
-                      const std::string& policy, semantics::Config state) {
+                      const std::string& policy, const semantics::Config& state) {
   const std::vector<Event> events = state.history.events();
-  // Only ended states are described; what has happened so far does not depend on how it ends.
-  if (!state.ended()) state.ends({.kind = semantics::OutcomeKind::cut});
   DescribedPlaces places(program);
-  const PathFinding path = describe(places, terms, 1, state);
-  const std::vector<std::string> said = conditions(program, Naming(program, terms, state), events);
+  const Naming naming(program, terms, state);
+  const std::vector<Decision> decided = decisions(places, naming, events);
+  const std::vector<std::string> said = conditions(program, naming, events);
   Derivation made{policy, {}};
   auto condition = said.begin();
-  auto decision = path.decisions.begin();
+  auto decision = decided.begin();
   for (const Event& e : events) {
     std::string text = !is_decision(e) ? "read  " : line(*decision++);
     if (!e.forced) text += fmt::format("{}{}", !is_decision(e) ? "" : "  when ", *condition++);
     made.events.push_back(std::move(text));
   }
+  for (const auto& [name, meaning] : naming.definitions())
+    made.events.push_back(fmt::format("where {} = {}", name, meaning));
   return made;
 }
 
@@ -168,6 +173,8 @@ void write_text(const DiffFindings& f, std::ostream& out) {
                f.came_back == 1 ? "1 path goes on" : fmt::format("{} paths go on", f.came_back),
                f.came_back == 1 ? "it comes back" : "each comes back");
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
+  if (f.related_k && f.verdict == kNotAllCompared)
+    fmt::print(out, "the policies are related at k {}, up to where paths are cut\n", *f.related_k);
   fmt::print(out, "{}\n", conclusion(f.disagreement ? kDisagreement : f.verdict));
 }
 

@@ -21,6 +21,7 @@
 
 #include "dot_text.hpp"
 #include "text/text_layout.hpp"
+#include "text/text_path.hpp"
 
 namespace heapsum::report {
 
@@ -102,6 +103,12 @@ class Cluster {
     for (const std::string& conjunct : bracketed(path_.condition)) {
       text += word + dot_lines(conjunct, kConditionWidth, "\\l");
       word = "and ";
+    }
+    if (path_.log) {
+      for (const std::string& write : write_texts(*path_.log))
+        text += "write " + dot_lines(write, kConditionWidth, "\\l");
+      for (const std::string& name : definition_texts(path_.log->definitions))
+        text += "where " + dot_lines(name, kConditionWidth, "\\l");
     }
     made_.bytes += text + "\"];\n";
   }

@@ -12,11 +12,19 @@ report::Stats costs_of(const syntax::Program& program, const solver::Stats& aske
                        const semantics::RuleCounts& fired) {
   report::Stats stats;
   // Version 1 of the reports has the stage "cache".
-  stats.queries = {{"total", asked.queries},  {"syntactic", asked.syntactic},
-                   {"model", asked.model},    {"cache", 0},
-                   {"sat", asked.sat},        {"orders", asked.orders},
-                   {"parts", asked.parts},    {"z3", asked.z3},
-                   {"unknown", asked.unknown}};
+  stats.queries = {{"total", asked.queries},
+                   {"syntactic", asked.syntactic},
+                   {"model", asked.model},
+                   {"cache", 0},
+                   {"sat", asked.sat},
+                   {"orders", asked.orders},
+                   {"parts", asked.parts},
+                   {"z3", asked.z3},
+                   {"unknown", asked.unknown},
+                   {"closure", asked.closure},
+                   {"cases", asked.cases},
+                   {"search", asked.search},
+                   {"relaxation", asked.relaxation}};
   for (std::size_t rule = 0; rule < semantics::kRules.size(); ++rule)
     if (fired[rule] > 0) stats.rules[std::string(semantics::kRules[rule].id)] = fired[rule];
   stats.solver_seconds = asked.sat_seconds + asked.of_parts.seconds + asked.z3_seconds;

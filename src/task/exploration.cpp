@@ -142,6 +142,7 @@ class Exploration {
 
   void conclude(const explore::Result& result) {
     tail_.stop = result.stop;
+    tail_.sets = sets_in_use(task_.program(), task_.settings, task_.bounds);
     std::ranges::move(reasons(task_, result), std::back_inserter(tail_.reasons));
     count_paths(result);
     count_work(result);

@@ -25,6 +25,7 @@
 #include <optional>
 #include <vector>
 
+#include <heapsum/bisim/batches.hpp>
 #include <heapsum/bisim/relation.hpp>
 #include <heapsum/explore/engine.hpp>
 
@@ -41,6 +42,7 @@ struct Side {
   /// it is one itself, or a summary.
   std::function<std::optional<std::vector<semantics::Config>>(const semantics::Config&)>
       completions{};
+  const semantics::Machine* deferring = nullptr;  // the machine, if its sets are deferred
 };
 Side side_of(const syntax::Program& program, semantics::Machine& machine, guard::Terms& terms,
              guard::Oracle& oracle);
@@ -72,9 +74,13 @@ struct Result {
   std::uint64_t open = 0;         // states that rest on a question which no solver answered
   std::uint64_t too_many = 0;     // states of a lazier policy that stand for too many to compare
   std::optional<Disagreement> disagreement;  // after the fewest steps of those found
+  Segments batched{};                        // of a share; `conclude` counts them
 };
 
-/// The way to a pair: the right successor that it takes at each fork.
+/// Some states were not compared, so they may have been the partners of others.
+inline bool has_uncompared(const Result& r) { return r.open + r.at_the_edge + r.too_many > 0; }
+
+/// The way to a pair: the right successor or batch that it takes at each fork.
 using Route = std::vector<std::uint32_t>;
 
 /// One of several walks that divide the pairs among them. Without a disagreement, their results add up to that of one walk.
@@ -86,6 +92,8 @@ struct Share {
 
 /// Adds the counts and reservations of a share, but not its disagreement.
 void add(Result& sum, const Result& share);
+/// Counts the batched paths of all shares. Returns false if one of them lacks a partner; a single walk then shows which.
+bool conclude(Result& sum);
 
 /// Of the budget, the deadline, `cancel`, the memory and the work, with pairs for steps. `on_progress` is called before each pair is walked on.
 Result check(const syntax::Program& program, Side left, Side right, const explore::Budget& budget,

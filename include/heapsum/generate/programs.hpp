@@ -67,6 +67,9 @@ Vocabulary heap_vocabulary();
 syntax::Program make_program(const std::vector<std::uint32_t>& choices,
                              const Vocabulary& vocabulary = {});
 
+/// Returns a loop that walks and relinks a structure, with a few of the language's other features.
+syntax::Program make_walk(const std::vector<std::uint32_t>& choices);
+
 /// Returns a program of the seed's endless series, which is the same on every machine. The series takes turns among several
 /// vocabularies, from the paper's core to the whole language.
 syntax::Program program_of_series(std::uint64_t seed, std::uint64_t number);

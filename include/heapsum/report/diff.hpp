@@ -49,6 +49,9 @@ struct DiffFindings {
   };
   std::optional<Disagreement> disagreement;
   bool has_published_rule = false;
+  std::string sets{};  // of a summary: task::sets_in_use
+  std::optional<std::uint32_t>
+      related_k{};  // the largest k at which all states were compared, and are related
 };
 
 /// The result of `diff --random`.
@@ -70,6 +73,7 @@ struct RandomDiffFindings {
     DiffFindings findings;
   };
   std::optional<Counterexample> counterexample;
+  std::string sets{};
 };
 
 /// A side of the comparison: its name and the table of its formulas.

@@ -48,6 +48,7 @@ struct FieldPicture {
   std::vector<Case> cases;
   bool of_input = false;  // a reference that was not written: whatever the input holds there
   bool is_blank = false;  // a static field of Java that holds null, false or 0
+  bool has_plain_guards = false;  // they say only which value the input has there
 };
 
 struct ObjectPicture {
@@ -153,7 +154,28 @@ using semantics::OutcomeKind;
 struct PathGraph;
 
 /// A long formula ends in `...` for people. For machines it ends in `#N`, which is a node of the path's graph.
-enum class Formulas : std::uint8_t { shortened, whole };
+/// With deferred sets it gets a short name instead, and a brief path has no decisions, and its heap only if that is small.
+enum class Formulas : std::uint8_t { shortened, whole, brief };
+
+struct Equation {
+  std::string left, right;
+};
+
+/// What a path with deferred sets does. `a.f` is a field at entry, and `a.f@2` the field after write 2.
+struct PathLog {
+  struct Write {
+    std::uint32_t number = 0;
+    Equation assignment;
+  };
+  std::vector<Write> writes{};
+  std::string result{};
+  std::vector<Equation> definitions{};  // of short names
+  std::size_t definitions_of_path =
+      0;  // the first so many serve the condition, the writes and the result
+  std::size_t definitions_of_objects =
+      0;                        // and so many the names of objects too; the rest serve guards
+  bool has_late_reads = false;  // some name has an `@`
+};
 
 struct PathFinding {
   std::uint64_t number = 0;  // from 1, depth first
@@ -172,6 +194,7 @@ struct PathFinding {
   std::optional<HeapLiteral> witness;
   std::optional<PlaceInSource> thrown_at{};  // in a library, to which `where` led
   std::shared_ptr<const PathGraph> graph{};  // with Formulas::whole
+  std::optional<PathLog> log{};
 };
 
 struct Options {
@@ -232,6 +255,7 @@ struct Tail {
   explore::Stop stop = explore::Stop::finished;
   std::vector<std::string> reasons;  // why not everything is covered, one sentence each
   Stats stats;
+  std::string sets{};  // of a summary: task::sets_in_use
   /// Nothing was left unexplored; bounds may still have cut paths.
   [[nodiscard]] bool complete() const { return stop == explore::Stop::finished; }
 };

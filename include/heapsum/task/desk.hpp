@@ -13,6 +13,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/machine.hpp>
 #include <heapsum/solver/chain.hpp>
+#include <heapsum/task/engine.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::task {
@@ -65,9 +66,10 @@ class Desk {
 
   const Task& task_;
   guard::Terms terms_;
-  std::unique_ptr<solver::Solver> solver_;
+  Engine engine_;
+  solver::Solver* solver_ = engine_.solver.get();
   std::unique_ptr<solver::Solver> settler_;  // for what is shown; its questions are not counted
-  semantics::Machine machine_;
+  semantics::Machine& machine_ = engine_.machine;
   struct Invariant {  // that is searched for
     Invariant(const Task& task, guard::Terms& terms, guard::Oracle& oracle);
     explore::Budget budget;

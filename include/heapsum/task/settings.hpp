@@ -84,6 +84,9 @@ constexpr std::string_view word(Invariant how) {
   return "?";
 }
 
+/// How a summary keeps its location sets (docs/deferred-sets.md). Both have the same paths.
+enum class Sets : std::uint8_t { listed, deferred };
+
 struct Settings {
   Mode mode{};
   Invariant invariant = Invariant::run;
@@ -93,6 +96,7 @@ struct Settings {
   std::uint32_t jobs = 1;  // threads
   /// Allows Bounds::shares_from. Commands that count inputs or turn names into code need one field for each choice.
   bool shares_choices = false;
+  Sets sets = Sets::listed;  // deferred: unless the program or the strategy needs listed sets
 };
 
 /// What automatic stands for: search where the policy decides the shape of the input on each path, run in a summary

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/semantics/intrinsics.hpp>
+#include <heapsum/task/engine.hpp>
 #include <heapsum/task/reasons.hpp>
 
 #include "lock_step.hpp"
@@ -51,8 +52,7 @@ bool is_accepted(const explore::CutAt& cut, const task::BoundKinds& accepted) {
 const char* verdict_of(const Walked& walk, const task::BoundKinds& accepted) {
   if (walk.disagreement) return report::kDisagreement;
   const bisim::Result& r = walk.counts;
-  const bool is_decided = r.stop == explore::Stop::finished && r.open == 0 && r.at_the_edge == 0 &&
-                          r.too_many == 0 && std::ranges::all_of(r.cuts, [&](const auto& cut) {
+  const bool is_decided = is_all_compared(r) && std::ranges::all_of(r.cuts, [&](const auto& cut) {
                             return is_accepted(cut.first, accepted);
                           });
   if (!is_decided) return report::kNotAllCompared;
@@ -70,6 +70,7 @@ DiffFindings findings_of(const Sides& sides, const Walked& walk, const task::Bou
   f.options = task::shown_options(sides.left);
   f.options.mode.clear();  // each side has its own
   f.has_published_rule = sides.right.bounds.has_published_rule;
+  f.sets = task::sets_in_use(sides.right.program(), sides.right.settings, sides.right.bounds);
   f.pairs = walk.counts.pairs;
   f.left_ended = walk.counts.left_ended;
   f.right_ended = walk.counts.right_ended;
@@ -93,13 +94,10 @@ std::string complaint(const Settings& settings) {
 DiffFindings compared(const programs::Target& target, const Settings& settings) {
   programs::Target alike = target;
   semantics::answer_nothing_known(alike.program);
-  const Sides sides = sides_of(alike, settings);
-  // A limit on work promises the same result every time.
-  const bool is_parallel = settings.how.jobs > 1 && !settings.how.budget.work();
-  const Walked walk = is_parallel
-                          ? walked_in_parallel(sides, settings.how.jobs, settings.on_progress)
-                          : walked(sides, settings.on_progress);
-  return findings_of(sides, walk, settings.accepted);
+  const Deepest deepest = deepened(sides_of(alike, settings), settings);
+  DiffFindings found = findings_of(deepest.sides, deepest.walk, settings.accepted);
+  found.related_k = deepest.related_k;
+  return found;
 }
 
 }  // namespace heapsum::diff

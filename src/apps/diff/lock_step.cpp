@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include <heapsum/report/describe.hpp>
+#include <heapsum/semantics/expansion.hpp>
 #include <heapsum/task/desk.hpp>
 
 namespace heapsum::diff {
@@ -51,7 +52,13 @@ Walked walked(const Sides& sides, const OnPairs& on_progress, const bisim::Share
   for (std::size_t rule = 0; rule < walk.fired.size(); ++rule)
     walk.fired[rule] = left.machine().fired()[rule] + right.machine().fired()[rule];
   if (const auto d = std::exchange(walk.counts.disagreement, std::nullopt)) {
-    walk.disagreement = report::describe(program, *d, {sides.left_name, left.terms()},
+    bisim::Disagreement named = *d;
+    if (d->right && d->right->is_deferred()) {
+      semantics::deferred::Expansion shown{*d->right, {}, {}};
+      semantics::deferred::add_names(right.machine(), *d->right, shown);
+      named.right = std::move(shown.state);
+    }
+    walk.disagreement = report::describe(program, named, {sides.left_name, left.terms()},
                                          {sides.right_name, right.terms()});
     const auto heap = d->left ? left.input_of(*d->left) : right.input_of(*d->right);
     if (heap) walk.disagreement->heap = report::describe(program, *heap);

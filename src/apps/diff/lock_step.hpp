@@ -35,4 +35,17 @@ Walked walked_in_parallel(const Sides& sides, std::size_t threads, const OnPairs
 report::DiffFindings findings_of(const Sides& sides, const Walked& walk,
                                  const task::BoundKinds& accepted);
 
+/// Apart from paths that a bound has cut.
+inline bool is_all_compared(const bisim::Result& r) {
+  return r.stop == explore::Stop::finished && !bisim::has_uncompared(r);
+}
+
+struct Deepest {
+  Sides sides;  // with the smallest k of a disagreement
+  Walked walk;
+  std::optional<std::uint32_t> related_k;
+};
+/// Walks with growing k, up to that of the sides.
+Deepest deepened(const Sides& sides, const Settings& settings);
+
 }  // namespace heapsum::diff

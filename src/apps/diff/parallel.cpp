@@ -101,10 +101,10 @@ class SharedWalk {
 
 Walked walked_in_parallel(const Sides& sides, std::size_t threads, const OnPairs& on_progress) {
   Walked shared = SharedWalk(sides, on_progress).run(threads);
-  if (!shared.disagreement) return shared;
+  if (bisim::conclude(shared.counts) && !shared.disagreement) return shared;
   // The order of the search decides which disagreement is shown, so one thread repeats it.
   Walked alone = walked(sides, on_progress);
-  return alone.disagreement ? std::move(alone) : std::move(shared);
+  return alone.disagreement || !shared.disagreement ? std::move(alone) : std::move(shared);
 }
 
 }  // namespace heapsum::diff

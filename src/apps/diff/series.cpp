@@ -13,6 +13,7 @@
 #include <heapsum/generate/shrink.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/print.hpp>
+#include <heapsum/task/engine.hpp>
 #include <heapsum/task/methods.hpp>
 
 #include "lock_step.hpp"
@@ -22,12 +23,22 @@ namespace heapsum::diff {
 namespace {
 
 constexpr task::Work kWorkOfProgram = 200'000;
+constexpr std::uint32_t kLongUnwind = 6;
 constexpr std::uint64_t kBatch = 1024;
 constexpr std::uint64_t kSpareDiscards = 20;  // beyond one for each program that is wanted
 
-/// False for the rules of a policy that is on neither side.
+/// False for the rules of a policy that is on neither side, and for those that `diff` never runs: it ignores contracts, and bounds
+/// the lengths of arrays.
 bool is_rule_of(const Settings& settings, std::string_view rule) {
-  const auto policy = semantics::policy_named(rule.substr(0, rule.find('/')));
+  constexpr std::array<std::string_view, 5> kNeverRun{"ceks/fresh", "ceks/unchanged",
+                                                      "ceks/call-by-contract",
+                                                      "ceks/element-beyond", "ceks/element-cut"};
+  if (std::ranges::count(kNeverRun, rule) > 0) return false;
+  const std::string_view folder = rule.substr(0, rule.find('/'));
+  const bool defers = settings.how.sets == task::Sets::deferred && !settings.has_published_rule;
+  if (folder == "deferred" || folder == "summary")
+    return settings.right == semantics::PolicyName::summary && defers == (folder == "deferred");
+  const auto policy = semantics::policy_named(folder);
   return !policy || policy == settings.left || policy == settings.right;
 }
 
@@ -35,6 +46,7 @@ bool is_rule_of(const Settings& settings, std::string_view rule) {
 std::string flags_of(const Settings& settings, const report::Options& bounds) {
   std::string flags;
   if (settings.has_published_rule) flags += " --published-rule";
+  if (settings.how.sets == task::Sets::listed) flags += " --sets listed";
   if (settings.left != Settings{}.left) flags += fmt::format(" --left {}", word(settings.left));
   if (settings.right != Settings{}.right) flags += fmt::format(" --right {}", word(settings.right));
   for (const auto& [flag, bound] :
@@ -57,6 +69,7 @@ class SeriesRun {
         deadline_(task::deadline_of(settings_.how.budget.timeout_seconds, task::Clock::now())) {
     task::Settings& how = settings_.how;
     how.budget.max_work = how.budget.max_work.value_or(kWorkOfProgram);
+    draws_bounds_ = !how.limits.k && !how.limits.unwind;
     how.limits.k = how.limits.k.value_or(3);  // a scope alone would give each program other bounds
   }
 
@@ -100,12 +113,19 @@ class SeriesRun {
     found_.options = task::shown_options(sides.left);
     found_.options.max_array_length = settings_.how.limits.max_array_length;
     found_.has_published_rule = settings_.has_published_rule;
+    found_.sets = task::sets_in_use(first.program, sides.right.settings, sides.right.bounds);
     found_.seed = series_.seed;
     found_.wanted = series_.count;
   }
 
-  [[nodiscard]] Trial tried(const programs::Target& target) const {
-    Sides sides = sides_of(target, settings_);
+  [[nodiscard]] Trial tried(const programs::Target& target, std::uint64_t number) const {
+    Settings settings = settings_;
+    // Two of three programs get a smaller k with a larger --unwind, so that they run along the edge of the bound.
+    if (draws_bounds_ && number % 3 != 0) {
+      settings.how.limits.k = static_cast<std::uint32_t>(number % 3);
+      settings.how.limits.unwind = kLongUnwind;
+    }
+    Sides sides = sides_of(target, settings);
     sides.left.deadline = sides.right.deadline = deadline_;
     sides.left.effort = sides.right.effort = task::kBriefEffort;
     const Walked walk = walked(sides);
@@ -137,7 +157,7 @@ class SeriesRun {
     task::each_in_its_share(
         trials.size(), settings_.how.jobs, {}, [&](std::size_t i, task::Deadline) {
           if (const std::lock_guard lock(mutex); i >= needed) return;
-          trials[i] = tried(generated(first + i));
+          trials[i] = tried(generated(first + i), first + i);
           const std::lock_guard lock(mutex);
           if (trials[i].walk.disagreement || !stop_of(trials[i]).empty())
             needed = std::min(needed, i + 1);
@@ -168,7 +188,7 @@ class SeriesRun {
       const auto target = target_of(text);
       if (!target) return false;
       tell(fmt::format("shrinking program {}: {} lines", number, std::ranges::count(text, '\n')));
-      const Trial trial = tried(target.value());
+      const Trial trial = tried(target.value(), number);
       if (const std::string why = stop_of(trial); !why.empty())
         found_.reasons.push_back(why + " before shrinking had ended");
       if (trial.walk.disagreement) findings = trial.findings;
@@ -192,6 +212,7 @@ class SeriesRun {
   const Series& series_;
   Settings settings_;
   task::Deadline deadline_;
+  bool draws_bounds_ = false;
   semantics::RuleCounts fired_{};
   report::RandomDiffFindings found_;
 };

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include <heapsum/report/deferred.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
@@ -50,6 +51,13 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {
     if (++number != settings.only_path.value_or(number)) return;
     if (ended.outcome().kind == semantics::OutcomeKind::excluded) return;
+    if (ended.is_deferred()) {
+      using enum report::Formulas;
+      auto [path, start] = report::describe_with_start(
+          places, desk.machine(), ended, settings.with_whole_paths ? whole : shortened);
+      path.number = number;
+      return made.paths.push_back(report::effects(start, std::move(path)));
+    }
     const Config shown = desk.settled(ended), start = at_start(ended, desk);
     const auto described = [&](const Config& c) {
       return report::describe(places, desk.terms(), number, c);

@@ -8,6 +8,7 @@
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/explore/concrete.hpp>
+#include <heapsum/report/deferred.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
@@ -33,7 +34,14 @@ class Beside {
       : task_(task), lines_(task.program()), places_(task.program(), task.target.java) {}
 
   void look_at(const Config& ended, task::Desk& desk) {
-    next_ = {.start = at_start(ended, desk)};
+    if (ended.is_deferred()) {
+      auto [path, start] =
+          report::describe_with_start(places_, desk.machine(), ended, report::Formulas::shortened);
+      next_ = {.start = std::move(start)};
+      with_same_names_ = std::move(path);
+    } else {
+      next_ = {.start = at_start(ended, desk)};
+    }
     witness_.reset();
     const auto input = desk.input_of(ended);
     if (input) witness_ = report::describe(places_, *input);
@@ -46,6 +54,11 @@ class Beside {
   }
 
   void put_to(report::PathFinding& path, report::PathsOnPage& page) {
+    if (path.log) {
+      path.log = std::move(with_same_names_.log);
+      path.heap = std::move(with_same_names_.heap);
+      path.value = std::move(with_same_names_.value);
+    }
     path.witness = std::move(witness_);
     // A clause is shown as it was written, without the steps of the code that was generated for it.
     if (path.where) path.where = task::as_written(task_.target, *path.where);
@@ -76,6 +89,7 @@ class Beside {
   Lines lines_;
   report::DescribedPlaces places_;
   BesidePath next_{};
+  report::PathFinding with_same_names_{};  // as the heap at the start
   std::optional<report::HeapLiteral> witness_{};
 };
 

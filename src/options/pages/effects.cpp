@@ -30,6 +30,7 @@ void add_effects(CLI::App& effects, Effects& into) {
   add_bounds(effects, into.how.how);
   add_mode(effects, into.how.how.mode, Modes::symbolic);
   add_merge(effects, into.how.how);
+  add_sets(effects, into.how.how);
   add_invariant(effects, into.how.how);
   add_contracts(effects, into.what);
   add_whole(effects, "--path", into.how.only_path, "Show only path N", {1, kGreatestCount});

@@ -49,6 +49,9 @@ std::string in_names(const syntax::Program& program, const Naming& naming, const
   const std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
     return left + (e.result ? " = null" : " != null");
+  if (naming.is_deferred() && e.kind == Event::Kind::class_test &&
+      std::holds_alternative<syntax::WriteElement>(program[e.where].node))
+    return {};
   if (e.kind == Event::Kind::class_test && !left.empty())
     return class_test(program, naming, e, left);
   if (e.kind == Event::Kind::dispatch && !left.empty())

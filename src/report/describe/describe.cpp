@@ -9,6 +9,7 @@
 #include <heapsum/base/check.hpp>
 
 #include "conditions.hpp"
+#include "describe/outline.hpp"
 #include "graph/graph_builder.hpp"
 #include "naming.hpp"
 #include "picture.hpp"
@@ -77,6 +78,8 @@ bool is_part_of(const Decision& test, const Decision& branch) {
          branch.kind == DecisionKind::branch && test.subject == branch.subject;
 }
 
+}  // namespace
+
 std::vector<Decision> decisions(DescribedPlaces& places, const Naming& naming,
                                 const std::vector<Event>& events) {
   const syntax::Program& program = places.program();
@@ -95,8 +98,6 @@ std::vector<Decision> decisions(DescribedPlaces& places, const Naming& naming,
   }
   return all;
 }
-
-}  // namespace
 
 std::string sentence(const Decision& d) {
   const auto either = [&](std::string_view yes, std::string_view no) {
@@ -118,9 +119,7 @@ std::string sentence(const Decision& d) {
   return {};
 }
 
-namespace {
-
-PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const Config& ended) {
+PathFinding outline_of(DescribedPlaces& places, const Naming& naming, const Config& ended) {
   const syntax::Program& program = places.program();
   const guard::Terms& terms = naming.terms();
   const semantics::Outcome& outcome = ended.outcome();
@@ -136,6 +135,14 @@ PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const C
     path.thrown_at = std::exchange(path.where, places[*call]);
   path.certain = !ended.is_unsure();
   path.heaps_left_out = !ended.heaps_left_out.is_false() || !ended.arrays_left_out.is_false();
+  return path;
+}
+
+namespace {
+
+PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const Config& ended) {
+  const syntax::Program& program = places.program();
+  PathFinding path = outline_of(places, naming, ended);
   const std::vector<Event> events = ended.history.events();
   LeastConditions said = simplest_conditions(program, naming, ended, events);
   path.condition = std::move(said.texts);

@@ -51,11 +51,18 @@ std::string Naming::integer(NumberTerm t) const {
 }
 
 std::string Naming::beyond(Formula f) const {
+  if (is_deferred()) return terms_.node(f).kind == FormulaKind::symbol ? formula(f) : short_name(f);
   ++cuts_;
   return graph_ == nullptr ? kMore : fmt::format("#{}", graph_->formula(f));
 }
 
+std::string Naming::as_it_is(NumberTerm t) const {
+  Budget left{kMostAtoms, kDeepest};
+  return show(t, false, left);
+}
+
 std::string Naming::beyond(NumberTerm t) const {
+  if (is_deferred()) return terms_.node(t).kind == NumberKind::symbol ? as_it_is(t) : short_name(t);
   ++cuts_;
   return graph_ == nullptr ? kMore : fmt::format("#{}", graph_->number(t));
 }
@@ -68,7 +75,7 @@ std::vector<Formula> Naming::conjuncts(Formula f) const {
     const Formula top = stack.back();
     stack.pop_back();
     const guard::FormulaNode& n = terms_.node(top);
-    if (!top.negated() && n.kind == FormulaKind::conjunction && !formula_names_.contains(top)) {
+    if (!top.negated() && n.kind == FormulaKind::conjunction && !has_name(top)) {
       stack.push_back(n.right_child());
       stack.push_back(n.left_child());
     } else {
@@ -80,7 +87,7 @@ std::vector<Formula> Naming::conjuncts(Formula f) const {
 }
 
 bool Naming::has_name(Formula f) const {
-  return formula_names_.contains(f) || formula_names_.contains(!f);
+  return formula_names_.contains(f) || formula_names_.contains(!f) || is_shared(f);
 }
 
 std::vector<Formula> Naming::conjuncts_shown(Formula f, const guard::Settled& known) const {
@@ -141,7 +148,7 @@ std::string Naming::show(Formula f, bool nested, Budget& left) const {
   if (left.known != nullptr)
     if (const std::optional<bool> known = left.known->value(f)) f = guard::constant(*known);
   if (f.is_constant()) return f.is_true() ? "true" : "false";
-  if (left.atoms <= 0 || left.depth <= 0) return beyond(f);
+  if (left.atoms <= 0 || left.depth <= 0 || is_shared(f)) return beyond(f);
   if (const auto named = formula_names_.find(f); named != formula_names_.end())
     return boolean(named->second, true);
   if (const auto named = formula_names_.find(!f); named != formula_names_.end())

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/lower/origin.hpp>
+#include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::report {
 
@@ -42,6 +43,14 @@ Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
     }
   }
   if (java != nullptr) prepare_java();
+  // Short names are numbered in the order of their use.
+  if (!is_deferred()) name_inputs();
+  for (std::size_t i = 0; i < c.heap.input_count(); ++i)
+    if (const auto& kind = c.heap[Location::input(i)].kind) kinds_[kind->choice] = i;
+}
+
+void Naming::name_inputs() const {
+  const semantics::Config& c = config_;
   std::map<std::string, int> used;
   const auto classes_at = classes_by_name();
   for (std::size_t i = 0; i < c.heap.input_count(); ++i) {
@@ -53,7 +62,6 @@ Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
       text += fmt::format(" ({})", class_of(Location::input(i)));
     if (const int before = used[text]++; before > 0) text += fmt::format(" ({})", before + 1);
     input_names_.push_back(std::move(text));
-    if (const auto& kind = c.heap[Location::input(i)].kind) kinds_[kind->choice] = i;
   }
 }
 
@@ -89,7 +97,8 @@ std::string Naming::path(const AccessPathPtr& p) const {
   std::vector<const semantics::AccessPath*> hops;
   for (const auto* at = p.get(); at != nullptr && !paths_.contains(at); at = at->base.get())
     hops.push_back(at);
-  for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop) paths_.emplace(*hop, extended(**hop));
+  for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop)
+    paths_.emplace(*hop, is_deferred() ? derived(**hop) : extended(**hop));
   if (!p) return {};
   const PathText& found = paths_.at(p.get());
   if (found.visibility == Visibility::internal) ++internals_shown_;
@@ -100,7 +109,7 @@ std::string Naming::boolean(const AccessPathPtr& p, bool holds) const {
   std::string name = path(p);
   if (holds) return name;
   if (paths_.at(p.get()).visibility != Visibility::equation) return "not " + name;
-  return name.insert(name.rfind(" = ") + 1, "!");
+  return name.insert((!p->base ? paths_.at(p.get()).operator_at : name.rfind(" = ")) + 1, "!");
 }
 
 bool Naming::is_internal(guard::Formula f) const {
@@ -160,6 +169,9 @@ std::string Naming::object(Location l) const {
   if (l.is_symbolic()) return symbolic(config_.inputs.symbolic[l.index()]);
   if (std::string value = java_value(l); !value.empty()) return value;
   if (!l.is_input()) return fmt::format("new {} #{}", type(config_.heap[l].of), l.index() + 1);
+  if (is_deferred() && l.index() < semantics::given_inputs(program_))
+    return path(config_.heap.input(l).name);
+  if (input_names_.empty()) name_inputs();
   return input_names_[l.index()];
 }
 

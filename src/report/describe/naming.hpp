@@ -2,16 +2,21 @@
 // Words for what is inside a state: access paths, objects, formulas, integer terms.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/settled.hpp>
+#include <heapsum/guard/walk.hpp>
 #include <heapsum/java/reader.hpp>
+#include <heapsum/report/findings.hpp>
 #include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
 
@@ -90,6 +95,18 @@ class Naming {
   [[nodiscard]] std::string show_pick(guard::ChoiceId c, std::uint32_t value, bool picked) const;
   [[nodiscard]] std::size_t fresh_targets(const semantics::InputReference& r) const;
 
+  // With deferred sets; in derived_names.cpp.
+  [[nodiscard]] bool is_deferred() const { return config_.is_deferred(); }
+  /// These conjunctions get short names.
+  void share(std::span<const guard::Formula> parts);
+  /// Returns nothing for a field that reports leave out.
+  [[nodiscard]] std::optional<Equation> assignment(const semantics::AccessPathPtr& place,
+                                                   const semantics::Value& v) const;
+  [[nodiscard]] std::string value(const semantics::Value& v) const;
+  /// Returns the meanings of the short names so far.
+  [[nodiscard]] std::vector<Equation> definitions() const;
+  [[nodiscard]] bool has_late_names() const { return has_late_names_; }
+
  private:
   static constexpr std::string_view kCall = "?";  // as a PathText's field: the n-th call of `start`
   /// backing: an array or list that holds another object's value · equation: the text is `x = C.F`.
@@ -99,12 +116,27 @@ class Naming {
     std::string start, field;
     std::size_t times;
     Visibility visibility = Visibility::shown;
+    std::size_t operator_at = 0;  // in an equation between terms
+    bool is_late = false;         // it passes a field after a write
   };
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
   [[nodiscard]] PathText extended(const semantics::AccessPath& p) const;
   [[nodiscard]] static std::string text(const PathText& p);
   [[nodiscard]] std::string boolean(const semantics::AccessPathPtr& p, bool holds) const;
+
+  [[nodiscard]] PathText derived(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::string index_text(guard::NumberTerm index) const;
+  [[nodiscard]] std::string select_text(
+      const std::vector<guard::Cell<semantics::Location>>& cases) const;
+  [[nodiscard]] std::string as_it_is(guard::NumberTerm t) const;
+  std::string define(char letter, std::function<std::string()> meaning) const;
+  std::string short_name(guard::Formula f) const;
+  std::string short_name(guard::NumberTerm t) const;
+  [[nodiscard]] bool is_shared(guard::Formula f) const {
+    return f != defined_ && shared_.contains(f.node());
+  }
+  void name_inputs() const;
 
   // In java/java_naming.cpp.
   void prepare_java();
@@ -159,11 +191,18 @@ class Naming {
       is_latin_{};                           // by string, as the path condition says
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
   mutable std::unordered_map<const semantics::AccessPath*, PathText> paths_;
-  std::vector<std::string> input_names_;               // of the input objects; no two alike
+  mutable std::vector<std::string> input_names_;       // of the input objects; no two alike
   std::map<guard::ChoiceId, std::size_t> references_;  // choice → index into Inputs::references
   std::map<guard::ChoiceId, std::size_t> kinds_;       // choice → input object whose class it is
   std::map<guard::Formula, semantics::AccessPathPtr> formula_names_;
   std::map<guard::NumberTerm, semantics::AccessPathPtr> integer_names_;
+  std::unordered_set<std::uint32_t> shared_;  // nodes
+  mutable std::vector<std::pair<std::string, std::function<std::string()>>> definitions_;
+  mutable std::map<char, std::size_t> short_names_;
+  mutable std::unordered_map<guard::NodeRef, std::string, guard::NodeHash> named_nodes_;
+  mutable guard::Formula defined_{};                         // whose meaning is being shown
+  mutable const semantics::AccessPath* assigned_ = nullptr;  // it gets no short name
+  mutable bool is_in_index_ = false, has_late_names_ = false;
 };
 
 }  // namespace heapsum::report

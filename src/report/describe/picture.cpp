@@ -55,7 +55,14 @@ class Painter {
     return {std::move(name), type.resolved.is_number() ? FieldKind::number : FieldKind::reference};
   }
   FieldPicture field(std::string name, Shape shape, const Value& v) {
-    return {std::move(name), std::move(shape.type), shape.kind, cases(v), false, false};
+    const auto* r = std::get_if<Reference>(&v);
+    return {std::move(name),
+            std::move(shape.type),
+            shape.kind,
+            cases(v),
+            false,
+            false,
+            naming_.is_deferred() && r != nullptr && r->of_input()};
   }
 
   void root(std::string name, Shape shape, const Value& v) {

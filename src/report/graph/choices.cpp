@@ -10,13 +10,6 @@
 
 namespace heapsum::report {
 
-syntax::ClassId declaring_class(const syntax::Program& program, syntax::ClassId of,
-                                syntax::FieldSlot slot) {
-  while (program[of].extends && slot.index() < program[of].inherited)
-    of = program[of].extends->resolved;
-  return of;
-}
-
 PathGraph::Node typed(PathGraph::Node node, syntax::Type type) {
   if (type.is_reference()) node.sort = PathGraph::Sort::reference;
   if (!type.is_number()) return node;
@@ -26,7 +19,6 @@ PathGraph::Node typed(PathGraph::Node node, syntax::Type type) {
 }
 
 void GraphBuilder::translate_choices() {
-  if (program_.has_this()) references_[Location::input(0)] = parameter(syntax::LocalSlot(0));
   std::vector<semantics::InputReference> all;
   for (std::size_t i = 0; i < config_.inputs.references.size(); ++i)
     all.push_back(config_.inputs.references[i]);
@@ -124,6 +116,7 @@ GraphBuilder::Index GraphBuilder::has_class(Index reference,
 }
 
 GraphBuilder::Index GraphBuilder::reference(Location l) {
+  if (l.is_symbolic() && config_.is_deferred()) return references_.at(l);
   if (l.is_symbolic()) return content_of(config_.inputs.symbolic[l.index()]);
   if (!l.is_object()) return NodeTable::kNull;
   if (const auto known = references_.find(l); known != references_.end()) return known->second;
@@ -133,12 +126,20 @@ GraphBuilder::Index GraphBuilder::reference(Location l) {
              {.kind = Kind::object, .sort = PathGraph::Sort::reference, .value = object});
 }
 
-GraphBuilder::Index GraphBuilder::cell(Location holder, syntax::FieldSlot slot) {
+syntax::ClassId GraphBuilder::owner_of(Location holder, syntax::FieldSlot slot) const {
   syntax::ClassId of = config_.heap[holder].of;
   for (const syntax::ClassId one : config_.heap.classes(holder))
     if (syntax::has_slot(program_, one, slot)) of = one;
+  return of;
+}
+
+GraphBuilder::Index GraphBuilder::cell(Location holder, syntax::FieldSlot slot) {
+  return cell(reference(holder), owner_of(holder, slot), slot);
+}
+
+GraphBuilder::Index GraphBuilder::cell(Index holder, syntax::ClassId of, syntax::FieldSlot slot) {
   PathGraph::Node node =
-      typed({Kind::field, {reference(holder)}}, syntax::field(program_, of, slot).type.resolved);
+      typed({Kind::field, {holder}}, syntax::field(program_, of, slot).type.resolved);
   node.owner = naming_.type(declaring_class(program_, of, slot));
   if (syntax::is_array(program_, of) && slot != syntax::kLength) {
     node.kind = Kind::element;

@@ -8,9 +8,15 @@
 namespace heapsum::report {
 
 GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
-                           const semantics::Config& ended)
-    : program_(program), naming_(naming), config_(ended) {
+                           const semantics::Config& ended, Symbols symbols)
+    : program_(program), naming_(naming), config_(ended), symbols_(std::move(symbols)) {
   for (std::size_t i = 0; i < ended.heap.input_count(); ++i) add_object(Location::input(i));
+  if (program.has_this()) references_[Location::input(0)] = parameter(syntax::LocalSlot(0));
+}
+
+GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
+                           const semantics::Config& ended)
+    : GraphBuilder(program, naming, ended, nullptr) {
   translate_choices();
   std::vector<Index> tests;
   for (const guard::PathNode* n : ended.path.after(0))
@@ -18,7 +24,10 @@ GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
   graph_.tests = nodes_.all(tests);
   graph_.bounds = nodes_.all(bounds_);
   if (has_result(naming, ended)) graph_.result = value(ended.outcome().value, NodeTable::kNull);
-  for (std::size_t object = 0; object < locations_.size(); ++object) add_writes(object);
+  for (std::size_t object = 0; object < locations_.size(); ++object)
+    add_writes(object, [&](syntax::FieldSlot slot, Index at_entry) {
+      return value(ended.heap[locations_[object]].fields[slot.index()], at_entry);
+    });
 }
 
 void GraphBuilder::add_object(Location l) {
@@ -26,7 +35,9 @@ void GraphBuilder::add_object(Location l) {
   graph_.objects.push_back({naming_.object(l), naming_.class_of(l), l.is_input(), l.index() + 1});
 }
 
-void GraphBuilder::add_writes(std::size_t object) {
+void GraphBuilder::add_writes(
+    std::size_t object,
+    const std::function<Index(syntax::FieldSlot, Index at_entry)>& final_value) {
   const Location l = locations_[object];
   graph_.objects[object].reference = reference(l);
   if (naming_.is_value(l)) return;
@@ -41,7 +52,7 @@ void GraphBuilder::add_writes(std::size_t object) {
     if (is_unread || std::ranges::none_of(config_.heap.classes(l), has_it) ||
         syntax::field(program_, known.of, slot).is_ghost || naming_.field(known.of, slot).empty())
       continue;
-    const Index at_entry = cell(l, slot), at_end = value(known.fields[f], at_entry);
+    const Index at_entry = cell(l, slot), at_end = final_value(slot, at_entry);
     if (at_end != at_entry) graph_.objects[object].writes.push_back({at_entry, at_end});
   }
 }
@@ -79,6 +90,8 @@ GraphBuilder::Index GraphBuilder::translated(guard::NodeRef root) {
   guard::post_order(
       terms, root, stack, [&](guard::NodeRef n) { return translated_.contains(n); },
       [&](guard::NodeRef n) {
+        const Index defined = symbols_ ? symbols_(n) : guard::kAbsent;
+        if (defined != guard::kAbsent) return void(translated_.emplace(n, defined));
         translated_.emplace(n, n.is_number ? translate(terms.number_node(n.index))
                                            : translate(terms.node(n.index)));
       });

@@ -3,10 +3,12 @@
 // an equation between such terms [ehs, fig. 8]. The graph then is a function of the input, and has no choices.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <span>
 
 #include <heapsum/guard/walk.hpp>
+#include <heapsum/semantics/deferred.hpp>
 
 #include "describe/naming.hpp"
 #include "node_table.hpp"
@@ -27,6 +29,13 @@ class GraphBuilder {
  private:
   using Kind = PathGraph::Kind;
   using Location = semantics::Location;
+  /// Returns the node of a symbol that a trace defines, and else guard::kAbsent.
+  using Symbols = std::function<Index(guard::NodeRef)>;
+  friend class TraceGraph;
+
+  /// Adds only the objects.
+  GraphBuilder(const syntax::Program& program, const Naming& naming, const semantics::Config& ended,
+               Symbols symbols);
 
   // The input, in choices.cpp.
   void translate_choices();
@@ -36,6 +45,8 @@ class GraphBuilder {
   Index has_class(Index reference, std::span<const syntax::ClassId> classes);
   Index reference(Location l);
   Index cell(Location holder, syntax::FieldSlot slot);
+  Index cell(Index holder, syntax::ClassId of, syntax::FieldSlot slot);
+  [[nodiscard]] syntax::ClassId owner_of(Location holder, syntax::FieldSlot slot) const;
   Index parameter(syntax::LocalSlot slot);
   Index content_of(const auto& unknown) {
     return unknown.holder.is_null() ? parameter(unknown.parameter)
@@ -46,12 +57,14 @@ class GraphBuilder {
   Index translate(const guard::FormulaNode& n);
   Index translate(const guard::NumberNode& n);
   Index value(const semantics::Value& v, Index at_entry);
-  void add_writes(std::size_t object);
+  void add_writes(std::size_t object,
+                  const std::function<Index(syntax::FieldSlot, Index at_entry)>& final_value);
   void add_object(Location l);
 
   const syntax::Program& program_;
   const Naming& naming_;
   const semantics::Config& config_;
+  Symbols symbols_;
   PathGraph graph_;
   NodeTable nodes_{graph_.nodes};
   std::vector<Location> locations_;  // by object
@@ -61,9 +74,7 @@ class GraphBuilder {
   std::unordered_map<guard::NodeRef, Index, guard::NodeHash> translated_;
 };
 
-/// The class that declares a slot of objects of class `of`.
-syntax::ClassId declaring_class(const syntax::Program& program, syntax::ClassId of,
-                                syntax::FieldSlot slot);
+using semantics::deferred::declaring_class;
 /// The node with the sort of the type.
 PathGraph::Node typed(PathGraph::Node node, syntax::Type type);
 

@@ -55,6 +55,9 @@ json effects_json(const PathEffects& p) {
   if (!p.path.exception.empty()) made["exception"] = p.path.exception;
   if (!p.path.bound.empty()) made["bound"] = p.path.bound;
   if (p.path.graph) made["graph"] = part(*p.path.graph);
+  if (p.path.log) made["writes"] = part(p.path.log->writes);
+  if (p.path.log && !p.path.log->definitions.empty())
+    made["definitions"] = part(p.path.log->definitions);
   if (p.path.where) made["where"] = part(*p.path.where);
   return made;
 }

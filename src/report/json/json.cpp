@@ -15,7 +15,8 @@ namespace {
 
 using nlohmann::json;
 
-json json_of(const Stats& s) {
+json json_of(const Tail& tail) {
+  const Stats& s = tail.stats;
   json all{{"paths",
             {{"complete", s.complete},
              {"cut", s.cut},
@@ -28,6 +29,7 @@ json json_of(const Stats& s) {
            {"seconds", s.seconds},
            {"solver_seconds", s.solver_seconds},
            {"peak_memory_bytes", s.peak_memory_bytes}};
+  if (!tail.sets.empty()) all["sets"] = tail.sets;
   if (!s.search.empty()) all["search"] = s.search;
   return all;
 }
@@ -72,6 +74,10 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   write(path.condition, to);
   to.key("decisions");
   report::write(path.decisions, to);
+  if (path.log && !path.log->definitions.empty()) {
+    to.key("definitions");
+    report::write(path.log->definitions, to);
+  }
   write_if_any("exception", path.exception, to);
   if (path.graph) {
     to.key("graph");
@@ -90,6 +96,7 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   to.key("outcome");
   to.text(word(path.outcome));
   write_if_any("printed", path.printed, to);
+  if (path.log) write_if_any("result", path.log->result, to);
   if (path.thrown_at) {
     to.key("thrown_at");
     report::write(*path.thrown_at, to);
@@ -109,6 +116,10 @@ std::size_t write(const PathFinding& path, JsonLine& to) {
   if (path.witness && path.witness->java) {
     to.key("witness_in_java");
     to.text(in_one_line(*path.witness));
+  }
+  if (path.log) {
+    to.key("writes");
+    report::write(path.log->writes, to);
   }
   to.close('}');
   return number_at;
@@ -143,11 +154,35 @@ class JsonWriter final : public Writer {
     out() << (paths() == 0 ? "],\n" : "\n],\n")
           << fmt::format("\"complete\": {},\n", tail.complete())
           << fmt::format("\"reasons\": {},\n", text_of(tail.reasons))
-          << fmt::format("\"stats\": {}\n", text_of(json_of(tail.stats))) << "}\n";
+          << fmt::format("\"stats\": {}\n", text_of(json_of(tail))) << "}\n";
   }
 };
 
 }  // namespace
+
+void write(const std::vector<PathLog::Write>& writes, JsonLine& to) {
+  to.open('[');
+  for (const auto& [number, assignment] : writes) {
+    to.open('{');
+    write_if_any("field", assignment.left, to);
+    to.key("number");
+    to.number(number);
+    write_if_any("value", assignment.right, to);
+    to.close('}');
+  }
+  to.close(']');
+}
+
+void write(const std::vector<Equation>& definitions, JsonLine& to) {
+  to.open('[');
+  for (const auto& [name, meaning] : definitions) {
+    to.open('{');
+    write_if_any("name", name, to);
+    write_if_any("value", meaning, to);
+    to.close('}');
+  }
+  to.close(']');
+}
 
 std::unique_ptr<Writer> make_json_writer(std::ostream& out) {
   return std::make_unique<JsonWriter>(out);

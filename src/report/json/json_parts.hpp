@@ -19,6 +19,8 @@ void write(const PlaceInSource& where, JsonLine& to);
 void write(const PathGraph& graph, JsonLine& to);
 void write(const HeapPicture& heap, JsonLine& to);
 void write(const std::vector<Decision>& decisions, JsonLine& to);
+void write(const std::vector<PathLog::Write>& writes, JsonLine& to);
+void write(const std::vector<Equation>& definitions, JsonLine& to);
 /// As to_json(heap), on one line.
 void write(const HeapLiteral& heap, JsonLine& to);
 

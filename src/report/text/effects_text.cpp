@@ -16,6 +16,8 @@
 #include "text/text_layout.hpp"
 #include "text/text_path.hpp"
 
+#include <algorithm>
+
 namespace heapsum::report {
 
 namespace {
@@ -30,6 +32,7 @@ class EffectsText {
     fmt::print(out_, "path {}  {}\n", p.path.number, ending(p.path));
     const char* label = "  when";
     for (const std::string& conjunct : p.path.condition) line(std::exchange(label, ""), conjunct);
+    if (p.path.log && is_intricate(p)) return log(*p.path.log, p);
     bool is_all = true;
     for (const EffectField* f : p.changes()) {
       line("  writes",
@@ -45,6 +48,27 @@ class EffectsText {
   }
 
  private:
+  static bool is_intricate(const PathEffects& p) {
+    return p.path.log->has_late_reads || !p.path.log->definitions.empty() ||
+           std::ranges::any_of(p.changes(), [](const EffectField* f) {
+             return in_one_line(f->after).size() > kLineWidth;
+           });
+  }
+
+  /// The writes in order, in place of the guarded values before and after.
+  void log(const PathLog& done, const PathEffects& p) {
+    const char* label = "  writes";
+    for (const std::string& write : write_texts(done)) line(std::exchange(label, ""), write);
+    if (done.writes.empty()) line("  changes", "nothing");
+    std::size_t definitions = done.definitions_of_path;
+    for (const EffectObject& o : p.objects)
+      if (o.fate == Fate::lost) line("  loses", o.name), definitions = done.definitions_of_objects;
+    label = "  where";
+    for (const std::string& name : definition_texts(std::span(done.definitions).first(definitions)))
+      line(std::exchange(label, ""), name);
+    out_ << '\n';
+  }
+
   void line(std::string_view label, const std::string& text) {
     std::string margin = padded(std::string(label), kLabelWidth);
     for (const std::string& part : wrapped(text, kLineWidth - kLabelWidth)) {
@@ -55,7 +79,8 @@ class EffectsText {
 
   static std::string ending(const PathFinding& path) {
     if (path.outcome == OutcomeKind::returned)
-      return path.value.empty() ? "returned" : "returned " + path.value;
+      return path.value.empty() ? "returned"
+                                : "returned " + (path.log ? path.log->result : path.value);
     if (path.outcome == OutcomeKind::cut) return fmt::format("cut by {}, so far", path.bound);
     const std::string what = with_exception(path.outcome, path.exception);
     return path.where ? fmt::format("{} at {}", what, place_text(*path.where)) : what;

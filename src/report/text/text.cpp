@@ -103,9 +103,11 @@ class FigureTable {
   std::ostream& out_;
 };
 
-void write_stats(const Stats& stats, const Ink& ink, std::ostream& out) {
+void write_stats(const Tail& tail, const Ink& ink, std::ostream& out) {
+  const Stats& stats = tail.stats;
   out << '\n' << ink.bold("statistics") << '\n';
   FigureTable table(out);
+  if (!tail.sets.empty()) table.row("location sets", tail.sets);
   table.row("states", grouped(stats.states));
   table.row("steps", grouped(stats.steps));
   if (!stats.joins.empty()) table.title("merged states");
@@ -134,7 +136,7 @@ void write_stats(const Stats& stats, const Ink& ink, std::ostream& out) {
 }
 
 /// The signs that need a word, where they are used.
-enum Sign : std::uint32_t { kUnread = 1, kOpen = 2, kOneOf = 4 };
+enum Sign : std::uint32_t { kUnread = 1, kOpen = 2, kOneOf = 4, kLate = 8 };
 
 std::uint32_t signs(const PathFinding& path, const TextStyle& style) {
   std::uint32_t used = 0;
@@ -155,6 +157,11 @@ std::uint32_t signs(const PathFinding& path, const TextStyle& style) {
 
 void write_legend(std::uint32_t used, const Ink& ink, std::ostream& out) {
   if (used != 0) out << '\n';
+  if ((used & kLate) != 0)
+    out << ink.faint(
+               "a.f@2: the field after write 2, which may have changed it; a.f: the field at the "
+               "start")
+        << '\n';
   if ((used & kOpen) != 0)
     out << ink.faint("a | b: the input may hold either there, as far as the condition allows")
         << '\n';
@@ -169,9 +176,14 @@ class TextWriter final : public Writer {
   TextWriter(const TextStyle& style, std::ostream& out)
       : Writer(out), style_(style), ink_(style.color) {}
 
+  [[nodiscard]] Formulas formulas() const override {
+    return style_.verbose ? Formulas::shortened : Formulas::brief;
+  }
+
   [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
     RenderedPath made = report::rendered(path, style_);
     if (shows_heap(path, style_)) made.signs = signs(path, style_);
+    if (path.log && path.log->has_late_reads) made.signs |= kLate;
     return made;
   }
 
@@ -181,7 +193,7 @@ class TextWriter final : public Writer {
   void close(const Head& head, const Tail& tail) override {
     write_legend(used_, ink_, out());
     write_summary(head.options, tail, ink_, out());
-    if (style_.show_stats) write_stats(tail.stats, ink_, out());
+    if (style_.show_stats) write_stats(tail, ink_, out());
   }
 
   TextStyle style_;

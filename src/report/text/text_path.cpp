@@ -131,7 +131,8 @@ void write_roots(const PathFinding& path, const TextStyle& style, const Ink& ink
   Block result("result", ink, out);
   for (const FieldPicture& root : path.heap.roots) {
     if (root.name != "result" && root.name != "this") write_root(root, style, input);
-    if (root.name == "result" && !is_settled(root)) write_root(root, style, result);
+    if (root.name == "result" && !is_settled(root) && (!path.log || style.verbose))
+      write_root(root, style, result);
   }
   for (const FieldPicture& field : path.heap.statics)
     if (style.verbose || !field.is_blank) write_root(field, style, statics);
@@ -159,6 +160,7 @@ void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink,
 }
 
 std::string result_text(const PathFinding& path) {
+  if (path.log) return path.log->result;
   const bool one = path.heap.roots.empty() || is_settled(path.heap.roots.back());
   return one ? path.value : "one of several objects or null: see result";
 }
@@ -235,6 +237,30 @@ void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std
                            place_text(d.where)));
 }
 
+void write_lines(Block block, const std::vector<std::string>& texts) {
+  for (const std::string& text : texts) {
+    std::string margin;
+    for (const std::string& line : wrapped(text, kLineWidth - kIndent - 4))
+      block.line(std::exchange(margin, "    ") + line);
+  }
+}
+
+/// Beside the writes, a heap is worth its lines only if they are few.
+bool is_short(const HeapPicture& heap) {
+  constexpr std::size_t kMostObjects = 8, kMostGuards = 6, kWidestGuard = 60;
+  std::size_t guards = 0, longest = 0;
+  const auto count = [&](const FieldPicture& field) {
+    for (const Case& c : field.cases) {
+      if (field.has_plain_guards || c.guard.empty()) continue;
+      ++guards;
+      longest = std::max(longest, c.guard.size());
+    }
+  };
+  std::ranges::for_each(heap.statics, count);
+  for (const ObjectPicture& object : heap.objects) std::ranges::for_each(object.fields, count);
+  return heap.objects.size() <= kMostObjects && guards <= kMostGuards && longest <= kWidestGuard;
+}
+
 /// More than people read.
 bool is_long(const FieldPicture& field) {
   constexpr std::size_t kLongest = 4 * kLineWidth;
@@ -249,10 +275,11 @@ bool is_long(const FieldPicture& field) {
 }  // namespace
 
 bool is_untouched(const FieldPicture& field, const std::string& path) {
-  return std::all_of(field.cases.begin(), field.cases.end(), [&](const Case& c) {
-    return c.guard == path + " = " + c.value || c.guard == path + " is fresh" ||
-           c.guard == path + " != null";
-  });
+  return field.has_plain_guards ||
+         std::all_of(field.cases.begin(), field.cases.end(), [&](const Case& c) {
+           return c.guard == path + " = " + c.value || c.guard == path + " is fresh" ||
+                  c.guard == path + " != null";
+         });
 }
 
 bool leaves_guards_out(const FieldPicture& field, const TextStyle& style) {
@@ -263,7 +290,23 @@ std::string place_text(const PlaceInSource& where) {
   return where.text.empty() ? shown(where) : fmt::format("{}  {}", shown(where), where.text);
 }
 
+std::vector<std::string> write_texts(const PathLog& log) {
+  std::vector<std::string> all;
+  for (const auto& [number, assignment] : log.writes)
+    all.push_back(fmt::format("{}  {} := {}", number, assignment.left, assignment.right));
+  return all;
+}
+
+std::vector<std::string> definition_texts(std::span<const Equation> definitions) {
+  std::vector<std::string> all;
+  for (const auto& [name, meaning] : definitions) all.push_back(name + " = " + meaning);
+  return all;
+}
+
 bool shows_heap(const PathFinding& path, const TextStyle& style) {
+  if (path.log && !style.verbose &&
+      (path.log->definitions.size() > path.log->definitions_of_path || !is_short(path.heap)))
+    return false;
   return style.verbose ||
          (path.outcome != OutcomeKind::cut && path.outcome != OutcomeKind::excluded);
 }
@@ -279,6 +322,13 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   if (path.thrown_at) Block("thrown", ink, out).line("at " + place_text(*path.thrown_at));
   Block when("when", ink, out);
   write_conditions(path, when);
+  if (path.log) {
+    const std::span<const Equation> definitions = path.log->definitions;
+    write_lines(Block("writes", ink, out), write_texts(*path.log));
+    write_lines(Block("where", ink, out),
+                definition_texts(style.verbose ? definitions
+                                               : definitions.first(path.log->definitions_of_path)));
+  }
   if (path.heaps_left_out) Block("bound", ink, out).line("larger inputs are left out of this path");
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);

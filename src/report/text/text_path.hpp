@@ -6,10 +6,16 @@
 
 #include "text_layout.hpp"
 
+#include <span>
+
 namespace heapsum::report {
 
 RenderedPath rendered(const PathFinding& path, const TextStyle& style);
-/// Cut and excluded paths show theirs only where it is asked for.
+/// "2  b.n := 1 + b.n@1"
+std::vector<std::string> write_texts(const PathLog& log);
+/// "r2 = r1.boss@2"
+std::vector<std::string> definition_texts(std::span<const Equation> definitions);
+/// Cut and excluded paths, and long heaps beside a log, show only where it is asked for.
 bool shows_heap(const PathFinding& path, const TextStyle& style);
 /// The content is what the input has there, each case under the guard that says just that; `path` is its name in the input.
 bool is_untouched(const FieldPicture& field, const std::string& path);

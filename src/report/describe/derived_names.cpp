@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Names in a path with deferred sets: `a.f@2`, `a[i]`, and short names for what would be long. With those, no formula is cut,
+// and the text grows in proportion to the path.
+#include <heapsum/base/match.hpp>
+#include <heapsum/semantics/expansion.hpp>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "describe/naming.hpp"
+
+namespace heapsum::report {
+
+Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
+  using semantics::Derivation;
+  constexpr std::size_t kLongestName = 72;
+  const auto name = [&](semantics::Location l) { return operand(semantics::Reference(l)); };
+  const auto plain = [](std::string text) { return PathText{std::move(text), {}, 0}; };
+  PathText made =
+      !p.derivation
+          ? extended(p)
+          : std::visit(
+                match{[&](std::monostate) { return extended(p); },
+                      [&](const Derivation::Allocated& one) { return plain(object(one.object)); },
+                      [&](const Derivation::Index& index) {
+                        return plain(fmt::format("{}[{}]", text(paths_.at(p.base.get())),
+                                                 index_text(index.term)));
+                      },
+                      [&](const Derivation::Select& select) {
+                        return plain(
+                            define('r', [this, &select] { return select_text(select.cases); }));
+                      },
+                      [&](const Derivation::Same& same) {
+                        const std::string left = name(same.a);
+                        return PathText{
+                            left + " = " + name(same.b), {}, 0, Visibility::equation, left.size()};
+                      },
+                      [&](const Derivation::Among& among) {
+                        std::vector<std::string> cases;
+                        cases.reserve(among.classes.size());
+                        for (const auto& of : among.classes)
+                          cases.push_back(name(among.reference) +
+                                          (of ? " is a " + type(*of) : " = null"));
+                        return plain(cases.size() == 1
+                                         ? cases[0]
+                                         : fmt::format("({})", fmt::join(cases, " or ")));
+                      }},
+                p.derivation->form);
+  if (!p.base) return made;
+  const bool is_base_late = paths_.at(p.base.get()).is_late,
+             is_late = p.derivation && p.derivation->after > 0;
+  if (is_late)
+    made = {fmt::format("{}@{}", text(made), p.derivation->after), {}, 0, made.visibility};
+  has_late_names_ |= is_late;
+  const bool is_long = (is_late && is_base_late) || made.start.size() > kLongestName;
+  if (is_long && &p != assigned_ && made.visibility == Visibility::shown &&
+      syntax::field(program_, p.owner, p.field).type.resolved.is_reference())
+    made = plain(define('r', [whole = text(made)] { return whole; }));
+  made.is_late = is_late || is_base_late;
+  return made;
+}
+
+std::string Naming::index_text(guard::NumberTerm index) const {
+  if (is_in_index_ && !index.is_literal() && terms_.node(index).kind != guard::NumberKind::symbol)
+    return short_name(index);
+  const bool was_in_index = std::exchange(is_in_index_, true);
+  std::string shown = as_it_is(index);
+  is_in_index_ = was_in_index;
+  return shown;
+}
+
+std::string Naming::select_text(const std::vector<guard::Cell<semantics::Location>>& cases) const {
+  std::string shown;
+  for (const auto& one : cases) {
+    const std::string value = operand(semantics::Reference(one.value));
+    shown += &one == &cases.back() ? value
+                                   : fmt::format("if {} then {} else ", formula(one.guard), value);
+  }
+  return shown;
+}
+
+std::string Naming::define(char letter, std::function<std::string()> meaning) const {
+  const std::vector<std::string>& taken = program_[program_.entry].local_names;
+  std::string name;
+  do {
+    name = fmt::format("{}{}", letter, ++short_names_[letter]);
+  } while (std::ranges::count(taken, name) > 0);
+  definitions_.emplace_back(name, std::move(meaning));
+  return name;
+}
+
+std::string Naming::short_name(guard::Formula f) const {
+  const guard::Formula positive = f.negated() ? !f : f;
+  std::string& name = named_nodes_[{false, f.node()}];
+  if (name.empty())
+    name = define('c', [this, positive] {
+      defined_ = positive;
+      std::string meaning = formula(positive);
+      defined_ = {};
+      return meaning;
+    });
+  return f.negated() ? "not " + name : name;
+}
+
+std::string Naming::short_name(guard::NumberTerm t) const {
+  std::string& name = named_nodes_[{true, t.node()}];
+  if (name.empty()) name = define('n', [this, t] { return as_it_is(t); });
+  return name;
+}
+
+void Naming::share(std::span<const guard::Formula> parts) {
+  for (const guard::Formula f : parts)
+    if (terms_.node(f).kind == guard::FormulaKind::conjunction) shared_.insert(f.node());
+}
+
+std::optional<Equation> Naming::assignment(const semantics::AccessPathPtr& place,
+                                           const semantics::Value& v) const {
+  assigned_ = place.get();
+  const std::size_t internals = internals_shown_;
+  std::string left = path(place);
+  if (internals_shown_ != internals ||
+      (java_ != nullptr && field(place->owner, place->field).empty()))
+    return std::nullopt;
+  return Equation{std::move(left), value(v)};
+}
+
+std::string Naming::value(const semantics::Value& v) const {
+  if (const auto* r = std::get_if<semantics::Reference>(&v)) return operand(*r);
+  if (const auto* f = std::get_if<guard::Formula>(&v)) return formula(*f);
+  return as_it_is(std::get<guard::NumberTerm>(v));
+}
+
+std::vector<Equation> Naming::definitions() const {
+  std::vector<Equation> all;
+  // A meaning may add further definitions.
+  while (all.size() < definitions_.size()) {
+    const auto [name, meaning] = definitions_[all.size()];
+    all.push_back({name, meaning()});
+  }
+  return all;
+}
+
+}  // namespace heapsum::report

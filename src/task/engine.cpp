@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/task/engine.hpp>
+
+#include <heapsum/semantics/deferred.hpp>
+#include <heapsum/solver/traces.hpp>
+#include <heapsum/syntax/assumptions.hpp>
+
+namespace heapsum::task {
+namespace {
+
+/// Returns what keeps the paths from being explored one by one, or nothing.
+std::string_view other_strategy(const syntax::Program& program, const Settings& settings) {
+  const auto assumes = [](const syntax::Expr& e) {
+    return std::holds_alternative<syntax::Assume>(e.node);
+  };
+  if (settings.merge == explore::Merge::all ||
+      (settings.merge == explore::Merge::calls && std::ranges::any_of(program.exprs, assumes)))
+    return "merging";
+  return settings.invariant == Invariant::search && syntax::has_assumptions(program)
+             ? "--invariant search"
+             : "";
+}
+
+bool is_plain_summary(const syntax::Program& program, const Settings& settings) {
+  return settings.mode.policy == semantics::PolicyName::summary &&
+         other_strategy(program, settings).empty();
+}
+
+std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const Settings& settings,
+                                           const semantics::Bounds& bounds, guard::Terms& terms,
+                                           solver::ChainOptions options) {
+  constexpr std::size_t kTableRows = 131072;
+  if (!is_plain_summary(program, settings)) return solver::make_chain(terms, options);
+  if (settings.sets == Sets::deferred && semantics::deferred::obstacle(program, bounds).empty())
+    return solver::make_trace_solver(terms, options);
+  options.table_rows = kTableRows;
+  return solver::make_chain(terms, options);
+}
+
+semantics::Bounds with_sharing(const syntax::Program& program, const Settings& settings,
+                               semantics::Bounds bounds) {
+  constexpr std::uint32_t kSharesFrom = 4;
+  // The names of a Java input need one field for each choice.
+  if (is_plain_summary(program, settings) && settings.shares_choices &&
+      !program.is_from_class_files() && !bounds.has_published_rule)
+    bounds.shares_from = kSharesFrom;
+  return bounds;
+}
+
+}  // namespace
+
+std::string sets_in_use(const syntax::Program& program, const Settings& settings,
+                        const semantics::Bounds& bounds) {
+  if (settings.mode.policy != semantics::PolicyName::summary) return {};
+  if (settings.sets == Sets::listed) return "listed";
+  std::string_view need = other_strategy(program, settings);
+  if (need.empty()) need = semantics::deferred::obstacle(program, bounds);
+  return need.empty() ? "deferred" : "listed, for " + std::string(need);
+}
+
+Engine::Engine(const syntax::Program& program, const Settings& settings,
+               const semantics::Bounds& bounds, guard::Terms& terms,
+               const solver::ChainOptions& options)
+    : solver(solver_for(program, settings, bounds, terms, options)),
+      machine(program, settings.mode.policy, with_sharing(program, settings, bounds), terms,
+              *solver) {}
+
+}  // namespace heapsum::task
