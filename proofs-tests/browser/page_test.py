@@ -28,7 +28,19 @@ PAGES = {
     "comparison": "compare examples/lists/contains.javalite --k 1..3 --format html",
     "probability": "prob examples/probability/triangle.javalite --range *=0..5 --places branches --format html",
     "many": "run examples/lists/contains.javalite --mode lazy --k 5 --format html",
+    "swap": "run examples/aliasing/swap.javalite --format html",
+    "listed swap": "run examples/aliasing/swap.javalite --sets listed --format html",
+    "listed reverse": "run examples/lists/reverse.javalite --sets listed --format html",
+    "merged": "run examples/lists/reverse.javalite --merge all --format html",
+    "cache": "run proofs-tests/browser/lru-put.javalite --format html",
+    **{name: f"run proofs-tests/browser/aliases.javalite --entry Main.{name} --format html"
+       for name in ("overwritten", "ordered", "squared")},
 }
+OVERLAPPING_LABELS = """[...document.querySelectorAll('#path .heap svg')].flatMap((svg) => {
+  const labels = [...svg.querySelectorAll('text')].filter((one) => one.textContent).map((one) => [one.textContent, one.getBoundingClientRect()]);
+  const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  return labels.flatMap(([text, a], at) => labels.slice(0, at).filter(([, b]) => meet(a, b)).map(([other]) => [text, other]));
+})"""
 
 
 def page(name):
@@ -55,6 +67,27 @@ def steps_of(path):
     return [one for one, after in zip(path["decisions"], [*path["decisions"][1:], {}]) if not is_repeated(one, after)]
 
 
+def concrete_run(program: str, start: dict) -> dict:
+    """The path of the concrete machine on a single heap that has only references. Unread fields are null."""
+    def values(fields: list[dict]) -> dict:
+        return {name: None if to is None else f"o{to}" for name, to in targets(fields).items()}
+    roots = values(start["roots"])
+    objects = {f"o{at}": {"class": one["class"], "fields": values(one["fields"])} for at, one in enumerate(start["objects"])}
+    file = pathlib.Path(scratch.name) / "input.json"
+    file.write_text(json.dumps({"this": roots.pop("this"), "arguments": roots, "objects": objects}))
+    words = ["run", program, "--mode", "concrete", "--heap", file, "--format", "json"]
+    return json.loads(subprocess.run([given.heapsum, *words], cwd=root, check=True, capture_output=True).stdout)["paths"][0]
+
+
+def targets(fields: list[dict]) -> dict:
+    return {field["name"]: field["cases"][0].get("object") for field in fields}
+
+
+def shape(heap: dict) -> list[dict]:
+    """Objects are numbered breadth first, so isomorphic heaps have equal shapes."""
+    return [targets(heap["roots"]), *(targets(one["fields"]) for one in heap["objects"])]
+
+
 class PageTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -76,6 +109,20 @@ class PageTest(unittest.TestCase):
 
     def open(self, name):
         return self.browser.open(page(name))
+
+    def open_path(self, path: dict) -> None:
+        self.browser.run(f"openPath({path['number'] - 1})")
+
+    def show_guards(self) -> None:
+        if self.browser.count("#all-heaps"):
+            self.browser.click("#all-heaps")
+
+    def single_heaps(self, path: dict) -> list[dict]:
+        self.open_path(path)
+        return self.browser.run("pathView.heaps.cases.all")
+
+    def texts(self, selector: str) -> list[str]:
+        return self.browser.run(f"[...document.querySelectorAll({json.dumps(selector)})].map((one) => one.textContent)")
 
     def shown_rows(self):
         return self.browser.count("#rows .row")
@@ -155,9 +202,10 @@ class PageTest(unittest.TestCase):
         self.assertEqual([text.strip() for text in shown], path["condition"])
         self.assertEqual(b.count(".steps li"), len(steps_of(path)) + ("where" in path))
         self.assertEqual(b.count("#path .heap"), 2)
-        boxes = b.run("[...document.querySelectorAll('#path .heap')[1].querySelectorAll('text.head')].map((one) => one.textContent)")
+        self.show_guards()
+        boxes = list(zip(self.texts("#path .heap:nth-child(2) .head")[1:], self.texts("#path .heap:nth-child(2) .of")))
         for thing in path["heap"]["objects"]:
-            self.assertIn(f"{thing['name']} : {thing['class']}", boxes)
+            self.assertIn((thing["name"], thing["class"]), boxes)
         guards = [case["guard"] for fields in [path["heap"]["roots"], *(o["fields"] for o in path["heap"]["objects"])]
                   for field in fields if len(field["cases"]) > 1 for case in field["cases"]]
         for guard in guards:
@@ -188,31 +236,79 @@ class PageTest(unittest.TestCase):
             b.keys("]")
         self.assertEqual(len(seen), count)
 
-    def test_guards_are_understood(self):
-        """Of each list of guarded values: which heaps a path stands for."""
+    def test_a_path_has_its_writes_result_and_short_names(self) -> None:
+        self.open("reverse")
+        path = next(one for one in findings("reverse")["paths"] if one.get("definitions") and "result" in one)
+        self.open_path(path)
+        self.assertEqual(self.texts("#writes dt"), [str(one["number"]) for one in path["writes"]])
+        self.assertEqual(self.texts("#writes dd"), [f"{one['field']} := {one['value']}" for one in path["writes"]])
+        self.assertEqual(self.texts(".path-title code"), [path["result"]])
+        self.assertEqual(self.texts("#names > *"), [one[key] for one in path["definitions"] for key in ("name", "value")])
+
+    def test_single_heaps_are_concrete_runs_and_the_same_for_both_kinds_of_sets(self) -> None:
+        for program in ("swap", "reverse"):
+            shapes = {program: [], f"listed {program}": []}
+            for name, seen in shapes.items():
+                self.open(name)
+                for path in findings(name)["paths"]:
+                    for one in self.single_heaps(path) if path["outcome"] != "cut" else []:
+                        run = concrete_run(PAGES[name].split()[1], one["start"])
+                        self.assertEqual((run["outcome"], shape(run["heap"])), (path["outcome"], shape(one["end"])))
+                        seen.append(json.dumps([path["number"], shape(one["start"])]))
+                self.assertGreater(len(seen), 3)
+                self.assertEqual(len(seen), len(set(seen)))
+            self.assertCountEqual(*shapes.values())
+
+    def test_single_heaps_agree_with_tests_of_numbers(self) -> None:
+        def arguments(name: str, result: str) -> list[str]:
+            self.open(name)
+            path = next(one for one in findings(name)["paths"] if one.get("result") == result)
+            return ["".join(field["cases"][0]["value"] for field in one["start"]["roots"][1:]) for one in self.single_heaps(path)]
+
+        self.assertEqual(arguments("overwritten", "1"), ["aa"])
+        self.assertEqual(arguments("overwritten", "0"), ["ab"])
+        self.assertEqual(arguments("ordered", "1"), ["abc"])
+        self.assertCountEqual(arguments("ordered", "0"), ["abc", "abb", "aba"])
+
+    def test_a_heap_that_the_page_cannot_check_has_a_note(self) -> None:
         b = self.browser
-        self.open("contains")
+        self.open("squared")
+        self.open_path(next(one for one in findings("squared")["paths"] if one.get("result") == "1"))
+        b.click("#one-heap")
+        self.assertEqual(b.count("#unchecked"), 0)
+        b.keys("]")
+        self.assertEqual(b.count("#unchecked"), 1)
+        self.open("merged")
+        self.open_path(next(one for one in findings("merged")["paths"] if "merged" in " ".join(one["condition"])))
+        self.assertGreater(b.count("#path .guards"), 0)
+        b.click("#one-heap")
+        self.assertEqual(b.count("#unchecked"), 1)
 
-        def count(condition, *lists, exists="true"):
-            field = lambda guards: {"name": "f", "type": "T", "cases": [{"guard": g, "value": "?"} for g in guards]}
-            a = {"name": "a", "class": "T", "input": True, "exists": exists, "fields": [field(lists[-1])]}
-            thing = lambda name: {"name": name, "class": "T", "input": True, "exists": "true", "fields": []}
-            heap = {"roots": [field(guards) for guards in lists[:-1]], "objects": [a, thing("b")]}
-            return b.run(f"heapsOf({json.dumps(condition)}, [{json.dumps(heap)}]).all.length")
+    def test_a_crowded_heap_opens_without_aliases(self) -> None:
+        b = self.browser
+        self.open("cache")
+        for at in range(b.run("view.run.size")):
+            b.run(f"openPath({at})")
+            self.assertEqual(b.count("#path .guards"), 0, at)
+            self.assertEqual(b.run(OVERLAPPING_LABELS), [])
+            aliases = b.run("pathView.heaps.cases.all.map((one) => one.aliases)")
+            self.assertEqual(aliases, sorted(aliases))
+        b.run("openPath(5)")
+        self.assertEqual(self.texts("#path figcaption"), ["At the start, without aliases", "At the end"])
+        self.assertEqual(b.count("#path .heap:first-child .arrow"), b.count("#path .heap:first-child .box:not(.call)"))
+        b.click("#all-heaps")
+        self.assertEqual(b.count("#path .guards"), 2)
+        self.assertEqual(b.run(OVERLAPPING_LABELS), [])
+        used = set(re.findall(r"\b[rnc]\d+\b", " ".join(self.texts("#path .guards li, #path dd"))))
+        self.assertLessEqual(used, set(self.texts("#path dt")))
 
-        one = ["true"]
-        self.assertEqual(count([], ["x = null", "x != null"], one), 2)
-        self.assertEqual(count(["x = null"], ["x = null", "x != null"], one), 1)
-        self.assertEqual(count([], ["x = a", "x != a"], ["x = b", "x != b"], one), 3)  # not both
-        self.assertEqual(count([], ["x = a", "x != a"], ["y = b", "y != b"], one), 4)
-        self.assertEqual(count([], ["x = a", "x != a"], ["x = a", "x != a"], one), 2)  # the same question
-        self.assertEqual(count(["x = a or y = b"], ["x = a", "x != a"], ["y = b", "y != b"], one), 3)
-        self.assertEqual(count([], ["n < 3", "n >= 3"], one), 2)
-        self.assertEqual(count([], ["x is fresh", "x = null", "x = b"], one), 3)
-        self.assertEqual(count([], ["x is a Square", "x is no Square"], one), 2)
-        self.assertEqual(count(["not (x = a and (y = b or z))"], ["x = a", "x != a"], ["z", "not z"], one), 3)
-        # What does not exist holds nothing.
-        self.assertEqual(count([], ["y = b", "y != b"], ["z", "not z"], exists="y = b"), 3)
+    def test_no_labels_overlap_in_guarded_pictures(self) -> None:
+        for name in ("swap", "listed swap", "reverse", "contains"):
+            self.open(name)
+            for path in findings(name)["paths"][:6]:
+                self.open_path(path)
+                self.show_guards()
+                self.assertEqual(self.browser.run(OVERLAPPING_LABELS), [], name)
 
     def test_pictures_of_cycles(self):
         """Every object of every path has its box, and every arrow its places."""
@@ -221,6 +317,7 @@ class PageTest(unittest.TestCase):
         for at, path in enumerate(found["paths"][:12]):
             b.run(f"void openPath({at})")
             b.wait(f"document.querySelector('.path-title')?.innerText.includes('Path {path['number']}')")
+            self.show_guards()
             self.assertNotIn("NaN", b.run("document.querySelector('#path').innerHTML"))
             self.assertEqual(b.count("#path .heap:nth-child(2) text.head"), 1 + len(path["heap"]["objects"]))
             arrows = sum("object" in case for fields in [path["heap"]["roots"], *(o["fields"] for o in path["heap"]["objects"])]

@@ -119,7 +119,7 @@ std::string condition_of(const PathFinding& path) {
 
 /// What a row says of how the path ends, beside the outcome.
 const std::string& label(const PathFinding& path) {
-  if (path.outcome == OutcomeKind::returned) return path.value;
+  if (path.outcome == OutcomeKind::returned) return path.log ? path.log->result : path.value;
   return path.outcome == OutcomeKind::cut ? path.bound : path.exception;
 }
 

@@ -1,7 +1,7 @@
 // A heap as a picture: boxes with a line a field, arrows from fields to boxes. Boxes stand in columns, right of what leads
 // to them; in a column they stand near it.
 
-const letterWidth = 7.3, lineHeight = 19, headHeight = 25, between = 16, gap = 62;
+const letterWidth = 7.3, lineHeight = 19, headHeight = 25, classHeight = 17, between = 16, gap = 50;
 const letters = (number) => (number >= 26 ? letters(Math.floor(number / 26) - 1) : "") + "abcdefghijklmnopqrstuvwxyz"[number % 26];
 const shortened = (text, most) => (text.length > most ? text.slice(0, most - 1) + "…" : text);
 
@@ -35,11 +35,12 @@ class Marks {
 function measure(box) {
   box.tag = box.made ? "NEW" : box.gone ? "NOT AT THE END" : "";
   const tag = box.tag ? box.tag.length + 2 : 0;
-  const head = box.title.length + (box.of ? box.of.length + 3 : 0) + tag;
-  const wide = box.lines.map((line) => line.name.length + line.text.length + (line.letter ? 5 : 2) + (line.changed ? 2 : 0) + (line.to ? 2 : 0));
+  const head = Math.max(box.title.length, box.of.length + tag);
+  box.head = headHeight + (box.of ? classHeight : 0);
+  const wide = box.lines.map((line) => line.name.length + line.text.length + (line.letter ? line.letter.length + 4 : 2) + (line.changed ? 2 : 0) + (line.to ? 2 : 0));
   box.width = Math.max(70, 20 + letterWidth * Math.max(head, ...wide));
-  box.height = headHeight + lineHeight * box.lines.length + (box.lines.length ? 6 : 0);
-  box.lines.forEach((line, at) => { line.y = headHeight + 4 + lineHeight * at + lineHeight / 2; });
+  box.height = box.head + lineHeight * box.lines.length + (box.lines.length ? 6 : 0);
+  box.lines.forEach((line, at) => { line.y = box.head + 4 + lineHeight * at + lineHeight / 2; });
 }
 
 /** Arrows that lead back to a box on the way to their own. */
@@ -86,7 +87,7 @@ function addCrossings(boxes, columns) {
     for (const line of box.lines) {
       line.via = [];
       for (let at = box.column + 1; line.to && at < line.to.column; ++at) {
-        const gap = { column: at, isGap: true, width: 0, height: 6, from: line };
+        const gap = { column: at, isGap: true, width: 0, height: 6, arrow: { box, line } };
         line.via.push(gap);
         columns[at].push(gap);
       }
@@ -105,7 +106,7 @@ function placed(boxes) {
   let x = 8;
   for (const [at, column] of columns.entries()) {
     for (const one of column) {
-      const from = arrows.filter(({ box, line }) => box.column < at && (one.isGap ? line === one.from : line.to === one)).map(({ box, line }) => comesFrom(box, line, at));
+      const from = (one.isGap ? [one.arrow] : arrows.filter(({ box, line }) => box.column < at && line.to === one)).map(({ box, line }) => comesFrom(box, line, at));
       one.wish = from.length ? from.reduce((a, b) => a + b) / from.length - (one.isGap ? 3 : 13) : 0;
       one.x = x;
     }
@@ -123,42 +124,42 @@ function placed(boxes) {
 
 const bend = (x1, y1, x2, y2) => { const half = Math.max(26, (x2 - x1) / 2); return `C${x1 + half},${y1} ${x2 - half},${y2} ${x2},${y2}`; };
 
-/** From the line to the left of a box further right; to one that is not, around below all boxes. */
+/** From the line to the left of a box further right; to one that is not, around below all boxes. It bends only between columns. */
 function route(box, line) {
-  const x1 = box.x + box.width, y1 = box.y + line.y, { to, lane } = line, x2 = to.x - 7, y2 = to.y + headHeight / 2;
+  const { to, lane } = line, x2 = to.x - 7, y2 = to.y + headHeight / 2;
+  let x = box.right, y = box.y + line.y, path = `M${box.x + box.width},${y} H${x}`;
   if (lane !== undefined)
-    return { path: `M${x1},${y1} C${x1 + 30},${y1} ${x1 + 30},${lane} ${x1},${lane} L${x2 - 10},${lane} C${x2 - 34},${lane} ${x2 - 34},${y2} ${x2},${y2}`, x: x1 + 16, y: y1 };
-  let path = `M${x1},${y1}`, x = x1, y = y1;
+    return `${path} C${x + 30},${y} ${x + 30},${lane} ${x},${lane} H${x2 - 10} C${x2 - 34},${lane} ${x2 - 34},${y2} ${x2},${y2}`;
   for (const gap of line.via) {
-    path += ` ${bend(x, y, gap.x, gap.y + 3)} L${gap.right},${gap.y + 3}`;
+    path += ` ${bend(x, y, gap.x, gap.y + 3)} H${gap.right}`;
     [x, y] = [gap.right, gap.y + 3];
   }
-  const first = line.via[0] ?? { x: x2, y: y2 - 3 };
-  return { path: `${path} ${bend(x, y, x2, y2)}`, x: x1 + 0.3 * (first.x - x1), y: y1 + 0.22 * (first.y + 3 - y1) };
+  return `${path} ${bend(x, y, x2, y2)}`;
 }
 
 function arrow(box, line, tip) {
-  const { path, x, y } = route(box, line);
+  const path = route(box, line);
   const from = box.lines.slice(0, box.lines.indexOf(line) + 1).reverse().find((one) => one.name)?.name;
   const words = `${box.isCall ? "" : box.title + "."}${from} → ${line.to.title}${line.guard ? ` if ${line.guard}` : ""}${line.changed ? `; was ${line.before}` : ""}`;
   return make("g", { class: "arrow", tabindex: line.guard ? "0" : null, role: "img", "aria-label": words }, make("title", {}, words),
-    make("path", { class: "hit", d: path }), make("path", { class: `edge${line.guard ? " guarded" : ""}${line.changed ? " changed" : ""}`, d: path, "marker-end": `url(#${tip})` }),
-    line.letter ? make("text", { class: "letter", x, y: y - 4 }, line.letter) : null);
+    make("path", { class: "hit", d: path }), make("path", { class: `edge${line.guard ? " guarded" : ""}${line.changed ? " changed" : ""}`, d: path, "marker-end": `url(#${tip})` }));
 }
 
+/** The letter of a guard stands in its own line of the box, so that no two labels can meet. */
 function boxElement(box) {
   const kind = `box${box.isCall ? " call" : ""}${box.made ? " made" : ""}${box.gone ? " gone" : ""}`;
   const { tag } = box;
   return make("g", { transform: `translate(${box.x},${box.y})` },
     make("rect", { class: kind, width: box.width, height: box.height, rx: 7 }),
-    make("text", { class: "head", x: 10, y: 17 }, box.title, box.of ? make("tspan", { class: "of", "font-weight": 400 }, ` : ${box.of}`) : null),
-    tag ? make("text", { class: `tag${box.gone ? " gone" : ""}`, x: box.width - 8, y: 16, "text-anchor": "end" }, tag) : null,
-    box.lines.length ? make("line", { class: "rule", x1: 0, x2: box.width, y1: headHeight, y2: headHeight }) : null,
+    make("text", { class: "head", x: 10, y: 17 }, box.title),
+    box.of ? make("text", { class: "of", x: 10, y: 17 + classHeight }, box.of) : null,
+    tag ? make("text", { class: `tag${box.gone ? " gone" : ""}`, x: box.width - 8, y: 17 + classHeight, "text-anchor": "end" }, tag) : null,
+    box.lines.length ? make("line", { class: "rule", x1: 0, x2: box.width, y1: box.head, y2: box.head }) : null,
     box.lines.map((line) => make("g", {},
       make("title", {}, `${line.full}${line.guard ? ` if ${line.guard}` : ""}${line.changed ? `; was ${line.before}` : ""}`),
       make("text", { x: 10, y: line.y + 4, class: line.changed ? "changed" : null }, line.name ? (line.changed ? "≠ " : "") + line.name : ""),
       make("text", { x: box.width - 10, y: line.y + 4, "text-anchor": "end", class: line.text === "?" ? "faint" : null },
-        line.letter && !line.to ? make("tspan", { class: "letter" }, `${line.letter} `) : null, line.to ? "•" : line.text))));
+        line.letter ? make("tspan", { class: "letter" }, `${line.letter} `) : null, line.to ? "•" : line.text))));
 }
 
 /** In words, for those who do not see it. */

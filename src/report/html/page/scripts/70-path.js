@@ -1,6 +1,7 @@
-// One path: its condition, its heaps, its steps through the source.
+// One path: its condition, writes and result, its heaps, its steps through the source.
 
 const pathView = { element: null, steps: [], heaps: null, at: 0 };
+const mostGuardedAtOnce = 8;  // a heap with more guarded values is crowded
 
 /** A step as a sentence: `this.head` is not null. */
 function stepWords(step) {
@@ -53,38 +54,77 @@ function walker(label, count, start, show) {
   return { element: make("span", { class: "bar-line" }, back, text, on), move };
 }
 
+/** The definitions of the short names that the texts use, directly or through other definitions. */
+function definitionsFor(texts, { definitions = [] }) {
+  const meanings = new Map(definitions.map(({ name, value }) => [name, value]));
+  const namesIn = (text) => text.match(/(?<![\w.])[rnc]\d+\b/g) ?? [];
+  const used = new Set(texts.flatMap(namesIn));
+  for (const name of used) for (const other of namesIn(meanings.get(name) ?? "")) used.add(other);
+  return definitions.filter(({ name }) => used.has(name));
+}
+
+/** A section with rows of a label and a formula; nothing if there are no rows. */
+function formulaSection(id, title, rows) {
+  if (!rows.length) return null;
+  return make("section", {}, make("h3", {}, title), make("dl", { id, class: "formulas", tabindex: "0", "aria-label": title },
+    rows.map(([label, text]) => [make("dt", {}, label), make("dd", {}, text)])));
+}
+
+const definitionRows = (definitions) => definitions.map(({ name, value }) => [name, value]);
+const writeRows = (path) => (path.writes ?? []).map(({ number, field, value }) => [String(number), `${field} := ${value}`]);
+const ownTexts = (path) => [...path.condition, ...writeRows(path).flat(), path.result ?? ""];
+
+function effectSections(path) {
+  const names = definitionRows(definitionsFor(ownTexts(path), path));
+  const hasLateReads = path.writes && [...ownTexts(path), ...names.flat()].some((text) => /@\d/.test(text));
+  return [formulaSection("writes", "Writes", writeRows(path)), formulaSection("names", "Short names", names),
+    hasLateReads ? make("p", { class: "soft" }, make("code", {}, "a.f"), " is a field at the start, and ", make("code", {}, "a.f@2"), " is that field after write 2.") : null];
+}
+
+/** The short names that only the pictures use. */
+function heapNames(path, heaps) {
+  const texts = heaps.flatMap(fieldsOf).flatMap((field) => field.cases).flatMap((one) => [one.guard, one.value]);
+  const above = new Set(definitionsFor(ownTexts(path), path));
+  return formulaSection("heap-names", "Short names in the heap", definitionRows(definitionsFor(texts, path).filter((one) => !above.has(one))));
+}
+
 function drawPathHeaps() {
-  const { start, end, changed, cases, box } = pathView.heaps;
-  const picks = pathView.one ? cases.all[pathView.at] : null;
-  const isChanged = picks ? (object, field, was) => valueText(field) !== was : (object, field) => changed.has(field);
-  const [first, last] = compared(...[start, end].map((heap) => (picks ? heapOf(heap, picks) : heap)), isChanged);
-  const one = picks && cases.all.length > 1 ? `, ${pathView.at + 1} of ${cases.all.length}` : "";
-  box.replaceChildren(drawnHeap(first, `At the start${one}`), drawnHeap(last, `At the end${one}`));
+  const { path, start, changed, cases, box } = pathView.heaps;
+  const one = pathView.one ? cases.all[pathView.at] : null;
+  const [first, last] = one ? compared(one.start, one.end, (object, field, was) => valueText(field) !== was)
+    : compared(start, path.heap, (object, field) => changed.has(field));
+  const which = !one ? "" : one.aliases ? `, with ${plural(one.aliases, "alias", "aliases")}` : ", without aliases";
+  box.replaceChildren(make("div", {},
+    one && !one.isChecked ? make("p", { class: "note", id: "unchecked" }, "The page cannot evaluate every test of this path, so the path may exclude this heap.") : null,
+    make("div", { class: "heaps" }, drawnHeap(first, `At the start${which}`), drawnHeap(last, "At the end")), heapNames(path, [first, last])));
+}
+
+/** The switch between the guarded picture and single heaps. */
+function heapTools(cases) {
+  const walk = walker("heap", () => cases.all.length, 0, (at) => { pathView.at = at; drawPathHeaps(); });
+  if (!cases.isWhole) walk.element.append(make("span", { class: "soft" }, "there may be more"));
+  const update = () => {
+    together.setAttribute("aria-pressed", String(!pathView.one));
+    single.setAttribute("aria-pressed", String(pathView.one));
+    walk.element.hidden = !pathView.one;
+  };
+  const choose = (one) => { pathView.one = one; update(); drawPathHeaps(); };
+  const together = make("button", { type: "button", id: "all-heaps", onclick: () => choose(false) }, "All at once, with guards");
+  const single = make("button", { type: "button", id: "one-heap", onclick: () => choose(true) }, "One of these heaps");
+  pathView.walkHeaps = (by) => { if (pathView.one) walk.move(by); else choose(true); };
+  update();
+  return [together, single, walk.element];
 }
 
 function heapSection({ path, start, changed: places }) {
-  const end = path.heap;
-  const changed = new Set(places.map(([object, field]) => end.objects[object].fields[field]));
-  const cases = heapsOf(path.condition, [start, end]);
-  const box = make("div", { class: "heaps" });
-  pathView.heaps = { start, end, changed, cases, box };
-  pathView.one = false;
+  const changed = new Set(places.map(([object, field]) => path.heap.objects[object].fields[field]));
+  const cases = heapsOf(path, start), box = make("div");
+  const isCrowded = [start, path.heap].some((heap) => guardedCount(heap) > mostGuardedAtOnce);
+  pathView.heaps = { path, start, changed, cases, box };
+  pathView.one = isCrowded && Boolean(cases.all[0]?.isChecked);
   pathView.at = 0;
-  const tools = [];
-  pathView.walkHeaps = null;
-  if (cases.all.length > 1) {
-    const walk = walker("heap", () => cases.all.length, 0, (at) => { pathView.at = at; drawPathHeaps(); });
-    walk.element.hidden = true;
-    const choose = (one) => { pathView.one = one; together.setAttribute("aria-pressed", String(!one)); single.setAttribute("aria-pressed", String(one)); walk.element.hidden = !one; drawPathHeaps(); };
-    const together = make("button", { type: "button", "aria-pressed": "true", onclick: () => choose(false) }, "All at once, with guards");
-    const single = make("button", { type: "button", id: "one-heap", "aria-pressed": "false", onclick: () => choose(true) }, "One of these heaps");
-    pathView.walkHeaps = (by) => { if (pathView.one) walk.move(by); else choose(true); };
-    tools.push(together, single, walk.element);
-    if (!cases.isWhole) tools.push(make("span", { class: "soft" }, `the first ${cases.all.length}; there are more`));
-    if (cases.hasNumbers) tools.push(make("span", { class: "soft" }, "guards on numbers are not checked against each other"));
-  }
   drawPathHeaps();
-  return make("section", {}, make("h3", {}, "Heap"), make("div", { class: "bar-line" }, tools), box);
+  return make("section", {}, make("div", { class: "bar-line" }, make("h3", {}, "Heap"), cases.all.length ? heapTools(cases) : null), box);
 }
 
 /** A heap literal with a line an object. */
@@ -137,11 +177,11 @@ async function openPath(path) {
   const known = await run.behind(path);
   if (view.path !== path || view.run !== run) return;
   history.replaceState(null, "", `#${run.at}.${run.number[path]}`);
-  const title = make("h2", { class: "path-title", tabindex: "-1" }, `Path ${run.number[path]}`, badge(run.outcome[path]), make("code", {}, endText(run, path)));
+  const title = make("h2", { class: "path-title", tabindex: "-1" }, `Path ${run.number[path]}`, badge(run.outcome[path]), make("code", {}, known?.path.result ?? endText(run, path)));
   const conjuncts = known ? known.path.condition : run.condition[path].split(" and ").filter(Boolean);
   pathView.steps = [];
   pathView.heaps = pathView.walkHeaps = null;
-  const parts = known ? [heapSection(known), pathNotes(known.path), stepSection(known.path), inputSection(known.path)]
+  const parts = known ? [effectSections(known.path), heapSection(known), pathNotes(known.path), stepSection(known.path), inputSection(known.path)]
     : [make("p", { class: "note" }, "The page has no room for the steps and heaps of this path. ", make("code", {}, `heapsum run … --path ${run.number[path]}`), " shows it.")];
   pathView.element.replaceChildren(pathTools(chosen), title, make("section", {}, make("h3", {}, "Condition"), conjuncts.length
     ? make("ul", { class: "conjuncts", tabindex: "0", "aria-label": "Condition" }, conjuncts.map((text) => make("li", {}, text))) : make("p", {}, "Every input takes this path.")), ...parts.flat().filter(Boolean));
