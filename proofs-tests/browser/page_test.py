@@ -265,19 +265,18 @@ class PageTest(unittest.TestCase):
             path = next(one for one in findings(name)["paths"] if one.get("result") == result)
             return ["".join(field["cases"][0]["value"] for field in one["start"]["roots"][1:]) for one in self.single_heaps(path)]
 
-        self.assertEqual(arguments("overwritten", "1"), ["aa"])
-        self.assertEqual(arguments("overwritten", "0"), ["ab"])
-        self.assertEqual(arguments("ordered", "1"), ["abc"])
+        self.assertCountEqual(arguments("overwritten", "1"), ["aac", "aba", "aaa"])
+        self.assertEqual(arguments("overwritten", "0"), ["abc", "abb"])
         self.assertCountEqual(arguments("ordered", "0"), ["abc", "abb", "aba"])
 
-    def test_a_heap_that_the_page_cannot_check_has_a_note(self) -> None:
+    def test_a_heap_that_the_page_cannot_check_is_left_out_or_has_a_note(self) -> None:
         b = self.browser
         self.open("squared")
         self.open_path(next(one for one in findings("squared")["paths"] if one.get("result") == "1"))
         b.click("#one-heap")
         self.assertEqual(b.count("#unchecked"), 0)
-        b.keys("]")
-        self.assertEqual(b.count("#unchecked"), 1)
+        self.assertEqual(b.run("pathView.heaps.cases.all.map((one) => one.aliases)"), [0])
+        self.assertIn("there may be more", b.text("#path"))
         self.open("merged")
         self.open_path(next(one for one in findings("merged")["paths"] if "merged" in " ".join(one["condition"])))
         self.assertGreater(b.count("#path .guards"), 0)

@@ -20,6 +20,7 @@ class Evaluation extends Choices {
     super();
     this.start = start;
     this.call = { name: "", fields: rootsOf(start) };
+    this.isDeferred = path.writes !== undefined;
     this.writes = (path.writes ?? []).toReversed();
     this.definitions = new Map((path.definitions ?? []).map(({ name, value }) => [name, value]));
     this.objects = new Map(start.objects.map((object) => [object.name, object]));
@@ -69,7 +70,7 @@ class Evaluation extends Choices {
       case ">": return this.computed(["<", b, a]);
       case "arithmetic": return this.arithmetic(a, asNumber(this.value(b)), asNumber(this.value(c)));
       case "is the fresh": return this.isFoundAt(this.value(a), b);
-      case "is a fresh": return this.isFoundAt(this.value(a), a) && this.classTest("is a", a, b);
+      case "is a fresh": return this.isFoundAt(this.value(a), a) && this.isFreshOf(a, b);
       case "read": return this.read(a, b);
       default: return this.classTest(operator, a, b);
     }
@@ -92,7 +93,14 @@ class Evaluation extends Choices {
     return value !== null && (value.name === name || value.name.startsWith(`${name} (`));
   }
 
-  /** The page has no class hierarchy. It relies on the heap, which lists only the targets that pass a reference's tests. */
+  /** A fresh object is named by the base of its classes, which tests may have excluded since. */
+  isFreshOf(name, base) {
+    const hasBase = (object) => object?.class?.split(" | ").includes(base) ?? false;
+    const fresh = this.start.objects.filter((object) => this.isFoundAt(object, name));
+    return fresh.some(hasBase) ? hasBase(this.value(name)) : fresh.length === 1 || this.guess("text", `${name} is a fresh ${base}`);
+  }
+
+  /** The page has no class hierarchy. With deferred sets, the heap at the start lists only targets that pass the class tests. */
   classTest(word, subject, wanted) {
     const object = this.value(subject);
     if (object === null) return word === "fits";
@@ -100,7 +108,7 @@ class Evaluation extends Choices {
     const own = this.choice(`class of ${object.name}`, object.class.split(" | "));
     if (word === "is a") return own === wanted;
     if (own === (word === "runs" ? parsedPlace(wanted).holder : wanted)) return true;
-    if (/@\d+$/.test(subject) || this.definitions.has(subject)) this.guessed.add("text");
+    if (!this.isDeferred || /@\d+$/.test(subject) || this.definitions.has(subject)) this.guessed.add("text");
     return this.truth(`${own} has ${wanted}`);
   }
 

@@ -1,7 +1,7 @@
 // The single heaps that a guarded heap stands for, in the order of their number of aliases. An alias is a reference of the
 // input to an object that another one refers to. The search is backtracking with conflict-directed backjumping.
 
-const mostHeaps = 48, mostWork = 400000;
+const mostHeaps = 48, workPerRound = 300000, mostWork = 6 * workPerRound;
 
 /** The heap with the case `caseOf(field)` in each field, and the objects that are reached then. */
 function heapOf(heap, caseOf) {
@@ -21,6 +21,7 @@ const testsOf = (heap, one) => [heap.objects[one.object]?.exists ?? "true", one.
 
 class CaseSearch {
   found = new Map();
+  unchecked = new Map();  // heaps that rest on a guess
   mostAliases = 0;
 
   constructor(path, start) {
@@ -32,17 +33,22 @@ class CaseSearch {
     this.mayDemandAliases = [...path.condition, ...this.input.definitions.values()].some((text) => /@|\bif | or /.test(text));
   }
 
-  get isStopped() { return this.found.size >= mostHeaps || this.input.work > mostWork; }
+  get isStopped() { return this.found.size >= mostHeaps || this.input.work > this.workLimit; }
 
+  /** Each round allows one more alias. A round that takes too long is given up, so that a later one still finds a heap. */
   run() {
     const isShortened = (text) => text.includes("...");
     const goals = this.condition.filter((text) => !isShortened(text)).map((text) => ({ text }));
+    let isWhole;
     do {
+      this.workLimit = this.input.work + workPerRound;
       this.hasMoreAliases = false;
       this.search(goals, new Set(this.condition.some(isShortened) ? ["text"] : []));
       ++this.mostAliases;
-    } while (this.hasMoreAliases && !this.isStopped);
-    return { all: [...this.found.values()], isWhole: !this.isStopped && !this.input.metShortened };
+      isWhole = !this.isStopped && !this.hasMoreAliases && !this.input.metShortened;
+    } while (this.hasMoreAliases && this.found.size < mostHeaps && this.input.work < mostWork);
+    const all = [...(this.found.size ? this.found : this.unchecked).values()].sort((a, b) => a.aliases - b.aliases);
+    return { all, isWhole: isWhole && [...this.unchecked.keys()].every((key) => this.found.has(key)) };
   }
 
   /** The number of aliases so far, and the fields that take part in them. */
@@ -112,7 +118,8 @@ class CaseSearch {
     if (aliases === 0 && !this.mayDemandAliases) guessed.delete("arithmetic");
     for (const { cases: [one] } of fields.filter(isPrimitive)) one.value = input.simplified(one.value);
     const key = JSON.stringify(fields.map((field) => field.cases[0].value));
-    if (!this.found.get(key)?.isChecked) this.found.set(key, { start, end, aliases, isChecked: guessed.size === 0 });
+    const isChecked = guessed.size === 0, heaps = isChecked ? this.found : this.unchecked;
+    if (heaps.size < mostHeaps) heaps.set(key, { start, end, aliases, isChecked });
     return used;
   }
 }
