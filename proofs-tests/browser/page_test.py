@@ -34,7 +34,7 @@ PAGES = {
     "merged": "run examples/lists/reverse.javalite --merge all --format html",
     "cache": "run proofs-tests/browser/lru-put.javalite --format html",
     **{name: f"run proofs-tests/browser/aliases.javalite --entry Main.{name} --format html"
-       for name in ("overwritten", "ordered", "squared")},
+       for name in ("overwritten", "ordered", "classified", "squared")},
 }
 OVERLAPPING_LABELS = """[...document.querySelectorAll('#path .heap svg')].flatMap((svg) => {
   const labels = [...svg.querySelectorAll('text')].filter((one) => one.textContent).map((one) => [one.textContent, one.getBoundingClientRect()]);
@@ -268,6 +268,15 @@ class PageTest(unittest.TestCase):
         self.assertCountEqual(arguments("overwritten", "1"), ["aac", "aba", "aaa"])
         self.assertEqual(arguments("overwritten", "0"), ["abc", "abb"])
         self.assertCountEqual(arguments("ordered", "0"), ["abc", "abb", "aba"])
+
+    def test_single_heaps_agree_with_tests_of_classes(self) -> None:
+        self.open("classified")
+        path = next(one for one in findings("classified")["paths"] if one.get("result") == "1")
+        heaps = [one["start"] for one in self.single_heaps(path)]
+        self.assertGreater(len(heaps), 3)
+        for heap in heaps:
+            box = heap["objects"][targets(heap["roots"])["b"]]
+            self.assertEqual(heap["objects"][targets(box["fields"])["item"]]["class"], "Cell")
 
     def test_a_heap_that_the_page_cannot_check_is_left_out_or_has_a_note(self) -> None:
         b = self.browser

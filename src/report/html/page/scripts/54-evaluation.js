@@ -100,7 +100,7 @@ class Evaluation extends Choices {
     return fresh.some(hasBase) ? hasBase(this.value(name)) : fresh.length === 1 || this.guess("text", `${name} is a fresh ${base}`);
   }
 
-  /** The page has no class hierarchy. With deferred sets, the heap at the start lists only targets that pass the class tests. */
+  /** The page has no class hierarchy. With deferred sets, a reference's fresh objects have only classes that pass its tests. */
   classTest(word, subject, wanted) {
     const object = this.value(subject);
     if (object === null) return word === "fits";
@@ -108,7 +108,8 @@ class Evaluation extends Choices {
     const own = this.choice(`class of ${object.name}`, object.class.split(" | "));
     if (word === "is a") return own === wanted;
     if (own === (word === "runs" ? parsedPlace(wanted).holder : wanted)) return true;
-    if (!this.isDeferred || /@\d+$/.test(subject) || this.definitions.has(subject)) this.guessed.add("text");
+    const passes = this.isDeferred && this.start.objects.some((one) => this.isFoundAt(one, subject) && one.class.split(" | ").includes(own));
+    if (!passes) this.guessed.add("text");
     return this.truth(`${own} has ${wanted}`);
   }
 
