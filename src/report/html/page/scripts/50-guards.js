@@ -43,7 +43,7 @@ function parsedPlace(text) {
 }
 
 /** Each relation with its negation. One that begins another comes after it. */
-const relations = [["is the fresh", "is not the fresh"], ["is a fresh", "is not a fresh"], ["is a", "is no"], ["instanceof", "not instanceof"],
+const relations = [["is the fresh", "is not the fresh"], ["is a fresh", "is not a fresh"], ["instanceof", "not instanceof"],
   ["fits", "does not fit"], ["runs"], ["=", "!="], ["<", ">="], [">", "<="]];
 
 function parsedRelation(text) {
@@ -54,7 +54,9 @@ function parsedRelation(text) {
     if (negated.length === 2) return ["not", negated.join(` ${word} `)];
     if (sides.length === 2) return [word, ...sides];
   }
-  return null;
+  const [, subject, article, wanted] = text.match(/^(.*) is (a|no) (.+)$/) ?? [];
+  if (!subject || splitAt(text, "is").length !== 2) return null;
+  return article === "a" ? ["is a", subject, wanted] : ["not", `${subject} is a ${wanted}`];
 }
 
 /** The outermost operator of a text, followed by its operands as texts. Operands that have operators are in brackets. */
