@@ -2,6 +2,7 @@
 (declare-const r Ref)
 (assert (= Node.insert$this Node.insert-checked$this))
 (assert (= Node.insert$n Node.insert-checked$n))
+(assert (and Node.insert/within-bounds Node.insert-checked/within-bounds))
 (assert (= Node.insert-checked/outcome returned))
 (assert (not (and (= Node.insert/outcome returned)
                   (= Node.insert/result Node.insert-checked/result)

@@ -62,6 +62,8 @@ struct PathGraph {
   std::vector<Object> objects;
   Index tests = 0, bounds = 0;  // the path condition is their conjunction
   std::optional<Index> result;
+  /// With deferred sets, the writes to fields other than elements, the last first. The objects have their effect too.
+  std::vector<Write> log;
 };
 
 /// The words of the JSON form.

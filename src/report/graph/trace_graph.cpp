@@ -28,6 +28,7 @@ TraceGraph::TraceGraph(const semantics::Machine& machine, const Naming& naming,
   graph.bounds = nodes_.all(bounds_);
   if (has_result(naming, ended))
     graph.result = builder_.value(ended.outcome().value, NodeTable::kNull);
+  add_log();
   for (std::size_t object = 0; object < graph.objects.size(); ++object) add_final_fields(object);
 }
 
@@ -138,6 +139,19 @@ TraceGraph::Index TraceGraph::among(TermId t, guard::KindSet kinds) {
   }
   pairs.insert(pairs.end(), {NodeTable::kTrue, has_class(t, kinds)});
   return nodes_.cases(std::move(pairs));
+}
+
+void TraceGraph::add_log() {
+  // Only SMT-LIB uses the log, and it does not take Java.
+  if (builder_.naming_.java() != nullptr) return;
+  for (auto w = static_cast<guard::WriteId>(view_.writes.size()); w != guard::kAtEntry; --w) {
+    const guard::Place& place = view_.write(w).place;
+    const syntax::ClassId owner(place.access->owner);
+    if (place.access->is_ghost || syntax::has_length(program_, owner)) continue;
+    builder_.graph_.log.push_back(
+        {builder_.cell(terms_[place.base], owner, syntax::FieldSlot(place.access->slot)),
+         content(view_.write(w).value)});
+  }
 }
 
 void TraceGraph::add_final_fields(std::size_t object) {

@@ -34,6 +34,7 @@ class TraceGraph {
   Index at_entry(const guard::Place& place);
   Index among(TermId t, guard::KindSet kinds);
   Index has_class(TermId t, guard::KindSet kinds);
+  void add_log();
   void add_final_fields(std::size_t object);
   Index final_field(semantics::Location l, guard::FieldId field, Index otherwise);
 

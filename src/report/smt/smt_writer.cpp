@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A summary in SMT-LIB 2.6: the signature, definitions for each path, and their union (docs/export.md).
 #include <map>
+#include <set>
+#include <sstream>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,90 +10,128 @@
 #include <heapsum/report/writers.hpp>
 
 #include "json/json_parts.hpp"
+#include "shared_terms.hpp"
 #include "signature.hpp"
 #include "smt_terms.hpp"
 
 namespace heapsum::report::smt {
 namespace {
 
-/// Stands for the number of the path. `escaped` never writes it, and it needs no bars.
-constexpr std::string_view kNumberGap = "%N";
 /// RenderedPath::signs: the bytes are a comment that names what cannot be expressed.
 constexpr std::uint32_t kInexpressible = 1;
 
-Function outcome_function() { return {"outcome", "Outcome"}; }
-Function exception_function() { return {"exception", "Class"}; }
+/// A function that each path defines, and its union over the paths.
+struct Effect {
+  Function function;
+  std::string otherwise;
+  std::map<std::string, std::vector<std::string>> conditions{};  // by value
+};
+
+std::vector<Effect> effects_of(const Signature& signature) {
+  std::vector<Effect> all{{{"outcome", "Outcome"}, "no-path"},
+                          {{"exception", "Class"}, "no-class"},
+                          {signature.result, signature.no_result}};
+  for (const Function& field : signature.fields) all.push_back({field, field.call("")});
+  return all;
+}
+
+/// Paths exclude each other, so those with one value are one case.
+std::string united(const Effect& effect) {
+  std::vector<std::string> cases;
+  for (const auto& [value, conditions] : effect.conditions)
+    cases.insert(cases.end(), {junction("or", conditions), value});
+  cases.push_back(effect.otherwise);
+  return if_then_else(cases);
+}
 
 class PathPrinter {
  public:
   PathPrinter(const Signature& signature, const PathFinding& path)
-      : signature_(signature),
-        path_(path),
-        graph_(*path.graph),
-        prefix_(fmt::format("{}/{}/", signature.entry, kNumberGap)) {}
+      : signature_(signature), path_(path), graph_(*path.graph) {}
 
+  /// Returns the local terms, and then a line each for the tests, the bounds and the effects.
   Result<std::string, std::string> text() && {
-    text_ = fmt::format("\n; path {}\n", kNumberGap);
-    const std::vector<std::uint32_t> uses = count_uses();
+    const std::vector<Store> all = stores();
+    const std::vector<bool> is_used = used_nodes(all);
     for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
-      if (uses[i] == 0) continue;
+      if (!is_used[i]) continue;
       auto term = term_of(graph_.nodes[i]);
       if (!term) return term;
-      terms_[i] = std::move(term).value();
-      // A definition also keeps terms shallow.
-      constexpr std::size_t kLongest = 400;
-      if (!graph_.nodes[i].operands.empty() && (uses[i] > 1 || terms_[i].size() > kLongest))
-        terms_[i] = define({fmt::format("t{}", i), sort(graph_.nodes[i])}, terms_[i]);
+      terms_[i] = named(graph_.nodes[i], term.value());
     }
-    const std::string tests = define({"tests", "Bool"}, terms_[graph_.tests]);
-    const std::string bounds = define({"bounds", "Bool"}, terms_[graph_.bounds]);
-    define({"condition", "Bool"}, fmt::format("(and {} {})", tests, bounds));
-    define(outcome_function(), symbol(std::string(word(path_.outcome))));
-    define(exception_function(),
-           path_.exception.empty() ? "no-class" : class_symbol(path_.exception));
-    define(signature_.result, graph_.result ? terms_[*graph_.result] : signature_.no_result);
-    define_final_fields();
-    return std::move(text_);
+    std::vector<std::string> lines{
+        terms_[graph_.tests], terms_[graph_.bounds], symbol(std::string(word(path_.outcome))),
+        path_.exception.empty() ? "no-class" : class_symbol(path_.exception),
+        graph_.result ? terms_[*graph_.result] : signature_.no_result};
+    for (const Function& field : signature_.fields) lines.push_back(final_field(field, all));
+    return fmt::format("{}{}\n", local_.text(), fmt::join(lines, "\n"));
   }
 
  private:
   using Kind = PathGraph::Kind;
+  struct Store {
+    std::string field;
+    PathGraph::Write write;
+    PathGraph::Index exists = 0;
+  };
 
-  [[nodiscard]] std::vector<std::uint32_t> count_uses() const {
-    std::vector<std::uint32_t> uses(graph_.nodes.size());
-    for (const auto root : {graph_.tests, graph_.bounds, graph_.result.value_or(0)}) ++uses[root];
+  /// The first store to a cell gives its final value. The log is shorter than the fields of all objects that it may change.
+  [[nodiscard]] std::vector<Store> stores() const {
+    std::vector<Store> all;
+    std::set<std::string> logged;
+    for (const PathGraph::Write& write : graph_.log) {
+      all.push_back({field_function(graph_.nodes[write.cell]), write});
+      logged.insert(all.back().field);
+    }
     for (const PathGraph::Object& object : graph_.objects)
       for (const PathGraph::Write& write : object.writes)
-        for (const auto root : {object.exists, object.reference, write.value}) ++uses[root];
-    for (std::size_t i = uses.size(); i-- > 0;)
-      if (uses[i] > 0)
-        for (const auto operand : graph_.nodes[i].operands) ++uses[operand];
-    return uses;
+        if (std::string field = field_function(graph_.nodes[write.cell]);
+            !object.is_input || !logged.contains(field))
+          all.push_back({std::move(field), write, object.exists});
+    std::set<std::pair<PathGraph::Index, PathGraph::Index>> seen;
+    std::erase_if(all,
+                  [&](const Store& s) { return !seen.emplace(s.write.cell, s.exists).second; });
+    return all;
   }
 
-  std::string define(const Function& f, const std::string& body) {
-    text_ += f.definition(prefix_, body);
-    return f.call(prefix_);
+  [[nodiscard]] std::vector<bool> used_nodes(const std::vector<Store>& all) const {
+    std::vector<bool> is_used(graph_.nodes.size());
+    for (const auto root : {graph_.tests, graph_.bounds, graph_.result.value_or(0)})
+      is_used[root] = true;
+    for (const auto& [field, write, exists] : all)
+      for (const auto root : {exists, graph_.nodes[write.cell].operands[0], write.value})
+        is_used[root] = true;
+    for (std::size_t i = is_used.size(); i-- > 0;)
+      if (is_used[i])
+        for (const auto operand : graph_.nodes[i].operands) is_used[operand] = true;
+    return is_used;
   }
 
-  void define_final_fields() {
-    std::map<std::string, std::vector<std::string>> cases;
-    for (const PathGraph::Object& object : graph_.objects) {
-      for (const PathGraph::Write& write : object.writes) {
-        const PathGraph::Node& cell = graph_.nodes[write.cell];
-        std::vector<std::string> is_cell{fmt::format("(= r {})", terms_[object.reference])};
-        if (graph_.nodes[object.exists].kind != Kind::truth)
-          is_cell.push_back(terms_[object.exists]);
-        if (cell.kind == Kind::element)
-          is_cell.push_back(fmt::format("(= i {})", literal({}, cell.value)));
-        std::vector<std::string>& own = cases[field_function(cell)];
-        own.insert(own.end(), {junction("and", is_cell), terms_[write.value]});
-      }
+  /// Whether a term gets a name depends on the term alone, so that it has the same text in every path.
+  std::string named(const PathGraph::Node& n, const std::string& term) {
+    if (n.operands.empty() || n.kind == Kind::negation || n.kind == Kind::same) return term;
+    const bool has_ite = n.sort == PathGraph::Sort::reference || n.kind == Kind::has_class ||
+                         n.kind == Kind::cases || n.operation == guard::NumberKind::absolute ||
+                         (n.operation == guard::NumberKind::convert && !is_float(n.type) &&
+                          is_float(graph_.nodes[n.operands[0]].type));
+    return local_.add(has_ite ? Binding::constant : Binding::macro, {{}, sort(n)}, term);
+  }
+
+  std::string final_field(const Function& field, const std::vector<Store>& all) {
+    std::vector<std::string> cases;
+    for (const auto& [name, write, exists] : all) {
+      if (name != field.name) continue;
+      const PathGraph::Node& cell = graph_.nodes[write.cell];
+      std::vector<std::string> is_cell{fmt::format("(= r {})", terms_[cell.operands[0]])};
+      if (graph_.nodes[exists].kind != Kind::truth) is_cell.push_back(terms_[exists]);
+      if (cell.kind == Kind::element)
+        is_cell.push_back(fmt::format("(= i {})", literal({}, cell.value)));
+      cases.insert(cases.end(), {junction("and", is_cell), terms_[write.value]});
     }
-    for (const Function& field : signature_.fields) {
-      cases[field.name].push_back(field.call(""));
-      define(field, if_then_else(cases[field.name]));
-    }
+    if (cases.empty()) return field.call("");
+    cases.push_back(field.call(""));
+    return fmt::format("({} {})", local_.add(Binding::macro, field, if_then_else(cases)),
+                       field.arguments);
   }
 
   [[nodiscard]] std::string object_term(std::size_t index) const {
@@ -137,13 +177,19 @@ class PathPrinter {
   const Signature& signature_;
   const PathFinding& path_;
   const PathGraph& graph_;
-  std::string prefix_, text_;
+  LocalTerms local_;
   std::vector<std::string> terms_{graph_.nodes.size()};
 };
 
-class SmtWriter final : public Writer {
+/// Holds a rendered path with its number until its terms are shared.
+struct PendingPath {
+  std::stringstream pending;
+};
+
+class SmtWriter final : PendingPath, public Writer {
  public:
-  SmtWriter(const syntax::Program& program, std::ostream& out) : Writer(out), signature_(program) {}
+  SmtWriter(const syntax::Program& program, std::ostream& out)
+      : Writer(pending), file_(out), signature_(program) {}
 
   [[nodiscard]] Formulas formulas() const override { return Formulas::whole; }
   [[nodiscard]] std::string failure() const override { return failure_; }
@@ -151,21 +197,13 @@ class SmtWriter final : public Writer {
   [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
     const auto text = PathPrinter(signature_, path).text();
     if (!text) return {fmt::format("; {}\n", text.error()), {}, kInexpressible};
-    RenderedPath made;
-    std::string_view rest = text.value();
-    for (std::size_t at = rest.find(kNumberGap); at != std::string_view::npos;
-         at = rest.find(kNumberGap)) {
-      made.bytes += rest.substr(0, at);
-      made.number_at.push_back(static_cast<std::uint32_t>(made.bytes.size()));
-      rest.remove_prefix(at + kNumberGap.size());
-    }
-    made.bytes += rest;
-    return made;
+    return {'\n' + text.value(), {0}};
   }
 
  private:
   void open(const Head& head) override {
-    out() << "; heapsum summary, format version 1\n(set-info :smt-lib-version 2.6)\n"
+    file_ << "; heapsum summary, format version 1\n(set-info :smt-lib-version 2.6)\n"
+             "(set-option :produce-models true)\n"
           << signature_.heap
           << fmt::format("\n; entry {}\n; options {}\n", signature_.entry,
                          text_of(to_json(head.options)))
@@ -173,6 +211,7 @@ class SmtWriter final : public Writer {
   }
 
   void before(const RenderedPath& path) override {
+    write_pending();
     if (path.signs == kInexpressible && failure_.empty())
       failure_ = fmt::format(
           "heapsum: error: SMT-LIB cannot express path {}, which uses{}  hint: --format json has "
@@ -180,35 +219,50 @@ class SmtWriter final : public Writer {
           paths() + 1, path.bytes.substr(1));
   }
 
+  void write_pending() {
+    std::stringstream path = std::exchange(pending, {});
+    std::string number;
+    if (!failure_.empty() || !std::getline(path, number)) return;
+    file_ << "\n; path " << number << '\n';
+    shared_.define(path, file_);
+    const std::string prefix = fmt::format("{}/{}/", signature_.entry, number);
+    const auto define_next = [&](const Function& f) {
+      std::string body;
+      std::getline(path, body);
+      body = shared_.resolved(body);
+      file_ << f.definition(prefix, body);
+      return body;
+    };
+    const Function tests{"tests", "Bool"}, bounds{"bounds", "Bool"}, condition{"condition", "Bool"};
+    define_next(tests);
+    define_next(bounds);
+    // It is a constant, so that Z3 does not walk the tests again for each union.
+    file_ << fmt::format("(declare-fun {0} () Bool) (assert (= {0} (and {1} {2})))\n",
+                         condition.call(prefix), tests.call(prefix), bounds.call(prefix));
+    conditions_.push_back(condition.call(prefix));
+    for (Effect& effect : effects_)
+      if (const std::string value = define_next(effect.function); value != effect.otherwise)
+        effect.conditions[value].push_back(conditions_.back());
+  }
+
   void close(const Head& /*head*/, const Tail& tail) override {
+    write_pending();
     const std::string all = signature_.entry + "/";
-    const auto of_path = [&](const Function& f, std::uint64_t i) {
-      return f.call(fmt::format("{}{}/", all, i + 1));
-    };
-    std::vector<std::string> conditions;
-    for (std::uint64_t i = 0; i < paths(); ++i)
-      conditions.push_back(of_path({"condition", "Bool"}, i));
-    const auto unite = [&](const Function& f, const std::string& otherwise) {
-      std::vector<std::string> cases;
-      for (std::uint64_t i = 0; i < paths(); ++i)
-        cases.insert(cases.end(), {conditions[i], of_path(f, i)});
-      cases.push_back(otherwise);
-      out() << f.definition(all, if_then_else(cases));
-    };
-    out() << "\n; all paths\n";
-    for (const std::string& reason : tail.reasons) out() << "; " << text_of(reason) << '\n';
+    file_ << "\n; all paths\n";
+    for (const std::string& reason : tail.reasons) file_ << "; " << text_of(reason) << '\n';
     // A question that relies on the bounds must not get an answer from a part of the paths.
     const bool is_whole =
         tail.complete() && paths() == tail.stats.complete + tail.stats.cut + tail.stats.excluded;
-    out() << Function{is_whole ? "within-bounds" : "explored", "Bool"}.definition(
-        all, junction("or", conditions));
-    unite(outcome_function(), "no-path");
-    unite(exception_function(), "no-class");
-    unite(signature_.result, signature_.no_result);
-    for (const Function& field : signature_.fields) unite(field, field.call(""));
+    file_ << Function{is_whole ? "within-bounds" : "explored", "Bool"}.definition(
+        all, junction("or", conditions_));
+    for (const Effect& effect : effects_) file_ << effect.function.definition(all, united(effect));
   }
 
+  std::ostream& file_;
   Signature signature_;
+  SharedTerms shared_{signature_.entry + "/t"};
+  std::vector<Effect> effects_ = effects_of(signature_);
+  std::vector<std::string> conditions_;
   std::string failure_;
 };
 
