@@ -196,21 +196,32 @@ std::string Naming::show_pick(guard::ChoiceId c, std::uint32_t value, bool picke
                      type(object.kind->classes[value]));
 }
 
-/// In a condition, `a = b` holds for any two names of one object. A pick says more, unless b is known to be fresh.
+bool Naming::is_nameless(guard::ChoiceId c) const {
+  const auto at = references_.find(c);
+  return at != references_.end() && config_.inputs.references[at->second].name->number > 0;
+}
+
+Formula Naming::alias_exists(guard::ChoiceId c, std::uint32_t value) const {
+  const auto at = references_.find(c);
+  if (at == references_.end()) return guard::yes();
+  const semantics::InputReference& r = config_.inputs.references[at->second];
+  const semantics::Location l = (*r.targets)[value];
+  return l.is_input() && !is_fresh_target(r, l) ? config_.heap.input(l).exists : guard::yes();
+}
+
+std::string Naming::show_pick(const solver::PickLiteral& l, const guard::Settled& known) const {
+  if (known.value(alias_exists(l.choice, l.value)) == true)
+    return show_pick(l.choice, l.value, l.holds);
+  const semantics::InputReference& r = config_.inputs.references[references_.at(l.choice)];
+  return fmt::format("{} is {}the fresh {}", path(r.name), l.holds ? "" : "not ",
+                     object((*r.targets)[l.value]));
+}
+
 std::string Naming::show_alias(Formula pick, const Budget& left) const {
   const guard::FormulaNode n = terms_.node(pick);
-  const auto at = references_.find(guard::ChoiceId(n.a));
-  if (at != references_.end() && config_.inputs.references[at->second].name->number > 0)
-    return beyond(pick);
-  if (at != references_.end() && left.known != nullptr && left.known != &settled_) {
-    const semantics::InputReference& r = config_.inputs.references[at->second];
-    const semantics::Location l = (*r.targets)[n.b];
-    if (l.is_input() && config_.heap.input(l).name != r.name &&
-        left.known->value(config_.heap.input(l).exists) != true)
-      return fmt::format("{} is {}the fresh {}", path(r.name), pick.negated() ? "not " : "",
-                         object(l));
-  }
-  return show_pick(guard::ChoiceId(n.a), n.b, !pick.negated());
+  if (is_nameless(guard::ChoiceId(n.a))) return beyond(pick);
+  return show_pick({guard::ChoiceId(n.a), n.b, !pick.negated()},
+                   left.known != nullptr ? *left.known : settled_);
 }
 
 std::string Naming::show_atom(Formula f, Budget& left) const {

@@ -193,12 +193,26 @@ std::string Naming::operand(const semantics::Reference& r) const {
   return r.origin() ? path(r.origin()) : std::string();
 }
 
+/// A field that is initialized in several rounds keeps its new objects, but each round has its own arrays and strings.
+bool Naming::is_fresh_target(const semantics::InputReference& r, Location l) const {
+  if (!l.is_input() || !config_.heap.input(l).name) return false;
+  const AccessPathPtr& name = config_.heap.input(l).name;
+  if (!name->base || name->base != r.name->base || name->field != r.name->field)
+    return name == r.name;
+  if (!syntax::has_length(program_, config_.heap[l].of)) return true;
+  for (std::size_t i = 0; config_.inputs.references[i].choice != r.choice; ++i) {
+    const semantics::InputReference& earlier = config_.inputs.references[i];
+    if ((name != r.name || earlier.name == name) && std::ranges::count(*earlier.targets, l) > 0)
+      return false;
+  }
+  return true;
+}
+
 /// How many of the targets are objects that were or would have been discovered here: one a class.
 std::size_t Naming::fresh_targets(const semantics::InputReference& r) const {
   return static_cast<std::size_t>(
-      std::count_if(r.targets->begin(), r.targets->end(), [&](Location l) {
-        return l.is_uninitialised() || (l.is_input() && config_.heap.input(l).name == r.name);
-      }));
+      std::count_if(r.targets->begin(), r.targets->end(),
+                    [&](Location l) { return l.is_uninitialised() || is_fresh_target(r, l); }));
 }
 
 std::string Naming::pick(std::size_t reference, std::uint32_t target, bool picked) const {
@@ -208,7 +222,7 @@ std::string Naming::pick(std::size_t reference, std::uint32_t target, bool picke
   // Null or not; which object was left open, or decided later.
   if (at.is_uninitialised()) return fmt::format("{} {} null", name, picked ? "!=" : "=");
   // The new object was discovered here, so its name is the unknown's own.
-  const bool fresh = at.is_input() && config_.heap.input(at).name == r.name;
+  const bool fresh = is_fresh_target(r, at);
   const char* verb = picked ? "is" : "is not";
   if (fresh && fresh_targets(r) > 1)
     return fmt::format("{} {} a fresh {}", name, verb, type(config_.heap[at].of));

@@ -19,6 +19,7 @@
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
+#include <heapsum/solver/cases.hpp>
 
 #include "least.hpp"
 
@@ -93,7 +94,18 @@ class Naming {
   /// What an unknown reference was found to be: "this.head = null", "this.next is fresh".
   [[nodiscard]] std::string pick(std::size_t reference, std::uint32_t target, bool picked) const;
   [[nodiscard]] std::string show_pick(guard::ChoiceId c, std::uint32_t value, bool picked) const;
+  /// The same, but "b is the fresh a" where a is not known to be fresh: `b = a` holds for any two names of one object.
+  [[nodiscard]] std::string show_pick(const solver::PickLiteral& l,
+                                      const guard::Settled& known) const;
+  [[nodiscard]] bool is_fresh_target(const semantics::InputReference& r,
+                                     semantics::Location l) const;
   [[nodiscard]] std::size_t fresh_targets(const semantics::InputReference& r) const;
+
+  // In guard_text.cpp.
+  using Cases = std::vector<solver::PathCase>;
+  [[nodiscard]] Cases simplified(const Cases& cases, const guard::Settled& known) const;
+  /// A guard at the end of the path.
+  [[nodiscard]] std::string guard_text(guard::Formula f) const;
 
   // With deferred sets; in derived_names.cpp.
   [[nodiscard]] bool is_deferred() const { return config_.is_deferred(); }
@@ -167,6 +179,10 @@ class Naming {
   [[nodiscard]] std::string beyond(guard::Formula f) const;
   [[nodiscard]] std::string beyond(guard::NumberTerm t) const;
   [[nodiscard]] std::string show_alias(guard::Formula pick, const Budget& left) const;
+  [[nodiscard]] bool is_nameless(guard::ChoiceId c) const;
+  /// Returns the guard of the object that the pick aliases; true for any other pick.
+  [[nodiscard]] guard::Formula alias_exists(guard::ChoiceId c, std::uint32_t value) const;
+  std::optional<Cases> as_cases(guard::Formula f, Budget& left) const;
   std::string show_atom(guard::Formula f, Budget& left) const;
   std::string show_related(guard::Formula f, const char* word, Budget& left) const;
   [[nodiscard]] bool is_at_most(std::vector<guard::Formula>& parts) const;

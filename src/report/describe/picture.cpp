@@ -112,6 +112,10 @@ class Painter {
     return f != nullptr && f->is_false();
   }
 
+  [[nodiscard]] std::string guard_of(Formula f) const {
+    return naming_.settled().value(f) == true ? "" : naming_.guard_text(f);
+  }
+
   std::size_t visit(Location l) {
     const auto [number, is_new] = objects_.reach(l);
     if (is_new) {
@@ -119,9 +123,7 @@ class Painter {
       picture_.objects.push_back({.name = naming_.object(l),
                                   .of = naming_.class_of(l),
                                   .input = l.is_input(),
-                                  .exists = naming_.settled().value(exists) == true
-                                                ? ""
-                                                : naming_.formula(exists, naming_.settled()),
+                                  .exists = guard_of(exists),
                                   .fields = {}});
     }
     return number;
@@ -188,10 +190,8 @@ class Painter {
     std::vector<Case> all;
     const Reference now = config_.current(r);
     for (const auto& [guard, l] : now.set()) {
-      const std::optional<bool> holds = naming_.settled().value(guard);
-      if (holds == false) continue;
-      Case one{holds == true ? "" : naming_.formula(guard, naming_.settled()), naming_.object(l),
-               std::nullopt};
+      if (naming_.settled().value(guard) == false) continue;
+      Case one{guard_of(guard), naming_.object(l), std::nullopt};
       if (l.is_object() && !is_constant(l)) one.object = visit(l);
       all.push_back(std::move(one));
     }

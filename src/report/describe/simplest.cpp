@@ -40,10 +40,16 @@ std::vector<Literal> factor_out(std::vector<solver::PathCase>& cases,
   return common;
 }
 
-Conjuncts pick_texts(const Naming& naming, const std::vector<solver::PickLiteral>& picks) {
+/// Each pick is shown given the facts and the picks before it.
+Conjuncts pick_texts(const Naming& naming, const std::vector<solver::PickLiteral>& picks,
+                     const std::vector<solver::PickLiteral>& facts = {}) {
+  guard::Settled known = naming.nothing_settled();
+  for (const auto& [choice, value, holds] : facts) known.add_pick(choice, value, holds);
   Conjuncts texts;
-  for (const auto& [choice, value, holds] : picks)
-    texts.push_back(naming.show_pick(choice, value, holds));
+  for (const solver::PickLiteral& l : picks) {
+    texts.push_back(naming.show_pick(l, known));
+    known.add_pick(l.choice, l.value, l.holds);
+  }
   return texts;
 }
 
@@ -58,17 +64,20 @@ ConditionForm by_cases(const syntax::Program& program, const Naming& naming,
   names.path = {};
   names.inputs.term_names = {};
   const Naming of_tests(program, found.terms, names);
-  const auto texts_of = [&](const solver::PathCase& one) {
-    Conjuncts texts = pick_texts(naming, one.picks);
+  const auto texts_of = [&](const solver::PathCase& one, const solver::PathCase& given) {
+    Conjuncts texts = pick_texts(naming, one.picks, given.picks);
     for (const std::optional<Said>& test : least(found.terms, one.tests))
       if (test) texts.push_back(of_tests.conjunction({*test}, of_tests.settled()));
     return texts;
   };
-  Conjuncts facts = texts_of({factor_out(found.cases, &solver::PathCase::picks),
-                              factor_out(found.cases, &solver::PathCase::tests)});
+  if (found.cases.size() > 1)
+    found.cases = naming.simplified(found.cases, naming.nothing_settled());
+  const solver::PathCase common{factor_out(found.cases, &solver::PathCase::picks),
+                                factor_out(found.cases, &solver::PathCase::tests)};
+  Conjuncts facts = texts_of(common, {});
   Conjuncts cases;
   for (const solver::PathCase& one : found.cases) {
-    const Conjuncts texts = texts_of(one);
+    const Conjuncts texts = texts_of(one, common);
     if (texts.empty()) return {facts, of_tests.cuts() > 0};
     cases.push_back(texts.size() == 1 ? texts[0] : fmt::format("({})", fmt::join(texts, " and ")));
   }
@@ -146,7 +155,10 @@ void add_facts_of_bounds(const Naming& naming, const semantics::Config& c, Conju
     }
     if (is_stated || left.empty()) continue;
     if (left.size() == 1) {
-      std::erase(texts, name + " != null");
+      // An equation also holds if both sides are null.
+      const std::string target = naming.object((*r.targets)[left[0]]);
+      if (target == "this" || std::ranges::count(texts, target + " != null") > 0)
+        std::erase(texts, name + " != null");
       texts.push_back(naming.pick(i, left[0], true));
     } else if (left.size() < r.targets->size()) {
       texts.push_back(name + " is not fresh");

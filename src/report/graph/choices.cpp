@@ -50,9 +50,7 @@ void GraphBuilder::translate_choice(std::span<const semantics::InputReference> p
   for (const semantics::InputReference& place : places)
     pairs.insert(pairs.end(), {guards.emplace_back(formula(place.when)), content_of(place)});
   const Index when = nodes_.any(guards), content = nodes_.cases(pairs);
-  const auto is_fresh = [&](Location l) {
-    return l.is_input() && config_.heap.input(l).name == r.name;
-  };
+  const auto is_fresh = [&](Location l) { return naming_.is_fresh_target(r, l); };
   std::vector<Index>& picks = picks_[r.choice];
   for (const Location l : *r.targets) {
     Index is_it = NodeTable::kTrue;

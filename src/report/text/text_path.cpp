@@ -278,7 +278,7 @@ bool is_untouched(const FieldPicture& field, const std::string& path) {
   return field.has_plain_guards ||
          std::all_of(field.cases.begin(), field.cases.end(), [&](const Case& c) {
            return c.guard == path + " = " + c.value || c.guard == path + " is fresh" ||
-                  c.guard == path + " != null";
+                  c.guard == path + " is the fresh " + c.value || c.guard == path + " != null";
          });
 }
 
