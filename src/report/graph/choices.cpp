@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <heapsum/lower/origin.hpp>
+#include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/numbers.hpp>
 
 #include "graph_builder.hpp"
@@ -19,6 +20,9 @@ PathGraph::Node typed(PathGraph::Node node, syntax::Type type) {
 }
 
 void GraphBuilder::translate_choices() {
+  // A new object also differs from a constant that no choice has as a target.
+  for (std::size_t i = 0; i < config_.heap.input_count(); ++i)
+    if (semantics::constant_at(program_, i) != nullptr) reference(Location::input(i));
   std::vector<semantics::InputReference> all;
   for (std::size_t i = 0; i < config_.inputs.references.size(); ++i)
     all.push_back(config_.inputs.references[i]);
