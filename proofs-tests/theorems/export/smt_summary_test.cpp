@@ -8,9 +8,9 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
+#include <heapsum/semantics/numbers.hpp>
 
-#include "exactness.hpp"
-#include "javalite_text.hpp"
+#include "sampled_programs.hpp"
 #include "samples.hpp"
 #include "solver_process.hpp"
 #include "tool_run.hpp"
@@ -18,28 +18,27 @@
 namespace heapsum::testing::smt_summary_test {
 namespace {
 
-using semantics::InputHeap;
+using namespace sampled_runs;
 using semantics::InputValue;
-using semantics::Location;
-using semantics::ObjectIndex;
-using syntax::ClassId;
-using syntax::FieldSlot;
 
-std::string exported(const syntax::Program& program, const Explored& e) {
+/// Returns nothing if the writer refuses a path.
+std::optional<std::string> exported(Exploration& summary) {
   std::ostringstream text;
-  const auto writer = report::make_smt_writer(program, text);
-  report::DescribedPlaces places(program);
+  const auto writer = report::make_smt_writer(summary.task.program(), text);
   report::Tail tail;
-  for (const semantics::Config& ended : e.ended)
-    writer->put(writer->rendered(report::describe_whole(places, *e.terms, ended, ended)),
+  for (const Config& ended : summary.paths)
+    writer->put(writer->rendered(summary.desk.describe(ended, report::Formulas::whole)),
                 ++tail.stats.complete);
   writer->end(tail);
-  return text.str();
+  return writer->failure().empty() ? std::optional(text.str()) : std::nullopt;
 }
 
-std::string bits(std::int64_t n, bool is_long) {
-  return is_long ? fmt::format("(_ bv{} 64)", static_cast<std::uint64_t>(n))
-                 : fmt::format("(_ bv{} 32)", static_cast<std::uint32_t>(n));
+std::string bits(std::int64_t n, guard::NumberType type) {
+  using enum guard::NumberType;
+  if (type == float32) return fmt::format("((_ to_fp 8 24) {})", bits(n, int32));
+  if (type == float64) return fmt::format("((_ to_fp 11 53) {})", bits(n, int64));
+  return type == int64 ? fmt::format("(_ bv{} 64)", static_cast<std::uint64_t>(n))
+                       : fmt::format("(_ bv{} 32)", static_cast<std::uint32_t>(n));
 }
 
 /// A concrete input, with a term for each of its objects.
@@ -55,8 +54,8 @@ class Input {
           fmt::format("(input |class/{}| {})", program[heap_.objects[i].of].name, i - first));
   }
 
-  /// Fixes what the judge's run has read, and nothing else.
-  [[nodiscard]] std::string formula(const Judged& judged) const {
+  /// Fixes the parameters and the fields of the input's objects, and nothing else.
+  [[nodiscard]] std::string formula() const {
     std::string all =
         program_.has_this() ? fmt::format("(= (input-id {}) (- 1))", terms_[0]) : "true";
     for (std::size_t i = 0; i < heap_.arguments.size(); ++i)
@@ -65,7 +64,7 @@ class Input {
     for (std::size_t i = 0; i < heap_.objects.size(); ++i) {
       const auto& [of, fields] = heap_.objects[i];
       for (std::size_t f = 0; f < fields.size(); ++f)
-        if (is_exported(of, f) && (judged.decided.contains({i, f}) || is_length(of, f)))
+        if (is_exported(of, f))
           all += equation(cell("", terms_[i], of, f), fields[f], type_at(of, f));
     }
     return "(and true " + all + ")";
@@ -94,13 +93,7 @@ class Input {
   }
 
   /// What the concrete machine does with the input, as a formula about the summary.
-  [[nodiscard]] std::string behaviour(const semantics::Bounds& bounds) const {
-    guard::Terms terms;
-    const auto unused = solver::make_chain(terms, {});
-    semantics::Machine machine(program_, semantics::PolicyName::concrete,
-                               {.unwind = bounds.unwind, .scope = {}}, terms, *unused);
-    semantics::Config c = machine.start(heap_);
-    for (std::vector<semantics::Config> forks; !c.ended();) machine.step(c, forks);
+  [[nodiscard]] std::string behaviour(const Config& c) const {
     const semantics::Outcome& o = c.outcome();
     std::string all = fmt::format("(= |{}/outcome| |{}|)", entry_, word(o.kind));
     if (o.kind == semantics::OutcomeKind::exception)
@@ -155,14 +148,14 @@ class Input {
     if (const auto* object = std::get_if<ObjectIndex>(&v)) value = terms_[object->index()];
     if (const auto* truth = std::get_if<bool>(&v)) value = *truth ? "true" : "false";
     if (const auto* n = std::get_if<std::int64_t>(&v))
-      value = bits(*n, type.kind == syntax::Type::Kind::long_integer);
+      value = bits(*n, semantics::number_type(type.kind));
     return fmt::format(" (= {} {})", term, value);
   }
 
   std::string term_of(const semantics::Config& c, const semantics::Value& v,
                       std::vector<Location>& reached) const {
     if (const auto* f = std::get_if<guard::Formula>(&v)) return f->is_true() ? "true" : "false";
-    if (const auto* t = std::get_if<guard::NumberTerm>(&v)) return bits(t->value(), t->is_wide());
+    if (const auto* t = std::get_if<guard::NumberTerm>(&v)) return bits(t->value(), t->width());
     const Location l = std::get<semantics::Reference>(v).location();
     if (l.is_null()) return "null";
     if (std::ranges::count(reached, l) == 0) reached.push_back(l);
@@ -201,86 +194,115 @@ class Input {
   std::vector<std::string> terms_;
 };
 
-std::optional<std::string> violation(const std::string& command, const syntax::Program& program,
-                                     semantics::Bounds bounds, Tally& tally) {
-  constexpr std::size_t kMostPaths = 60, kHeaps = 12, kRows = 4096;
-  const auto plain = compared(program, bounds, tally);
-  if (!plain) return std::nullopt;
-  if (plain->summary.ended.size() > kMostPaths) return ++tally[kSkipped], std::nullopt;
-  bounds.shares_from = 2;
-  const Explored e = explored(program, semantics::PolicyName::summary, bounds, {{}, {}, {}, kRows});
-  const SolverProcess solver(command);
-  solver.tell("(set-option :produce-models true)\n" + exported(program, e) + "(push 1)");
-  const auto answers = [&](const std::string& formula, const char* answer) {
-    const std::string given = solver.ask("(pop 1) (push 1) (assert " + formula + ") (check-sat)");
-    ++tally[given == "unknown" ? kSkipped : "queries"];
-    return given == "unknown" ? std::nullopt : std::optional(given == answer);
-  };
-  const std::string entry = syntax::entry_name(program);
-  std::string earlier = "false false";
-  for (std::size_t i = 0; i < e.ended.size(); ++i) {
-    const std::string path = fmt::format("|{}/{}/condition|", entry, i + 1);
-    if (answers(fmt::format("(and {} (or {}))", path, earlier), "unsat") == false)
-      return path + " overlaps an earlier path";
-    earlier += " " + path;
-    const auto has_model = answers(path, "sat");
-    if (has_model == false) return path + " has no input";
-    // The concrete machine has no bounds on inputs or lengths.
-    if (!has_model || is_cut_by_length(e.ended[i]) ||
-        e.ended[i].outcome().bound == semantics::Bound::inputs)
-      continue;
-    Input input(program, semantics::default_input_heap(program));
-    input.read(solver, bounds.array_length);
-    if (const std::string ran = input.behaviour(bounds); solver.value(ran) != "true")
-      return fmt::format("{} differs from the concrete run {}\n{}", path, ran,
-                         shown(program, input.heap()));
-    ++tally["models"];
-  }
-  for (std::size_t i = 0; i < plain->heaps.size(); i += 1 + plain->heaps.size() / kHeaps) {
-    const std::string input = Input(program, plain->heaps[i].heap).formula(plain->heaps[i]);
-    if (answers(input, "sat") == false) return "an input is no model: " + input;
-    if (answers(fmt::format("(and {} (not |{}/within-bounds|))", input, entry), "unsat") == false)
-      return "an input has no path: " + input;
-    ++tally["heaps"];
-  }
-  return std::nullopt;
-}
+class Questions {
+ public:
+  Questions(const SolverProcess& solver, const Exploration& summary, Tally& tally)
+      : solver_(solver), summary_(summary), program_(summary.task.program()), tally_(tally) {}
 
-class RandomSmtSummaries : public ::testing::TestWithParam<std::string> {
+  /// The solver chooses an input of each path.
+  void check_paths() {
+    std::string earlier = "false false";
+    for (std::size_t i = 0; i < summary_.paths.size(); ++i) {
+      const std::string path = condition(i);
+      expect("unsat", fmt::format("(and {} (or {}))", path, earlier), "paths overlap");
+      earlier += " " + path;
+      // The concrete machine has no bounds on inputs or lengths.
+      if (has_no_input(summary_.paths[i]) || !expect("sat", path, "a path has no input") ||
+          summary_.paths[i].outcome().bound == semantics::Bound::lengths)
+        continue;
+      Input input(program_, semantics::default_input_heap(program_));
+      input.read(solver_, summary_.task.bounds.array_length);
+      const std::string ran =
+          input.behaviour(concrete_end(program_, summary_.task.bounds, input.heap()));
+      if (solver_.value(ran) != "true")
+        throw std::runtime_error(fmt::format("{} differs from the concrete run {}\n{}", path, ran,
+                                             shown(program_, input.heap())));
+      ++tally_["models"];
+    }
+  }
+
+  void check(const Sample& sample) {
+    const Input input(program_, sample.heap);
+    std::string claim = sample.ended ? input.behaviour(*sample.ended) : "true";
+    if (sample.path) claim += fmt::format(" |{}/within-bounds|", entry_name(program_));
+    for (std::size_t i = 0; i < summary_.paths.size(); ++i)
+      if (sample.path || !has_no_input(summary_.paths[i]))
+        claim += fmt::format(" (= {} {})", condition(i), sample.path == i);
+    expect("sat", input.formula(), "an input is no model");
+    expect("unsat", fmt::format("(and {}\n(not (and true {})))", input.formula(), claim),
+           "an input has another path or effect");
+    ++tally_[sample.path ? "inputs" : "inputs beyond the bounds"];
+  }
+
+ private:
+  [[nodiscard]] std::string condition(std::size_t path) const {
+    return fmt::format("|{}/{}/condition|", entry_name(program_), path + 1);
+  }
+
+  /// False if the solver gives up.
+  bool expect(const char* answer, const std::string& formula, const std::string& otherwise) {
+    const std::string given = solver_.ask("(pop 1) (push 1) (assert " + formula + ") (check-sat)");
+    ++tally_[given == "unknown" ? "unanswered" : "queries"];
+    if (given != "unknown" && given != answer) throw std::runtime_error(otherwise + ": " + formula);
+    return given == answer;
+  }
+
+  const SolverProcess& solver_;
+  const Exploration& summary_;
+  const syntax::Program& program_;
+  Tally& tally_;
+};
+
+class RandomSmtSummaries : public ::testing::TestWithParam<std::tuple<std::string, task::Sets>> {
  protected:
-  static std::string command() {
-    return GetParam() == "z3" ? "z3 -in" : "cvc5 --incremental --lang smt2 --rlimit-per 2000000";
+  static bool is_z3() { return std::get<0>(GetParam()) == "z3"; }
+
+  static void check(Exploration& summary, const std::vector<Sample>& samples, Tally& tally) {
+    const auto text = exported(summary);
+    if (!text) return void(++tally["refused"]);
+    const SolverProcess solver(is_z3() ? "z3 -in"
+                                       : "cvc5 --incremental --lang smt2 --rlimit-per 2000000");
+    solver.tell(*text + "(push 1)");
+    Questions questions(solver, summary, tally);
+    for (const Sample& sample : samples) questions.check(sample);
+    // A search for floats takes solvers too long.
+    if (text->find("Float") == std::string::npos) questions.check_paths();
+  }
+
+  static Trial trial() {
+    return {.law = check, .sets = std::get<1>(GetParam()), .mutations = is_z3() ? 2U : 0U};
   }
 };
 
 TEST_P(RandomSmtSummaries, PartitionTheBoundedInputsAndAgreeWithConcreteRuns) {
-  Vocabulary vocabulary = attribute_vocabulary();
-  vocabulary.floats = false;  // export_test.cpp has each operation on them
-  const Tally tally =
-      expect_of_random_programs({.count = sampled(1000), .vocabulary = vocabulary},
-                                [](const auto& program, const auto& bounds, Tally& t) {
-                                  return violation(command(), program, bounds, t);
-                                });
-  EXPECT_GT(tally.at("models"), sampled(1500U));
+  const unsigned count = sampled(is_z3() ? 200U : 75U);
+  Tally tally = expect_of_series(trial(), count);
+  EXPECT_GT(tally["models"], count * 3 / 2);
+  EXPECT_LE((tally["refused"] + tally["unanswered"]) * 10, count);
 }
+
+TEST_P(RandomSmtSummaries, AreAlsoExactForRarePrograms) { expect_of_rare_programs(trial()); }
 
 TEST_P(RandomSmtSummaries, AreAlsoExactForWritesThroughAliases) {
   for (const char* name :
        {"aliasing/union", "aliasing/shelf", "textbook/dlist-reverse", "textbook/hash-put"}) {
     Tally tally;
-    const std::uint32_t k =
-        std::string_view(name).ends_with("shelf") ? 1 : 2;  // the judge lists all heaps
-    const auto program = loaded(
-        read_file(fmt::format("{}/proofs-tests/bench/{}.javalite", root().string(), name)).value());
-    EXPECT_EQ(violation(command(), program, {.k = k, .unwind = 2, .scope = {}}, tally).value_or(""),
-              "")
-        << name;
+    const std::uint32_t k = std::string_view(name).ends_with("shelf") ? 1 : 2;  // few lazy paths
+    expect_of_program(
+        trial(),
+        read_file(fmt::format("{}/proofs-tests/bench/{}.javalite", root().string(), name)).value(),
+        {.k = k, .unwind = 2}, tally);
     EXPECT_GT(tally["models"], 2U) << name;
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Solvers, RandomSmtSummaries, ::testing::Values("z3", "cvc5"),
-                         [](const auto& one) { return one.param; });
+INSTANTIATE_TEST_SUITE_P(
+    Solvers, RandomSmtSummaries,
+    ::testing::Combine(::testing::Values("z3", "cvc5"),
+                       ::testing::Values(task::Sets::listed, task::Sets::deferred)),
+    [](const auto& one) {
+      return std::get<0>(one.param) + "_" + name_of_sets({std::get<1>(one.param), 0});
+    });
 
 }  // namespace
 }  // namespace heapsum::testing::smt_summary_test
