@@ -47,7 +47,8 @@ TEST(Conditions, KeepATestThatOnlyTheBoundDecided) {
 }
 
 TEST(Conditions, HaveBracketsAroundADisjunctionInDot) {
-  EXPECT_TRUE(says(heapsum({"run", kUnion, "--k", "2", "--format", "dot"}), "\\land (("));
+  EXPECT_TRUE(says(heapsum({"run", kUnion, "--k", "2", "--format", "dot", "--sets", "listed"}),
+                   "\\land (y = x or ("));
 }
 
 TEST(JsonGraph, TakesThePlaceOfWhatTextCutsOff) {

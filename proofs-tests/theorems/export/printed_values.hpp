@@ -166,6 +166,8 @@ inline Value value_of_node(const Start& start, const report::PathGraph& graph,
     case Node::parameter: return start.parameter(n.name);
     case Node::object: {
       const auto& object = graph.objects[static_cast<std::size_t>(n.value)];
+      if (object.is_input && object.number > semantics::given_inputs(start.program))
+        throw std::runtime_error(object.name + " is no function of the input");
       return object.is_input ? start.input(object.number - 1)
                              : start.allocated(object.of, object.number);
     }
