@@ -176,7 +176,7 @@ TEST_P(PrintedPaths, OfRareProgramsAgreeWithConcreteRuns) { expect_of_rare_progr
 TEST_P(PrintedPaths, HaveNoCasesThatDifferOnlyInWhatDoesNotMatter) {
   const programs::Target target{.program = loaded(R"(
       (((class Node ([Node next] [Node prev]) ((Node unlink (var Node p := (this $ prev) in
-          ((this $ next) $ prev := p)))))) (Node unlink)))")};
+          (var Node n := (this $ next) in (n $ prev := p))))))) (Node unlink)))")};
   Exploration summary(target, {.sets = GetParam()}, 3);
   const auto returned = std::ranges::find(summary.paths, semantics::OutcomeKind::returned,
                                           [](const Config& c) { return c.outcome().kind; });

@@ -22,8 +22,8 @@ std::string class_test(const syntax::Program& program, const Naming& naming, con
                        const std::string& left) {
   if (const auto* cast = std::get_if<syntax::Cast>(&program[e.where].node))
     return fmt::format("{} {} {}", left, e.result ? "fits" : "does not fit", naming.type(cast->of));
-  if (std::holds_alternative<syntax::WriteElement>(program[e.where].node))
-    return fmt::format("{} {} an element of the array", left, e.result ? "may be" : "cannot be");
+  // A store depends on the class of the array too, which only the formula says.
+  if (std::holds_alternative<syntax::WriteElement>(program[e.where].node)) return {};
   return fmt::format("{} {} {}", left, e.result ? "instanceof" : "not instanceof",
                      naming.type(std::get<syntax::InstanceOf>(program[e.where].node).of));
 }
@@ -49,9 +49,6 @@ std::string in_names(const syntax::Program& program, const Naming& naming, const
   const std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
     return left + (e.result ? " = null" : " != null");
-  if (naming.is_deferred() && e.kind == Event::Kind::class_test &&
-      std::holds_alternative<syntax::WriteElement>(program[e.where].node))
-    return {};
   if (e.kind == Event::Kind::class_test && !left.empty())
     return class_test(program, naming, e, left);
   if (e.kind == Event::Kind::dispatch && !left.empty())
