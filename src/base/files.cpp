@@ -11,6 +11,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/read_files.hpp>
+
 #include "staged_file.hpp"
 
 namespace heapsum {
@@ -49,6 +51,7 @@ Result<std::string, std::string> read_file(const std::string& name) {
   struct stat status {};
   if (fstat(fileno(file.get()), &status) == 0 && S_ISDIR(status.st_mode))
     return complaint(shown, "is a directory, not a file");
+  note_read(name == "-" ? "/dev/stdin" : name);
   std::string text;
   std::string buffer(std::size_t{1} << 16, '\0');
   while (const std::size_t n = std::fread(buffer.data(), 1, buffer.size(), file.get())) {
@@ -81,13 +84,14 @@ Output::Output(const std::string& file)
 Output::~Output() = default;
 
 std::string Output::failure() const {
+  if (file_ && was_read(file_name_)) return "it is an input, and would be overwritten";
   return file_ && file_->error() != 0 ? std::strerror(file_->error()) : "";
 }
 
 std::ostream& Output::stream() { return file_ ? stream_ : std::cout; }
 
 bool Output::finish() {
-  if (file_ && file_->commit()) return true;
+  if (file_ && !was_read(file_name_) && file_->commit()) return true;
   const std::string why = file_ ? failure() : flush_standard_output();
   if (!why.empty()) std::fputs(WriteFailure(file_name_, why).what(), stderr);
   return why.empty();

@@ -4,14 +4,15 @@
 
 #include <cerrno>
 #include <optional>
-#include <tuple>
 
 #include <fcntl.h>
+#include <linux/limits.h>
 #include <linux/magic.h>
 #include <sys/mman.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <fmt/format.h>
@@ -68,6 +69,23 @@ bool is_fixed_name(int error) {
   return error == EACCES || error == EPERM || error == EROFS || error == EBUSY;
 }
 
+/// Gives a private file the owner, group, access control list and mode of the old one, as far as nobody gains a right by it.
+/// Only root may keep another owner, and some file systems have no modes.
+void copy_rights(const fs::path& from, const struct stat& old, int to) {
+  constexpr const char* kAcl = "system.posix_acl_access";
+  const bool has_group =
+      fchown(to, old.st_uid, old.st_gid) == 0 || fchown(to, geteuid(), old.st_gid) == 0;
+  fremovexattr(to, kAcl);  // inherited from the folder
+  std::vector<char> acl(XATTR_SIZE_MAX);
+  if (const ssize_t size = getxattr(from.c_str(), kAcl, acl.data(), acl.size()); size > 0) {
+    if (has_group) fsetxattr(to, kAcl, acl.data(), static_cast<std::size_t>(size), 0);
+    return;
+  }
+  const mode_t common = old.st_mode & (old.st_mode >> 3U) & S_IRWXO;
+  fchmod(to,
+         has_group ? old.st_mode & ACCESSPERMS : (old.st_mode & S_IRWXU) | (common << 3U) | common);
+}
+
 }  // namespace
 
 StagedFile::StagedFile(const std::string& name) : target_(name), buffer_(kStageBuffer) {
@@ -92,11 +110,9 @@ bool StagedFile::open_stage() {
   target_ = *file;
   if (!exists) return open_beside();
   if (access(target_.c_str(), W_OK) != 0) return false;
+  replaces_ = true;
   if (open_beside()) {
-    // Only root may keep another owner, and some file systems have no modes.
-    if (fchown(descriptor_, old.st_uid, old.st_gid) != 0)
-      std::ignore = fchown(descriptor_, geteuid(), old.st_gid);
-    fchmod(descriptor_, old.st_mode & ACCESSPERMS);
+    copy_rights(target_, old, descriptor_);
     return true;
   }
   if (!is_fixed_name(errno)) return false;
@@ -107,12 +123,12 @@ bool StagedFile::open_stage() {
 
 bool StagedFile::open_beside() {
   staging_ = Staging::beside;
+  const mode_t mode = replaces_ ? S_IRUSR | S_IWUSR : kNewFileMode;
   if (access(kDescriptors, X_OK) == 0)
-    descriptor_ =
-        open(folder_around(target_).c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, kNewFileMode);
+    descriptor_ = open(folder_around(target_).c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, mode);
   if (descriptor_ < 0)
-    temporary_ = create_beside(target_, [this](const char* name) {
-      descriptor_ = open(name, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, kNewFileMode);
+    temporary_ = create_beside(target_, [&](const char* name) {
+      descriptor_ = open(name, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, mode);
       return descriptor_ >= 0;
     });
   return descriptor_ >= 0;
@@ -138,6 +154,8 @@ bool StagedFile::commit() {
 }
 
 bool StagedFile::rename_to_target() {
+  // Otherwise a crash of the system may leave neither the old content nor the new.
+  if (replaces_ && fsync(descriptor_) != 0 && errno != EINVAL) return false;
   // A network file system reports a failed write when a descriptor is closed.
   if (const int copy = fcntl(descriptor_, F_DUPFD_CLOEXEC, 0); copy < 0 || close(copy) != 0)
     return false;

@@ -42,6 +42,7 @@ class StagedFile : public std::streambuf {
   Staging staging_ = Staging::none;
   int descriptor_ = -1;
   int error_ = 0;
+  bool replaces_ = false;  // the target exists
   std::vector<char> buffer_;
 };
 

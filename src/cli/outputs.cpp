@@ -9,6 +9,8 @@
 
 #include <unistd.h>
 
+#include <heapsum/base/read_files.hpp>
+
 #include "exit_codes.hpp"
 
 namespace heapsum::cli {
@@ -25,11 +27,7 @@ std::string cannot_write(const std::string& file, const std::string& why) {
 
 Result<OutputPtr, std::string> open_output(const std::string& file,
                                            const std::vector<std::string>& inputs) {
-  const bool is_input = std::ranges::any_of(inputs, [&](const std::string& input) {
-    std::error_code none;
-    return !file.empty() && fs::is_regular_file(file, none) && fs::equivalent(file, input, none);
-  });
-  if (is_input) return Failure{cannot_write(file, "it is an input, and would be overwritten")};
+  std::ranges::for_each(inputs, note_read);
   auto output = std::make_unique<Output>(file);
   if (const std::string why = output->failure(); !why.empty())
     return Failure{cannot_write(file, why)};

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/read_files.hpp>
 #include <heapsum/jvm/java.hpp>
 
 #include "cache/cache.hpp"
@@ -76,6 +77,18 @@ void check_writes(const cage::RunEnd& end, const Compilation& what) {
   throw WriteFailure(what.into, end.output.substr(from, end.output.find('\n', from) - from));
 }
 
+/// javac reads the sources that it is given, and those on the class path whose classes it has written.
+void note_sources(const Compilation& what) {
+  for (const std::string& source : what.sources) note_read(source);
+  std::vector<std::string> folders = parts_of(what.class_path);
+  std::error_code failed;
+  std::erase_if(folders, [&](const std::string& part) { return !fs::is_directory(part, failed); });
+  for (fs::recursive_directory_iterator at(what.into, failed), end; !failed && at != end;
+       at.increment(failed))
+    for (const std::string& folder : folders)
+      note_read(folder / at->path().lexically_relative(what.into).replace_extension(".java"));
+}
+
 }  // namespace
 
 cage::Command javac_command(const Compilation& what, const std::vector<std::string>& for_jvm) {
@@ -101,7 +114,10 @@ cage::RunEnd compile(const Compilation& what, const cage::Patience& patience) {
   const std::optional<Cache> cache = Cache::open();
   const std::string key = cache ? compilation_key(what) : "";
   if (cache && !key.empty())
-    if (auto restored = restore(*cache, key, what)) return *std::move(restored);
+    if (auto restored = restore(*cache, key, what)) {
+      note_sources(what);
+      return *std::move(restored);
+    }
   const auto for_jvm = cache ? unpack_archive(*cache, what) : std::vector<std::string>();
   cage::RunEnd end = cage::run_program(javac_command(what, for_jvm), patience);
   std::error_code missing;
@@ -110,6 +126,7 @@ cage::RunEnd compile(const Compilation& what, const cage::Patience& patience) {
     check_writes(end, what);
     return end;
   }
+  note_sources(what);
   if (what.notes == Notes::dropped) end.output.clear();
   if (cache && !key.empty()) remember(*cache, key, what, end.output);
   return end;

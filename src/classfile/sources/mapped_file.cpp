@@ -12,6 +12,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/read_files.hpp>
+
 namespace heapsum::classfile {
 
 namespace {
@@ -39,6 +41,7 @@ Result<MappedFile, Complaint> MappedFile::open(const std::string& file) {
   if (opened.number < 0 || fstat(opened.number, &status) != 0)
     return unreadable(file, std::strerror(errno));
   if (!S_ISREG(status.st_mode)) return unreadable(file, "it is not a regular file");
+  note_read(file);
   const auto size = static_cast<std::size_t>(status.st_size);
   if (size == 0) return MappedFile(Bytes());
   void* at = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, opened.number, 0);
