@@ -29,12 +29,14 @@ java::TestMethod test_method(const report::ScanFinding& finding) {
           .timeout_seconds = never_ends ? kSecondsForLoop : 0};
 }
 
+constexpr std::string_view kMadeByScan =
+    "Made by heapsum scan: each test fails while its bug is there. Assertions need java -ea.";
+
 std::string test_class(const std::string& name, const std::vector<java::TestMethod>& tests,
                        JUnit junit) {
   return java::source_of(
       {.name = name,
-       .comment = "Made by heapsum scan: each test fails while its bug is there. Assertions need "
-                  "java -ea.",
+       .comment = std::string(kMadeByScan),
        .version = junit == JUnit::four ? java::JUnit::four : java::JUnit::five,
        .annotation = R"(@SuppressWarnings({"rawtypes", "unchecked", "deprecation"}))",
        .tests = tests});
@@ -58,6 +60,24 @@ bool is_replaceable(const fs::path& file, const std::string& text) {
                  old.value() == sealed(old.value().substr(0, old.value().rfind(kSeal))));
 }
 
+/// Generated tests without a checksum may have been edited, so they get a free name beside the file. Returns false for
+/// any other file.
+bool keep_unsealed(const fs::path& file) {
+  const auto old = read_file(file);
+  if (!old || old.value().find(kMadeByScan) == std::string::npos ||
+      old.value().find(kSeal) != std::string::npos)
+    return false;
+  std::string kept = file.string() + ".old";
+  std::error_code failed;
+  for (int n = 2; fs::exists(fs::symlink_status(kept, failed)); ++n)
+    kept = fmt::format("{}.old{}", file.string(), n);
+  if (!fs::copy_file(file, kept, failed)) throw WriteFailure(kept, failed.message());
+  fmt::print(stderr,
+             "heapsum: warning: {} has no checksum and may have been edited; it is kept as {}\n",
+             file.string(), kept);
+  return true;
+}
+
 }  // namespace
 
 std::string write_tests(const programs::Project& project, const report::ScanFindings& found,
@@ -72,7 +92,7 @@ std::string write_tests(const programs::Project& project, const report::ScanFind
     std::ranges::replace(name, '$', '_');
     const fs::path file = fs::path(folder) / (name + ".java");
     const std::string source = test_class(name, tests, junit);
-    if (is_replaceable(file, source))
+    if (is_replaceable(file, source) || keep_unsealed(file))
       write_file(file, sealed(source));
     else
       refusals += fmt::format(

@@ -45,6 +45,24 @@ bool takes_element(const classfile::ClassFile& c, const Instruction& i) {
          (m.name == "get" || m.name == "iterator" || m.name == "next");
 }
 
+/// The instruction adds, subtracts, multiplies, divides or shifts.
+Displacement displacement_of(Opcode op, const ValueOrigin& left, const ValueOrigin& right) {
+  using enum Displacement;
+  if (left.summands.none() && right.summands.none()) return none;
+  if (is_within(op, Opcode::idiv, Opcode::ddiv) || op >= Opcode::ishr) return divided;
+  if (op >= Opcode::imul) return multiplied;
+  if (op >= Opcode::isub) {
+    // length - 1 - n and length - n - 1 count from the end.
+    if (left.summands.none() && right.displacement == none) return left.is_scaled ? none : mirrored;
+    return left.displacement == mirrored && is_constant(right) ? none : shifted;
+  }
+  // row * width + column and low + (high - low) / 2
+  const auto [less, more] = std::minmax(left.displacement, right.displacement);
+  const bool has_two =
+      left.summands.any() && right.summands.any() && left.summands != right.summands;
+  return has_two && less != mirrored && (more == multiplied || more == divided) ? none : shifted;
+}
+
 /// Returns whether `into` has changed.
 bool join_words(FlowWords& into, const FlowWords& other) {
   bool has_changed = false;
@@ -57,6 +75,7 @@ bool join_words(FlowWords& into, const FlowWords& other) {
       joined.producer = nullptr;
     }
     joined.is_scaled |= o.is_scaled;
+    joined.displacement = std::max(joined.displacement, o.displacement);
     joined.from |= o.from;
     joined.summands |= o.summands;
     joined.element_of |= o.element_of;
@@ -92,7 +111,9 @@ struct FlowFrame {
       local(std::get<classfile::Local>(i.operand).index) =
           pop(op == Opcode::lstore || op == Opcode::dstore ? 2 : 1)[0];
     } else if (op == Opcode::iinc) {
-      local(std::get<classfile::Increment>(i.operand).index).origin.is_scaled = true;
+      ValueOrigin& counter = local(std::get<classfile::Increment>(i.operand).index).origin;
+      counter.is_scaled = true;
+      counter.displacement = Displacement::shifted;
     } else if (is_within(op, Opcode::pop, Opcode::swap)) {
       shuffle(op);
     } else if (op != Opcode::checkcast) {
@@ -123,6 +144,7 @@ struct FlowFrame {
       if (is_comparison(i.opcode) && word.local && word.origin.is_scaled) {
         local(*word.local).origin.from |= result.from;
         local(*word.local).origin.summands |= summands;
+        local(*word.local).origin.displacement = Displacement::none;
       }
     if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
       stack.back().origin.from |= result.from;  // the new object
@@ -135,6 +157,7 @@ struct FlowFrame {
       if (is_constant(left) || is_constant(right))
         result = {other.parameter, other.producer, true, result.from};
       result.summands = summands;
+      result.displacement = displacement_of(i.opcode, left, right);
     }
     push(FlowWords(puts, {result}));
   }

@@ -26,7 +26,8 @@ struct ArgumentFlow {
   bool is_checked =
       false;  // the code compares the number, or passes it to a method that does and may throw
   /// The operand is computed from numeric arguments as a position is, and no method on the stack takes charge of its range:
-  /// none compares them with a limit, or allocates an array of a size that depends on them.
+  /// none compares them with a limit, or allocates an array of a size that depends on them. The computation
+  /// cannot lead out of the array from arguments that are inside it.
   bool is_callers_position = false;
   bool is_element = false;  // the operand is an element of an argument
   bool is_int_element =
