@@ -19,6 +19,7 @@
 #include <sys/stat.h>
 #include <sys/uio.h>
 
+#include "files_in_use.hpp"
 #include "landlock.hpp"
 
 namespace heapsum::cage {
@@ -223,23 +224,25 @@ int Judge::on_files(const Call& call, const seccomp_notif& asked) {
     return EPERM;
   }
   const std::string path = where.path(call.path, call.folder);
-  if (call.kind == Call::Kind::open) return opens(path, where.number(call.flags));
+  if (call.kind == Call::Kind::open) return opens(path, where.number(call.flags), asked.pid);
   const std::string to = call.to == Call::kNone ? path : where.path(call.to, call.to_folder);
   const bool is_never = call.kind == Call::Kind::never;
   if (is_never || !may_write(path) || !may_write(to))
     note(fmt::format("to {} {}{}", call.verb, path, to == path ? "" : " to " + to));
   if (is_never) return EPERM;
-  return call.kind == Call::Kind::makes ? makes_one() : 0;
+  return call.kind == Call::Kind::makes ? makes_one(asked.pid) : 0;
 }
 
-int Judge::makes_one() {
+int Judge::makes_one(std::uint32_t thread) {
+  if (files_made_ >= limits_.files)
+    files_made_ = files_in_use(folder_, thread).value_or(files_made_);
   if (++files_made_ <= limits_.files) return 0;
   note(fmt::format("to make more than {} files", limits_.files));
   return EDQUOT;
 }
 
 /// Landlock decides, but for what it cannot: how many files there are, and files that are emptied as they are read.
-int Judge::opens(const std::string& path, std::uint64_t flags) {
+int Judge::opens(const std::string& path, std::uint64_t flags, std::uint32_t thread) {
   const bool writes = (flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0;
   const bool makes = (flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE;
   if (!writes) {
@@ -250,7 +253,7 @@ int Judge::opens(const std::string& path, std::uint64_t flags) {
   }
   if (!may_write(path)) note("to write " + path);
   if ((flags & O_ACCMODE) == O_RDONLY && (flags & O_TRUNC) != 0) return EPERM;
-  return makes ? makes_one() : 0;
+  return makes ? makes_one(thread) : 0;
 }
 
 int Judge::starts(const seccomp_notif& asked) {

@@ -28,8 +28,8 @@ class Judge {
   struct Where;
   static const Call* call_of(int number);
   int on_files(const Call& call, const seccomp_notif& asked);
-  int opens(const std::string& path, std::uint64_t flags);
-  int makes_one();
+  int opens(const std::string& path, std::uint64_t flags, std::uint32_t thread);
+  int makes_one(std::uint32_t thread);
   int starts(const seccomp_notif& asked);
   bool may_read(const std::string& path) const;
   bool may_write(const std::string& path) const;
@@ -38,8 +38,8 @@ class Judge {
   const Limits limits_;
   std::string folder_;
   std::vector<std::string> readable_;
-  std::size_t files_made_ = 0;
-  bool has_started_ = false;  // the program itself
+  std::size_t files_made_ = 0;  // at least as many as still exist
+  bool has_started_ = false;    // the program itself
   std::vector<std::string> refused_{};
   std::set<std::string> known_{};
 };

@@ -62,7 +62,9 @@ Fuzzed read_fuzzed(const std::string& reply) {
 Fuzzed without_reply(const Ending& end) {
   using enum Ending::Kind;
   if (end.kind == absent) return {Fuzzed::End::unavailable, "there is no JVM: " + end.why};
-  if (end.kind == no_cage) return {Fuzzed::End::unavailable, "there is no sandbox: " + end.why};
+  if (end.kind == no_cage)
+    return {Fuzzed::End::no_sandbox,
+            "there is no sandbox: " + end.why + " (--replay trusted runs without one)"};
   if (end.kind == ended) return {Fuzzed::End::exited};
   return {end.kind == timed_out ? Fuzzed::End::stuck : Fuzzed::End::late};
 }
@@ -71,9 +73,9 @@ Fuzzed without_reply(const Ending& end) {
 
 // A small heap is soon exhausted. All identity hash codes are equal, since they would depend on what the JVM did before.
 // A driver runs too seldom for reflection to generate a class for it.
-Fuzzer::Fuzzer(std::string home)
+Fuzzer::Fuzzer(std::string home, Trust trust)
     : session_(std::make_unique<HelperSession>(
-          std::move(home), Trust::caged,
+          std::move(home), trust,
           std::vector<std::string>{"-Xmx192m", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2",
                                    "-Dsun.reflect.inflationThreshold=2000", "Fuzzer"})) {}
 

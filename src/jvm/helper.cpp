@@ -41,6 +41,12 @@ constexpr std::string_view kState =
 constexpr std::string_view kUnknown =
 #include <embedded/jvm/helper/Unknown.java.inc>
     ;
+constexpr std::string_view kProgramLoader =
+#include <embedded/jvm/helper/ProgramLoader.java.inc>
+    ;
+constexpr std::string_view kWorkFolder =
+#include <embedded/jvm/helper/WorkFolder.java.inc>
+    ;
 constexpr std::string_view kByAsm =
 #include <embedded/jvm/helper/asm/Changes.java.inc>
     ;
@@ -93,6 +99,8 @@ struct Variant {
     sources.emplace("Keys.java", kKeys);
     sources.emplace("State.java", kState);
     sources.emplace("Unknown.java", kUnknown);
+    sources.emplace("ProgramLoader.java", kProgramLoader);
+    sources.emplace("WorkFolder.java", kWorkFolder);
     sources.emplace("Changes.java", changes);
     sources.emplace("Probing.java", probing);
     sources.insert(kFuzzing.begin(), kFuzzing.end());

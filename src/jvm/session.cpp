@@ -177,6 +177,9 @@ Result<std::unique_ptr<Process>, std::string> HelperSession::launch(const Helper
   java.readable.insert(java.readable.end(), {classes, copies});
   java.walls = trust_ == Trust::trusted ? cage::Walls::open : cage::Walls::closed;
   java.words.insert(java.words.end(), helper.options.begin(), helper.options.end());
+  java.words.insert(java.words.end(),
+                    {"-Dheapsum.work=" + work, "-Djava.system.class.loader=ProgramLoader$Resources",
+                     "-XX:-PrintWarnings"});
   // With reserved pages, the JVM searches every frame at a stack overflow.
   java.words.insert(java.words.end(), {"-XX:StackReservedPages=0", "-esa",
                                        "-XX:-OmitStackTraceInFastThrow", "-cp", "../helper"});

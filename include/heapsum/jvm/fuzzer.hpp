@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs a driver many times on a JVM, with seeded values that coverage guides. That JVM is always in the sandbox.
+// Runs a driver many times on a JVM, with seeded values that coverage guides.
 //
 // Runs are counted and not timed, so a deterministic program gives the same result for the same requests since reset().
 // The runs share their static fields, so a failure has to be replayed alone. One thread at a time may use a Fuzzer.
@@ -13,6 +13,7 @@
 
 #include <heapsum/cage/run.hpp>
 #include <heapsum/jvm/draws.hpp>
+#include <heapsum/jvm/replay.hpp>
 
 namespace heapsum::jvm {
 
@@ -44,10 +45,11 @@ struct Fuzzed {
     stuck,        // a run stays inside the JDK, or leaves no memory
     exited,       // a run ends the JVM
     refused,      // the JVM does not load the driver
-    unavailable,  // there is no JVM, or no sandbox
+    unavailable,  // there is no JVM, or it does not start
+    no_sandbox,
   };
   End end = End::done;
-  std::string why{};          // refused, unavailable
+  std::string why{};          // refused, unavailable, no_sandbox
   bool is_built = false;      // a run came to the driver's last call
   bool is_called = false;     // and it entered the method
   bool is_saturated = false;  // the last runs took no new branch
@@ -61,7 +63,7 @@ class HelperSession;
 
 class Fuzzer {
  public:
-  explicit Fuzzer(std::string home);
+  Fuzzer(std::string home, Trust trust);
   Fuzzer(const Fuzzer&) = delete;
   Fuzzer& operator=(const Fuzzer&) = delete;
   ~Fuzzer();

@@ -42,6 +42,10 @@ struct ScanFindings {
   std::size_t unconfirmed = 0;  // failures of calls that a JVM did not reproduce
   std::string stop{};           // the limit that ended the scan; empty: none did
   std::string trouble{};        // why some calls were not tried; empty: all were
+  bool has_jvm_failed =
+      false;  // the trouble is a JVM that could not run, so the scan is inconclusive
+  std::vector<std::pair<std::string, std::string>>
+      unread{};  // parts of the target, each with the reason
   double seconds = 0;
 
   /// Leaves out those of the baseline.

@@ -80,15 +80,15 @@ TEST_F(ScanPasses, TheConcreteOneSurvivesUnrulyMethodsAndShowsOnlyWhatFailsAlone
   EXPECT_EQ(of_entry(found["methods"], "sleep")["because"], "a call sleeps or waits");
 }
 
-TEST_F(ScanPasses, TheConcreteOneStaysInTheSandboxWhenReplaysAreTrusted) {
+TEST_F(ScanPasses, TheConcreteOneLeavesTheSandboxOnlyWhenReplaysAreTrusted) {
   const std::string kept = folder_.write("kept", std::string("mine"));
   const std::string file =
       folder_.write("Tidy.java", "class Tidy { static int run(int n) { new java.io.File(\"" + kept +
                                      "\").delete(); return 1 / n; } }");
-  EXPECT_EQ(
-      of_entry(scanned(file, "--search concrete --replay trusted")["methods"], "run")["called"],
-      true);
+  EXPECT_EQ(of_entry(scanned(file, "--search concrete")["methods"], "run")["called"], true);
   EXPECT_EQ(content(kept), "mine");
+  EXPECT_EQ(bugs(scanned(file, "--search concrete --replay trusted")), Lines({1}));
+  EXPECT_FALSE(std::filesystem::exists(kept));
   EXPECT_EQ(heapsum({"scan", file, "--search", "concrete", "--replay", "off"}).exit_code, 1);
 }
 
@@ -138,6 +138,13 @@ TEST_F(ScanPasses, EachPassesArgumentsThatFitEachOther) {
               "Fitting.shifted(new int[] {0}, new int[] {0});")
         << pass;
   }
+}
+
+TEST_F(ScanPasses, EachReportsAPositionThatLeavesTheArrayForAnArgumentInsideIt) {
+  for (const std::string pass : {"concrete", "symbolic"})
+    EXPECT_EQ(bugs(scanned(source("Positions"), "-j 1 --search " + pass)),
+              marked(source("Positions")))
+        << pass;
 }
 
 TEST_F(ScanPasses, EachExcusesAnEndlessLoopOnlyByALambdaWithAResult) {

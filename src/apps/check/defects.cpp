@@ -49,6 +49,11 @@ std::vector<explore::Active> from_recursion(std::vector<explore::Active> stack) 
   return stack;
 }
 
+bool clears_reference(const java::GivenResults& given) {
+  return given.method.owner.starts_with("java/lang/ref/") &&
+         std::ranges::any_of(given.values, [](const java::Value& v) { return !is_default(v); });
+}
+
 class Confirmer {
  public:
   Confirmer(const Explored& explored, const Java& java)
@@ -126,6 +131,8 @@ class Confirmer {
     if (!d.is_on_jvm && java::has_other_order(program_, *input))
       d.unconfirmed = java::kNeedsOtherOrder;
     if (!d.unconfirmed.empty() || d.is_on_jvm) return d;
+    if (std::ranges::any_of(d.scenario.given, clears_reference))
+      d.unconfirmed = "it assumes that the garbage collector clears a weak or soft reference";
     if (const std::string function =
             invented_function(task_.target, *input, path.steps + kMoreSteps);
         !function.empty())

@@ -67,6 +67,7 @@ std::string obstacle_in(const jvm::Fuzzed& fuzzed) {
     case End::exited: return "a call ends the JVM";
     case End::refused: return "the JVM refuses the calls: " + fuzzed.why;
     case End::late:
+    case End::no_sandbox:
     case End::unavailable: return {};
     case End::done: break;
   }
@@ -97,11 +98,10 @@ class ConcretePass {
     const cage::Patience patience{attempt_.deadline.value_or(attempt_.patience.latest),
                                   attempt_.patience.cancel};
     with_.fuzzer.reset(with_.group.place.class_path);
-    Found found;
     for (const Goal& goal : search_.goals) {
       const auto driver = with_.drivers.make(goal.wish);
       if (!driver) {
-        found.goals.push_back({goal, {.obstacle = driver.error()}});
+        found_.goals.push_back({goal, {.obstacle = driver.error()}});
         continue;
       }
       const jvm::Fuzzed fuzzed =
@@ -109,14 +109,17 @@ class ConcretePass {
                               {body_of(goal.wish), goal.wish.seed, search_.work,
                                goal.numbers == Numbers::small, goal.strings},
                               patience);
-      if (fuzzed.end == End::unavailable)
-        return {.trouble = "the concrete pass did not run, because " + fuzzed.why};
+      if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) {
+        found_.trouble = "the concrete pass did not run, because " + fuzzed.why;
+        found_.has_jvm_failed |= fuzzed.end == End::unavailable;
+        break;
+      }
       if (fuzzed.end == End::late && fuzzed.failures.empty()) break;
-      Reached& reached = found.goals.emplace_back(reached_by(goal, fuzzed));
+      Reached& reached = found_.goals.emplace_back(reached_by(goal, fuzzed));
       reached.is_prefix = driver.value().has_prefix(fuzzed.witness);
       for (const jvm::FailedRun& failed : fuzzed.failures) examine(driver.value(), failed, reached);
     }
-    return found;
+    return std::move(found_);
   }
 
  private:
@@ -160,7 +163,9 @@ class ConcretePass {
     // Without a source, a setting of 0 excuses a failure, so only a failure that needs one may keep it.
     std::vector<std::size_t> positive;
     if (!with_.collection.has_source(defect)) positive = driver.oddity(run.draws).settings;
-    const auto least = with_.fuzzer.shrink(driver.classes, run.draws, positive, attempt_.patience);
+    auto least = with_.fuzzer.shrink(driver.classes, run.draws, positive, attempt_.patience);
+    // The JVM that shrinks may have ended, or have the state of earlier runs. Only a replay decides.
+    if (!least && !is_without_end(run)) least = run;
     std::optional<Failed> failed;
     if (least && least->exception != kNoMemory) failed = replayed(into.goal.wish, *least);
     // Another method may have a more ordinary input for this failure, but a run without an end is costly to examine.
@@ -169,7 +174,8 @@ class ConcretePass {
     if (is_settled) into.examined.insert(*at);
     if (failed)
       into.failures.push_back(*std::move(failed));
-    else if (is_bug && !is_without_end(run) && with_.group.clauses.empty())
+    else if (is_bug && !found_.has_jvm_failed && !is_without_end(run) &&
+             with_.group.clauses.empty())
       into.attempted.unconfirmed.push_back(std::move(defect));
   }
 
@@ -187,7 +193,7 @@ class ConcretePass {
       return {};
     check::Attempted described = check::attempt_driver(with_.drivers, driver, attempt_);
     for (Defect& d : described.defects)
-      if (d.is_on_jvm) return Failed{std::move(d), oddity};
+      if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), oddity};
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
     Defect d = defect_of(run);
@@ -200,6 +206,11 @@ class ConcretePass {
     names.entry_is_static = true;
     const jvm::Ending end = attempt_.java->run(
         d.scenario, names, run.exception.empty() ? kForEndlessRun : kForReplay, attempt_.patience);
+    if (end.kind == jvm::Ending::Kind::absent) {
+      found_.trouble =
+          "the failure at " + report::shown(d.where) + " could not be replayed, because " + end.why;
+      found_.has_jvm_failed = true;
+    }
     if (!reproduces(end, run, d.where.line)) return {};
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
@@ -246,6 +257,7 @@ class ConcretePass {
   const Search& search_;
   check::Attempt attempt_;
   std::set<Location> known_, listed_{};
+  Found found_{};
 };
 
 }  // namespace

@@ -18,12 +18,10 @@ Hunter::Hunter(const programs::Project& project, const Settings& settings,
       collection_(collection),
       ends_(ends),
       folder_(cage::temporary_folder()),
-      sandboxed_(project.place().home, "", jvm::Trust::caged) {
+      java_(project.place().home, "", settings.trust) {
   for (const Group& group : groups)
     drivers_.emplace_back(*group.api, group.place, group.clauses, folder_.path());
-  if (settings.trust == jvm::Trust::trusted)
-    trusted_.emplace(project.place().home, "", settings.trust);
-  if (settings.trust != jvm::Trust::off) (trusted_ ? *trusted_ : sandboxed_).warm_up();
+  if (settings.trust != jvm::Trust::off) java_.warm_up();
 }
 
 check::Attempt Hunter::attempt_for(const Search& search) const {
@@ -40,27 +38,26 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
 }
 
 Found Hunter::search(const Search& search, task::Deadline deadline) {
-  if (const std::lock_guard lock(mutex_); std::exchange(group_, search.group) != search.group) {
-    sandboxed_.use(drivers_.at(search.group).class_path());
-    if (trusted_) trusted_->use(drivers_[search.group].class_path());
-  }
+  if (const std::lock_guard lock(mutex_); std::exchange(group_, search.group) != search.group)
+    java_.use(drivers_.at(search.group).class_path());
   check::Attempt attempt = attempt_for(search);
   attempt.deadline = search.input == Input::concrete ? ends_.of_search : deadline;
   Found found = search.input == Input::concrete ? concretely(search, attempt)
                                                 : Found{{symbolically(search, attempt)}};
   found.is_over_memory = settings_.budget.memory != nullptr && settings_.budget.memory->is_passed();
-  found.is_final = !found.is_over_memory && !is_over(attempt.deadline) &&
+  found.is_final = found.trouble.empty() && !found.is_over_memory && !is_over(attempt.deadline) &&
                    found.goals.size() == search.goals.size();
   return found;
 }
 
 Found Hunter::concretely(const Search& search, check::Attempt attempt) {
   std::unique_lock lock(mutex_);
-  if (idle_.empty()) idle_.push_back(std::make_unique<jvm::Fuzzer>(project_.place().home));
+  if (idle_.empty())
+    idle_.push_back(std::make_unique<jvm::Fuzzer>(project_.place().home, settings_.trust));
   std::unique_ptr<jvm::Fuzzer> fuzzer = std::move(idle_.back());
   idle_.pop_back();
   lock.unlock();
-  attempt.java = &sandboxed_;
+  attempt.java = &java_;
   Found found = run_concretely(
       {groups_[search.group], drivers_[search.group], collection_, settings_.shown, *fuzzer},
       search, attempt);
@@ -85,8 +82,7 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
   }
   const auto driver = drivers_[search.group].make(goal.wish);
   if (!driver) return {goal, {.obstacle = driver.error()}};
-  if (settings_.trust != jvm::Trust::off)
-    attempt.java = trusted_ && search.input == Input::built ? &*trusted_ : &sandboxed_;
+  if (settings_.trust != jvm::Trust::off) attempt.java = &java_;
   reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
   for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
     programs::Oddity oddity = driver.value().oddity(driver.value().draws_in(d.scenario));

@@ -42,8 +42,7 @@ class Hunter {
   Ends ends_;
   cage::Scratch folder_;                     // of all drivers
   std::deque<programs::Drivers> drivers_{};  // by group
-  jvm::Machine sandboxed_;
-  std::optional<jvm::Machine> trusted_{};  // replays what the solver finds
+  jvm::Machine java_;
   std::mutex mutex_{};
   std::optional<std::size_t> group_{};  // whose class path the machines have
   std::vector<std::unique_ptr<jvm::Fuzzer>> idle_{};

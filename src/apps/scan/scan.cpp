@@ -238,6 +238,7 @@ class Scan {
     };
     scheduler_.round(task::all_tasks(batch.size()), run, slice_);
     for (std::size_t i = 0; i < batch.size(); ++i) {
+      found_.has_jvm_failed |= results[i].has_jvm_failed;
       if (!results[i].trouble.empty()) found_.trouble = results[i].trouble;
       for (std::size_t n = 0; n < std::min(results[i].goals.size(), batch[i].size()); ++n) {
         take_progress(*batch[i][n], results[i].goals[n]);
@@ -336,6 +337,8 @@ report::ScanFindings scanned(const programs::Project& project, const Settings& s
   std::set<std::string> files;
   for (const report::ScanFinding& one : found.findings) files.insert(one.defect.where.file);
   found.sources = check::sources_in(project, files);
+  for (const programs::LeftOut& part : project.unreadable())
+    found.unread.emplace_back(part.entry, part.why);
   found.tool_version = task::tool_version();
   found.solver_version = task::solver_version();
   found.file = project.wanted().program;

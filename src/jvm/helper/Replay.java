@@ -14,7 +14,6 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,15 +53,14 @@ final class Replay {
   }
 
   /** Of a path, and those that are made up. */
-  private static final class Classes extends URLClassLoader {
+  private static final class Classes extends ProgramLoader {
     private final Map<String, byte[]> stubs;
     private final Unknown unknown;
 
     Classes(URL[] path, Map<String, byte[]> stubs, Unknown unknown) {
-      super(path, ClassLoader.getPlatformClassLoader());
+      super(null, path);
       this.stubs = stubs;
       this.unknown = unknown;
-      setDefaultAssertionStatus(true);
     }
 
     @Override
@@ -70,14 +68,14 @@ final class Replay {
       if (name.equals(Lines.Seen.class.getName())) return Lines.Seen.class;
       if (name.equals(Unknown.Answers.class.getName())) return Unknown.Answers.class;
       byte[] code = stubs.get(name.replace('.', '/'));
-      if (code != null) return defineClass(name, code, 0, code.length);
-      try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
-        if (in == null) throw new ClassNotFoundException(name);
+      if (code != null) return define(name, code, null);
+      URL file = fileOf(name);
+      try (InputStream in = file.openStream()) {
         code = Lines.marked(in.readAllBytes(), unknown.in(name.replace('.', '/')));
       } catch (IOException e) {
         throw new ClassNotFoundException(name, e);
       }
-      return defineClass(name, code, 0, code.length);
+      return define(name, code, file);
     }
   }
 
@@ -158,6 +156,7 @@ final class Replay {
   }
 
   private String run(List<String[]> lines) throws Throwable {
+    Thread.currentThread().setContextClassLoader(loader);
     Made last = null;
     for (String[] line : lines)
       switch (line[0]) {

@@ -51,6 +51,8 @@ void write_json(const ScanFindings& f, const ScanStyle& style, std::ostream& out
                    {"unconfirmed", f.unconfirmed}};
   if (!f.stop.empty()) all["stopped_by"] = f.stop;
   if (!f.trouble.empty()) all["trouble"] = f.trouble;
+  for (const auto& [part, why] : f.unread)
+    all["not_scanned"].push_back({{"entry", part}, {"because", why}});
   for (const ScanFinding& one : f.findings)
     if (is_reported(one, style))
       all["findings"].emplace_back(to_json(one.defect))["group"] = one.group;
@@ -65,13 +67,18 @@ void write_sarif(const ScanFindings& f, const ScanStyle& style, std::ostream& ou
   as_check.sources = f.sources;
   for (const ScanFinding& one : f.findings)
     if (is_reported(one, style)) as_check.defects.push_back(one.defect);
-  for (const ScannedMethod& m : f.methods) {
-    if (m.is_complete) continue;
+  const auto add_gap = [&](const std::string& entry, const std::string& why) {
     MethodCheck& gap = as_check.methods.emplace_back();
-    gap.entry = m.entry;
+    gap.entry = entry;
     gap.verdict = Verdict::inconclusive;
-    gap.reasons = {m.is_tried ? "no complete path" : f.stop + " left no time for it"};
-  }
+    gap.reasons = {why};
+  };
+  for (const ScannedMethod& m : f.methods)
+    if (!m.is_complete)
+      add_gap(m.entry,
+              m.is_tried || f.stop.empty() ? "no complete path" : f.stop + " left no time for it");
+  for (const auto& [part, why] : f.unread) add_gap(part, why);
+  if (!f.trouble.empty()) add_gap(f.file, f.trouble);
   write_sarif(as_check, out);
 }
 

@@ -88,6 +88,8 @@ void write_coverage(const ScanFindings& f, std::ostream& out) {
   fmt::print(out, "\nMethods run on inputs that calls build: {}\n",
              share(count(&ScannedMethod::is_called), all));
   if (!f.trouble.empty()) fmt::print(out, "Some calls were not tried: {}\n", f.trouble);
+  if (!f.unread.empty())
+    fmt::print(out, "Not scanned: {} of the target\n", counted(f.unread.size(), "part"));
   if (f.stop.empty()) return;
   const std::uint64_t left = all - count(&ScannedMethod::is_tried);
   fmt::print(out, "{} ended the scan{}\n", f.stop,
@@ -118,7 +120,9 @@ void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out
   if (!others.empty()) fmt::print(out, "Other failures: {}\n", fmt::join(others, ", "));
   const std::size_t bugs = f.count(Label::bug);
   const std::string kind = known > 0 ? "new bug" : "bug";
-  fmt::print(out, "{}\n", bugs == 0 ? "no " + kind + " found" : ink.bad(counted(bugs, kind)));
+  const std::string none =
+      f.has_jvm_failed ? "inconclusive: a JVM could not run" : "no " + kind + " found";
+  fmt::print(out, "{}\n", bugs == 0 ? none : ink.bad(counted(bugs, kind)));
 }
 
 }  // namespace heapsum::report

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/scan/scan.hpp>
+#include <heapsum/base/read_files.hpp>
 
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
@@ -79,6 +80,7 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   const auto is_found = [&](report::Label label) { return found.count(label) > 0; };
   if (options.new_baseline.empty() && std::ranges::any_of(options.failing, is_found)) return kFound;
+  if (found.has_jvm_failed) return kInconclusive;
   return std::ranges::any_of(found.methods, &report::ScannedMethod::is_called) ? kDone
                                                                                : kInconclusive;
 }
@@ -112,7 +114,8 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
       !why.empty())
     return complain(why, kUsage);
-  inputs.pop_back();  // a baseline may replace itself
+  inputs.pop_back();
+  allow_update(options.baseline);
   const auto baseline = open_output(options.new_baseline, inputs);
   if (!baseline) return complain(baseline.error(), kUsage);
   for (const programs::LeftOut& c : project.value()->unreadable())

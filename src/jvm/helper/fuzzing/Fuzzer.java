@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,26 +40,24 @@ final class Fuzzer implements Runnable {
   private volatile String refusal;
 
   /** The program's classes with probes, and the drivers. */
-  private static final class Classes extends URLClassLoader {
+  private static final class Classes extends ProgramLoader {
     final List<String> accepted = new ArrayList<>();
     Map<String, byte[]> driver;
 
     Classes(List<URL> path) {
-      super(PROGRAM, path.toArray(new URL[0]), ClassLoader.getPlatformClassLoader());
-      setDefaultAssertionStatus(true);
+      super(PROGRAM, path.toArray(new URL[0]));
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       if (name.equals(Probes.Hit.class.getName())) return Probes.Hit.class;
       if (name.equals(Trial.Draw.class.getName())) return Trial.Draw.class;
-      byte[] code = driver.containsKey(name) ? driver.get(name) : probed(name);
-      return defineClass(name, code, 0, code.length);
+      if (driver.containsKey(name)) return define(name, driver.get(name), null);
+      URL file = fileOf(name);
+      return define(name, probed(name, file), file);
     }
 
-    private byte[] probed(String name) throws ClassNotFoundException {
-      URL file = findResource(name.replace('.', '/') + ".class");
-      if (file == null) throw new ClassNotFoundException(name);
+    private byte[] probed(String name, URL file) throws ClassNotFoundException {
       byte[] code = PROBED.get(file.toString());
       if (code != null) return code;
       try (InputStream in = file.openStream()) {

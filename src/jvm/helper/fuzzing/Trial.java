@@ -57,6 +57,7 @@ final class Trial {
     this.given = given;
     this.generator = generator;
     current = this;
+    WorkFolder.makeRoom();
     Probes.beginRun(fuel);
     try {
       isBuilt = (Boolean) main.invoke(null);
