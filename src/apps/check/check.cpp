@@ -12,6 +12,7 @@
 #include <heapsum/programs/java_subject.hpp>
 
 #include "grounds/grounds.hpp"
+#include "grounds/verdict.hpp"
 #include "java/origins.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
@@ -44,24 +45,14 @@ report::Standing worse(report::Standing a, report::Standing b) {
   return Standing::not_reached;
 }
 
-report::MethodCheck not_checked(const programs::LeftOut& method) {
-  report::MethodCheck m;
-  m.entry = method.entry;
-  m.verdict = Verdict::inconclusive;
-  m.reasons = {method.why};
-  return m;
-}
-
-Verdict verdict_of(const std::vector<report::MethodCheck>& methods) {
-  for (const Verdict v : {Verdict::violation, Verdict::inconclusive, Verdict::within_bounds})
-    if (std::ranges::find(methods, v, &report::MethodCheck::verdict) != methods.end()) return v;
-  return Verdict::safe;
-}
-
 /// What several methods found at one place is one finding.
 CheckFindings together(std::vector<CheckedMethod> checked,
                        const std::vector<programs::LeftOut>& left_out) {
+  for (const programs::LeftOut& part : left_out)
+    checked.push_back(open_obligation(part.entry, part.why));
   CheckFindings f;
+  f.methods = methods_of(checked);
+  f.verdict = verdict_of(checked);
   std::map<Key, report::Property> properties;
   std::map<Key, report::Defect> defects, unconfirmed;
   for (CheckedMethod& one : checked) {
@@ -71,37 +62,14 @@ CheckFindings together(std::vector<CheckedMethod> checked,
     }
     for (report::Defect& d : one.defects) defects.try_emplace(key(d), std::move(d));
     for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
-    f.methods.push_back(std::move(one.method));
     f.work += one.work;
     f.is_stopped |= one.is_cut_short;
   }
-  std::ranges::transform(left_out, std::back_inserter(f.methods), not_checked);
   for (auto& [at, p] : properties) f.properties.push_back(std::move(p));
   for (auto& [at, d] : unconfirmed)
     if (!defects.contains(at)) f.unconfirmed.push_back(std::move(d));
   for (auto& [at, d] : defects) f.defects.push_back(std::move(d));
-  f.verdict = verdict_of(f.methods);
   return f;
-}
-
-std::vector<report::MethodCheck> methods_of(const std::vector<CheckedMethod>& checked) {
-  std::vector<report::MethodCheck> all;
-  std::ranges::transform(checked, std::back_inserter(all), &CheckedMethod::method);
-  return all;
-}
-
-/// What is safe because of invariants is as safe as these are.
-void rest_on(const std::vector<report::FoundInvariants>& invariants, report::MethodCheck& m) {
-  for (const report::FoundInvariants& i : invariants) {
-    if (i.verdict == Verdict::safe || m.verdict == Verdict::violation) continue;
-    m.verdict = std::max(m.verdict, i.verdict);
-    m.reasons.push_back(fmt::format("the invariants of {} hold within bounds", i.of));
-  }
-}
-
-bool are_safe(const std::vector<CheckedMethod>& checked) {
-  return std::ranges::all_of(
-      checked, [](const CheckedMethod& m) { return m.method.verdict == Verdict::safe; });
 }
 
 /// Those that are not safe, again, where there are other invariants than before.
@@ -110,7 +78,7 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
   auto second = assuming(methods_of(checked));
   if (!second) {
     for (CheckedMethod& m : checked)
-      if (m.method.verdict != Verdict::safe) m.method.reasons.push_back(second.error());
+      if (verdict_of(m) != Verdict::safe) m.method.reasons.push_back(second.error());
     return;
   }
   Second with = std::move(second).value();
@@ -122,7 +90,9 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
   std::vector<CheckedMethod> more = check_all(supply, settings, {java});
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped || supply.has_failed()) continue;
-    rest_on(with.invariants, more[i].method);
+    for (const report::FoundInvariants& found : with.invariants)
+      rest_on(found.verdict, fmt::format("the invariants of {} hold within bounds", found.of),
+              more[i]);
     checked[with.instead_of[i]] = std::move(more[i]);
   }
   std::ranges::move(with.invariants, std::back_inserter(invariants));
@@ -150,7 +120,7 @@ std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, M
   const Settings how = assuming.empty() ? settings : for_one_round(settings);
   std::vector<CheckedMethod> checked = check_all(supply, how, means);
   for (const Again& next : assuming)
-    if (!are_safe(checked) && !supply.has_failed())
+    if (verdict_of(checked) != Verdict::safe && !supply.has_failed())
       again(next, how, means.java, checked, invariants);
   return checked;
 }
@@ -233,9 +203,9 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
+  include_subclasses(targets, checked);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
-  include_subclasses(targets, f.methods);
   f.grounds = grounds_of(targets, nullptr, f.methods);
   tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
   f.sources = source_files(targets, f);
@@ -259,9 +229,9 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   std::vector<std::size_t> failing;
   for (std::size_t at = 0; targets.java && at < checked.size(); ++at)
     if (!checked[at].defects.empty()) failing.push_back(at);
+  include_subclasses(supply.outlines(), checked);
   CheckFindings f = together(std::move(checked), targets.left_out);
   f.invariants = std::move(invariants);
-  include_subclasses(supply.outlines(), f.methods);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
   if (targets.is_project()) {
     f.sources = source_files(*targets.project, f);

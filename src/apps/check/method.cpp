@@ -23,7 +23,6 @@ namespace heapsum::check {
 namespace {
 
 using report::Standing;
-using report::Verdict;
 using semantics::Config;
 using semantics::OutcomeKind;
 
@@ -208,10 +207,9 @@ class MethodRun {
     if (const std::size_t n = checked_.unconfirmed.size(); n > 0)
       m.reasons.push_back(
           fmt::format("{} unconfirmed", n == 1 ? "1 defect is" : fmt::format("{} defects are", n)));
-    m.verdict = !checked_.defects.empty() ? Verdict::violation
-                : whole                   ? Verdict::safe
-                : accepted                ? Verdict::within_bounds
-                                          : Verdict::inconclusive;
+    checked_.coverage = whole      ? Coverage::all
+                        : accepted ? Coverage::within_accepted_bounds
+                                   : Coverage::open;
   }
 
   /// A `finally` or `synchronized` of Java fails by throwing again what some other site threw. A proof takes that for caught,

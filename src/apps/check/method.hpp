@@ -23,8 +23,12 @@ namespace heapsum::check {
 
 using task::Work;
 
+/// The inputs of a method that were decided, the most first.
+enum class Coverage : std::uint8_t { all, within_accepted_bounds, open };
+
 struct CheckedMethod {
-  report::MethodCheck method;
+  report::MethodCheck method;  // without its verdict, which grounds/verdict.hpp derives
+  Coverage coverage = Coverage::open;
   task::BoundKinds left_out_by{};
   bool is_stopped = false;              // before the end of the exploration
   bool is_cut_short = false;            // the same, but not by an attempt at higher bounds

@@ -11,6 +11,7 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "grounds/verdict.hpp"
 #include "java/second_opinion.hpp"
 #include "targets/shared_attempts.hpp"
 
@@ -89,8 +90,8 @@ class Checker {
         has_defect(so_far) || carried_[at].opinion || is_over(end_))
       return;
     task::Claim claim = task::Claim::open;
-    if (so_far.method.verdict == Verdict::safe) claim = task::Claim::proved;
-    if (so_far.method.verdict == Verdict::within_bounds) claim = task::Claim::within_bounds;
+    if (verdict_of(so_far) == Verdict::safe) claim = task::Claim::proved;
+    if (verdict_of(so_far) == Verdict::within_bounds) claim = task::Claim::within_bounds;
     carried_[at].opinion = shared_.attempt(at, settings_.how, end_,
                                            {.accepted = settings_.accepted, .opinion_on = claim});
   }
@@ -118,7 +119,7 @@ class Checker {
     CheckedMethod& m = checked_[turn.task];
     m = instead_of(std::move(m), with_reserve(turn));
     if (!std::exchange(carried_[turn.task].is_reported, true)) reporter_.ended();
-    if (m.method.verdict != Verdict::inconclusive) return {m.work};
+    if (verdict_of(m) != Verdict::inconclusive) return {m.work};
     return {m.work, m.is_late ? Lack::time : m.is_out_of_work ? Lack::work : Lack::nothing};
   }
 
@@ -169,9 +170,10 @@ class Checker {
     };
     const auto judge = [this, until](const CheckedMethod& m) {
       const report::MethodCheck& c = m.method;
-      return task::Foothold{c.verdict == Verdict::safe || (until == Until::defect && has_defect(m)),
-                            m.is_stopped, is_open(m) ? m.left_out_by : task::BoundKinds{},
-                            c.options, c.complete + c.cut + c.excluded};
+      return task::Foothold{
+          verdict_of(m) == Verdict::safe || (until == Until::defect && has_defect(m)), m.is_stopped,
+          is_open(m) ? m.left_out_by : task::BoundKinds{}, c.options,
+          c.complete + c.cut + c.excluded};
     };
     return {std::move(given), std::move(leeway), attempt, judge};
   }
@@ -185,7 +187,7 @@ class Checker {
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
     if (m.is_stopped || !m.left_out_by.any()) return false;
-    return is_patient() || (m.method.verdict == Verdict::inconclusive && m.unconfirmed.empty());
+    return is_patient() || (verdict_of(m) == Verdict::inconclusive && m.unconfirmed.empty());
   }
 
   /// Uses the time and the work that all methods have left, so that none is the worse for it. A defect within low bounds must
@@ -204,7 +206,7 @@ class Checker {
       CheckedMethod far = climbed(turn.task, std::move(given), until);
       if (until == Until::end)
         add_new_defects(m, std::move(far));
-      else if (is_patient() || far.method.verdict != Verdict::inconclusive)
+      else if (is_patient() || verdict_of(far) != Verdict::inconclusive)
         m = std::move(far);
       release(turn.task);
       // Only the rung that is kept counts, so that work remains for looking beyond defects.
@@ -235,7 +237,7 @@ class Checker {
         spent += ladder.spent();
         rung.how.budget.spend(ladder.spent());
         *rung.most -= far.is_stopped ? *rung.most : std::min(*rung.most, ladder.spent());
-        if (far.method.verdict != Verdict::inconclusive) checked_[turn.task] = std::move(far);
+        if (verdict_of(far) != Verdict::inconclusive) checked_[turn.task] = std::move(far);
       }
       release(turn.task);
       return Usage{spent};
@@ -281,7 +283,7 @@ class Checker {
     return target ? programs::lengths_in(*target.value(), list.java.get()) : programs::Lengths{};
   }
 
-  static bool has_defect(const CheckedMethod& m) { return m.method.verdict == Verdict::violation; }
+  static bool has_defect(const CheckedMethod& m) { return verdict_of(m) == Verdict::violation; }
 
   /// The counterexamples that `to` has are the smaller ones, so it keeps them, and its bounds.
   static void add_new_defects(CheckedMethod& to, CheckedMethod found) {

@@ -21,9 +21,7 @@ bool is_proved(const std::string& entry, const std::vector<report::MethodCheck>&
 
 }  // namespace
 
-void include_subclasses(const programs::Targets& targets,
-                        std::vector<report::MethodCheck>& methods) {
-  using report::Verdict;
+void include_subclasses(const programs::Targets& targets, std::vector<CheckedMethod>& methods) {
   if (!targets.java) return;
   std::map<std::string, std::size_t> declared;
   const auto key = [](const std::string& of, const lower::JavaNames& java) {
@@ -39,15 +37,10 @@ void include_subclasses(const programs::Targets& targets,
     const auto base = java.entry_declared_in == java.entry_owner
                           ? declared.end()
                           : declared.find(key(java.entry_declared_in, java));
-    if (base == declared.end() || methods[n].verdict == Verdict::safe ||
-        methods[base->second].verdict == Verdict::violation)
-      continue;
-    report::MethodCheck& inherited = methods[base->second];
-    inherited.verdict =
-        std::max(inherited.verdict, methods[n].verdict == Verdict::violation ? Verdict::inconclusive
-                                                                             : methods[n].verdict);
-    inherited.reasons.push_back("it is not proved for objects of a subclass: see " +
-                                methods[n].entry);
+    if (base == declared.end()) continue;
+    rest_on(verdict_of(methods[n]),
+            "it is not proved for objects of a subclass: see " + methods[n].method.entry,
+            methods[base->second]);
   }
 }
 

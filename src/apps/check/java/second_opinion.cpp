@@ -11,6 +11,8 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include "grounds/verdict.hpp"
+
 namespace heapsum::check {
 
 namespace {
@@ -144,7 +146,6 @@ CheckedMethod second_opinion(const task::Task& task, const Java& java, const Bey
   auto failure = Opinion(task, java, beyond).first_failure(reporter);
   if (!failure) return found;
   failure->condition = {"the input is this counterexample"};
-  found.method.verdict = report::Verdict::violation;
   found.properties.push_back({failure->kind, failure->where, report::Standing::fail});
   found.defects.push_back(*std::move(failure));
   return found;
@@ -157,13 +158,12 @@ void add_opinion(CheckedMethod& to, CheckedMethod opinion) {
     return p.standing != report::Standing::open && p.kind == failing.kind &&
            shown(p.where) == shown(failing.where) && p.where.text == failing.where.text;
   };
-  if (to.method.verdict != report::Verdict::inconclusive ||
+  if (verdict_of(to) != report::Verdict::inconclusive ||
       std::ranges::any_of(to.properties, is_refuted)) {
     to.method.reasons.emplace_back(task::kRefutedProof);
     to.method.induction.reset();
     for (report::Property& p : to.properties) p.standing = report::Standing::open;
   }
-  to.method.verdict = report::Verdict::violation;
   to.properties.push_back(failing);
   to.defects = std::move(opinion.defects);
 }

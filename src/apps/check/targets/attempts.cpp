@@ -11,12 +11,12 @@
 #include <heapsum/report/describe.hpp>
 
 #include "../java/origins.hpp"
+#include "grounds/verdict.hpp"
 
 namespace heapsum::check {
 
 namespace {
 
-using report::Verdict;
 using task::Clock;
 using task::Deadline;
 
@@ -26,19 +26,10 @@ constexpr Clock::duration kShortestCall = std::chrono::seconds(2);
 constexpr Clock::duration kLongestCall = std::chrono::seconds(10);
 constexpr int kPartOfTime = 10;  // that a call may take of --timeout
 
-CheckedMethod inconclusive(std::string entry, std::string why) {
-  CheckedMethod nothing;
-  nothing.method.entry = std::move(entry);
-  nothing.method.verdict = Verdict::inconclusive;
-  nothing.method.reasons = {std::move(why)};
-  return nothing;
-}
-
 }  // namespace
 
 void add_defects(CheckedMethod& to, CheckedMethod found) {
   if (found.defects.empty() && found.unconfirmed.empty()) return;
-  if (to.method.verdict != Verdict::violation) to.method.verdict = found.method.verdict;
   std::ranges::move(found.properties, std::back_inserter(to.properties));
   std::ranges::move(found.defects, std::back_inserter(to.defects));
   std::ranges::move(found.unconfirmed, std::back_inserter(to.unconfirmed));
@@ -81,8 +72,8 @@ CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline dea
     if (list.project) reporter_.doing("lowering " + list.methods[at].shown());
     const auto made = targets_.target(at, deadline);
     if (!made)
-      return inconclusive(list.methods[at].shown(),
-                          made.error().substr(0, made.error().find('\n')));
+      return open_obligation(list.methods[at].shown(),
+                             made.error().substr(0, made.error().find('\n')));
     const programs::Target& target = *made.value();
     if (list.project && is_over(deadline)) {
       // Lowering has given up, and the program before this one says more.
@@ -124,8 +115,8 @@ CheckedMethod Attempts::once(const programs::Target& target, task::Settings how,
   try {
     checked = check_method(task, java, beyond, reporter_);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
-    checked = inconclusive(report::DescribedPlaces(target.program, target.java).entry(),
-                           "memory ran out, and nothing is known of the method");
+    checked = open_obligation(report::DescribedPlaces(target.program, target.java).entry(),
+                              "memory ran out, and nothing is known of the method");
     checked.method.options = task::shown_options(task);
   }
   // A brief try has a deadline even where the check has none.
@@ -135,11 +126,11 @@ CheckedMethod Attempts::once(const programs::Target& target, task::Settings how,
 
 CheckedMethod Attempts::not_begun(std::size_t at) const {
   const task::Budget& budget = settings_.how.budget;
-  CheckedMethod nothing =
-      inconclusive(targets_.list().methods[at].shown(),
-                   budget.cancel != nullptr && *budget.cancel
-                       ? "it was interrupted before the exploration"
-                       : fmt::format("--timeout {} left no time for it", budget.timeout_seconds));
+  CheckedMethod nothing = open_obligation(
+      targets_.list().methods[at].shown(),
+      budget.cancel != nullptr && *budget.cancel
+          ? "it was interrupted before the exploration"
+          : fmt::format("--timeout {} left no time for it", budget.timeout_seconds));
   nothing.is_stopped = nothing.is_cut_short = nothing.is_late = true;
   return nothing;
 }

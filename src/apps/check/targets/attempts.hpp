@@ -16,7 +16,7 @@
 
 namespace heapsum::check {
 
-/// Adds the defects of `found`, with their verdict.
+/// Adds the defects of `found`.
 void add_defects(CheckedMethod& to, CheckedMethod found);
 /// Returns `later`, with the defects of `earlier` if it was stopped and may have missed them.
 CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later);
