@@ -17,4 +17,7 @@ Result<Wanted, std::string> with_build_sources(const Wanted& wanted);
 /// Returns the source folders of the module that has its classes in the folder, if there is one.
 std::vector<std::string> sources_behind(const std::string& class_folder);
 
+/// By the names of its folders, a relative path is not of tests, resources, build logic or build output, and is not hidden.
+bool may_be_main_code(const std::string& path);
+
 }  // namespace heapsum::programs

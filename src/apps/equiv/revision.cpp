@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "revision.hpp"
 
-#include <cstdlib>
+#include <algorithm>
 #include <filesystem>
-#include <limits>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -13,65 +13,19 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/repository.hpp>
 #include <heapsum/base/text_file.hpp>
-#include <heapsum/cage/run.hpp>
 #include <heapsum/classfile/class_path_entries.hpp>
 #include <heapsum/cluster/codec.hpp>
 #include <heapsum/cluster/job.hpp>
 #include <heapsum/programs/build_sources.hpp>
 #include <heapsum/programs/input_files.hpp>
 
+#include "git/repository.hpp"
+
 namespace heapsum::equiv {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-/// Runs Git in a folder, with an index of its own. Returns its last line of output.
-Result<std::string, std::string> git(const fs::path& folder, const std::string& scratch,
-                                     const std::vector<std::string>& arguments) {
-  constexpr std::chrono::minutes kLongest{5};
-  cage::Command command{.words = {"/usr/bin/env", "GIT_INDEX_FILE=" + scratch + "/index"},
-                        .readable = {},
-                        .folder = scratch,
-                        .walls = cage::Walls::open};
-  command.limits.file = std::size_t{1} << 32U;
-  command.limits.files = std::numeric_limits<std::size_t>::max();
-  command.limits.memory = std::size_t{1} << 36U;  // it maps its packs
-  for (const char* name : {"PATH", "HOME", "XDG_CONFIG_HOME"})
-    if (const char* value = std::getenv(name))
-      command.words.push_back(fmt::format("{}={}", name, value));
-  command.words.insert(command.words.end(), {"git", "-C", folder.string()});
-  command.words.insert(command.words.end(), arguments.begin(), arguments.end());
-  const cage::RunEnd end = cage::run_program(command, {.latest = cage::Clock::now() + kLongest});
-  std::string said = end.output;
-  if (said.ends_with('\n')) said.pop_back();
-  if (end.is_success()) return said.substr(said.rfind('\n') + 1);
-  return Failure{
-      fmt::format("heapsum: error: --git: {}\n", said.empty() ? cage::worded(end) : said)};
-}
-
-/// The working tree of a repository, and the copy of a revision.
-struct Trees {
-  fs::path now, old;
-
-  /// Returns nothing for a path outside of the repository.
-  [[nodiscard]] std::optional<fs::path> old_path(const fs::path& path) const {
-    const fs::path relative = absolute_path(path).lexically_relative(now);
-    return is_inside(relative) ? std::optional((old / relative).lexically_normal()) : std::nullopt;
-  }
-};
-
-Result<Trees, std::string> copy_revision(const std::string& revision, const fs::path& folder,
-                                         const std::string& into) {
-  const auto top = git(folder, into, {"rev-parse", "--show-toplevel"});
-  if (!top) return Failure{top.error()};
-  if (const auto read = git(top.value(), into, {"read-tree", "--", revision}); !read)
-    return Failure{read.error()};
-  const auto copied =
-      git(top.value(), into, {"checkout-index", "--all", "--prefix=" + into + "/tree/"});
-  if (!copied) return Failure{copied.error()};
-  return Trees{top.value(), into + "/tree"};
-}
 
 /// A file of the old jar or folder is gone or has other bytes now.
 bool has_changed(const fs::path& old, const fs::path& now) {
@@ -101,6 +55,61 @@ std::string old_class_path(const programs::Wanted& now, const Trees& trees) {
   }
   parts.push_back(now.class_path);
   return fmt::format("{}", fmt::join(parts, ":"));
+}
+
+bool lies_in(const fs::path& path, const fs::path& folder) {
+  return is_inside(path.lexically_relative(absolute_path(folder)));
+}
+
+/// Returns the target in the old tree. A renamed folder is the one that most of its files came from.
+fs::path old_target(const fs::path& target, const Trees& trees) {
+  fs::path same = trees.old_path(target).value_or("");
+  if (std::error_code missing; fs::exists(same, missing)) return same;
+  std::map<fs::path, int> origins;
+  for (auto [from, to] : trees.changes) {
+    if (from == to || !lies_in(to, target)) continue;
+    for (; to != target; to = to.parent_path()) from = from.parent_path();
+    ++origins[from];
+  }
+  const auto most = std::ranges::max_element(origins, {}, [](const auto& o) { return o.second; });
+  return most == origins.end() ? same : trees.old_path(most->first).value_or("");
+}
+
+/// Returns an error if the clone lacks a part of the target or of its class path.
+std::string hole_in(const fs::path& target, const std::string& class_path, const Trees& trees) {
+  std::vector<std::string> used;
+  if (!class_path.empty())
+    used = classfile::class_path_entries(class_path, classfile::ManifestFolders::near_jar);
+  used.push_back(target);
+  for (const Trees::Hole& hole : trees.holes)
+    for (const std::string& part : used)
+      if (lies_in(hole.path, part) || lies_in(absolute_path(part), hole.path)) return hole.error;
+  return {};
+}
+
+bool compiles(const programs::Wanted& version, const fs::path& file) {
+  const auto has_it = [&](const std::string& folder) { return lies_in(file, folder); };
+  return has_extension(file.string(), ".java") &&
+         (has_it(version.program) || std::ranges::any_of(version.more, has_it));
+}
+
+/// Returns an error if a source below the target has changed, and neither version has it among its sources.
+std::string unread_change(const fs::path& target, const programs::Wanted& old,
+                          const programs::Wanted& now, const Trees& trees) {
+  for (const auto& [from, to] : trees.changes) {
+    const fs::path kind = to.extension();
+    if ((kind != ".java" && kind != ".kt" && kind != ".scala" && kind != ".groovy") ||
+        to.stem().string().ends_with("-info") || !lies_in(to, target) ||
+        !programs::may_be_main_code(to.lexically_relative(target)) || compiles(now, to))
+      continue;
+    const fs::path was = absolute_path(trees.old_path(from).value_or(from));
+    if (!compiles(old, was) && (has_changed(was, to) || has_changed(to, was)))
+      return fmt::format(
+          "{}: error: has changed, but is not among the Java sources that are compared\n"
+          "  hint: name each source folder in a run of its own, or build both versions\n",
+          to.string());
+  }
+  return {};
 }
 
 /// The files of one version, as they travel to the other ranks.
@@ -150,8 +159,10 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
   if (!trees) return Failure{trees.error()};
   const auto now = programs::with_build_sources(given.before);
   if (!now) return Failure{now.error()};
+  if (std::string wrong = hole_in(whole, now.value().class_path, trees.value()); !wrong.empty())
+    return Failure{std::move(wrong)};
   programs::Wanted copy = now.value();
-  copy.program = trees.value().old_path(whole).value_or("");
+  copy.program = old_target(whole, trees.value());
   copy.more.clear();
   if (!fs::exists(copy.program, failed))
     return Failure{
@@ -159,6 +170,9 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
   copy.class_path = old_class_path(now.value(), trees.value());
   const auto old = programs::with_build_sources(copy);
   if (!old) return Failure{old.error()};
+  if (std::string wrong = unread_change(whole, old.value(), now.value(), trees.value());
+      !wrong.empty())
+    return Failure{std::move(wrong)};
   if (job != nullptr) {
     share_version(*job, "old", old.value());
     share_version(*job, "new", now.value());

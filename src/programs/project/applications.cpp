@@ -22,8 +22,10 @@ std::string unpack_application(const std::string& file, const fs::path& folder, 
   std::size_t left = kMostUnpacked;
   std::set<std::string> roots;
   for (const std::string& entry : archive.value().entries()) {
-    const bool is_library = entry.ends_with(".jar");
-    if (!is_of_application(entry) || !(is_library || entry.ends_with(".class"))) continue;
+    if (!is_of_application(entry) || entry.ends_with('/')) continue;
+    const bool is_on_path = entry.substr(entry.find('/')).starts_with("/classes/");
+    const bool is_library = !is_on_path && entry.ends_with(".jar");
+    if (!is_on_path && !is_library && !entry.ends_with(".class")) continue;
     if (fs::path(entry).lexically_normal() != entry)
       return fmt::format("{}: error: the entry {} is not a plain path\n", file, entry);
     const classfile::Search found = archive.value().read(entry, left);
@@ -36,7 +38,12 @@ std::string unpack_application(const std::string& file, const fs::path& folder, 
     else
       roots.insert(folder / *fs::path(entry).begin() / "classes");
   }
+  const classfile::Search manifest = archive.value().read("META-INF/MANIFEST.MF", left);
   for (const std::string& root : roots) {
+    // The class loader of replays takes the versions of packages from this file.
+    if (manifest && manifest.value())
+      write_file(root + "/.manifest",
+                 std::string(manifest.value()->bytes.begin(), manifest.value()->bytes.end()));
     into.class_roots.push_back(root);
     add_class_folder(root, "", into);
   }

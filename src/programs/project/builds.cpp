@@ -66,7 +66,17 @@ std::map<fs::path, std::string> classes_by_source(const Module& of,
 std::vector<Gap> gaps_of(const Module& of) {
   const std::vector<ModuleSource> sources = sources_of(of);
   const auto classes = classes_by_source(of, sources);
-  std::vector<Gap> all;
+  std::vector<Gap> all = of.gaps;
+  for (const fs::path& root : of.source_folders)
+    std::ranges::move(listing_of(root, ".java").gaps, std::back_inserter(all));
+  for (const fs::path& root : of.release_folders)
+    for (const fs::path file : files_below(root, ".java"))
+      if (is_class_with_code(file.stem()))
+        all.push_back(
+            {file.lexically_relative(root).replace_extension(),
+             fmt::format("{} is for another Java release; name its folder in a run of its own",
+                         file.string()),
+             file});
   for (const auto& [file, name] : sources) {
     std::error_code unknown;
     if (!classes.contains(file)) {
@@ -102,6 +112,7 @@ std::string add_dependencies(const std::vector<Module>& modules, Layout& into) {
         into.hint =
             fmt::format("--class-path-file {} also adds the folder {}", file.string(), part);
       if (!sibling || !seen.insert(sibling->folder).second) continue;
+      std::ranges::copy(sibling->resource_folders, std::back_inserter(into.resources));
       for (Gap& gap : gaps_of(*sibling))
         if (gap.unbuilt_source.empty()) into.gaps.push_back(std::move(gap));
     }
@@ -120,6 +131,7 @@ std::string add_build(const std::string& root, Layout& into) {
     into.modules.push_back(one.folder);
     std::ranges::move(gaps_of(one), std::back_inserter(into.gaps));
     if (one.class_folders.empty()) continue;
+    std::ranges::copy(one.resource_folders, std::back_inserter(into.resources));
     into.source_roots.insert(into.source_roots.end(), one.source_folders.begin(),
                              one.source_folders.end());
     for (const fs::path& classes : one.class_folders) {
@@ -144,6 +156,7 @@ Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
   const std::vector<Module> modules = modules_of(wanted.program);
   std::vector<std::string> folders;
   for (const Module& one : modules) {
+    if (!one.gaps.empty()) return refusal(one.folder, one.gaps[0].why);
     for (const ModuleSource& source : sources_of(one))
       if (!has_extension(source.file.string(), ".java"))
         return refusal(source.file, "only Java sources can be compiled");

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/repository.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/weave.hpp>
@@ -67,7 +68,7 @@ class SourceCompiler {
     const std::string package = jml::uses_of(text.value()).package;
     const auto [at, is_new] = named_.try_emplace(in_package(package, file), file);
     if (!is_new)
-      return file_key(at->second) == file_key(file)
+      return absolute_path(at->second) == absolute_path(file)
                  ? ""
                  : fmt::format("{}: error: has the same name and package as {}\n", file,
                                at->second);
@@ -205,7 +206,8 @@ Result<Catalog, std::string> catalog_of(const Wanted& wanted) {
   if (std::string wrong = unpack_applications(compiled + "/.unpacked", layout); !wrong.empty())
     return Failure{std::move(wrong)};
   Wanted whole = wanted;
-  whole.class_path = joined_path({wanted.class_path, joined_path(layout.dependencies)});
+  whole.class_path = joined_path(
+      {joined_path(layout.resources), wanted.class_path, joined_path(layout.dependencies)});
   const auto named = SourceCompiler(whole, layout, compiled).run();
   if (!named) return Failure{named.error()};
   const std::string own = joined_path(layout.class_roots);

@@ -145,6 +145,8 @@ InputFiles input_files(const Wanted& wanted) {
   for (const std::string& target : targets) add_surroundings(target, wanted, finder);
   for (const std::string& source : layout.sources) finder.add_file(source);
   for (const std::string& root : layout.source_roots) finder.add_root(root);
+  for (const std::string& root : layout.resources)
+    for (const std::string& file : files_below(root, "")) finder.add_file(file);
   if (!layout.root.empty()) finder.add_root(layout.root);
   for (const std::string& root : layout.class_roots) {
     std::error_code missing;

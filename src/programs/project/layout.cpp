@@ -58,6 +58,14 @@ void add_once(const std::string& path, std::vector<std::string>& into) {
   if (std::ranges::find(into, path) == into.end()) into.push_back(path);
 }
 
+/// Returns "p/C" for "META-INF/versions/11/p/C", and an empty string for all but such classes with code.
+std::string versioned_class(const std::string& name) {
+  constexpr std::string_view kVersions = "META-INF/versions/";
+  if (!name.starts_with(kVersions)) return {};
+  const std::string plain = name.substr(name.find('/', kVersions.size()) + 1);
+  return is_class_with_code(plain) ? plain : "";
+}
+
 std::string add_archive(const std::string& file, const std::string& prefix, Layout& into) {
   const auto archive = classfile::Archive::open(file);
   if (!archive) return render(archive.error());
@@ -70,6 +78,14 @@ std::string add_archive(const std::string& file, const std::string& prefix, Layo
   }
   for (const std::string& name : names)
     if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, file);
+  for (const std::string& name : names)
+    if (const std::string plain = versioned_class(name);
+        !plain.empty() && !into.classes.contains(plain))
+      into.gaps.push_back(
+          {plain,
+           fmt::format("{} has it only as {}.class; name the class, with the jar in -cp", file,
+                       name),
+           name});
   return {};
 }
 
@@ -106,7 +122,8 @@ void add_sources_near(fs::path classes, Layout& into) {
 /// Sources come first: classes beside them may be out of date.
 std::string add_folder(const std::string& folder, Layout& into) {
   if (is_build_root(folder)) return add_build(folder, into);
-  std::vector<std::string> sources = files_below(folder, ".java");
+  auto [sources, gaps] = listing_of(folder, ".java");
+  std::ranges::move(gaps, std::back_inserter(into.gaps));
   std::erase_if(sources,
                 [](const std::string& f) { return !is_class_with_code(fs::path(f).stem()); });
   into.sources.insert(into.sources.end(), sources.begin(), sources.end());
@@ -179,29 +196,16 @@ bool is_project(const Wanted& wanted) {
   return looks_like_package(name) && (has_class_path || is_folder(with_slashes(name)));
 }
 
-std::vector<std::string> files_below(const fs::path& folder, std::string_view extension) {
-  std::vector<std::string> all;
-  std::error_code failed;
-  for (fs::recursive_directory_iterator
-           at(folder, fs::directory_options::skip_permission_denied, failed),
-       end;
-       !failed && at != end; at.increment(failed)) {
-    const std::string name = at->path().filename().string();
-    std::error_code broken;
-    if (name.starts_with('.'))
-      at.disable_recursion_pending();
-    else if (has_extension(name, extension) && at->is_regular_file(broken))
-      all.push_back(at->path().lexically_normal().string());
-  }
-  std::ranges::sort(all);
-  return all;
-}
-
 void add_class_folder(const std::string& folder, const std::string& prefix, Layout& into) {
   const fs::path root = fs::absolute(folder).lexically_normal();
   for (const std::string& file : files_below(root / fs::path(prefix).parent_path(), ".class")) {
     std::string name = fs::path(file).lexically_relative(root).replace_extension().string();
     if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, folder);
+    if (const std::string plain = versioned_class(name); !plain.empty())
+      into.gaps.push_back(
+          {plain,
+           fmt::format("its version {}.class is not analysed; name the multi-release jar", name),
+           name});
   }
 }
 
@@ -212,6 +216,8 @@ Result<Layout, std::string> layout_of(const Wanted& wanted) {
   for (const std::string& target : targets)
     if (std::string wrong = add_target(target, wanted, layout); !wrong.empty())
       return Failure{std::move(wrong)};
+  for (const std::string& target : targets)
+    for (const std::string& folder : resources_around(target)) add_once(folder, layout.resources);
   const std::string& first = wanted.program;
   if (targets.size() == 1 && is_folder(first) && (is_build_root(first) || !layout.sources.empty()))
     layout.root = first;

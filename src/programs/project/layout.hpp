@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -28,6 +29,7 @@ struct Layout {
   std::vector<std::string> class_roots{};   // the folders and archives that have these
   std::vector<std::string> source_roots{};  // folders of packages with sources
   std::vector<std::string> dependencies{};  // beside those that the user names
+  std::vector<std::string> resources{};     // folders that the program needs on its class path
   std::vector<std::string> modules{};       // the folders of a build
   std::vector<std::string> applications{};  // archives that must be unpacked
   std::map<std::string, std::set<std::string>> classes_by_root{};
@@ -52,7 +54,17 @@ Result<std::vector<std::string>, std::string> class_path_in(const std::string& f
 /// Joins the parts that are not empty.
 std::string joined_path(const std::vector<std::string>& parts);
 
-/// Returns the files with that extension below the folder, sorted. It skips hidden folders and does not follow links to folders.
+struct Listing {
+  std::vector<std::string> files{};  // sorted
+  std::vector<Gap> gaps{};
+};
+
+/// Lists the files with that extension below the folder. It skips hidden entries, and follows links, except to a folder that it
+/// has seen or that contains the given one.
+Listing listing_of(const std::filesystem::path& folder, std::string_view extension);
+/// Returns a gap for a broken link, a folder that cannot be read, or a submodule that is not checked out.
+std::optional<Gap> gap_at(const std::filesystem::path& path);
+/// Returns the files of the listing.
 std::vector<std::string> files_below(const std::filesystem::path& folder,
                                      std::string_view extension);
 /// Adds the classes below a folder of packages, as far as their names begin with `prefix`: "p/q/".
@@ -60,6 +72,8 @@ void add_class_folder(const std::string& folder, const std::string& prefix, Layo
 
 /// The folder has the build file of Maven or Gradle.
 bool is_build_root(const std::filesystem::path& folder);
+/// Returns the resource folders of the module whose main sources or classes have this file or folder.
+std::vector<std::string> resources_around(const std::filesystem::path& target);
 /// Adds the modules of a built project. Returns an error, or an empty string.
 std::string add_build(const std::string& root, Layout& into);
 

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <set>
+#include <sstream>
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/repository.hpp>
+#include <heapsum/programs/build_sources.hpp>
 
 #include "layout.hpp"
 
@@ -52,15 +55,111 @@ void add_if_present(const fs::path& path, std::vector<fs::path>& into) {
   if (is_present(path)) into.push_back(path.lexically_normal());
 }
 
+/// Returns the text after each tag, such as "<module>", outside of comments.
+std::vector<std::string> pom_values(const fs::path& folder, std::string_view tag) {
+  std::vector<std::string> all;
+  const auto pom = read_file(folder / "pom.xml");
+  if (!pom) return all;
+  const std::string& text = pom.value();
+  for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at)) {
+    const std::string_view rest = std::string_view(text).substr(at);
+    if (rest.starts_with(tag))
+      all.emplace_back(rest.substr(tag.size(), rest.find('<', 1) - tag.size()));
+    at = rest.starts_with("<!--") ? text.find("-->", at) : at + 1;
+  }
+  return all;
+}
+
+/// Returns the strings behind srcDir, srcDirs or setSrcDirs, where the source set is `main`.
+std::vector<std::string> gradle_source_folders(const fs::path& script) {
+  std::vector<std::string> all;
+  const auto text = read_file(script);
+  std::istringstream lines(text ? text.value() : "");
+  std::vector<std::string> blocks(
+      1);  // the heads of the open blocks, and then the statement so far
+  const auto is_within = [&](const char* word) {
+    return std::ranges::any_of(
+        blocks, [&](const std::string& b) { return b.find(word) != std::string::npos; });
+  };
+  for (std::string line; std::getline(lines, line);) {
+    for (std::size_t at = 0; at < std::min(line.size(), line.find("//")); ++at) {
+      const char c = line[at];
+      if ((c == '"' || c == '\'') && is_within("rcDir")) {
+        const std::size_t end = std::min(line.find(c, at + 1), line.size());
+        if (is_within("main") && !is_within("resources"))
+          all.push_back(line.substr(at + 1, end - at - 1));
+        at = end;
+      } else if (c == '{') {
+        blocks.emplace_back();
+      } else if (c == '}' && blocks.size() > 1) {
+        blocks.pop_back();
+        blocks.back().clear();
+      } else {
+        blocks.back() += c;
+      }
+    }
+    if (!line.ends_with(',') && !line.ends_with('[') && !line.ends_with('(')) blocks.back().clear();
+  }
+  return all;
+}
+
+/// Adds the folders that the build file names literally, except for tests and build output.
+void add_declared_sources(Module& to) {
+  std::vector<std::string> names;
+  for (const char* tag : {"<source>", "<sourceDirectory>", "<compileSourceRoot>"})
+    std::ranges::move(pom_values(to.folder, tag), std::back_inserter(names));
+  for (const char* script : {"build.gradle", "build.gradle.kts"})
+    std::ranges::move(gradle_source_folders(to.folder / script), std::back_inserter(names));
+  for (std::string& name : names) {
+    for (const std::string_view here :
+         {"${basedir}/", "${project.basedir}/", "$projectDir/", "${projectDir}/"})
+      if (name.starts_with(here)) name.erase(0, here.size());
+    const fs::path folder = to.folder / name;
+    const auto overlaps = [&](const fs::path& known) {
+      return is_inside(absolute_path(known).lexically_relative(absolute_path(folder))) ||
+             is_inside(absolute_path(folder).lexically_relative(absolute_path(known)));
+    };
+    if (!name.empty() && may_be_main_code(name) &&
+        std::ranges::none_of(to.source_folders, overlaps) &&
+        std::ranges::none_of(to.release_folders, overlaps))
+      add_if_present(folder, to.source_folders);
+  }
+}
+
+/// Finds src/main/java11 and src/java11/java.
+void add_release_folders(Module& to) {
+  const auto is_for_release = [](const std::string& name) {
+    return name.starts_with("java") && std::isdigit(static_cast<unsigned char>(name.back())) != 0;
+  };
+  for (const fs::path& folder : folders_in(to.folder / "src/main"))
+    if (is_for_release(folder.filename())) to.release_folders.push_back(folder);
+  for (const fs::path& folder : folders_in(to.folder / "src"))
+    if (is_for_release(folder.filename())) add_if_present(folder / "java", to.release_folders);
+}
+
+/// Replayed code may read these folders, so no link may lead out of the module.
+std::vector<fs::path> resources_in(const fs::path& module_folder) {
+  for (const char* name :
+       {"build/resources/main", "build/processedResources/jvm/main", "src/main/resources"})
+    if (const fs::path folder = module_folder / name;
+        is_present(folder) &&
+        is_inside(absolute_path(folder).lexically_relative(absolute_path(module_folder))))
+      return {folder.lexically_normal()};
+  return {};
+}
+
 Module module_at(const fs::path& folder, const BuildTool& tool) {
   Module found{folder, &tool};
   for (const char* set : {"main", "commonMain", "jvmMain"})
     for (const char* language : {"java", "kotlin", "scala", "groovy"})
       add_if_present(folder / "src" / set / language, found.source_folders);
+  add_release_folders(found);
+  add_declared_sources(found);
   if (&tool == &kMaven) {
     add_if_present(folder / tool.classes, found.class_folders);
     return found;
   }
+  found.resource_folders = resources_in(folder);
   for (const fs::path& language : folders_in(folder / "build/classes"))
     for (const char* set : {"main", "jvm/main"})
       add_if_present(language / set, found.class_folders);
@@ -88,17 +187,8 @@ bool may_have_modules(const fs::path& folder) {
 
 /// A pom may name modules in any folder, such as ../core.
 std::vector<fs::path> declared_modules(const fs::path& folder) {
-  constexpr std::string_view kTag = "<module>";
   std::vector<fs::path> all;
-  const auto pom = read_file(folder / "pom.xml");
-  if (!pom) return all;
-  const std::string& text = pom.value();
-  for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at)) {
-    const std::string_view rest = std::string_view(text).substr(at);
-    if (rest.starts_with(kTag))
-      add_if_present(folder / rest.substr(kTag.size(), rest.find('<', 1) - kTag.size()), all);
-    at = rest.starts_with("<!--") ? text.find("-->", at) : at + 1;
-  }
+  for (const std::string& name : pom_values(folder, "<module>")) add_if_present(folder / name, all);
   std::erase_if(all, [](const fs::path& named) { return !is_module(named); });
   return all;
 }
@@ -107,6 +197,8 @@ class ModuleFinder {
  public:
   void visit(const fs::path& folder, const BuildTool& outer) {
     if (!seen_.insert(absolute_path(folder)).second) return;
+    if (auto gap = gap_at(folder))
+      return all_.push_back({.folder = folder, .tool = &outer, .gaps = {*std::move(gap)}});
     const BuildTool& tool = is_build_root(folder) ? tool_of(folder) : outer;
     const std::size_t before = all_.size();
     for (const fs::path& inner : folders_in(folder))
@@ -150,6 +242,31 @@ std::vector<Module> modules_of(const fs::path& root) {
   ModuleFinder finder;
   finder.visit(root.lexically_normal(), tool_of(root));
   return std::move(finder).sorted();
+}
+
+bool may_be_main_code(const std::string& path) {
+  return std::ranges::none_of(fs::path(path),
+                              [](const std::string& part) {
+                                return part == "test" || part == "tests" ||
+                                       part == "testFixtures" || part.ends_with("Test") ||
+                                       part.ends_with("-test") || part == "resources" ||
+                                       part == "buildSrc" || part == "target" || part == "build" ||
+                                       (part.starts_with('.') && !part.ends_with('.'));
+                              }) &&
+         ("/" + path + "/").find("/src/it/") == std::string::npos;
+}
+
+std::vector<std::string> resources_around(const fs::path& target) {
+  std::vector<fs::path> found;
+  if (!is_present(target)) return {};
+  for (fs::path at = absolute_path(target); found.empty() && at.has_relative_path();
+       at = at.parent_path()) {
+    if (at.filename() == "src")
+      found = resources_in(at.parent_path());
+    else if (const auto built = at.filename() == "main" ? module_with_classes(at) : std::nullopt)
+      found = built->resource_folders;
+  }
+  return {found.begin(), found.end()};
 }
 
 std::optional<Module> module_with_classes(const fs::path& folder) {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// The modules of a Maven or Gradle build, found by their standard folders.
+// The modules of a Maven or Gradle build, found by their standard folders and by those that a build file names.
 #pragma once
 
 #include <filesystem>
 #include <optional>
 #include <string_view>
 #include <vector>
+
+#include "layout.hpp"
 
 namespace heapsum::programs {
 
@@ -18,6 +20,10 @@ struct Module {
   const BuildTool* tool;
   // Those that exist, one for each language.
   std::vector<std::filesystem::path> class_folders{}, source_folders{};
+  std::vector<std::filesystem::path> resource_folders{};  // that are not among the class folders
+  std::vector<std::filesystem::path>
+      release_folders{};    // sources for other Java releases, such as src/main/java11
+  std::vector<Gap> gaps{};  // the folder cannot be read, and may be a module
 };
 
 const BuildTool& tool_of(const std::filesystem::path& root);

@@ -112,6 +112,8 @@ std::string Project::Content::open_single(const std::string& of_class) {
   if (!found) return found.error();
   unreadable = found.value().subtypes.refused;
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.may_have(c.entry, {}); });
+  wanted.class_path =
+      joined_path({joined_path(resources_around(wanted.program)), wanted.class_path});
   auto opened = JavaSubject::open(wanted, found.value(), std::move(scratch).value());
   if (!opened) return opened.error();
   base = std::move(opened).value();
