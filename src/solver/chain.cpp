@@ -47,6 +47,9 @@ class Chain : public Solver {
   void add_sat(const ChainOptions& options) {
     add(sat_layer(*terms_, options, stats_), &Stats::sat, &Stats::sat_seconds);
   }
+  void add_z3(const ChainOptions& options) {
+    add(z3_layer(*terms_, options.limits, stats_), &Stats::z3, &Stats::z3_seconds);
+  }
 
   Verdict ask(const Path& path, Formula goal) override {
     begin(path, goal);
@@ -229,7 +232,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
   chain->add(limits_layer(o.limits));
   if (o.sat) chain->add_sat(o);
-  chain->add(z3_layer(terms, o.limits), &Stats::z3, &Stats::z3_seconds);
+  chain->add_z3(o);
   if (o.cross_check) return cross_checked(std::move(chain), terms, o.limits);
   return chain;
 }

@@ -23,7 +23,7 @@ LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);
 LayerPtr limits_layer(const Limits& limits);
 LayerPtr sat_layer(const guard::Terms& terms, const ChainOptions& options, Stats& stats);
-LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits);
+LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits, Stats& stats);
 
 /// Aborts where an answer of `inner` differs from bare Z3's, or a model is none.
 std::unique_ptr<Solver> cross_checked(std::unique_ptr<Solver> inner, const guard::Terms& terms,

@@ -27,15 +27,15 @@ constexpr std::size_t kLargestCoreToShrink = 12;
 
 }  // namespace
 
-PartTable::PartTable(const Limits& limits, PartStats& stats)
-    : stats_(&stats),
+PartTable::PartTable(const Limits& limits, Stats& stats)
+    : stats_(&stats.of_parts),
       supports_(terms_),
       arithmetic_(terms_),
       evaluator_(terms_),
       small_(terms_, evaluator_),
       ranges_(terms_, evaluator_),
       integers_(terms_),
-      z3_(terms_, limits) {}
+      z3_(terms_, limits, &stats.counted_work) {}
 
 bool PartTable::is_full() const {
   return terms_.size() + terms_.number_count() > kMostNodes || known_.size() > kMostAnswers;

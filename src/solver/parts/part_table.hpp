@@ -36,7 +36,7 @@ struct PartAnswer {
 
 class PartTable {
  public:
-  PartTable(const Limits& limits, PartStats& stats);
+  PartTable(const Limits& limits, Stats& stats);
 
   guard::Terms& terms() { return terms_; }
   /// Larger than what is asked again makes worth while.

@@ -22,7 +22,7 @@ constexpr std::uint32_t kMostRounds = 256;
 
 }  // namespace
 
-Parts::Parts(const guard::Terms& terms, const Limits& limits, PartStats& stats)
+Parts::Parts(const guard::Terms& terms, const Limits& limits, Stats& stats)
     : terms_(&terms), limits_(limits), stats_(&stats) {}
 
 void Parts::begin(const Question& q, const guard::ModelPtr& base) {

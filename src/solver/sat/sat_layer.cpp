@@ -22,7 +22,7 @@ class SatLayer : public Layer {
   SatLayer(const guard::Terms& terms, const ChainOptions& o, Stats& stats)
       : core_(terms, o.limits, Reasoning::orders),
         of_differences_(terms, o.limits, Reasoning::differences),
-        parts_(terms, o.limits, stats.of_parts),
+        parts_(terms, o.limits, stats),
         limits_(o.limits),
         arithmetic_(terms),
         evaluator_(terms),

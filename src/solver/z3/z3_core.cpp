@@ -19,6 +19,7 @@
 #include "layers.hpp"
 #include "limits.hpp"
 #include "translate.hpp"
+#include "z3/circuit_size.hpp"
 #include "z3/context.hpp"
 #include "z3/watch.hpp"
 
@@ -35,6 +36,13 @@ constexpr unsigned kMoment = 5;        // milliseconds
 
 /// No effort is none to share: 0 stands for any.
 unsigned part_of(unsigned effort, unsigned parts) { return (effort + parts - 1) / parts; }
+
+/// The solver with scopes builds circuits where no limit stops it, and needs tens of kilobytes for each adder.
+bool needs_own_solver(const guard::Terms& terms, const Question& q) {
+  constexpr std::uint64_t kLargestInScopes = 10'000;
+  const CircuitSize size = circuit_size(terms, q);
+  return size.has_floats || size.adders > kLargestInScopes;
+}
 
 void demand(std::uint64_t addresses) {
   if (address_space_left() < addresses) throw std::bad_alloc();
@@ -59,7 +67,7 @@ class Z3Core::Session {
     z3::expr_vector wanted(context_);
     for (const Formula f : q.sent) wanted.push_back(translator_.formula(f));
     const z3::expr goal = translator_.formula(q.goal);
-    if (speaks_of_floats(q)) return solve_apart(q, wanted, goal, bounds);
+    if (needs_own_solver(terms_, q)) return solve_apart(q, wanted, goal, bounds);
     assert_definitions();
     enter(q.sent, wanted);
     solver_.push();
@@ -68,24 +76,24 @@ class Z3Core::Session {
     return found;
   }
 
-  /// Each conjunct has a name, of which Z3 makes the core; not so with floats, where names are slow.
+  /// Each conjunct has a name, of which Z3 makes the core; not so with floats or large circuits, where names are slow.
   Found solve_apart(const Question& q, unsigned effort, std::vector<Formula>& core) {
     effort_ = effort;
-    const bool has_floats = speaks_of_floats(q);
-    z3::solver solver(context_, has_floats ? "QF_FPBV" : "QF_BV");
+    const bool is_unnamed = needs_own_solver(terms_, q);
+    z3::solver solver(context_, logic_of(q));
     z3::expr_vector conjuncts(context_), names(context_);
     for (const Formula f : q.sent) conjuncts.push_back(translator_.formula(f));
     for (const z3::expr& definition : translator_.definitions()) solver.add(definition);
     for (unsigned i = 0; i < conjuncts.size(); ++i) {
       names.push_back(
           context_.constant(context_.int_symbol(static_cast<int>(i)), context_.bool_sort()));
-      has_floats ? solver.add(conjuncts[i]) : solver.add(conjuncts[i], names[i]);
+      is_unnamed ? solver.add(conjuncts[i]) : solver.add(conjuncts[i], names[i]);
     }
     Found found = check(solver, q);
     const std::vector<FloatRemainder> remainders = translator_.remainders(q.sent, q.goal);
     if (!remainders.empty()) found = checked(solver, q, std::move(found), remainders);
     if (found.answer != Answer::unsat) return found;
-    core = has_floats ? q.sent : named(solver.unsat_core(), names, q.sent);
+    core = is_unnamed ? q.sent : named(solver.unsat_core(), names, q.sent);
     return found;
   }
 
@@ -93,6 +101,16 @@ class Z3Core::Session {
     solver_.reset();
     open_.clear();
     defined_ = 0;
+  }
+
+  /// Returns the work of all queries so far, at the rate that limits those with floats.
+  [[nodiscard]] std::uint64_t work() const {
+    constexpr std::uint64_t kWorkOfEffort = 1000;
+    const z3::stats counts = solver_.statistics();
+    for (unsigned i = 0; i < counts.size(); ++i)
+      if (counts.key(i) == "rlimit count" && counts.is_uint(i))
+        return counts.uint_value(i) * kWorkOfEffort / kFloatStepsOfEffort;
+    return 0;
   }
 
   /// So many cut constants that later questions suffer from them.
@@ -104,10 +122,14 @@ class Z3Core::Session {
   // What Z3 counts for one unit of effort: its way with floats counts smaller steps.
   static constexpr unsigned kStepsOfEffort = 400, kFloatStepsOfEffort = 700;
 
+  [[nodiscard]] const char* logic_of(const Question& q) const {
+    return circuit_size(terms_, q).has_floats ? "QF_FPBV" : "QF_BV";
+  }
+
   /// Z3 has a faster way with floats, which is none of many scopes.
   Found solve_apart(const Question& q, const z3::expr_vector& conjuncts, const z3::expr& goal,
                     std::span<const Bound> bounds) {
-    z3::solver solver(context_, "QF_FPBV");
+    z3::solver solver(context_, logic_of(q));
     for (const z3::expr& definition : translator_.definitions()) solver.add(definition);
     for (const z3::expr& conjunct : conjuncts) solver.add(conjunct);
     return solve_by(solver, q, goal, bounds);
@@ -186,7 +208,9 @@ class Z3Core::Session {
     const Allowance allowance(limits_);
     const unsigned ms = allowance.left_ms().value_or(kNoTimeout);
     const bool apart = &solver != &solver_;
-    const unsigned steps = effort_ * (speaks_of_floats(q) ? kFloatStepsOfEffort : kStepsOfEffort);
+    const unsigned steps =
+        effort_ *
+        (apart && circuit_size(terms_, q).has_floats ? kFloatStepsOfEffort : kStepsOfEffort);
     if (apart || std::exchange(limits_set_, {ms, steps}) != std::pair(ms, steps))
       set_limits(solver, ms, steps);
     if (watch_) watch_->begin();
@@ -239,7 +263,8 @@ class Z3Core::Session {
   std::optional<Watch> watch_;  // last: its thread ends before the context does
 };
 
-Z3Core::Z3Core(const guard::Terms& terms, const Limits& limits) : terms_(&terms), limits_(limits) {}
+Z3Core::Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work)
+    : terms_(&terms), limits_(limits), counted_work_(counted_work) {}
 Z3Core::~Z3Core() = default;
 
 void Z3Core::restart() { session_.reset(); }
@@ -257,9 +282,22 @@ unsigned Z3Core::effort(const Question& q) const {
   return q.in_doubt ? part_of(limits_.effort, kPartInDoubt) : limits_.effort;
 }
 
+Found Z3Core::asked_afresh(const Question& q, const std::function<Found(Session&)>& ask) {
+  constexpr std::uint64_t kAddersOfAnyQuery = 40'000, kAddersOfEffort = 10, kWorkOfAdder = 5;
+  const std::uint64_t adders = circuit_size(*terms_, q).adders;
+  if (effort(q) > 0 && adders > kAddersOfAnyQuery + kAddersOfEffort * effort(q))
+    return {Answer::unknown, {}, Allowance::kTooMuchWork};
+  const std::unique_ptr<Session> session = new_session();
+  Found found = ask(*session);
+  if (counted_work_ != nullptr && found.answer != Answer::unknown)
+    *counted_work_ += session->work() + kWorkOfAdder * adders;
+  return found;
+}
+
 /// Of the session that was kept, where it can tell with a part of the effort.
 Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
-  if (speaks_of_floats(q)) return new_session()->solve(q, bounds, effort(q));
+  if (needs_own_solver(*terms_, q))
+    return asked_afresh(q, [&](Session& own) { return own.solve(q, bounds, effort(q)); });
   if (session_ && session_->crowded()) restart();
   if (session_) {
     demand(kRoomForQuery);
@@ -271,7 +309,8 @@ Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
 }
 
 Found Z3Core::asked_apart(const Question& q, std::vector<Formula>& core) {
-  if (speaks_of_floats(q)) return new_session()->solve_apart(q, effort(q), core);
+  if (needs_own_solver(*terms_, q))
+    return asked_afresh(q, [&](Session& own) { return own.solve_apart(q, effort(q), core); });
   if (!session_ || session_->crowded()) session_ = new_session();
   return session_->solve_apart(q, effort(q), core);
 }

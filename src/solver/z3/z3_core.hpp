@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Z3, kept from question to question: one scope per conjunct, so that a question that shares its
 // first conjuncts with the one before pays for the rest only. What is too much work there is asked
-// again of a new Z3, and what speaks of floats only there, so that what was asked before does not
+// again of a new Z3, and what speaks of floats or is large only there, so that what was asked before does not
 // matter. No exception of Z3's leaves it.
 #pragma once
 
@@ -20,7 +20,8 @@ namespace heapsum::solver {
 
 class Z3Core {
  public:
-  Z3Core(const guard::Terms& terms, const Limits& limits);
+  /// The work of the answered queries with floats or large circuits is added to `counted_work`, as in Stats.
+  Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work = nullptr);
   ~Z3Core();
   Z3Core(const Z3Core&) = delete;
   Z3Core& operator=(const Z3Core&) = delete;
@@ -39,9 +40,11 @@ class Z3Core {
   [[nodiscard]] unsigned effort(const Question& q) const;
   Found asked(const Question& q, std::span<const Bound> bounds);
   Found asked_apart(const Question& q, std::vector<guard::Formula>& core);
+  Found asked_afresh(const Question& q, const std::function<Found(Session&)>& ask);
   Found guarded(const std::function<Found()>& ask);
   const guard::Terms* terms_;
   Limits limits_;
+  std::uint64_t* counted_work_;
   std::unique_ptr<Session> session_;
 };
 

@@ -12,7 +12,8 @@ namespace {
 
 class Z3Layer : public Layer {
  public:
-  Z3Layer(const guard::Terms& terms, const Limits& limits) : core_(terms, limits) {}
+  Z3Layer(const guard::Terms& terms, const Limits& limits, Stats& stats)
+      : core_(terms, limits, &stats.counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     Found found = core_.solve(q);
@@ -30,8 +31,8 @@ class Z3Layer : public Layer {
 
 }  // namespace
 
-LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits) {
-  return std::make_unique<Z3Layer>(terms, limits);
+LayerPtr z3_layer(const guard::Terms& terms, const Limits& limits, Stats& stats) {
+  return std::make_unique<Z3Layer>(terms, limits, stats);
 }
 
 }  // namespace heapsum::solver
