@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Initial states [ehs, def. 4; design S1], symbolic and concrete.
+#include <algorithm>
+
 #include <heapsum/base/match.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 #include <heapsum/semantics/machine.hpp>
 #include <heapsum/semantics/numbers.hpp>
+#include <heapsum/semantics/unbound.hpp>
 
 #include "config/entry.hpp"
 #include "policies/policy.hpp"
@@ -83,6 +86,24 @@ std::vector<AccessPathPtr> names(const syntax::Program& program, const InputHeap
   return found;
 }
 
+void bind_given(const Step& s, Config& c) {
+  const auto given = [&](ClassId of, AccessPathPtr name) {
+    return add_unknown_object(s, c, of, 0, std::move(name), guard::yes());
+  };
+  c.env.put(LocalSlot(0), Reference{});
+  if (s.program.has_this())
+    c.env.put(LocalSlot(0), Reference(given(s.program.entry_owner, root(LocalSlot(0)))));
+  if (s.program.statics) given(*s.program.statics, statics_name());
+  add_constants(s.program, c);
+}
+
+void bind_parameter(const Step& s, Config& c, LocalSlot slot) {
+  const syntax::Type type = s.program[s.program.entry].parameters[slot.index() - 1].type.resolved;
+  const Unknown u{.name = root(slot), .parameter = slot};
+  if (type.is_reference()) return s.policy.parameter(s, c, {u, type.of, 1});
+  c.env.put(slot, primitive_unknown(s.terms, c, u, type));
+}
+
 }  // namespace
 
 Config at_entry(const syntax::Program& program) {
@@ -126,26 +147,11 @@ std::vector<Config> Machine::start() {
   std::vector<Config> states(1, at_entry(*program_));
   std::vector<Config> forks;
   const Step s = rules(forks);
-  const auto given = [&](ClassId of, AccessPathPtr name) {
-    return add_unknown_object(s, states[0], of, 0, std::move(name), guard::yes());
-  };
-  states[0].env.put(LocalSlot(0), Reference{});
-  if (program_->has_this())
-    states[0].env.put(LocalSlot(0), Reference(given(program_->entry_owner, root(LocalSlot(0)))));
-  if (program_->statics) given(*program_->statics, statics_name());
-  add_constants(*program_, states[0]);
+  bind_given(s, states[0]);
   for (std::size_t i = 0; i < entry.parameters.size(); ++i) {
-    const syntax::Type type = entry.parameters[i].type.resolved;
-    const LocalSlot slot(i + 1);
-    const Unknown u{.name = root(slot), .parameter = slot};
     std::vector<Config> next;
     for (Config& c : states) {
-      if (c.ended()) {
-      } else if (type.is_reference()) {
-        policy_->parameter(s, c, {u, type.of, 1});
-      } else {
-        c.env.put(slot, primitive_unknown(s.terms, c, u, type));
-      }
+      if (!c.ended()) bind_parameter(s, c, LocalSlot(i + 1));
       next.push_back(std::move(c));
       for (Config& fork : forks) next.push_back(std::move(fork));
       forks.clear();
@@ -154,6 +160,39 @@ std::vector<Config> Machine::start() {
   }
   for (Config& c : states) remember_roots(*program_, c);
   return states;
+}
+
+std::vector<Config> start_on_demand(Machine& machine) {
+  constexpr std::ptrdiff_t kMostAtOnce = 5;  // references, which have up to 877 patterns
+  const syntax::Method& entry = machine.program()[machine.program().entry];
+  const auto references = std::ranges::count_if(
+      entry.parameters, [](const syntax::Parameter& p) { return p.type.resolved.is_reference(); });
+  const bool forks =
+      machine.policy_name() == PolicyName::lazy || machine.policy_name() == PolicyName::lazier;
+  if (!forks || references <= kMostAtOnce) return machine.start();
+  std::vector<Config> one(1, at_entry(machine.program()));
+  one[0].control = Jump{entry.body};
+  return one;
+}
+
+void bind_next_root(const Step& s, Config& c) {
+  const syntax::Method& entry = s.program[s.program.entry];
+  const std::vector<Value> bound = c.roots ? *c.roots : std::vector<Value>();
+  const LocalSlot slot(bound.size());
+  const std::size_t others = s.forks.size();
+  c.eval(entry.body);
+  c.roots = {};
+  bound.empty() ? bind_given(s, c) : bind_parameter(s, c, slot);
+  const auto go_on = [&](Config& side) {
+    if (side.ended() || slot.index() == entry.parameters.size())
+      return remember_roots(s.program, side);
+    std::vector<Value> roots = bound;
+    roots.push_back(side.env[slot]);
+    side.roots = Counted<const std::vector<Value>>::make(std::move(roots));
+    side.control = Jump{entry.body};
+  };
+  go_on(c);
+  for (std::size_t i = others; i < s.forks.size(); ++i) go_on(s.forks[i]);
 }
 
 Config Machine::start(const InputHeap& input) {

@@ -28,6 +28,20 @@ Formula all_decisions(guard::Terms& terms, const std::vector<Conjunct>& delta) {
   return all;
 }
 
+/// A join keeps the conjuncts of both sides, so repeated joins may double them each time. In a long list, this conjoins
+/// neighbouring decisions of one age.
+void shorten(guard::Terms& terms, std::vector<Conjunct>& delta) {
+  constexpr std::size_t kLong = 512;
+  if (delta.size() < kLong) return;
+  std::vector<Conjunct> few;
+  for (const Conjunct& x : delta)
+    if (!few.empty() && !x.is_fact && !few.back().is_fact && few.back().age == x.age)
+      few.back().says = terms.both(few.back().says, x.says);
+    else
+      few.push_back(x);
+  delta = std::move(few);
+}
+
 /// What forked the paths is the best that there is: one says it, the other denies it.
 std::optional<Formula> sigma(guard::Terms& terms, const Parting& p) {
   for (const Conjunct& x : p.delta_a)
@@ -52,6 +66,8 @@ std::optional<Parting> parting(guard::Terms& terms, const Config& a, const Confi
   const auto tells_apart = sigma(terms, p);
   if (!tells_apart) return std::nullopt;
   p.sigma = *tells_apart;
+  shorten(terms, p.delta_a);
+  shorten(terms, p.delta_b);
   return p;
 }
 

@@ -12,6 +12,18 @@ namespace heapsum::explore {
 
 using semantics::Config;
 
+namespace {
+
+/// Returns the steps that cost as much as the attempts to merge states.
+std::uint64_t steps_of(const Meetings& meetings) {
+  constexpr std::uint64_t kStepsOfAttempt = 16;
+  std::uint64_t attempts = meetings.joined;
+  for (const auto& [why, times] : meetings.refused) attempts += times;
+  return kStepsOfAttempt * attempts;
+}
+
+}  // namespace
+
 Result explore(semantics::Machine& machine, std::vector<Config> start, const Budget& budget,
                const Hooks& hooks) {
   return explore(machine, *depth_first(), std::move(start), budget, hooks);
@@ -27,7 +39,7 @@ Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Conf
   };
   const auto go_on = [&](const Search& search) {
     if (hooks.on_progress) hooks.on_progress(search.result());
-    stop = spent(budget, ended, search.result().steps);
+    stop = spent(budget, ended, search.result().steps, steps_of(frontier.meetings()));
     if (stop == Stop::finished && hooks.is_enough && hooks.is_enough(search.result()))
       stop = Stop::max_steps;
     return stop == Stop::finished;

@@ -7,6 +7,7 @@
 
 #include <heapsum/base/check.hpp>
 #include <heapsum/explore/pace.hpp>
+#include <heapsum/semantics/unbound.hpp>
 
 namespace heapsum::explore {
 
@@ -170,7 +171,7 @@ bool Search::fork(Waiting& here) {
 }
 
 bool Search::keeps(Config& c) {
-  if (!hooks_.keep || hooks_.keep(c, result_)) return true;
+  if (!hooks_.keep || semantics::is_unbound(c) || hooks_.keep(c, result_)) return true;
   ++result_.dropped;
   return false;
 }

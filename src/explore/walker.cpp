@@ -8,6 +8,7 @@
 
 #include <heapsum/cluster/codec.hpp>
 #include <heapsum/explore/pace.hpp>
+#include <heapsum/semantics/unbound.hpp>
 
 namespace heapsum::explore {
 
@@ -55,7 +56,7 @@ std::optional<Waiting> Walker::again(const Way* way) {
                  [&](Search&) { return is_within_budget(); }, worker_.keep});
   worker_.before_replay();
   if (trunk_.empty()) {
-    search.begin(worker_.machine->start());
+    search.begin(semantics::start_on_demand(*worker_.machine));
     if (search.run_to_fork()) trunk_ = search.take_all();
   }
   std::optional<Waiting> found;
@@ -81,7 +82,7 @@ bool Walker::start(Search& search, const Way& way) {
     search.add({*std::move(state)});
     return true;
   }
-  search.begin(worker_.machine->start());
+  search.begin(semantics::start_on_demand(*worker_.machine));
   if (!search.run_to_fork()) return false;
   trunk_ = search.take_all();
   search.add(trunk_);

@@ -6,6 +6,7 @@
 
 #include <heapsum/explore/witness.hpp>
 #include <heapsum/java/resolve.hpp>
+#include <heapsum/semantics/unbound.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "variation.hpp"
@@ -82,7 +83,7 @@ class Sampler {
         std::ranges::move(forks, std::back_inserter(pending));
       }
       if (c.path.model()) known = c;
-      if (!known || is_dropped(c)) continue;
+      if (!known || semantics::is_unbound(*known) || is_dropped(c)) continue;
       shapes.push_back(
           explore::witness(task_.program(), desk_.terms(), *known, known->path.model()));
       if (known->ended() && is_complete(known->outcome().kind)) add(shapes.back(), Source::path);

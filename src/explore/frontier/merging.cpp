@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <set>
 #include <tuple>
 #include <utility>
 
@@ -15,6 +14,7 @@
 #include <heapsum/base/match.hpp>
 
 #include "frontier/flow_facts.hpp"
+#include "frontier/join_order.hpp"
 
 namespace heapsum::explore {
 
@@ -40,8 +40,8 @@ struct MergePoint {
   }
 };
 
-constexpr std::size_t kNeighbours =
-    16;  // of states that arrived one after the other, which are tried with each other
+constexpr std::size_t kMostReleased =
+    4096;  // states at a time, since no limit is looked at meanwhile
 
 class Merging : public Frontier {
  public:
@@ -164,7 +164,8 @@ class Merging : public Frontier {
   Waiting release() {
     const MergePoint at = parked_.begin()->first;
     std::vector<std::vector<Waiting>> places;
-    while (!parked_.empty() && !(at < parked_.begin()->first)) {
+    for (std::size_t n = 0; n < kMostReleased && !parked_.empty() && !(at < parked_.begin()->first);
+         ++n) {
       Waiting next = take(parked_.begin());
       auto place = std::ranges::find_if(places, [&](const std::vector<Waiting>& there) {
         return semantics::are_at_one_place(there[0].state, next.state);
@@ -187,32 +188,11 @@ class Merging : public Frontier {
 
   /// Those that parted last are joined first: what parted them is what tells them apart.
   void join_all(std::vector<Waiting>& group) {
-    std::set<std::pair<const void*, const void*>> apart;  // by their paths
-    while (const auto next = nearest(group, apart)) {
-      const auto [i, j] = *next;
-      if (join(group[i], group[j])) {
-        group.erase(group.begin() + static_cast<std::ptrdiff_t>(j));
-      } else {
-        apart.insert({group[i].state.path.newest(), group[j].state.path.newest()});
-      }
-    }
-  }
-
-  /// The two that parted last, of those that may be joined.
-  static std::optional<std::pair<std::size_t, std::size_t>> nearest(
-      const std::vector<Waiting>& group,
-      const std::set<std::pair<const void*, const void*>>& apart) {
-    std::optional<std::pair<std::size_t, std::size_t>> best;
-    std::uint32_t most = 0;
-    for (std::size_t i = 0; i + 1 < group.size(); ++i)
-      for (std::size_t j = i + 1; j < std::min(group.size(), i + kNeighbours); ++j) {
-        const guard::Path &a = group[i].state.path, &b = group[j].state.path;
-        const std::uint32_t shared = a.shared_with(b) + 1;
-        if (shared <= most || apart.contains({a.newest(), b.newest()})) continue;
-        most = shared;
-        best = {i, j};
-      }
-    return best;
+    if (group.size() < 2) return;
+    JoinOrder order(group);
+    while (const auto next = order.next())
+      if (join(group[next->first], group[next->second])) order.joined(*next);
+    order.drop_joined();
   }
 
   /// It goes on without waiting here again.
