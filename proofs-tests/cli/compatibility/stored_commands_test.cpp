@@ -20,7 +20,7 @@ namespace {
 using nlohmann::json;
 using Words = std::vector<std::string>;
 
-const std::string kFirst = "d20668d8", kSecond = "52aa4308";
+const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -158,6 +158,7 @@ std::size_t try_each(const std::string& commit, const std::string& list, Languag
 TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kFirst, "commands.json", Language::javalite), 36U);
   EXPECT_EQ(try_each(kSecond, "commands.json", Language::javalite), 4U);
+  EXPECT_EQ(try_each(kThird, "commands.json", Language::javalite), 3U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -168,6 +169,19 @@ TEST(Compatibility, StoredCommandsOnJavaDoToo) {
 TEST(Compatibility, StoredScansComparisonsBaselinesAndJavaWitnessesKeepWorking) {
   HS_NEEDS_JDK();
   EXPECT_EQ(try_each(kSecond, "commands.json", Language::java), 9U);
+}
+
+TEST(Compatibility, StoredGeneratedTestsAreReplacedAndStoredBugsStayKnown) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kThird, "commands.json", Language::java), 6U);
+}
+
+TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {
+  const ScratchFolder out;
+  for (const std::string summary : {"cat insert.smt2", "heapsum run splice.javalite --format smt2"})
+    EXPECT_EQ(in_files(kThird, out, summary + " | cat - queries.smt2 | z3 -in").out,
+              stored("reports/answers.txt", kThird))
+        << summary;
 }
 
 TEST(Compatibility, StoredCheckpointsResumeWithTheFindingsOfAFreshRun) {

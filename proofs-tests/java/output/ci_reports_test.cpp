@@ -108,16 +108,7 @@ TEST(CiReports, ADefectIsAViolationOnAMachineWithoutTheSandbox) {
   const std::string file =
       folder.write("Plain.java",
                    std::string_view("class Plain { static int inverse(int n) { return 1 / n; } }"));
-  const std::string starter = folder.write("old_kernel.py", std::string_view(R"(
-import ctypes, errno, os, sys
-seccomp = ctypes.CDLL("libseccomp.so.2")
-seccomp.seccomp_init.restype = ctypes.c_void_p
-ALLOW, ERRNO, LANDLOCK_CREATE_RULESET = 0x7fff0000, 0x50000, 444
-rules = ctypes.c_void_p(seccomp.seccomp_init(ALLOW))
-assert seccomp.seccomp_rule_add(rules, ERRNO | errno.ENOSYS, LANDLOCK_CREATE_RULESET, 0) == 0
-assert seccomp.seccomp_load(rules) == 0
-os.execvp(sys.argv[1], sys.argv[1:])
-)"));
+  const std::string starter = "proofs-tests/cli/surroundings/files/no_landlock.py";
   const ToolRun run = shell(fmt::format("python3 {} heapsum check {}", starter, file));
   EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
   EXPECT_TRUE(says(run, "reproduced on the concrete machine only; no sandbox")) << run.out;

@@ -1,0 +1,56 @@
+; heapsum summary, format version 1
+(set-info :smt-lib-version 2.6)
+(set-logic ALL)
+(declare-datatype Class ((no-class) (class/Node)))
+(declare-datatype Outcome ((no-path) (returned) (|assertion failure|) (|null dereference|) (|class cast failure|) (|uncaught exception|) (|division by zero|) (|negative array size|) (|index out of bounds|) (|array store failure|) (|precondition failure|) (|postcondition failure|) (|invariant failure|) (|frame failure|) (unsupported) (excluded) (cut) (infeasible)))
+(declare-datatype Ref ((null) (statics) (input (input-class Class) (input-id Int)) (new (new-class Class) (new-id Int))))
+(define-fun class-of ((r Ref)) Class (ite ((_ is input) r) (input-class r) (ite ((_ is new) r) (new-class r) no-class)))
+(define-fun is/Node ((r Ref)) Bool (= (class-of r) class/Node))
+(declare-fun any/Node$next (Ref) Ref)
+(define-fun Node$next ((r Ref)) Ref (ite (and ((_ is input) (any/Node$next r)) (is/Node (any/Node$next r))) (any/Node$next r) null))
+
+; entry Node.insert
+; options {"k":3,"max_paths":null,"mode":"summary","scope":{},"symbolic_alias":true,"symbolic_null":true,"timeout_seconds":60.0,"unwind":4}
+(declare-const Node.insert$this Ref)
+(assert (and ((_ is input) Node.insert$this) (= (class-of Node.insert$this) class/Node)))
+(declare-const Node.insert$n Ref)
+(assert (= Node.insert$n (ite (and ((_ is input) Node.insert$n) (is/Node Node.insert$n)) Node.insert$n null)))
+
+; path 1
+(define-fun Node.insert/1/t5 () Bool (= Node.insert$n null))
+(define-fun Node.insert/1/t6 () Bool (= Node.insert$n Node.insert$this))
+(define-fun Node.insert/1/t8 () Bool (or Node.insert/1/t5 Node.insert/1/t6))
+(define-fun Node.insert/1/t11 () Ref (Node$next Node.insert$this))
+(define-fun Node.insert/1/t15 () Bool (and (not Node.insert/1/t8) (= Node.insert/1/t11 Node.insert$n)))
+(define-fun Node.insert/1/tests () Bool Node.insert/1/t5)
+(define-fun Node.insert/1/bounds () Bool (and (or Node.insert/1/t5 Node.insert/1/t6 (= (class-of Node.insert$n) class/Node)) (or (= Node.insert/1/t11 null) (= Node.insert/1/t11 Node.insert$this) Node.insert/1/t15 (= (class-of Node.insert/1/t11) class/Node)) (not (and Node.insert/1/t8 Node.insert/1/t15))))
+(define-fun Node.insert/1/condition () Bool (and Node.insert/1/tests Node.insert/1/bounds))
+(define-fun Node.insert/1/outcome () Outcome |null dereference|)
+(define-fun Node.insert/1/exception () Class no-class)
+(define-fun Node.insert/1/result () Ref null)
+(define-fun Node.insert/1/Node$next ((r Ref)) Ref (Node$next r))
+
+; path 2
+(define-fun Node.insert/2/t5 () Bool (= Node.insert$n null))
+(define-fun Node.insert/2/t6 () Bool (= Node.insert$n Node.insert$this))
+(define-fun Node.insert/2/t8 () Bool (or Node.insert/2/t5 Node.insert/2/t6))
+(define-fun Node.insert/2/t9 () Bool (not Node.insert/2/t8))
+(define-fun Node.insert/2/t11 () Ref (Node$next Node.insert$this))
+(define-fun Node.insert/2/t12 () Bool (= Node.insert/2/t11 null))
+(define-fun Node.insert/2/t13 () Bool (= Node.insert/2/t11 Node.insert$this))
+(define-fun Node.insert/2/t15 () Bool (and Node.insert/2/t9 (= Node.insert/2/t11 Node.insert$n)))
+(define-fun Node.insert/2/t24 () Ref (ite Node.insert/2/t6 Node.insert$this Node.insert$n))
+(define-fun Node.insert/2/tests () Bool (not Node.insert/2/t5))
+(define-fun Node.insert/2/bounds () Bool (and (or Node.insert/2/t5 Node.insert/2/t6 (= (class-of Node.insert$n) class/Node)) (or Node.insert/2/t12 Node.insert/2/t13 Node.insert/2/t15 (= (class-of Node.insert/2/t11) class/Node)) (not (and Node.insert/2/t8 Node.insert/2/t15))))
+(define-fun Node.insert/2/condition () Bool (and Node.insert/2/tests Node.insert/2/bounds))
+(define-fun Node.insert/2/outcome () Outcome returned)
+(define-fun Node.insert/2/exception () Class no-class)
+(define-fun Node.insert/2/result () Ref Node.insert/2/t24)
+(define-fun Node.insert/2/Node$next ((r Ref)) Ref (ite (= r Node.insert$this) Node.insert/2/t24 (ite (and (= r Node.insert$n) Node.insert/2/t9) (ite (and Node.insert/2/t9 Node.insert/2/t12) null (ite Node.insert/2/t8 (Node$next Node.insert$n) (ite (and Node.insert/2/t9 Node.insert/2/t13) Node.insert$this (ite (and Node.insert/2/t9 Node.insert/2/t15) Node.insert$n Node.insert/2/t11)))) (Node$next r))))
+
+; all paths
+(define-fun Node.insert/within-bounds () Bool (or Node.insert/1/condition Node.insert/2/condition))
+(define-fun Node.insert/outcome () Outcome (ite Node.insert/1/condition Node.insert/1/outcome (ite Node.insert/2/condition Node.insert/2/outcome no-path)))
+(define-fun Node.insert/exception () Class (ite Node.insert/1/condition Node.insert/1/exception (ite Node.insert/2/condition Node.insert/2/exception no-class)))
+(define-fun Node.insert/result () Ref (ite Node.insert/1/condition Node.insert/1/result (ite Node.insert/2/condition Node.insert/2/result null)))
+(define-fun Node.insert/Node$next ((r Ref)) Ref (ite Node.insert/1/condition (Node.insert/1/Node$next r) (ite Node.insert/2/condition (Node.insert/2/Node$next r) (Node$next r))))
