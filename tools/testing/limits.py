@@ -18,7 +18,8 @@ ENTRY = ["new/Hard.class", "--entry", "of"]
 COMMANDS = {
     "run": [*ENTRY, "-q"], "check": ENTRY, "testgen": [*ENTRY, "-o", "tests", "--replay", "off"], "scan": ["new"],
     "equiv": ["old", "new"], "compare": [*ENTRY, "--modes", "lazy", "--k", "3"], "diff": ENTRY, "effects": ENTRY,
-    "contract": ENTRY, "view": [*ENTRY, "-o", "page.html"], "prob": ENTRY,
+    "contract": ENTRY, "view": [*ENTRY, "-o", "page.html"],
+    "prob": [*ENTRY, "--range", "*=0..999", "--scope", "*=6"],
 }
 LIMITS = {
     "timeout": ["--timeout", str(SECONDS)],

@@ -12,7 +12,7 @@ namespace {
 
 using Sets = std::vector<std::set<Branch>>;
 using Choice = std::vector<std::size_t>;
-constexpr std::size_t kMostSearchSteps = 200'000;
+constexpr std::size_t kMostSearchSteps = 200'000, kMostLookups = 30'000'000;
 
 class Search {
  public:
@@ -33,6 +33,7 @@ class Search {
 
  private:
   [[nodiscard]] std::size_t gain(std::size_t set, const std::map<Branch, int>& covered) const {
+    lookups_ += sets_[set].size();
     return static_cast<std::size_t>(
         std::ranges::count_if(sets_[set], [&](const Branch& b) { return !covered.contains(b); }));
   }
@@ -68,7 +69,7 @@ class Search {
   }
 
   void extend(std::map<Branch, int>& covered, Choice& chosen) {
-    if (++steps_ > kMostSearchSteps / (1 + sets_.size() / 100)) return;
+    if (++steps_ > kMostSearchSteps / (1 + sets_.size() / 100) || lookups_ > kMostLookups) return;
     const std::vector<std::size_t>* holders = hardest(covered);
     if (holders == nullptr) {
       if (chosen.size() < best_.size()) best_ = chosen;
@@ -92,6 +93,7 @@ class Search {
   std::map<Branch, std::vector<std::size_t>> holders_{};
   Choice best_{};
   std::size_t steps_ = 0;
+  mutable std::size_t lookups_ = 0;  // of a branch among the covered ones
 };
 
 }  // namespace

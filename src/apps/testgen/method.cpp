@@ -106,12 +106,22 @@ class MethodTestRun {
     }
     const bool all = cover_ == Cover::paths;
     if (kind == OutcomeKind::unsupported || (all && kind == OutcomeKind::cut)) return;
+    if (!all && !is_worth_keeping(kind, taken)) return;
     // Of those that take the same branches, one that returns is enough.
     if (!all && kind != OutcomeKind::returned) {
       others_.try_emplace(std::move(taken), c);
     } else if (all || seen_.insert(taken).second) {
       candidates_.push_back({c, std::move(taken)});
     }
+  }
+
+  /// No limit stops the choice among the paths. So once there are many, a path has to take a branch that none of its kind takes.
+  bool is_worth_keeping(OutcomeKind kind, const std::set<Branch>& taken) {
+    constexpr std::size_t kMany = 5000;
+    std::set<Branch>& known = taken_by_[kind];
+    const std::size_t before = known.size();
+    known.insert(taken.begin(), taken.end());
+    return kept() < kMany || known.size() > before;
   }
 
   void try_one_of(const std::vector<Config>& paths) {
@@ -210,6 +220,7 @@ class MethodTestRun {
   std::map<std::pair<OutcomeKind, syntax::ExprId>, std::vector<Config>> defects_{};  // by place
   std::vector<Candidate> candidates_{};
   std::set<std::set<Branch>> seen_{};
+  std::map<OutcomeKind, std::set<Branch>> taken_by_{};
   std::map<std::set<Branch>, Config> others_{};  // errors and paths that were cut
   task::Deadline until_{};  // tests are made after an interrupt; nothing: there was none
   bool is_cut_short_ = false;
