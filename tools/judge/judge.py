@@ -25,6 +25,7 @@ from equivalence import EquivSession
 from findings import Case, Finding, Judgement
 from generate import program_to_change, program_to_check
 from heapsum import Heapsum
+from jdk import jdk_program
 from jvm import NEW_FOLDER, JudgeError, Jvm, build_driver, write_sources
 from library import library_program
 from session import CheckSession
@@ -34,7 +35,7 @@ GENERATORS: dict[str, Callable[[int], Program]] = {
     "check": program_to_check, "contracts": contract_program, "equiv": program_to_change,
     "library": library_program, "library-equiv": partial(library_program, is_compared=True)}
 # A program with JML costs most, since heapsum has to compile it.
-TURNS = ["check", "equiv", "check", "equiv", "contracts", "library", "library", "library-equiv"]
+TURNS = ["check", "equiv", "check", "equiv", "contracts", "library", "library", "library-equiv", "jdk", "jdk"]
 
 
 def listing(case: Case) -> Lines:
@@ -60,6 +61,7 @@ class Campaign:
         self.options = options
         self.counts: Counter[str] = Counter()
         self.findings: Counter[str] = Counter()
+        self.jdk_methods: set[str] = set()
         self._seeds = itertools.count(options.seed)
         self._end = time.monotonic() + 60 * (options.minutes or 0)
         self._lock = threading.Lock()
@@ -92,7 +94,9 @@ class Campaign:
 
     def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
         mode = self.options.mode or TURNS[seed % len(TURNS)]
-        program = GENERATORS[mode](seed)
+        program, called = jdk_program(jvm, seed) if mode == "jdk" else (GENERATORS[mode](seed), set())
+        with self._lock:
+            self.jdk_methods |= called
         session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if "equiv" in mode else CheckSession(heapsum, jvm)
         result = session.judge(program, seed)
         self._count(seed, result)
@@ -124,7 +128,7 @@ class Campaign:
                 f"{counts['facts']} proved facts ({counts['unevaluated']} not evaluated), {counts['narrowed']} narrowed checks, "
                 f"{counts['pairs']} pairs ({counts['different']} called different, {counts['equivalent']} called equivalent, "
                 f"{counts['uncovered']} of these differ beyond the bounds or the target), "
-                f"{self.findings.total()} findings{f' ({kinds})' if kinds else ''}")
+                f"{len(self.jdk_methods)} JDK methods drawn, {self.findings.total()} findings{f' ({kinds})' if kinds else ''}")
 
 
 def positive(text: str) -> int:
@@ -140,7 +144,8 @@ def main() -> int:
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
-    parser.add_argument("--mode", choices=GENERATORS, help="judge only check, check with JML, equiv, or strings and maps")
+    parser.add_argument("--mode", choices=[*GENERATORS, "jdk"],
+                        help="judge only check, check with JML, equiv, strings and maps, or calls drawn from the JDK")
     parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")

@@ -120,6 +120,10 @@ class Jvm:
         self._compiled[inside] = program
         return ""
 
+    def draw(self, seed: int, count: int) -> list[list[str]]:
+        """Returns experiments on the JDK, as driver/JdkCalls.java describes them."""
+        return self._ask("draw", seed, count)
+
     def load(self, program: Program) -> None:
         if errors := self.compile(program):
             raise JudgeError(f"a generated program does not compile:\n{errors}")

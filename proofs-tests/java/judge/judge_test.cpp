@@ -61,6 +61,15 @@ TEST(JvmJudge, WhatFailsOnStringsBoxesAndMapsIsNeverSafe) {
   EXPECT_GE(count_of(run, "failing methods"), 12);
 }
 
+TEST(JvmJudge, AFailureOnAValueThatTheJdkReturnsIsNeverSafe) {
+  HS_NEEDS_JDK();
+  const ToolRun run = run_judge("--binary heapsum --mode jdk --seed 1 --programs 2 --shrink 1");
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_EQ(count_of(run, "refused"), 0) << run.out;
+  EXPECT_GE(count_of(run, "failing methods"), 12);
+  EXPECT_GE(count_of(run, "JDK methods"), 24);
+}
+
 TEST(JvmJudge, FindsTheWrongClaimsOfACheckerThatBelievesEverything) {
   HS_NEEDS_JDK();
   const ToolRun run = run_judge(

@@ -32,6 +32,7 @@ import javax.tools.ToolProvider;
  * confirm  CLASSES                         threw CLASS, if p.Replay.main does
  * compare  CLASSES NEW SEED SEQUENCES      difference SEQUENCE CALLS IS-LONG OLD NEW STATEMENT...
  * contrast CLASSES NEW SEQUENCE            the same, for a known sequence
+ * draw     CLASSES SEED COUNT              the fields of JdkCalls.experiment
  * forget   CLASSES                         nothing; the numbers of sequences start again
  * </pre>
  */
@@ -46,6 +47,7 @@ public final class Driver {
   private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
   private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
   private final List<Sequence> sequences = new ArrayList<>();
+  private JdkApi jdk;
 
   private Driver() {}
 
@@ -71,9 +73,16 @@ public final class Driver {
       case "confirm" -> confirm(Program.read(classes));
       case "compare" -> compare(versions(classes, fields), Long.parseLong(fields.get(1)), Integer.parseInt(fields.get(2)));
       case "contrast" -> contrast(versions(classes, fields), sequences.get(Integer.parseInt(fields.get(1))).steps);
+      case "draw" -> draw(Long.parseLong(fields.get(0)), Integer.parseInt(fields.get(1)));
       case "forget" -> sequences.clear();
       default -> throw new IllegalArgumentException("unknown command " + command);
     }
+  }
+
+  private void draw(long seed, int count) throws IOException, ClassNotFoundException {
+    if (jdk == null) jdk = new JdkApi();
+    JdkCalls calls = new JdkCalls(jdk, seed);
+    for (int i = 0; i < count; i++) REPLIES.println(String.join("\t", calls.experiment()));
   }
 
   private static List<Fact> facts(List<String> fields, int from) {

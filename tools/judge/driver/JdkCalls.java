@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package driver;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.time.DayOfWeek;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Draws an experiment on the JDK: calls that build a state, a call that may change it, and calls that observe it. */
+final class JdkCalls {
+  /** An expression with raw types, which can be evaluated again. `member` is null unless it is a call. */
+  private record Term(Class<?> type, String java, Callable<Object> value, Executable member, List<Term> parts) {
+    Term(Class<?> type, String java, Callable<Object> value) {
+      this(type, java, value, null, List.of());
+    }
+
+    Stream<Executable> members() {
+      return Stream.concat(Stream.ofNullable(member), parts.stream().flatMap(Term::members));
+    }
+  }
+
+  private static final List<Term> LITERALS = List.of(
+      new Term(int.class, "0", () -> 0), new Term(int.class, "1", () -> 1), new Term(int.class, "2", () -> 2),
+      new Term(int.class, "-1", () -> -1), new Term(long.class, "0L", () -> 0L), new Term(long.class, "3L", () -> 3L),
+      new Term(short.class, "2", () -> (short) 2), new Term(byte.class, "2", () -> (byte) 2), new Term(char.class, "'a'", () -> 'a'),
+      new Term(float.class, "0.5f", () -> 0.5f), new Term(double.class, "1.5", () -> 1.5),
+      new Term(boolean.class, "true", () -> true), new Term(boolean.class, "false", () -> false),
+      new Term(String.class, "\"\"", () -> ""), new Term(String.class, "\"a\"", () -> "a"), new Term(String.class, "\"12\"", () -> "12"),
+      new Term(Integer.class, "Integer.valueOf(1)", () -> 1), new Term(DayOfWeek.class, "java.time.DayOfWeek.MONDAY", () -> DayOfWeek.MONDAY),
+      new Term(char[].class, "new char[] {'a', 'b'}", () -> new char[] {'a', 'b'}),
+      new Term(byte[].class, "new byte[] {65}", () -> new byte[] {65}), new Term(int[].class, "new int[] {2, 1}", () -> new int[] {2, 1}),
+      new Term(Object[].class, "new Object[] {\"a\"}", () -> new Object[] {"a"}),
+      new Term(List.class, "new ArrayList(List.of(\"a\"))", () -> new ArrayList<>(List.of("a"))),
+      new Term(Map.class, "Map.of(\"a\", 1)", () -> Map.of("a", 1)));
+
+  private final JdkApi api;
+  private final Random random;
+  /** Most arguments of type Object in one experiment are this one, so that lookups and comparisons succeed. */
+  private Term favourite;
+
+  JdkCalls(JdkApi api, long seed) {
+    this.api = api;
+    this.random = new Random(new Random(seed).nextLong());
+  }
+
+  /**
+   * Returns the state's type, its expression, a method reference that gives it or "", the changing call, the observing
+   * expression, a condition on its `result` or "" if it throws, and the JDK methods. The calls name the state `state`.
+   */
+  List<String> experiment() {
+    while (true) {
+      Class<?> of = pick(api.classes);
+      for (int attempt = 0; attempt < 20; attempt++)
+        try {
+          return experimentOn(of);
+        } catch (Exception unfit) {
+          continue;  // The class has no fitting member, or a call refuses its arguments.
+        }
+    }
+  }
+
+  private List<String> experimentOn(Class<?> of) throws Exception {
+    favourite = pick(literals(Object.class));
+    Term built = call(pick(api.factories(of)), null, 1);
+    if (random.nextInt(4) == 0) built = callOn(built);
+    Object held = built.value.call();
+    Term state = new Term(built.type, "state", () -> held);
+    Term change = api.methods(state.type).isEmpty() ? null : callOn(state), look = change == null ? state : callOn(state);
+    while (!api.methods(look.type).isEmpty() && random.nextInt(3) > 0) look = callOn(look);
+    if (look.type == void.class) throw new IllegalStateException("nothing to observe");
+    if (change != null && random.nextBoolean()) change.value.call();
+    else change = null;
+    String condition;
+    try {
+      condition = conditionOn(look.type, look.value.call());
+    } catch (InvocationTargetException thrown) {
+      if (!(thrown.getCause() instanceof RuntimeException)) throw thrown;
+      condition = "";
+    }
+    String reference = !built.parts.isEmpty() || built.type.isPrimitive() ? ""
+        : name(built.member.getDeclaringClass()) + "::" + (built.member instanceof Method ? built.member.getName() : "new");
+    return Stream.concat(Stream.of(name(built.type), built.java, reference, change == null ? "" : change.java, look.java, condition),
+        Stream.of(built, change, look).flatMap(Stream::ofNullable).flatMap(Term::members).map(Executable::toString)).toList();
+  }
+
+  private String conditionOn(Class<?> type, Object result) throws Exception {
+    if (result == null) return "result == null";
+    if (result instanceof Boolean) return "result == " + (type.isPrimitive() ? result : "Boolean.valueOf(" + result + ")");
+    if (type.isPrimitive()) return "(long) result == " + (result instanceof Character c ? (long) c : ((Number) result).longValue()) + "L";
+    for (Term constant : Stream.concat(literals(Object.class).stream(), constants(type).stream()).toList())
+      if (constant.value.call() == result) return "(Object) result == " + constant.java;
+    if (result instanceof String text && text.matches("[\\w ,.:=+-]{0,12}"))
+      return "\"" + text + "\".equals(result) && result != \"\"";
+    return "result != null";
+  }
+
+  private Term callOn(Term receiver) {
+    return call(pick(api.methods(receiver.type)), receiver, 1);
+  }
+
+  private Term call(Executable member, Term receiver, int depth) {
+    Class<?>[] types = member.getParameterTypes();
+    List<Term> arguments = Stream.of(types).map(type -> argument(type, depth)).toList();
+    String list = IntStream.range(0, types.length).mapToObj(n -> cast(types[n], arguments.get(n))).collect(Collectors.joining(", ", "(", ")"));
+    String owner = name(member.getDeclaringClass());
+    String head = member instanceof Method ? (receiver == null ? owner : cast(receiver.type, receiver)) + "." + member.getName() : "new " + owner;
+    return new Term(JdkApi.resultOf(member), head + list, () -> {
+      Object on = receiver == null ? null : receiver.value.call();
+      Object[] values = new Object[types.length];
+      for (int n = 0; n < values.length; n++) values[n] = arguments.get(n).value.call();
+      return member instanceof Method method ? method.invoke(on, values) : ((Constructor<?>) member).newInstance(values);
+    }, member, Stream.concat(Stream.ofNullable(receiver), arguments.stream()).toList());
+  }
+
+  private Term argument(Class<?> type, int depth) {
+    if (!Modifier.isPublic(type.getModifiers())) throw new IllegalStateException("a program cannot name " + type);
+    if (!type.isPrimitive() && random.nextInt(8) == 0) return new Term(type, "null", () -> null);
+    if (type == Object.class && random.nextInt(4) > 0) return favourite;
+    if (type.isAnnotationPresent(FunctionalInterface.class)) return constantFunction(type);
+    List<Term> known = Stream.concat(literals(type).stream(), constants(type).stream()).toList();
+    if (depth == 0 || type.isPrimitive() || type.isArray() || !known.isEmpty() && random.nextInt(4) > 0) return pick(known);
+    Class<?> subtype = pick(api.classes.stream().filter(type::isAssignableFrom).toList());
+    return call(pick(api.factories(subtype).stream().filter(one -> type.isAssignableFrom(JdkApi.resultOf(one))).toList()), null, depth - 1);
+  }
+
+  private Term constantFunction(Class<?> type) {
+    Method only = Stream.of(type.getMethods()).filter(one -> Modifier.isAbstract(one.getModifiers()) && !one.getName().equals("equals"))
+        .findFirst().orElseThrow();
+    Term result = only.getReturnType() == void.class ? new Term(void.class, "{}", () -> null) : pick(literals(only.getReturnType()));
+    String parameters = IntStream.range(0, only.getParameterCount()).mapToObj(n -> "p" + n).collect(Collectors.joining(", "));
+    return new Term(type, "(" + parameters + ") -> " + result.java,
+        () -> Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (self, method, given) -> result.value.call()));
+  }
+
+  private static List<Term> literals(Class<?> type) {
+    return LITERALS.stream().filter(one -> one.type.isArray() ? one.type == type : type.isAssignableFrom(one.type)).toList();
+  }
+
+  private List<Term> constants(Class<?> type) {
+    if (!api.classes.contains(type)) return List.of();
+    return Stream.of(type.getFields()).filter(one -> Modifier.isStatic(one.getModifiers()) && one.getType() == type)
+        .sorted(Comparator.comparing(Field::getName)).map(one -> new Term(type, name(type) + "." + one.getName(), () -> one.get(null))).toList();
+  }
+
+  private static String cast(Class<?> type, Term term) {
+    return "((" + name(type) + ") " + term.java + ")";
+  }
+
+  private static String name(Class<?> type) {
+    return type.getCanonicalName();
+  }
+
+  /** Throws if the list is empty. */
+  private <T> T pick(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}
