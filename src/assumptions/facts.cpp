@@ -109,8 +109,8 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
                                        classfile::Pc pc) {
   const Escape& escape = parts_->escape;
   const auto at = parts_->at(method, pc);
-  // Elsewhere the JDK compares identities only as a shortcut for equals.
-  const bool is_by_identity = owner == "java/util/IdentityHashMap";
+  const bool is_by_identity = classfile::is_of_the_runtime(owner) &&
+                              !compares_by_equals(parts_->code.hierarchy(), owner, method);
   std::set<std::string> all;
   if (!at && owner != kObject && !is_by_identity) return all;
   for (const SiteId id : at ? escape.compared_at(*at) : escape.compared_by_library()) {
@@ -123,8 +123,10 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
     if (is_shared && is_compared && site.type != kObject) all.insert(site.type);
   }
   // Integer stands for the classes whose objects can be equal without being identical.
-  if (at ? escape.may_separate_equal_inputs(*at) && !owner.starts_with("heapsum/") : is_by_identity)
+  if (at ? escape.may_separate_equal_inputs(*at) && !owner.starts_with("heapsum/")
+         : owner == "java/util/IdentityHashMap")
     all.emplace("java/lang/Integer");
+  if (is_by_identity) all.emplace(classfile::kEnum);
   return all;
 }
 

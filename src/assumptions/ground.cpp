@@ -27,7 +27,7 @@ Wording wording_of(Trust trust) {
     case Trust::jdk_classes: return {"jdk-classes", "in the input, {}"};
     case Trust::jdk_objects: return {"jdk-objects", "input objects of {} are well formed"};
     case Trust::jdk_models:
-      return {"jdk-models", "the JDK behaves like its models, with one order of identity hashes"};
+      return {"jdk-models", "the JDK behaves like its models, with one order of identity hashes{}"};
     case Trust::type_arguments:
       return {"type-arguments", "no unchecked cast or raw type has polluted the input"};
   }
@@ -39,8 +39,10 @@ Wording wording_of(Trust trust) {
 std::string name_of(Trust trust) { return std::string(wording_of(trust).name); }
 
 std::string sentence_of(Trust trust, const std::set<std::string>& subjects) {
-  const std::string all =
-      fmt::to_string(fmt::join(subjects, trust == Trust::jdk_classes ? "; " : ", "));
+  const bool are_clauses = trust == Trust::jdk_classes || trust == Trust::jdk_models;
+  std::set<std::string> parts = subjects;
+  if (trust == Trust::jdk_models) parts.emplace();  // its clauses follow a whole sentence
+  const std::string all = fmt::to_string(fmt::join(parts, are_clauses ? "; " : ", "));
   return fmt::format(fmt::runtime(wording_of(trust).sentence), all);
 }
 

@@ -10,6 +10,8 @@
 #include <range/v3/view/filter.hpp>
 #include <range/v3/view/transform.hpp>
 
+#include <heapsum/classfile/signatures.hpp>
+
 #include "fields/field_facts.hpp"
 
 namespace heapsum::assumptions {
@@ -40,6 +42,31 @@ std::string initialised_by(OwnCode& code, const At& at) {
   const auto place =
       at.op() == Opcode::getstatic || at.op() == Opcode::putstatic ? code.field(at) : std::nullopt;
   return place ? place->owner->name : std::string();
+}
+
+/// An object of the type may be an array or a JDK object that can change.
+bool may_be_mutable(Hierarchy& hierarchy, const classfile::GenericType& type) {
+  if (type.dimensions > 0 || type.is_open || type.is_variable) return true;
+  return classfile::is_of_the_runtime(type.name) && !is_value_class(type.name) &&
+         hierarchy.find(type.name).super != classfile::kEnum;
+}
+
+/// The field may hold a mutable object without a known allocation site, directly or in a container.
+bool hides_state(Hierarchy& hierarchy, Escape& escape, const classfile::Field& field,
+                 const Sites& initial) {
+  if (!field.type.is_reference()) return false;
+  auto type = classfile::Signatures(field.signature.value_or(field.descriptor)).whole();
+  if (type && !may_be_mutable(hierarchy, *type)) return false;
+  if (std::ranges::count(escape.held_by(&field), kUnknown) > 0) return true;
+  if (!escape.with_contents(initial).contains(kUnknown)) return false;
+  if (!type) return true;
+  if (type->dimensions == 0)
+    return type->arguments.empty() ||
+           std::ranges::any_of(type->arguments, [&](const auto& argument) {
+             return may_be_mutable(hierarchy, argument);
+           });
+  --type->dimensions;
+  return may_be_mutable(hierarchy, *type);
 }
 
 }  // namespace
@@ -139,8 +166,12 @@ class Statics::Walk {
            std::ranges::all_of(fields_of(id), [&](const FieldPlace& f) {
              note_access(f);
              return !escape_.is_changed(id, f.field, initialised_) &&
-                    are_settled(escape_.held_by(f.field));
+                    !has_unknown_state(*f.field) && are_settled(escape_.held_by(f.field));
            });
+  }
+
+  bool has_unknown_state(const classfile::Field& field) {
+    return hides_state(code_.hierarchy(), escape_, field, initial(escape_.held_by(&field)));
   }
 
   bool follows_name(SiteId id) {
@@ -158,6 +189,7 @@ class Statics::Walk {
       std::set<SiteId> seen;
       return (!is_its_name && follows_name(id)) || is_settled(id, seen);
     });
+    if (sites.empty() && has_unknown_state(*path.back().field)) doubt(path);
     if (sites.empty()) return;
     const Site& first = escape_.site(sites[0]);
     const bool has_one_class =
@@ -179,6 +211,7 @@ class Statics::Walk {
   bool can_be_replaced(const Sites& sites) {
     return std::ranges::all_of(sites, [&](SiteId id) {
       const Site& site = escape_.site(id);
+      if (is_container(code_.hierarchy(), site.type) && escape_.is_only_lent(id)) return false;
       const bool is_modelled = site.kind == Site::Kind::allocated
                                    ? site.type.starts_with('[') || is_input_class(site.type)
                                    : site.type.size() == 2 && site.type[0] == '[';

@@ -594,6 +594,14 @@ final class JmlEntry {
     return f.isSynthetic() || f.getDeclaringClass().getName().matches(".*Test\\$.*Stub_*");
   }
 
+  /** The JDK fills these fields on demand, and no caller can tell. */
+  private static boolean isCache(Object place) {
+    if (!(place instanceof java.lang.reflect.Field)) return false;
+    java.lang.reflect.Field f = (java.lang.reflect.Field) place;
+    return f.getDeclaringClass().getName().startsWith("java.")
+        && f.getName().matches("keySet|values|entrySet|navigableKeySet|descendingMap|precision|.*Cache|.*Plus(One|Two)");
+  }
+
   /** By field, or by index; of a class of the program its static fields. */
   private static java.util.Map<Object, Object> contents(Object o) throws Throwable {
     java.util.Map<Object, Object> now = new java.util.LinkedHashMap<>();
@@ -617,7 +625,7 @@ final class JmlEntry {
       for (java.util.Map.Entry<Object, Object> now : contents(o).entrySet()) {
         Object before = known.getValue().get(now.getKey());
         boolean isSame = isNumber(o, now.getKey()) ? before.equals(now.getValue()) : before == now.getValue();
-        if (!isSame && (but == null || !but.is(o, now.getKey()))) return false;
+        if (!isSame && !isCache(now.getKey()) && (but == null || !but.is(o, now.getKey()))) return false;
       }
     }
     return true;

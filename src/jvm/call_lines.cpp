@@ -2,7 +2,9 @@
 #include <heapsum/jvm/replay.hpp>
 
 #include <fmt/format.h>
+
 #include <fmt/ranges.h>
+#include <heapsum/java/empty_constant.hpp>
 
 #include <heapsum/java/jdk_strings.hpp>
 
@@ -75,6 +77,7 @@ class Writer {
       else
         line("object {} {}", i, o.of);
       if (o.held_in) return line("is {} {}", o.held_in->owner, o.held_in->name);
+      if (const auto constant = java::empty_constant(o)) return line("is {} {}", o.of, *constant);
       fields("field", o);
       if (o.identity == java::Object::Identity::pooled) line("is {} -", o.of);
     }

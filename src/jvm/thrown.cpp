@@ -60,9 +60,10 @@ bool is_own_ending(const Ending& ending) {
   if (thrown == "java.lang.AssertionError") return true;
   const auto is_from = [&](const char* prefix) { return thrown.starts_with(prefix); };
   return !(is_from("java.") && thrown.ends_with("Error")) &&
-         std::ranges::none_of(std::array{"heapsum.", "org.junit.", "org.opentest4j.TestAborted",
-                                         "java.io.", "java.nio.file.", "java.net.", "java.awt."},
-                              is_from);
+         std::ranges::none_of(
+             std::array{"heapsum.", "org.junit.", "org.opentest4j.TestAborted", "java.io.",
+                        "java.nio.file.", "java.net.", "java.awt.", "java.util.MissingResource"},
+             is_from);
 }
 
 bool shows(const Ending& ending, const std::string& exception, const syntax::Program& program,

@@ -20,6 +20,7 @@ struct Wish {
   Bodies bodies;
   std::function<bool(const Job&)> is_deferred{};  // asked before any bytecode is lowered
   std::function<void(const Job&)> on_job{};
+  bool compares_versions = false;  // the program is for `equiv`
 };
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.

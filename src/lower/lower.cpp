@@ -15,6 +15,7 @@
 
 #include "attributes.hpp"
 #include "body/flow.hpp"
+#include "contracts/freshness.hpp"
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
 #include "jobs.hpp"
@@ -153,6 +154,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
+  world.compares_versions = wish.compares_versions;
+  if (start.makes_stubs && !wish.compares_versions) world.kept.build_views();
   world.by_contract = start.by_contract;
   world.serves_contracts = start.serves_contracts || !start.by_contract.empty();
   const auto entry = find_entry(world, start.entry);
@@ -183,11 +186,13 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);
   const auto printing = world.printing();
+  const Freshness freshness(world);
   world.finish();
   if (!world.hierarchy.trouble().empty()) return Failure{world.hierarchy.trouble()};
   syntax::Program program = std::move(world.program);
   program.source = Source(start.entry, world.places.take_lines());
   except_initialised(world, names, program);
+  freshness.note_allocations(names, program);
   if (!start.by_contract.empty())
     if (auto wrong = apply(program)) return Failure{*std::move(wrong)};
   world.entry.start_with_new(program);
@@ -239,6 +244,7 @@ Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classe
                                                     const Start& start) {
   std::map<syntax::MethodId, MethodOrigin> origins;
   Wish wish{start.keeps_output, Bodies::own};
+  wish.compares_versions = true;
   wish.on_job = [&](const Job& job) {
     const classfile::Method& m = *job.place.method;
     origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};

@@ -70,6 +70,8 @@ std::vector<const EmbeddedClass*> models_of(std::string_view name, Selection sel
   std::vector<const EmbeddedClass*> all;
   for (auto [at, end] = catalog().by_target.equal_range(name); at != end; ++at)
     if (selection == Selection::all || at->second->is_required) all.push_back(at->second);
+  // A faster model replaces a required one of the same method.
+  std::ranges::stable_partition(all, &EmbeddedClass::is_required);
   return all;
 }
 

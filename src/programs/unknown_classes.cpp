@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/lower/doubts.hpp>
 #include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
@@ -40,12 +41,22 @@ std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
     if (is_receiver || !program.by_contract.empty() || c.is_stream) add_below(c);
     for (const syntax::Field& f : c.of_class)
       if (const auto member = names.fields.find({c.name, f.name});
-          member != names.fields.end() && !classfile::is_of_the_runtime(member->second.owner))
+          member != names.fields.end() && !classfile::is_of_the_runtime(member->second.owner) &&
+          !names.grounds.proved.contains(
+              {classfile::java_name(member->second.owner), "immutable", member->second.name}))
         add(f.type);
   }
   for (std::size_t i = 0; i < waiting.size(); ++i)
     for (const syntax::Field& f : waiting[i]->fields)
       if (!f.is_ghost) add(f.type);
+  return all;
+}
+
+std::set<const syntax::Class*> with_superclasses(const syntax::Program& program,
+                                                 const std::set<const syntax::Class*>& classes) {
+  std::set<const syntax::Class*> all = classes;
+  for (const syntax::Class* c : classes)
+    for (const syntax::ClassId super : c->is_a) all.insert(&program[super]);
   return all;
 }
 
@@ -87,11 +98,19 @@ std::vector<std::string> unknown_classes(const Target& target) {
       types.insert(classfile::java_name(name->second));
   };
   for (const syntax::Parameter& p : program[program.entry].parameters) look(p.type.resolved);
+  const std::set<const syntax::Class*> inputs =
+      with_superclasses(program, classes_of_input(program, names));
+  std::set<std::string> void_doubts;  // about fields that no input has
   for (const syntax::Class& c : program.classes)
-    for (const syntax::Field& f : c.fields)
-      if (const auto member = names.fields.find({c.name, f.name});
-          member != names.fields.end() && !classfile::is_of_the_runtime(member->second.owner))
+    for (const syntax::Field& f : c.fields) {
+      const auto member = names.fields.find({c.name, f.name});
+      if (member == names.fields.end() || classfile::is_of_the_runtime(member->second.owner))
+        continue;
+      if (inputs.contains(&c))
         look(f.type.resolved);
+      else
+        void_doubts.insert(lower::unmodelled_contents(member->second.owner, member->second.name));
+    }
   std::vector<std::string> list;
   if (!types.empty())
     list.push_back(fmt::format("no subtype of {} is known: references of that type were null",
@@ -112,7 +131,8 @@ std::vector<std::string> unknown_classes(const Target& target) {
         fmt::format("{} is abstract: the object was of a class below it whose methods returned any "
                     "value, changed nothing and threw nothing",
                     fmt::join(stubs.beside_others, ", ")));
-  list.insert(list.end(), names.assumed.begin(), names.assumed.end());
+  for (const std::string& doubt : names.assumed)
+    if (!void_doubts.contains(doubt)) list.push_back(doubt);
   return list;
 }
 

@@ -78,6 +78,8 @@ struct FieldFacts {
   std::vector<Fact> facts{};
   std::set<std::string> classes{};  // of the objects that the program itself stores there
   bool is_unmodelled = false;       // it may hold a JDK object that no input can be
+  std::string
+      view_factory{};  // each such object is a view of a usual collection, from this method of Collections
 };
 
 /// A static field, and the instance fields that lead on from it.
@@ -147,6 +149,7 @@ class Facts {
   /// Returns the classes of the program's enums and shared objects.
   const std::set<std::string>& shared_classes();
   /// Returns the classes of the objects at a reference comparison that an input may be as well.
+  /// Enum among them stands for the constants of all enums, and for those of the compared types.
   std::set<std::string> shared_at(const std::string& owner, const classfile::Method& method,
                                   classfile::Pc pc);
   /// False if no `==` in the class depends on the identity of two boxes that the program has made.

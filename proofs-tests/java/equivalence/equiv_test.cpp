@@ -162,6 +162,26 @@ TEST(EquivLedger, AModelKeepsItsStateOrIsNotCompared) {
   expect_as_labelled("Models.java");
 }
 
+TEST(EquivLedger, NoShortcutAtTheBorderToTheJdkHidesOrInventsADifference) {
+  HS_NEEDS_JDK();
+  expect_as_labelled("Border.java");
+}
+
+TEST(EquivEdits, TheSecondOpinionSetsARenamedComponentOfARecord) {
+  HS_NEEDS_JDK();
+  const ScratchFolder before, after;
+  const auto source = [](const std::string& name) {
+    return "class Spans { private record Span(int " + name +
+           ") { public String toString() { return null; } }"
+           " static int of(int a) { return new Span(a)." +
+           name + "(); } }";
+  };
+  const ToolRun run = heapsum({"equiv", before.write("Spans.java", source("lo")),
+                               after.write("Spans.java", source("low")), "--second-opinion", "on",
+                               "--timeout", "0"});
+  EXPECT_TRUE(run.exit_code == 0 || run.exit_code == 5) << run.out << run.err;
+}
+
 TEST(EquivEdits, BodiesInLockstepNeedNoModelsAndAnyOtherOperationIsExplored) {
   HS_NEEDS_JDK();
   expect_as_labelled("Steps.java");

@@ -12,6 +12,25 @@ namespace heapsum::check {
 
 using semantics::OutcomeKind;
 
+namespace {
+
+/// Only the JDK recurses, on an input with a collection. A well-formed collection does not contain itself.
+bool is_in_cyclic_collection(const report::JavaView* java, const semantics::Config& cut) {
+  if (java == nullptr) return false;
+  std::set<syntax::MethodId> active;
+  for (const explore::Active& call : active_methods(java->program(), cut, cut.outcome().where))
+    if (java->is_users(java->program()[call.in].body) && !active.insert(call.in).second)
+      return false;
+  for (std::size_t n = 0; n < cut.heap.input_count(); ++n)
+    for (const syntax::ClassId of : cut.heap.classes(semantics::Location::input(n)))
+      if (java->extends(of, "java/util/AbstractMap") ||
+          java->extends(of, "java/util/AbstractCollection"))
+        return true;
+  return false;
+}
+
+}  // namespace
+
 void Ledger::look_at(const semantics::History& history) {
   const std::size_t seen = history.shared_with(last_looked_at_);
   last_looked_at_ = history;
@@ -55,7 +74,7 @@ void Ledger::see(const semantics::Config& ended) {
   if (outcome.kind == OutcomeKind::unsupported) unsupported_.insert(outcome.where);
   if (outcome.bound == semantics::Bound::calls || outcome.bound == semantics::Bound::stack) {
     std::vector<semantics::Config>& kept = deep_[outcome.where];
-    if (kept.size() < kPathsKept) kept.push_back(ended);
+    if (kept.size() < kPathsKept && !is_in_cyclic_collection(java_, ended)) kept.push_back(ended);
   }
   if (outcome.bound == semantics::Bound::iterations && java_ != nullptr &&
       java_->is_users(outcome.where)) {

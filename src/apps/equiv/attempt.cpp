@@ -85,6 +85,9 @@ class Exploration {
     if (context_.settings.compared == Compared::all &&
         may_hold(!same_calls(first.observed, second.observed, input)))
       doubts_.insert("the versions may make other calls on a stream or hook of the caller");
+    if (may_hold(!same_sets_of_calls(first.localised, second.localised, input)))
+      doubts_.insert(
+          "the versions use the default locale differently, and only an English one was compared");
     if (!have_same_outcome(pair_, a.outcome(), b.outcome())) {
       const bool is_fix = b.outcome().kind == semantics::OutcomeKind::returned;
       if (!is_fix || found_.inputs.empty()) examine(candidate, {{guard::yes()}});
@@ -110,7 +113,8 @@ class Exploration {
   }
 
   void note_input(const semantics::Config& ended) {
-    found_.may_throw |= ended.outcome().kind != semantics::OutcomeKind::returned;
+    // A caller could read the message or the cause of an exception, which are not compared.
+    found_.is_for_callers &= ended.outcome().kind == semantics::OutcomeKind::returned;
     for (std::size_t i = 0; found_.is_for_callers && i < ended.heap.input_count(); ++i)
       for (const ClassId of : ended.heap.classes(Location::input(i))) note_class(of);
   }
@@ -146,6 +150,23 @@ class Exploration {
         all = terms_.both(all, equality.same_argument(held_of(first[n].arguments[i]),
                                                       held_of(second[n].arguments[i])));
     }
+    return all;
+  }
+
+  Formula same_sets_of_calls(const std::vector<RecordedCall>& first,
+                             const std::vector<RecordedCall>& second, SharedInput& input) {
+    Formula all = guard::yes();
+    std::vector<Formula> is_in_first(second.size(), guard::no());
+    for (const RecordedCall& call : first) {
+      Formula is_in_second = guard::no();
+      for (std::size_t n = 0; n < second.size(); ++n) {
+        const Formula same = same_calls({call}, {second[n]}, input);
+        is_in_second = terms_.either(is_in_second, same);
+        is_in_first[n] = terms_.either(is_in_first[n], same);
+      }
+      all = terms_.both(all, is_in_second);
+    }
+    for (const Formula found : is_in_first) all = terms_.both(all, found);
     return all;
   }
 

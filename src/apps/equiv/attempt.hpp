@@ -20,7 +20,6 @@ struct Attempt {
   std::vector<PrivateState> states{};  // of its differences
   /// The proof holds for each call in the midst of other code. It assumed nothing, and overlooked nothing but messages.
   bool is_for_callers = true;
-  bool may_throw = false;
   bool is_refuted = false;  // a JVM contradicts its proof
 };
 

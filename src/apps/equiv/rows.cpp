@@ -222,8 +222,7 @@ class Comparer : public Comparisons {
       const std::lock_guard lock(mutex_);
       differing_[&make] = pair;
     }
-    row.is_for_callers &=
-        attempt.value().is_for_callers && !(attempt.value().may_throw && versions_.may_catch);
+    row.is_for_callers &= attempt.value().is_for_callers;
     if (!pair->java) return;
     row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
     add_grounds(row, *pair->before.java);

@@ -72,6 +72,8 @@ semantics::Limits Programs::observing() const {
     const auto* next = std::get_if<semantics::Eval>(&c.control);
     const auto trap = next == nullptr ? std::nullopt : trap_at(next->expr);
     if (!trap || trap->next != next->expr) return;
+    if (pair_.after[trap->method].kind == syntax::Method::Kind::of_class)
+      return c.ends({.kind = OutcomeKind::unsupported, .where = trap->next});
     const semantics::LocationSet receiver =
         std::get<semantics::Reference>(c.env[syntax::LocalSlot(0)]).set();
     for (const auto& [when, l] : receiver)
@@ -114,7 +116,7 @@ bool Programs::is_users_assumption(const Config& excluded) const {
 struct Runs::Sofar {
   Side side;
   bool is_far = false;
-  std::vector<RecordedCall> calls{}, observed{};
+  std::vector<RecordedCall> calls{}, observed{}, localised{};
   std::optional<semantics::Outcome> outcome{};  // of the entry, once initializers run after it
   std::size_t initialised = 0;
 };
@@ -217,10 +219,12 @@ void Runs::record_call(const Config& c, Sofar so_far, const OnEnd& on_end) {
   const std::size_t first = called.kind == syntax::Method::Kind::of_class ? 1 : 0;
   for (std::size_t i = first; i <= called.parameters.size(); ++i)
     call.arguments.push_back(c.env[syntax::LocalSlot(i)]);
-  (trap->next == c.outcome().where ? so_far.observed : so_far.calls).push_back(std::move(call));
-  if (so_far.observed.size() > kMostObservedCalls)
-    return void(left_.others.insert(fmt::format(
-        "a path makes more than {} calls on objects of the caller", kMostObservedCalls)));
+  auto& observed = first == 0 ? so_far.observed : so_far.localised;
+  (trap->next == c.outcome().where ? observed : so_far.calls).push_back(std::move(call));
+  if (observed.size() > kMostObservedCalls)
+    return void(left_.others.insert(
+        fmt::format("a path makes more than {} {}", kMostObservedCalls,
+                    first == 0 ? "calls on objects of the caller" : "uses of the default locale")));
   Config resumed = c;
   resumed.eval(trap->next);
   explore(only(std::move(resumed)), so_far, on_end);
@@ -241,7 +245,8 @@ void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   Config next = c;
   if (so_far.initialised == programs_.forced().size()) {
     next.ends(*so_far.outcome);
-    return on_end.complete({std::move(next), std::move(so_far.calls), std::move(so_far.observed)});
+    return on_end.complete({std::move(next), std::move(so_far.calls), std::move(so_far.observed),
+                            std::move(so_far.localised)});
   }
   next.kont = {};
   std::ranges::fill(next.activations, 0U);

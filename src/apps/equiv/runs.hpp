@@ -55,8 +55,9 @@ struct RecordedCall {
 /// A run that has returned or failed.
 struct RunEnd {
   semantics::Config state;
-  std::vector<RecordedCall> calls{};     // of unknown methods
-  std::vector<RecordedCall> observed{};  // on objects of the caller
+  std::vector<RecordedCall> calls{};      // of unknown methods
+  std::vector<RecordedCall> observed{};   // on objects of the caller
+  std::vector<RecordedCall> localised{};  // uses of the default locale
 };
 
 /// The paths that have no complete pair.

@@ -47,10 +47,11 @@ struct JavaPair {
   programs::Lengths lengths{};
   std::map<syntax::ExprId, ChangedBlock> probes{};
   std::set<FieldName> variables{};  // the program's static fields whose value or object may change
-  std::set<syntax::MethodId> observed{};  // a caller sees their calls on an input object
-  std::set<syntax::MethodId> inexact{};   // the unknown methods that are functions of Math
-  std::optional<FieldName> driven{};      // holds the object of a call sequence
-  std::set<FieldName> hidden{};           // the private references of that object
+  std::set<syntax::MethodId>
+      observed{};  // a caller sees their calls on an input object; a static one marks a use of the default locale
+  std::set<syntax::MethodId> inexact{};  // the unknown methods that are functions of Math
+  std::optional<FieldName> driven{};     // holds the object of a call sequence
+  std::set<FieldName> hidden{};          // the private references of that object
 
   std::optional<java::Sequence> sequence{};
 
@@ -136,7 +137,6 @@ class Versions {
   std::map<std::string, report::PlaceInSource> changed{};  // methods that some subject has to reach
   std::set<std::string> decided{};  // methods whose own edits were proved harmless
   std::vector<std::string> added{}, removed{}, notes{};
-  bool may_catch = false;  // a caller of changed code has a handler, which could read a message
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
   std::shared_ptr<const void>

@@ -2,6 +2,7 @@
 #include "library.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -18,7 +19,14 @@ constexpr std::string_view kReaders =
     "containsValue indexOf lastIndexOf peek peekFirst peekLast element elementAt iterator "
     "listIterator descendingIterator hasNext next hasPrevious previous keySet values entrySet "
     "getKey getValue subList forEach toArray toString hashCode equals clone isPresent ifPresent "
-    "orElse orElseThrow length charAt substring";
+    "orElse orElseThrow length charAt substring firstEntry lastEntry floorEntry ceilingEntry "
+    "lowerEntry higherEntry headMap tailMap subMap headSet tailSet subSet descendingMap "
+    "descendingSet descendingKeySet navigableKeySet firstElement lastElement search";
+constexpr auto kWriterPrefixes = std::to_array<std::string_view>(
+    {"<init>", "add",      "append",  "arraycopy", "clear",     "compute", "delete",
+     "fill",   "getChars", "insert",  "merge",     "nextBytes", "offer",   "poll",
+     "pop",    "push",     "put",     "read",      "remove",    "replace", "retain",
+     "rotate", "set",      "shuffle", "sort",      "swap"});
 
 Use use_of_helper(std::string_view name) {
   if (is_among(name, "toString deepToString equals deepEquals hashCode deepHashCode"))
@@ -131,6 +139,22 @@ bool calls_at_once(const classfile::MethodRef& ref) {
          is_among(ref.name,
                   "forEach forEachOrdered removeIf compute computeIfAbsent computeIfPresent merge "
                   "replaceAll setAll sort ifPresent");
+}
+
+bool is_known_writer(const classfile::MethodRef& ref) {
+  return is_among(ref.name, "reverse toArray") ||
+         std::ranges::any_of(kWriterPrefixes,
+                             [&](std::string_view prefix) { return ref.name.starts_with(prefix); });
+}
+
+bool compares_by_equals(classfile::Hierarchy& hierarchy, const std::string& owner,
+                        const classfile::Method& method) {
+  const std::string outer = classfile::top_level(owner);
+  if (outer == "java/util/IdentityHashMap") return false;
+  if (method.name == "equals" || outer.starts_with("java/util/Heapsum") ||
+      is_in(outer, "java/", "lang/String util/Arrays util/Objects"))
+    return true;
+  return is_container(hierarchy, owner) || is_container(hierarchy, outer);
 }
 
 bool is_null_check(const classfile::MethodRef& ref) {

@@ -24,6 +24,11 @@ Use use_of(classfile::Hierarchy& hierarchy, const std::string& owner,
            const classfile::MethodRef& ref);
 /// The method runs a function argument during the call, and does not keep it.
 bool calls_at_once(const classfile::MethodRef& ref);
+/// The method is known to change its subject. Of any other with Use::writes or Use::unknown this is only not ruled out.
+bool is_known_writer(const classfile::MethodRef& ref);
+/// Each `==` of this JDK method is a shortcut for `equals`, or tests for a private object.
+bool compares_by_equals(classfile::Hierarchy& hierarchy, const std::string& owner,
+                        const classfile::Method& method);
 bool is_null_check(const classfile::MethodRef& ref);
 bool never_returns_null(const classfile::MethodRef& ref);
 

@@ -91,15 +91,24 @@ void Constraints::let_out(const At& at, std::size_t word) {
 void Constraints::unknown_call(const At& at, std::size_t first,
                                const classfile::MethodDescriptor& type) {
   const std::vector<std::string> types = word_types(at, type);
-  for (std::size_t n = first; n < types.size(); ++n)
-    if (!types[n].empty()) let_out(at, n);
+  const bool is_lent = is_call(at.op()) && classfile::is_of_the_runtime(at.called().owner.name) &&
+                       at.op() != Opcode::invokeinterface && !is_known_writer(at.called());
+  for (std::size_t n = first; n < types.size(); ++n) {
+    if (types[n].empty()) continue;
+    let_out(at, n);
+    if (is_lent) graph.flow(node_of(at, n), lent);
+    if (is_lent && types[n] == kObject && types[0].starts_with("java/util/concurrent/atomic/"))
+      comparisons.push_back({at, node_of(at, n), caller_, false});
+  }
   for (std::size_t n = 1; n < types.size(); ++n)
     if (types[n] == kObject && types[0] != kObject && is_input_class(types[0]))
       into(node_of(at, n), node_of(at, 0));
   const std::string result = result_type(type);
   if (result.empty()) return;
   graph.flow(from_library_, result_of(at));
-  graph.add(escaped, give(at, Site::Kind::library, result));
+  const SiteId id = give(at, Site::Kind::library, result);
+  graph.add(escaped, id);
+  if (!is_value_class(result)) graph.flow(unknown_, graph[id].added);
 }
 
 void Constraints::looking_call(const At& at, const classfile::MethodDescriptor& type) {
@@ -149,6 +158,7 @@ void Constraints::container_call(const At& at, Use use) {
 
   if (use == Use::writes) {
     write(at, 0, nullptr);
+    if (!is_known_writer(ref)) graph.flow(node_of(at, 0), lent);
     into(given, node_of(at, 0));
   }
   graph.flow(given, elements);
@@ -158,10 +168,8 @@ void Constraints::container_call(const At& at, Use use) {
 void Constraints::function_results(Node function, Node to) {
   graph.flow(from_library_, to);
   graph.watch(function, [this, to](SiteId id) {
-    if (graph[id].kind != Site::Kind::lambda) return;
-    const OwnLambda& made = *code_.lambda(graph[id].at);
-    for (const OwnMethod* body : code_.callees(*made.target, made.call).own)
-      graph.flow(returned_by(*body), to);
+    if (id == kOutside) return;
+    graph.flow(graph[id].kind == Site::Kind::lambda ? lambda_results_.at(id) : unknown_, to);
   });
 }
 

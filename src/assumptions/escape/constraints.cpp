@@ -64,6 +64,9 @@ bool Constraints::is_own(const Site& site) const {
 /// Only own objects come back from callers as themselves. kOutside stands for the others, which count as written anyway.
 void Constraints::connect_outside() {
   const Site& outside = graph[graph.site({Site::Kind::outside, std::string(kObject)})];
+  graph.site({.kind = Site::Kind::library, .type = std::string(kObject), .is_frozen = true});
+  graph.add(unknown_, kUnknown);
+  graph.add(graph[kUnknown].contents, kUnknown);
   literals_ =
       graph.site({.kind = Site::Kind::library, .type = std::string(kString), .is_frozen = true});
   graph.add(caller_, kOutside);
@@ -286,17 +289,39 @@ void Constraints::lambda(const OwnLambda& lambda) {
     graph.flow(node_of(at, n), graph[id].contents);
     if (!callees.library.empty() || callees.is_unknown) let_out(at, n);
   }
+  const Node results = lambda_results_[id] = graph.node();
+  graph.flow(results, escaped);
   for (const OwnMethod* body : callees.own) {
     for (std::size_t slot = 0; slot < slot_types(*body).size(); ++slot) {
       const bool is_captured = slot >= first && slot - first < captured;
       graph.flow(is_captured ? node_of(at, slot - first) : callback_,
                  node_of(*body, parameter(slot)));
+      if (!is_captured && !slot_types(*body)[slot].empty())
+        graph.flow(unknown_, node_of(*body, parameter(slot)));
     }
-    graph.flow(returned_by(*body), escaped);
+    graph.flow(returned_by(*body), results);
   }
   if (first == 1)
-    graph.add(escaped,
+    graph.add(results,
               graph.site({Site::Kind::allocated, std::string(lambda.target->owner.name), at}));
+  else if (!callees.library.empty() || callees.is_unknown)
+    method_reference(lambda, results);
+}
+
+/// A reference to a method outside the program has the effects of an unknown call of that method.
+void Constraints::method_reference(const OwnLambda& lambda, Node results) {
+  const classfile::MethodRef& target = *lambda.target;
+  if (!lambda.at.operands().empty()) {
+    if (is_known_writer(target))
+      write(lambda.at, 0, nullptr);
+    else
+      graph.flow(node_of(lambda.at, 0), lent);
+  }
+  if (!target.type->returns || !target.type->returns->is_reference()) return;
+  const std::string type = name_of(*target.type->returns);
+  graph.add(results, type == kObject ? kUnknown
+                                     : graph.site({Site::Kind::library, type, lambda.at,
+                                                   is_value_class(type)}));
 }
 
 }  // namespace heapsum::assumptions

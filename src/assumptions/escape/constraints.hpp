@@ -34,6 +34,7 @@ class Constraints {
   Node fresh = graph.node();     // callers get these, but only objects that the same call allocated
   Node visible = graph.node();   // callers can read these from a field
   Node returned = graph.node();  // callers get these as results
+  Node lent = graph.node();      // JDK methods that are not known to write get these
   std::vector<Write> writes{};
   std::vector<Comparison> comparisons{};
 
@@ -56,6 +57,7 @@ class Constraints {
   void field(const At& at);
   void give_back(const At& at);
   void lambda(const OwnLambda& lambda);
+  void method_reference(const OwnLambda& lambda, Node results);
 
   // calls.cpp
   void call(const At& at);
@@ -70,11 +72,13 @@ class Constraints {
   OwnCode& code_;
   Node caller_ = graph.node();        // what callers may pass
   Node from_library_ = graph.node();  // what unknown code may return
+  Node unknown_ = graph.node();       // has only kUnknown
   Node seen_ = graph.node();          // the JDK reads these, and may call their methods
   Node callback_ = graph.node();      // what the JDK may pass
   SiteId literals_ = 0;
   std::map<std::pair<const OwnMethod*, Def>, Node> defs_{};
   std::map<const OwnMethod*, Node> returns_{};
+  std::map<SiteId, Node> lambda_results_{};
   std::map<const classfile::Field*, Node> fields_{};
 };
 

@@ -65,6 +65,15 @@ bool Escape::is_changed(SiteId id, const classfile::Field* field, const Klass* i
   return at != writers_.end() && at->second != std::set{initialised};
 }
 
+bool Escape::is_only_lent(SiteId id) const {
+  if (!all_.graph.has(all_.lent, id) || is_returned(id) || is_visible(id)) return false;
+  return std::ranges::none_of(all_.writes, [&](const Constraints::Write& write) {
+    return !write.is_fresh && initialiser_of(*write.at.in) == nullptr &&
+           all_.graph.has(write.base, id) &&
+           (!is_call(write.at.op()) || is_known_writer(write.at.called()));
+  });
+}
+
 bool Escape::is_untouched(SiteId id) const {
   return !is_touched_[id] && !all_.graph.has(all_.fresh, id) && !is_visible(id) &&
          !writers_.contains({id, nullptr});

@@ -27,6 +27,8 @@ class Escape {
   /// Something may write the field (null: the contents) of such an object after the class is initialised.
   [[nodiscard]] bool is_changed(SiteId id, const classfile::Field* field,
                                 const Klass* initialised) const;
+  /// The only evidence for a change of the contents is a JDK method whose effect is not known.
+  [[nodiscard]] bool is_only_lent(SiteId id) const;
   /// Nothing at all writes to the contents, and no caller can.
   [[nodiscard]] bool is_untouched(SiteId id) const;
 

@@ -16,6 +16,8 @@ using Sites = std::vector<SiteId>;
 
 /// All objects that callers allocate.
 inline constexpr SiteId kOutside = 0;
+/// All objects that unknown code hands to the program without a site of their own.
+inline constexpr SiteId kUnknown = 1;
 
 struct Site {
   /// `allocated` and `lambda` have exactly their type. The others come from the JDK and may have a subtype.

@@ -123,6 +123,28 @@ class Finder {
       else if (id != kOutside && !escape_.is_own(id))
         add_library_class(site, is_direct && is_abstract_container(type) ? type : known_type(site));
     }
+    all_.is_unmodelled = !unmodelled_.empty();
+    if (field_.field->flags.is_final() && !field_.field->flags.is_static()) find_views(type);
+  }
+
+  /// An input can have an unmodifiable view if it can have the collection behind the view.
+  void find_views(const std::string& type) {
+    if (unmodelled_.empty() ||
+        !is_in(type, "java/util/", "Collection List Map Set SortedMap SortedSet"))
+      return;
+    const std::string factory = "unmodifiable" + type.substr(type.rfind('/') + 1);
+    for (const Site* view : unmodelled_) {
+      if (view->kind != Site::Kind::view || view->at.called().name != factory) return;
+      if (std::ranges::none_of(escape_.held_by(field_.field),
+                               [&](SiteId id) { return &escape_.site(id) == view; }))
+        return;
+      for (const SiteId id : escape_.sites(view->source)) {
+        if (id == kOutside) continue;
+        if (escape_.site(id).kind != Site::Kind::allocated) return;
+        all_.classes.insert(escape_.site(id).type);
+      }
+    }
+    all_.view_factory = factory;
   }
 
   bool is_abstract_container(const std::string& type) {
@@ -137,7 +159,7 @@ class Finder {
     if (!code_.hierarchy().find(type).is_abstract())
       all_.classes.insert(type);
     else if (site.kind != Site::Kind::copy && is_abstract_container(type))
-      all_.is_unmodelled = true;
+      unmodelled_.push_back(&site);
   }
 
   std::set<std::string> exact_classes(const classfile::Field& f) {
@@ -183,6 +205,7 @@ class Finder {
   const FieldPlace& field_;
   const std::string name_;
   FieldFacts all_{};
+  std::vector<const Site*> unmodelled_{};
 };
 
 }  // namespace

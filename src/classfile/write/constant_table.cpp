@@ -259,12 +259,24 @@ std::string with_member_names(std::string_view class_file,
   }
   std::size_t at = 8 + 2 * u2_at(raw.rest, 6);  // after the interfaces
   const auto next = [&] { return u2_at(raw.rest, (at += 2) - 2); };
-  for (int table = 0; table < 2; ++table)
+  const auto skip_attribute = [&] {
+    at += 6 + (u2_at(raw.rest, at + 2) << 16U | u2_at(raw.rest, at + 4));
+  };
+  const auto rename_table = [&](std::size_t size_of_flags) {
     for (std::size_t members = next(); members > 0; --members) {
-      raw.rest.replace(at + 2, 4, renamed(u2_at(raw.rest, 2), raw.rest.substr(at + 2, 4)));
+      at += size_of_flags;
+      raw.rest.replace(at, 4, renamed(u2_at(raw.rest, 2), raw.rest.substr(at, 4)));
+      at += 4;
+      for (std::size_t attributes = next(); attributes > 0; --attributes) skip_attribute();
+    }
+  };
+  rename_table(2);  // fields
+  rename_table(2);  // methods
+  for (std::size_t attributes = next(); attributes > 0; --attributes, skip_attribute())
+    if (raw.text(u2_at(raw.rest, at)) == "Record") {
       at += 6;
-      for (std::size_t attributes = next(); attributes > 0; --attributes)
-        at += 6 + (u2_at(raw.rest, at + 2) << 16U | u2_at(raw.rest, at + 4));
+      rename_table(0);
+      break;
     }
   return raw.bytes();
 }

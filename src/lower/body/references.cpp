@@ -48,6 +48,13 @@ std::optional<Member> same_string(World& world, const std::string& in, const Com
   return model_in(world, {string, "same-value", "(Ljava/lang/Object;Ljava/lang/Object;)Z"});
 }
 
+bool has_public_constants(World& world, const std::string& of) {
+  const classfile::ClassFile* file = of.starts_with('[') ? nullptr : world.hierarchy.find(of).file;
+  return file != nullptr && std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+           return f.flags.is_public() && f.flags.is_static() && f.type.class_name == of;
+         });
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
                      const ComparedTypes& types) {
@@ -59,13 +66,16 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
   if (!world.entry.has_input()) return unshared;
   std::set<std::string> classes = world.assumed.shared_at(in.owner->name, *in.method, pc);
   for (const std::string& of : types)
-    if (is_pooled(of) && !classfile::is_of_the_runtime(in.owner->name)) classes.insert(of);
+    if (is_pooled(of) ? !classfile::is_of_the_runtime(in.owner->name)
+                      : classes.contains(std::string(kEnum)) && has_public_constants(world, of))
+      classes.insert(of);
   std::erase_if(classes, [&](const std::string& of) {
     return of.starts_with('[') || !world.hierarchy.is_below(of, types[0]) ||
            !world.hierarchy.is_below(of, types[1]);
   });
   if (classes.empty()) return unshared;
-  for (const std::string& of : classes) world.mentioned.also(of);
+  for (const std::string& of : classes)
+    if (of != kEnum) world.mentioned.also(of);
   std::string pooled =
       of_boxes ? fmt::format("({} @ {} p0 p1) ", of_boxes->owner, of_boxes->name) : "";
   for (const std::string& of : classes)
@@ -77,20 +87,28 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
 }
 
 struct KeyedCollection {
-  std::string type, source_type, keys;
+  std::string type, source_type, keys, values;
+  Elements which;
 
   [[nodiscard]] std::string key() const {
-    return fmt::format("keys {};{};{}", type, source_type, keys);
+    return fmt::format("keys {};{};{};{};{}", type, source_type, keys, values,
+                       which == Elements::all);
   }
 
   Filler operator()(World& world) const {
+    const bool checks_values = which == Elements::all && !values.empty();
+    if (checks_values) {
+      world.stubs.may_be_given(values);
+      world.mentioned.also(values);
+      world.keys.check_values(values);
+    }
     if (keys == kObject) {
       if (world.keys.is_ordered(source_type)) world.stubs.may_be_given("java/lang/Comparable");
-      return {};
+      if (!checks_values) return {};
     }
     world.stubs.may_be_given(keys);
     world.mentioned.also(keys);
-    return call_of(world.keys.noting(type, keys));
+    return call_of(world.keys.noting(type, keys, values));
   }
 };
 
@@ -175,17 +193,19 @@ std::string References::base_below(std::size_t depth, const Type& type) {
   return std::get<syntax::Variable>(base.node).name;
 }
 
-Value References::with_keys_noted(const Value& v, bool of_lists) {
-  const std::string keys = TypeArguments(method_).keys_of(v, of_lists);
+Value References::with_keys_noted(const Value& v, Elements which) {
+  const std::string keys = TypeArguments(method_).keys_of(v, which != Elements::keys);
   if (keys.empty()) return v;
-  const KeyedCollection collection{v.type.of, v.generic->name, keys};
+  const KeyedCollection collection{v.type.of, v.generic->name, keys,
+                                   TypeArguments(method_).values_of(v), which};
   return expr_.through(method_.symbols.input_hole(collection.key(), collection), v);
 }
 
 Value References::with_elements_noted(const Value& v, const FieldPlace& place) {
   const std::string keys = TypeArguments(method_).keys_of(v, true);
   if (keys.empty()) return v;
-  const KeyedCollection collection{v.type.of, v.generic->name, keys};
+  const KeyedCollection collection{v.type.of, v.generic->name, keys,
+                                   TypeArguments(method_).values_of(v), Elements::of_lists};
   const MemberName field(place);
   const auto resolve = [collection, field](World& w) {
     return w.first_values.without_null(field.field_in(w)) != 0 ? collection(w) : Filler{};

@@ -11,6 +11,9 @@
 
 namespace heapsum::lower {
 
+/// The elements whose class a collection is told: its keys, also those of a list, or also the values of a map.
+enum class Elements : std::uint8_t { keys, of_lists, all };
+
 class References {
  public:
   References(const MethodCode& method, Expressions& expressions, Operands& stack)
@@ -36,8 +39,8 @@ class References {
   std::string base_below(std::size_t depth, const Type& type);
   /// The value where it is no array. Arrays are below Cloneable and Serializable in Java, and not in Javalite.
   Value no_array(const Value& of, const std::string& type);
-  /// The collection, which is told the class of its keys. `of_lists`: a list is told that of its elements.
-  Value with_keys_noted(const Value& v, bool of_lists);
+  /// The collection, which is told the class of its elements.
+  Value with_keys_noted(const Value& v, Elements which);
   /// The same for what was read from the field, in the programs where that is known to hold no null.
   Value with_elements_noted(const Value& v, const FieldPlace& place);
   /// The value, which is assumed to have no class that its type arguments rule out.

@@ -82,6 +82,13 @@ std::string TypeArguments::keys_of(const Value& v, bool of_lists) const {
   return bound.empty() || !method_.wrong_class(bound).empty() ? "" : bound;
 }
 
+std::string TypeArguments::values_of(const Value& map) const {
+  if (map.generic->arguments.size() != 2) return {};
+  const std::string bound = method_.generics.bound(
+      std::make_shared<const GenericType>(map.generic->arguments[1]), method_.job.place);
+  return bound.empty() || bound == kObject || !method_.wrong_class(bound).empty() ? "" : bound;
+}
+
 bool TypeArguments::is_generic(const Value& v) const {
   return is_followed() && v.type.kind == Type::Kind::object && !v.type.of.starts_with('[') &&
          method_.generics.is_generic(method_.hierarchy.find(v.type.of));

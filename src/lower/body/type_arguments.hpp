@@ -33,6 +33,8 @@ class TypeArguments {
   /// The class of its keys, where the value may be a map, a set or a priority queue; empty: nothing is promised.
   /// `of_lists`: or that of the elements of a list.
   [[nodiscard]] std::string keys_of(const Value& v, bool of_lists) const;
+  /// Returns the class of the values of such a map; empty if nothing is promised.
+  [[nodiscard]] std::string values_of(const Value& map) const;
   /// The value is an object of a class with type variables.
   [[nodiscard]] bool is_generic(const Value& v) const;
   /// The value has type arguments, which may rule out classes of the program.

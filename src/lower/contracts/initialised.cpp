@@ -11,6 +11,7 @@
 
 #include <heapsum/syntax/children.hpp>
 
+#include "contracts/model_state.hpp"
 #include "made/literals.hpp"
 
 namespace heapsum::lower {
@@ -44,6 +45,7 @@ void except_initialised(World& world, const JavaNames& names, syntax::Program& p
     return std::holds_alternative<syntax::Unchanged>(e.node);
   };
   if (std::ranges::none_of(program.exprs, has_frame)) return;
+  show_state_to_frames(names, program);
   const std::set<FieldOfClass> by_code = written(program);
   for (syntax::Expr& e : program.exprs) {
     auto* frame = std::get_if<syntax::Unchanged>(&e.node);

@@ -35,11 +35,13 @@ bool KeyTypes::is_ordered(const std::string& type) {
          hierarchy_.is_below(type, "java/util/SortedMap");
 }
 
-Member KeyTypes::noting(const std::string& type, const std::string& of_keys) {
-  const std::string key = fmt::format("keys {} {}", type, of_keys);
+Member KeyTypes::noting(const std::string& type, const std::string& of_keys,
+                        const std::string& of_values) {
+  const std::string key = fmt::format("keys {} {} {}", type, of_keys, of_values);
   if (const auto known = noting_.find(key); known != noting_.end()) return known->second;
-  const auto number = static_cast<std::size_t>(std::ranges::find(keys_, of_keys) - keys_.begin());
-  if (number == keys_.size()) keys_.push_back(of_keys);
+  const auto number = static_cast<std::size_t>(
+      std::ranges::find(types_, std::pair(of_keys, of_values)) - types_.begin());
+  if (number == types_.size()) types_.emplace_back(of_keys, of_values);
   const std::string name =
       methods_.name(key, {fmt::format("promised-to-be-keyed-{}", noting_.size() + 1)});
   methods_.add_function(
@@ -58,10 +60,13 @@ std::string KeyTypes::answer(const std::string& question) {
   if (question == "is-linked-alike")
     return classes_.has("java/util/LinkedHashSet") ? models_.resolved(text) : "true";
   std::string all = "true";
-  for (std::size_t i = 0; i < keys_.size(); ++i)
-    if (question == "is-key" ||
-        std::ranges::find(kValueClasses, keys_[i]) != std::end(kValueClasses))
-      all = fmt::format("(if (p0 = {}) {} else {})", i + 1, replaced(text, "KEY", keys_[i]), all);
+  const bool is_of_values = question.ends_with("-value");
+  for (std::size_t i = 0; i < types_.size(); ++i) {
+    const std::string& of = is_of_values ? types_[i].second : types_[i].first;
+    if (is_of_values ? checked_.contains(of)
+                     : question == "is-key" || std::ranges::count(kValueClasses, of) > 0)
+      all = fmt::format("(if (p0 = {}) {} else {})", i + 1, replaced(text, "KEY", of), all);
+  }
   return models_.resolved(all);
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,7 +23,9 @@ class KeyTypes : Part {
   /// Of such a type: it has no key unless some class is comparable.
   bool is_ordered(const std::string& type);
   /// The method that takes an object of the type, notes the class of its keys, and gives it back.
-  Member noting(const std::string& type, const std::string& of_keys);
+  Member noting(const std::string& type, const std::string& of_keys, const std::string& of_values);
+  /// Maps with values of this class have no others. This costs paths, and matters only where the JDK calls a value's methods.
+  void check_values(const std::string& of) { checked_.insert(of); }
   /// Reaches what the answers to the invariants' questions need. Types that are noted later want this again.
   void settle();
   /// Once nothing more is reached: the methods that answer.
@@ -33,7 +36,9 @@ class KeyTypes : Part {
 
   Kept& kept_;
   ModelText& models_;
-  std::vector<std::string> keys_{};  // by their number less one
+  std::vector<std::pair<std::string, std::string>>
+      types_{};  // of keys and values, by their number less one
+  std::set<std::string> checked_{};
   std::map<std::string, Member> noting_{};
 };
 

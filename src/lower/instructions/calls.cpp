@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Calls and constructors. An object is made when its constructor is called.
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -28,6 +29,14 @@ Value with_source_type(Body& b, const Value& v, const Type& to) {
   Value fitted = b.expr.coerced(v, to);
   fitted.generic = b.types.of(v);
   return fitted;
+}
+
+/// Returns the elements of a collection on which the JDK's method calls methods, with no cast of the program before.
+Elements elements_used_by(const MethodRef& ref) {
+  constexpr auto kOnAll = std::to_array<std::string_view>(
+      {"append", "containsValue", "equals", "hashCode", "print", "println", "toString", "valueOf"});
+  if (std::ranges::count(kOnAll, ref.name) > 0) return Elements::all;
+  return ref.name == "sort" || ref.name == "stream" ? Elements::of_lists : Elements::keys;
 }
 
 /// What is given to it is evaluated before.
@@ -62,12 +71,14 @@ bool call_instruction(Body& b, const Instruction& i) {
   if (b.frames.instruction(i, ref) || switch_on_string(b, i)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
   note_stores(b, i, ref);
+  note_default_locale(b, ref);
   make_message(b, ref);
   if (replace_call(b, i, ref)) return true;
   of_class ? b.refs.start(ref) : assume_comparable(b, ref);
   std::vector<Value> values = pop_arguments(b, ref.type->parameters);
   if (classfile::is_of_the_runtime(ref.owner.name))
-    for (Value& v : values) v = b.refs.with_keys_noted(v, true);
+    for (Value& v : values)
+      v = b.refs.with_keys_noted(v, std::max(Elements::of_lists, elements_used_by(ref)));
   if (ref.name == "<init>") return construct(b, ref, values), true;
   if (replace_call(b, ref, values)) return true;
   const CallKind on_receiver =
@@ -77,13 +88,14 @@ bool call_instruction(Body& b, const Instruction& i) {
   if (const auto own = own_body(b, ref, kind)) m = *own;
   if (!m.wrong.empty()) return no_call(b, m.wrong, values), true;
   if (!of_class && i.opcode != Opcode::invokespecial) dispatch(b, ref);
-  if (m.takes_receiver) values.insert(values.begin(), b.stack.pop());
+  if (m.takes_receiver)
+    values.insert(values.begin(), b.refs.with_keys_noted(b.stack.pop(), elements_used_by(ref)));
   Value on = b.expr.holder(m);
   if (!of_class && !m.takes_receiver) {
     const Value popped = b.refs.without_excluded(b.stack.pop());
     on = b.refs.received(popped, object(std::string(ref.owner.name)));
     on.generic = b.types.of(popped);
-    on = b.refs.with_keys_noted(on, ref.name == "sort" || ref.name == "stream");
+    on = b.refs.with_keys_noted(on, elements_used_by(ref));
   }
   call_member(b, ref, on, m, values);
   return true;

@@ -96,7 +96,7 @@ void concatenation(Body& b, const classfile::InvokeDynamic& site) {
       append(type_named(kString), b.stack.pop());
     }
     if (c == 1) {
-      append(parameters[argument], values[argument]);
+      append(parameters[argument], b.refs.with_keys_noted(values[argument], Elements::all));
       ++argument;
     } else if (c == 2) {
       push_constant(b, in.pool[constants[constant++]]);
@@ -105,7 +105,7 @@ void concatenation(Body& b, const classfile::InvokeDynamic& site) {
     }
   }
   if (!b.stack.is_finished())
-    call_virtual(b, builder_method("toString", "()Ljava/lang/String;"), b.stack.pop(), {});
+    call_virtual(b, builder_method("toNewString", "()Ljava/lang/String;"), b.stack.pop(), {});
 }
 
 /// A call of the static method that is made up for the call site.
@@ -149,13 +149,12 @@ bool dynamic_instruction(Body& b, const Instruction& i) {
   if (bootstrap.owner.name == kConcatenation && bootstrap.name == "makeConcatWithConstants")
     return concatenation(b, site), true;
   const std::uint16_t line = b.method.code().line_of(i.pc).value_or(0);
-  const std::string name = fmt::format("{}$${}", in.name, site.name);
+  const std::string name =
+      fmt::format("{}$${}${}${}", in.name, site.name, index_in(in, b.method.declared()), i.pc);
   if (bootstrap.owner.name == kRecords)
     return call_made(b, {in, site, name, line}, record_method, "a method of a record"), true;
-  if (bootstrap.owner.name == kSwitches) {
-    const std::string own = fmt::format("{}${}${}", name, index_in(in, b.method.declared()), i.pc);
-    return call_made(b, {in, site, own, line}, switch_method, "a switch on patterns"), true;
-  }
+  if (bootstrap.owner.name == kSwitches)
+    return call_made(b, {in, site, name, line}, switch_method, "a switch on patterns"), true;
   b.stack.unsupported(fmt::format("invokedynamic by {}.{}",
                                   classfile::java_name(bootstrap.owner.type), bootstrap.name));
   return true;

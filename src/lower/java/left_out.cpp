@@ -6,6 +6,8 @@
 #include <span>
 #include <string>
 
+#include <fmt/format.h>
+
 #include <heapsum/models/models.hpp>
 
 #include "models/models.hpp"
@@ -72,20 +74,9 @@ constexpr auto kLoweredIfMade = std::to_array<std::string_view>(
      "java/util/concurrent/CopyOnWriteArraySet", "java/util/concurrent/LinkedBlocking",
      "java/util/concurrent/locks/LoneCondition", "java/util/logging/Level"});
 
-// The classes of java.time whose inputs models/texts/time.txt describes.
-constexpr auto kInputTimes =
-    std::to_array<std::string_view>({"Duration", "Instant", "LocalDate", "LocalDateTime",
-                                     "LocalTime", "Period", "Year", "YearMonth"});
-
 bool starts_with_any(std::string_view name, std::span<const std::string_view> prefixes) {
   return std::ranges::any_of(prefixes,
                              [&](std::string_view prefix) { return name.starts_with(prefix); });
-}
-
-bool is_only_made_time(std::string_view name) {
-  constexpr std::string_view kPackage = "java/time/";
-  return name.starts_with(kPackage) &&
-         std::ranges::count(kInputTimes, name.substr(kPackage.size())) == 0;
 }
 
 // The streams of java.io that work in memory are lowered too. models/texts/streams.txt describes the inputs of the first list.
@@ -104,13 +95,45 @@ bool is_stream_among(const Klass& k, std::span<const std::string_view> prefixes)
          });
 }
 
-// Nothing says what their fields keep true.
+// The public classes whose objects may be inputs. Their fields have facts in models/texts, or may have any value.
+constexpr auto kInputClasses = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"java/lang/",
+     "Boolean Byte Character Double Enum Float Integer Long Short String StringBuffer "
+     "StringBuilder"},
+    {"java/math/", "BigDecimal BigInteger MathContext"},
+    {"java/time/", "Duration Instant LocalDate LocalDateTime LocalTime Period Year YearMonth"},
+    {"java/util/",
+     "AbstractList AbstractMap AbstractMap$SimpleEntry AbstractMap$SimpleImmutableEntry ArrayDeque "
+     "ArrayList Date Dictionary HashMap HashSet Hashtable LinkedHashMap LinkedList Optional "
+     "OptionalDouble OptionalInt OptionalLong PriorityQueue Properties Random TreeMap TreeSet UUID "
+     "Vector"},
+});
+
+bool is_listed_input(std::string_view name) {
+  return std::ranges::any_of(kInputClasses, [&](const auto& row) {
+    return name.starts_with(row.first) &&
+           fmt::format(" {} ", row.second)
+                   .find(fmt::format(" {} ", name.substr(row.first.size()))) != std::string::npos;
+  });
+}
+
+/// Only the class's own code can give some field a value. Exceptions and enums have models of their own.
+bool has_hidden_state(const Klass& k) {
+  if (k.super == kEnum || k.name == kThrowable || k.name.ends_with("Exception") ||
+      k.name.ends_with("Error"))
+    return false;
+  return std::ranges::any_of(k.file->fields, [](const classfile::Field& f) {
+    return !f.flags.is_static() && !models::is_model(f.flags) &&
+           (!f.flags.is_public() || f.flags.is_final());
+  });
+}
+
+// An input reaches these through a public supertype, or they are lowered although their package is not.
 constexpr auto kOnlyMade = std::to_array<std::string_view>(
-    {"java/util/regex/", "java/util/stream/", "java/util/concurrent/ConcurrentHashMap$Collection",
-     "java/util/concurrent/CopyOnWriteArrayList", "java/util/EnumMap", "java/util/EnumSet",
-     "java/util/RegularEnumSet", "java/util/JumboEnumSet", "java/util/Hashtable$Enumerator",
-     "java/util/IdentityHashMap", "java/util/WeakHashMap", "java/util/BitSet",
-     "java/util/StringJoiner", "java/util/StringTokenizer"});
+    {"java/time/", "java/util/regex/", "java/util/stream/",
+     "java/util/concurrent/ConcurrentHashMap$Collection",
+     "java/util/concurrent/CopyOnWriteArrayList", "java/util/RegularEnumSet",
+     "java/util/JumboEnumSet", "java/util/Hashtable$Enumerator"});
 
 // Classes whose initialisers are not run: they deal with the machine, or only with what nobody asks for.
 constexpr auto kNotInitialised =
@@ -152,6 +175,9 @@ constexpr auto kModelledFields =
                                   {"java/util/Locale", "ENGLISH"},
                                   {"java/util/Locale", "US"},
                                   {"java/nio/charset/StandardCharsets", "UTF_8"},
+                                  {"java/nio/charset/StandardCharsets", "UTF_16"},
+                                  {"java/nio/charset/StandardCharsets", "UTF_16BE"},
+                                  {"java/nio/charset/StandardCharsets", "UTF_16LE"},
                                   {"java/nio/charset/StandardCharsets", "US_ASCII"},
                                   {"java/nio/charset/StandardCharsets", "ISO_8859_1"}});
 
@@ -179,10 +205,14 @@ bool is_not_initialised(const Klass& k) {
 }
 
 bool is_only_made(const Klass& k) {
-  if (starts_with_any(k.name, kLoweredIfMade) || is_only_made_time(k.name)) return true;
-  return is_stream_among(k, kOnlyMadeStreams) ||
-         std::ranges::any_of(kOnlyMade,
-                             [&](std::string_view prefix) { return k.name.starts_with(prefix); });
+  if (k.file == nullptr || !classfile::is_of_the_runtime(k.name) || is_listed_input(k.name))
+    return false;
+  if (starts_with_any(k.name, kLoweredIfMade) || starts_with_any(k.name, kOnlyMade) ||
+      is_stream_among(k, kOnlyMadeStreams))
+    return true;
+  // Of the packages that are left out, only listed classes are lowered at all.
+  return k.file->flags.is_public() && !k.is_made() && !starts_with_any(k.name, kLeftOut) &&
+         has_hidden_state(k);
 }
 
 bool is_left_out(Hierarchy& hierarchy, const Klass& k) {

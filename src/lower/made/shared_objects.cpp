@@ -8,8 +8,18 @@
 #include <fmt/ranges.h>
 
 #include "java/left_out.hpp"
+#include "models/models.hpp"
 
 namespace heapsum::lower {
+
+namespace {
+
+/// Returns the model that replaces an object of this JDK class by the constant that alone has its value.
+std::optional<std::string_view> canonical_model(const std::string& of) {
+  return model(of, "canonical", fmt::format("(L{0};)L{0};", of));
+}
+
+}  // namespace
 
 const classfile::Field* values_of(const Klass& k) {
   const std::string array = fmt::format("[L{};", k.name);
@@ -40,6 +50,7 @@ Member SharedObjects::resolver(const std::string& of) {
 }
 
 bool SharedObjects::may_be_shared(const std::string& of) {
+  if (canonical_model(of)) return true;
   return !of.starts_with('[') && (enum_of(of) != nullptr || (!classfile::is_of_the_runtime(of) &&
                                                              !hierarchy_.find(of).is_interface()));
 }
@@ -47,7 +58,9 @@ bool SharedObjects::may_be_shared(const std::string& of) {
 std::optional<Member> SharedObjects::constant_for(const std::string& of) {
   if (!has_input_ || !may_be_shared(of)) return {};
   const auto is_below = [&](const std::string& c) { return hierarchy_.is_below(c, of); };
-  if (enum_of(of) == nullptr && std::ranges::none_of(facts_.shared_classes(), is_below)) return {};
+  if (enum_of(of) == nullptr && !canonical_model(of) &&
+      std::ranges::none_of(facts_.shared_classes(), is_below))
+    return {};
   return resolvers_[classes_.reach(of).as.name] = resolver(of);
 }
 
@@ -90,6 +103,8 @@ std::string SharedObjects::constant_body(const Klass& k) {
 
 std::string SharedObjects::resolver_body(const std::string& of) {
   const std::string type = classes_.reach(of).as.name;
+  if (const auto text = canonical_model(of))
+    return fmt::format("(begin {} {})", initialisers_.started_or_null(of), fields_.resolved(*text));
   const Klass* whole = enum_of(of);
   if (whole != nullptr && whole->name == of) return constant_body(*whole);
   const auto constant = [&](const Klass& k) {
@@ -168,7 +183,11 @@ std::string SharedObjects::same_body(const std::set<std::string>& classes,
       tests.insert(fmt::format("(var Object it := {} in (and (it != null) ({} = it) {}))", object,
                                one, stands_for(other, of, name)));
   };
-  for (const std::string& of : classes) {
+  std::set<std::string> wanted = classes;
+  if (wanted.erase(std::string(kEnum)) > 0)
+    for (const std::string& of : classes_.order())
+      if (enum_of(of) != nullptr && resolvers_.contains(classes_.home(of).name)) wanted.insert(of);
+  for (const std::string& of : wanted) {
     if (const Klass* k = enum_of(of); k != nullptr && classes_.has(k->name)) {
       const Member by = resolver(k->name);
       tests.insert(

@@ -24,6 +24,8 @@
 // A model "C open-m D" has all the results that a JVM may choose. It stands for m in a program that gets a verdict.
 // A model "C likely-m D" has one likely result. It stands for m in the drivers of a scan, which prove nothing.
 // A line "C keeps-state" declares that the fields of a new object of C determine all that a caller can observe of it.
+// The lines "C state f" and "C cache f" say whether a write of the field counts for a frame (contracts/model_state.hpp).
+// A model "C canonical (LC;)LC;" returns the object that an input of C stands for.
 #pragma once
 
 #include <optional>

@@ -97,7 +97,7 @@ void Kept::note_held(const FieldPlace& field) {
                                      : field.owner->file->flags.is_enum())
     return;
   for (const std::string& of : known.classes) classes_.type_name(object(of));
-  if (known.is_unmodelled)
+  if (known.is_unmodelled && !has_view(field))
     remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
 }
 
@@ -255,6 +255,29 @@ std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
       has_object ? "p1" : "");
 }
 
+bool Kept::has_view(const FieldPlace& field) {
+  return builds_views_ && !facts_.of({field.owner->name, field.field}).view_factory.empty();
+}
+
+/// The input has the collection, and says whether the final field holds a view of it. The JDK's factory builds that view once.
+std::string Kept::with_view(const FieldPlace& field) {
+  const std::string &of = field.owner->name, descriptor(field.field->descriptor);
+  const std::string name =
+      fmt::format("{}-of-{}", member_name(field.field->name), classes_.home(of).name);
+  const Member factory = methods_.request(hierarchy_
+                                              .method("java/util/Collections",
+                                                      facts_.of({of, field.field}).view_factory,
+                                                      fmt::format("({0}){0}", descriptor))
+                                              .value());
+  const std::string assumed = checked(field), is_made = made_here(*field.owner),
+                    is_view = fields_.added(of, "is-view-" + name, "Z", false),
+                    view = fields_.added(of, fmt::format("view-{}!", name), descriptor, false);
+  return fmt::format(
+      "(begin {0} (if (or (p1 $ {1}) (p0 = null) (not (p1 $ {2}))) p0 else (if ((p1 $ {3}) != "
+      "null) (p1 $ {3}) else (p1 $ {3} := ({4} @ {5} p0)))))",
+      assumed, is_made, is_view, view, factory.owner, factory.name);
+}
+
 bool Kept::may_have_facts(const FieldPlace& field) {
   return !classfile::is_of_the_runtime(field.owner->name) || is_only_made(*field.owner) ||
          kept_model(field);
@@ -270,7 +293,9 @@ std::optional<Member> Kept::read(const FieldPlace& field) {
   const std::string wish = fmt::format("kept-in-{}-{}", in, member_name(field.field->name));
   if (asked_.contains(key)) return Member{in, methods_.name(key, {wish}), {}};
   const auto site = fields_.lambda_in(field);
-  const std::string body = site ? with_lambda(field, *site) : checked(field);
+  const std::string body = site              ? with_lambda(field, *site)
+                           : has_view(field) ? with_view(field)
+                                             : checked(field);
   if (body.empty()) return {};
   asked_.insert(key);
   const std::string written = methods_.name(key, {wish});
@@ -295,7 +320,7 @@ std::string Kept::begun(const Klass& of) {
                        const FieldPlace field{&of, &f};
                        return is_of_runtime
                                   ? !is_library_raw_ && (is_only_made(of) || kept_model(field))
-                                  : !facts(field).empty() || first_.knows(field);
+                                  : !facts(field).empty() || first_.knows(field) || has_view(field);
                      });
   return keeps ? fmt::format("(this $ {} := true)", made_here(of)) : std::string{};
 }

@@ -25,6 +25,8 @@ class Kept : Part {
   /// Collections of the input share no parts, and a replay puts their keys where they belong. The search for an input that satisfies
   /// an invariant cannot keep parts apart.
   void take_collections_as_built() { are_built_ = true; }
+  /// A field that may hold an unmodifiable view gets one, in place of a doubt.
+  void build_views() { builds_views_ = true; }
   [[nodiscard]] bool are_collections_built() const { return are_built_ && !is_library_raw_; }
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
   /// nothing true of the field. That of a static field takes no object.
@@ -46,6 +48,8 @@ class Kept : Part {
   std::string made_here(const Klass& of);
   std::string checked(const FieldPlace& field);
   std::string with_lambda(const FieldPlace& field, const LambdaSite& site);
+  bool has_view(const FieldPlace& field);
+  std::string with_view(const FieldPlace& field);
   std::string condition(const FieldPlace& field);
   std::string held(const std::set<std::string>& made);
   std::string length(const std::set<std::int32_t>& lengths);
@@ -61,7 +65,7 @@ class Kept : Part {
 
   ArrayClasses& arrays_;
   FirstValues& first_;
-  bool is_library_raw_ = false, are_built_ = false;
+  bool is_library_raw_ = false, are_built_ = false, builds_views_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};

@@ -39,18 +39,42 @@ std::string new_logger(const LoggingLibrary& library, const classfile::Method& m
                      library.logger);
 }
 
+std::string is_enabled(std::string_view test, Purpose purpose) {
+  if (purpose != Purpose::verdict) return "false";
+  return fmt::format("({{java/lang/System}} $ {{input java/lang/System logger-{} Z}})", test);
+}
+
+/// A logger whose level is enabled runs the suppliers among its arguments.
+std::string run_suppliers(const classfile::Method& m, Purpose purpose) {
+  std::string all;
+  for (std::size_t n = 0; n < m.type->parameters.size(); ++n) {
+    const classfile::FieldType& type = m.type->parameters[n];
+    if (!type.class_name.ends_with("Supplier")) continue;
+    const std::string get = fmt::format(
+        "(or ({0} = null) (begin ({0} @ {{call {1} get ()L{2};}}) true))",
+        type.is_array() ? fmt::format("(p{} at i)", n) : fmt::format("p{}", n), type.class_name,
+        type.class_name.ends_with("MessageSupplier") ? "org/apache/logging/log4j/message/Message"
+                                                     : kObject);
+    all += type.is_array() ? fmt::format(
+                                 "(var int i := 0 in (while ((p{0} != null) and (i < (p{0} $ "
+                                 "length))) (begin {1} (i := (i + 1)))))",
+                                 n, get)
+                           : get;
+  }
+  if (all.empty()) return "true";
+  const std::string test = fmt::format("is{:c}{}Enabled", m.name[0] - 'a' + 'A', m.name.substr(1));
+  return fmt::format("(if {} (begin {} true) else true)", is_enabled(test, purpose), all);
+}
+
 std::optional<std::string> of_logger(const LoggingLibrary& library, const MethodPlace& place,
                                      Purpose purpose) {
   const classfile::Method& m = *place.method;
   if (m.name.starts_with("is") && m.name.ends_with("Enabled") && m.name != "isEnabled")
-    return purpose == Purpose::verdict
-               ? fmt::format("({{java/lang/System}} $ {{input java/lang/System logger-{} Z}})",
-                             m.name)
-               : "false";
+    return is_enabled(m.name, purpose);
   if (m.name == "getName") return unsupported_call(place);
   if (library.base.empty()) return {};
   const bool logs = !m.type->returns && std::ranges::count(kLoggingMethods, m.name) > 0;
-  return logs ? "true" : unsupported_call(place);
+  return logs ? run_suppliers(m, purpose) : unsupported_call(place);
 }
 
 }  // namespace

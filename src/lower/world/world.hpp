@@ -76,7 +76,8 @@ struct World {
   Entry entry{part, {initialisers, shared, stubs, kept, mentioned, generics, instantiations}};
   std::optional<std::chrono::steady_clock::time_point> deadline{};
   std::vector<CalleeContract> by_contract{};
-  bool serves_contracts = false;  // as in Start
+  bool serves_contracts = false;   // as in Start
+  bool compares_versions = false;  // as in Wish
 
   /// What is lowered will not be used: there is no more time.
   [[nodiscard]] bool serves_inputs() const { return part.is_symbolic() || fields.passes_over(); }

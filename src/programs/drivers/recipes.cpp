@@ -76,17 +76,17 @@ constexpr auto kRecipes = std::to_array<Recipe>({
 });
 
 constexpr auto kCollections = std::to_array<Recipe>({
-    {"util/ArrayList util/List util/Collection lang/Iterable"},
+    {"util/ArrayList util/List util/SequencedCollection util/Collection lang/Iterable"},
     {"util/LinkedList"},
     {"util/Vector"},
     {"util/Stack"},
     {"util/PriorityQueue"},
     {"util/ArrayDeque util/Queue util/Deque"},
     {"util/HashSet util/Set"},
-    {"util/LinkedHashSet"},
+    {"util/LinkedHashSet util/SequencedSet"},
     {"util/TreeSet util/SortedSet util/NavigableSet"},
     {"util/HashMap util/Map"},
-    {"util/LinkedHashMap"},
+    {"util/LinkedHashMap util/SequencedMap"},
     {"util/Hashtable"},
     {"util/TreeMap util/SortedMap util/NavigableMap"},
     {"util/concurrent/ConcurrentHashMap util/concurrent/ConcurrentMap"},

@@ -223,7 +223,7 @@ class JavaText {
   }
   /// new StringBuilder().append(a).append(b).toString() is what lowering makes of a + b.
   [[nodiscard]] std::vector<ExprId> concatenated(const Invoke& e) const {
-    if (e.method != "toString") return {};
+    if (e.method != "toString" && e.method != "toNewString") return {};
     std::vector<ExprId> parts;
     const auto* call = as<Invoke>(e.object);
     for (; call != nullptr && lower::source_member(program_, call->method) == "append";

@@ -25,7 +25,7 @@ public class Environment {
   // judges java/nio/charset/Charset: forName name
   public static String charsets() {
     String all = "";
-    for (String name : new String[] {"UTF-8", "utf-8", "UTF8", "US-ASCII", "ASCII", "ISO-8859-1"}) all += Charset.forName(name).name();
+    for (String name : new String[] {"UTF-8", "utf-8", "UTF8", "US-ASCII", "ASCII", "ISO-8859-1", "UTF-16", "UTF-16BE", "UTF-16LE"}) all += Charset.forName(name).name();
     return all;
   }
 

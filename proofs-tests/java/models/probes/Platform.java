@@ -141,13 +141,21 @@ public class Platform {
   }
 
   // judges java/util/concurrent/locks/ReentrantLock: <init> getHoldCount lock lockInterruptibly tryLock unlock isLocked isHeldByCurrentThread
-  // judges java/lang/Thread: sleep yield
+  // judges java/lang/Thread: sleep yield currentThread interrupt interrupted isInterrupted
   // judges java/lang/ThreadLocal: <init> withInitial initialValue get set remove
   // with: 2
   // with: 3
   // with: 4
   // with: -1
   public static int oneThread(int releases) throws InterruptedException {
+    Thread.currentThread().interrupt();
+    if (!Thread.currentThread().isInterrupted() || !Thread.interrupted() || Thread.interrupted()) return -1;
+    if (releases == 4) Thread.currentThread().interrupt();
+    try {
+      Thread.sleep(1);
+    } catch (InterruptedException e) {
+      if (releases != 4 || Thread.interrupted()) return -2;
+    }
     Thread.sleep(releases % 2);
     Thread.yield();
     ReentrantLock lock = new ReentrantLock();

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "java/second_opinion.hpp"
+#include "ledger/ledger.hpp"
 
 namespace heapsum::equiv {
 
@@ -69,7 +70,8 @@ class Outward {
     implied.grounds.trusted.try_emplace(assumptions::Trust::jvm);
     for (const auto& [n, row] : rows_)
       if (row.method.verdict == EquivVerdict::equivalent && row.is_for_callers && row.cases > 0 &&
-          row.unbuilt.empty() && !row.error) {
+          row.unbuilt.empty() && !row.error &&
+          (!needs_coverage(row) || std::ranges::includes(row.compared, row.reachable))) {
         proved.insert(n);
         implied.rest_on(row.grounds);
         implied.reachable.insert(row.reachable.begin(), row.reachable.end());

@@ -123,6 +123,8 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
   const FieldName name{field.owner, field.name};
   if (of == program().statics) {
     if (origin == FieldRole::output) return ComparedField{slot, "the printed output", true};
+    if (lowered.name.ends_with(".interrupt-toggled!"))
+      return ComparedField{slot, "the interrupt flag", true};
     if (origin == FieldRole::hash_order)
       return ComparedField{slot, "the identity hashes", true, true};
     if (field.role != Role::declared || !pair_.java->statics.contains(name) || is_ignored(name))

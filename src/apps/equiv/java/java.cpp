@@ -172,10 +172,6 @@ class JavaVersions : public Versions {
     }
     for (const MemberName& method : edits_)
       decided.erase(merged_.changed.at(method));  // two may have one name
-    for (const MemberName& method : affected_.methods)
-      if (const classfile::Method* m = files_.after->declared(method); m != nullptr && m->code)
-        for (const classfile::ExceptionHandler& h : m->code->handlers)
-          may_catch |= h.catch_type.has_value();
     merged_.of_changed_lambdas = affected_by(edits_, files_).of_lambdas;
   }
 

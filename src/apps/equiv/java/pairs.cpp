@@ -324,6 +324,8 @@ class PairBuilder {
 
   void describe_methods(JavaPair& java) const {
     for (const auto& [id, origin] : now_->origins) {
+      if (origin.owner == "java/lang/HeapsumLocale" && origin.name == "use")
+        java.observed.insert(id);
       const auto place = now_->hierarchy.method(origin.owner, origin.name, origin.descriptor);
       if (!place || place->owner->file == nullptr) continue;
       if (std::ranges::count(java.unknown, id) > 0) {

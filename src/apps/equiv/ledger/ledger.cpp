@@ -7,24 +7,35 @@
 
 namespace heapsum::equiv {
 
+bool needs_coverage(const Row& row) {
+  if (row.method.verdict != report::EquivVerdict::equivalent)
+    return row.method.verdict == report::EquivVerdict::within_bounds;
+  return row.method.proof == report::EquivProof::paths &&
+         (!row.grounds.proved.empty() ||
+          row.grounds.trusted.contains(assumptions::Trust::jdk_models));
+}
+
 report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows) {
   using report::EquivVerdict;
   std::set<ChangedBlock> compared;
   std::set<std::string> reached = versions.decided;  // methods
-  std::set<std::string> judged = versions.decided;   // no accepted bound is behind their verdicts
+  std::set<std::string> judged = versions.decided;   // their verdicts need no coverage
   for (const Row& row : rows) {
     compared.insert(row.compared.begin(), row.compared.end());
     reached.insert(row.method.entry);
     for (const ChangedBlock& block : row.reachable) reached.insert(block.method);
-    if (row.method.verdict != EquivVerdict::within_bounds) judged.insert(row.method.entry);
+    if (!needs_coverage(row)) judged.insert(row.method.entry);
   }
   for (Row& row : rows) {
-    if (row.method.verdict != EquivVerdict::within_bounds) continue;
+    if (!needs_coverage(row)) continue;
+    const char* limit = row.method.verdict == EquivVerdict::within_bounds
+                            ? "within the bounds"
+                            : "under the models and inferred facts";
     for (const ChangedBlock& block : row.reachable)
       if (!compared.contains(block) && !judged.contains(block.method))
-        row.add_reason(fmt::format(
-            "no path within the bounds runs through the changed code of {}{}", block.method,
-            block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
+        row.add_reason(fmt::format("no path {} runs through the changed code of {}{}", limit,
+                                   block.method,
+                                   block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
   }
   for (const auto& [method, where] : versions.changed)
     if (!reached.contains(method))

@@ -8,7 +8,10 @@
 
 namespace heapsum::equiv {
 
-/// Makes a row inconclusive if its bounds may have kept a changed block from running, and adds an inconclusive row for each
+/// The verdict is positive, and rests on an accepted bound, a model or an inferred fact. Each of these can make code look dead.
+bool needs_coverage(const Row& row);
+
+/// Makes a row inconclusive if one of these may have kept a changed block from running, and adds an inconclusive row for each
 /// changed method that no row reaches. Returns the verdict on the versions.
 report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows);
 

@@ -56,7 +56,21 @@ std::set<Pc> common_instructions(const classfile::Code& code) {
   return common;
 }
 
+/// Returns the first instructions of the code that javac adds for an exhaustive switch that matches no case.
+std::vector<Pc> impossible_cases(const classfile::ClassFile& file, const classfile::Code& code) {
+  std::vector<Pc> all;
+  for (const Instruction& i : code.instructions) {
+    if (i.opcode != classfile::Opcode::new_) continue;
+    const std::string_view of = classfile::constant_of<classfile::ClassConstant>(file, i).name;
+    if (of == "java/lang/IncompatibleClassChangeError" || of == "java/lang/MatchException")
+      all.push_back(i.pc);
+  }
+  return all;
+}
+
 std::set<Pc> changed_instructions(const classfile::ClassFile& file, const classfile::Code& code) {
+  if (file.flags.is_synthetic())
+    return {};  // the table of a switch, with handlers for missing constants
   const std::vector<Instruction>& all = code.instructions;
   const bool is_switched = all[0].opcode == classfile::Opcode::getstatic &&
                            field_of(file, all[0]).owner.name == kSwitch.owner;
@@ -72,9 +86,12 @@ std::set<Pc> changed_instructions(const classfile::ClassFile& file, const classf
     if (goes_on(i)) changed.insert(std::next(&i)->pc);
     follows_change = next.empty() && goes_on(i);
   }
+  std::vector<Pc> exempt = impossible_cases(file, code);
   // The handler of a `finally` repeats code that the method has without an exception too.
   for (const classfile::ExceptionHandler& h : code.handlers)
-    for (std::size_t n = code.index_of(h.handler_pc); !h.catch_type && n < all.size(); ++n) {
+    if (!h.catch_type) exempt.push_back(h.handler_pc);
+  for (const Pc first : exempt)
+    for (std::size_t n = code.index_of(first); n < all.size(); ++n) {
       changed.erase(all[n].pc);
       if (classfile::ends_a_path(all[n].opcode) && targets(all[n]).empty()) break;
     }

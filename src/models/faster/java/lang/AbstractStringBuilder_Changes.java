@@ -36,7 +36,7 @@ abstract class AbstractStringBuilder_Changes extends AbstractStringBuilder_Value
   AbstractStringBuilder append(AbstractStringBuilder_Value other) { return other == null ? appendNull() : add(other.units()); }
   public AbstractStringBuilder append(String s) { return add(shown(s)); }
   public AbstractStringBuilder append(char c) { return putTail(units().length, new char[] {c}); }
-  public AbstractStringBuilder append(char[] a) { return add(a); }
+  public AbstractStringBuilder append(char[] a) { return add(Units.copy(a)); }
   public AbstractStringBuilder append(boolean b) { return add(slice(Units.of("truefalse"), select(b, 0, 4), select(b, 4, 5))); }
   public AbstractStringBuilder append(int n) { return add(Numerals.decimal(n)); }
   public AbstractStringBuilder append(long n) { return add(Numerals.decimal(n)); }

@@ -71,7 +71,8 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     if (!isGuarded()) return table;
     if (entries$.ordered == null && entries$.count > 0) {
       int known = knownSize();
-      if (!made$ && known > 1) HeapsumKeys.leaveOutLargerTables();
+      // An input has one bin, and a larger table may put a new key anywhere.
+      if (!made$ && known > 1 && !isLinked() && HeapsumOrder.isOpen(this)) return shuffled();
       entries$.sort(known);
     }
     return entries$.ordered;

@@ -50,15 +50,18 @@ abstract class Hashtable_Numbered<K, V> extends Dictionary_Made {
   final Entry[] read$table() {
     numbering().restoreOrder();
     if (made$) return table;
-    HeapsumKeys.leaveOutLargerTables();
     for (Entry e = table[0]; e != null; e = e.next)
       if (HeapsumKeys.isValue(e.key) && !(e.key instanceof Enum)) assume(e.hash == HeapsumNumbering.realCode(e.key));
     return table;
   }
 
-  private void addEntry(int hash, K key, V value, int bin) { original$addEntry(hash, key, value, bin); }
+  private void addEntry(int hash, K key, V value, int bin) {
+    numbering().noteNewKey();
+    original$addEntry(hash, key, value, bin);
+  }
 
   final Hashtable<?, ?> cloneHashtable() {
+    if (!made$) HeapsumKeys.leaveOutLargerTables();  // the copy has another order
     Hashtable<?, ?> copy = original$cloneHashtable();
     ((Hashtable_Numbered<?, ?>) (Object) copy).numbering$ = null;
     return copy;

@@ -40,7 +40,7 @@ abstract class Hashtable_Order<K, V> extends Hashtable_Numbered<K, V> {
   }
 
   private <T> T started(T iteration) {
-    if (made$ && iteration instanceof Hashtable_Order<?, ?>.Enumerator<?> enumerator) enumerator.walk$ = walk();
+    if (iteration instanceof Hashtable_Order<?, ?>.Enumerator<?> enumerator) enumerator.walk$ = walk();
     return iteration;
   }
 

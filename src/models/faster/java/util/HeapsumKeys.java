@@ -31,7 +31,7 @@ public final class HeapsumKeys {
     return limit;
   }
 
-  /** An input has one bin, and a larger table may put a new key elsewhere. The bound on arrays cuts a path that stands for those. */
+  /** An input has one bin, and a larger table may put a new key elsewhere. A path that stands for those ends as unsupported. */
   public static native void leaveOutLargerTables();
 
   /** Ends the path as unsupported. */

@@ -9,7 +9,7 @@ import static java.lang.HeapsumIntrinsics.*;
  */
 public abstract class HeapsumNumbering {
   private final boolean isOfInput;
-  private boolean isOrderSeen, isChanged;
+  private boolean isOrderSeen, isIterated, hasNewKey;
   private int serial;
   private Numbered first, last;
   private HeapsumWalk lastWalk;
@@ -64,8 +64,6 @@ public abstract class HeapsumNumbering {
   /** Returns the hash code with which the table is to change the key's entry. */
   public final int codeOf(Object key) {
     int code = realCode(key);
-    isChanged = true;
-    if (isOfInput && isOrderSeen) HeapsumKeys.leaveOutLargerTables();
     if (!needsScan(key, code)) {
       if (serial > 0 && !isOfInput) restoreOrder();
       return code;
@@ -81,8 +79,20 @@ public abstract class HeapsumNumbering {
     return added.number = ++serial;
   }
 
+  /** An iteration that has begun may or may not see the key. */
+  public final void noteNewKey() {
+    hasNewKey = true;
+    if (isOfInput && isIterated) HeapsumKeys.leaveOutLargerTables();
+  }
+
+  private void noteIteration() {
+    isIterated = true;
+    if (isOfInput && hasNewKey && size() > 1) HeapsumKeys.leaveOutLargerTables();
+  }
+
   /** Starts an iteration over the table, which is the owner's. Returns null if it has the JDK's order. */
   public final HeapsumWalk walk(Object owner) {
+    noteIteration();
     if (isOfInput || size() == 0 || !HeapsumOrder.isOpen(owner)) return null;
     return lastWalk = new HeapsumWalk(this, lastWalk);
   }
@@ -107,7 +117,6 @@ public abstract class HeapsumNumbering {
 
   public final void restoreOrder() {
     isOrderSeen = true;
-    if (isOfInput && isChanged) HeapsumKeys.leaveOutLargerTables();
     Numbered e = first;
     for (int i = 0; i < serial; i++, e = e.later) {
       Map.Entry<?, ?> node = find(e.key);

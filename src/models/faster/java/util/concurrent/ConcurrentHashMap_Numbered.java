@@ -19,7 +19,7 @@ abstract class ConcurrentHashMap_Numbered<K, V> extends AbstractMap_Made {
   /** The number of functions that are running for this map. */
   int computing$;
   HeapsumNumbering numbering$;
-  /** The JDK reads the table just before it passes it to a new Traverser. Null for a map of the input. */
+  /** The JDK reads the table just before it passes it to a new Traverser. */
   static ConcurrentHashMap_Numbered<?, ?> lastRead$;
 
   final class Numbering extends HeapsumNumbering {
@@ -60,14 +60,17 @@ abstract class ConcurrentHashMap_Numbered<K, V> extends AbstractMap_Made {
   final Node<K, V>[] read$table() {
     if (computing$ > 0 && numbering().hasNumbers()) HeapsumKeys.unknownOrder();
     numbering().restoreOrder();
-    lastRead$ = made$ ? this : null;
+    lastRead$ = this;
     return table;
   }
 
   // These two read the table, but not its order.
   private Node<K, V>[] initTable() { return original$initTable(); }
 
-  private void addCount(long count, int check) { original$addCount(count, check); }
+  private void addCount(long count, int check) {
+    if (!made$ && count > 0) numbering().noteNewKey();
+    original$addCount(count, check);
+  }
 
   @SuppressWarnings("unchecked")
   public V get(Object key) {

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Verdicts that depend on the environment, on the state of a model, or on what a collection of the input may hold.
+#include <fmt/format.h>
+
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing::jdk_border_test {
+namespace {
+
+/// Checks the method m, and accepts all bounds.
+ToolRun checked(const std::string& members, const std::string& opinion = "off") {
+  const ScratchFolder folder;
+  const std::string file =
+      folder.write("Use.java", "import java.util.*; class Use<K> { " + members + " }");
+  return heapsum({"check", file, "--entry", "m", "--accept", "k,unwind,arrays", "--bounds", "fixed",
+                  "--max-array-length", "2", "--timeout", "0", "--max-work", "3000000",
+                  "--second-opinion", opinion});
+}
+
+bool is_not_safe(const std::string& members) {
+  const int code = checked(members).exit_code;
+  return code == 5 || code == 10;
+}
+
+TEST(JdkBorder, TheThreadMayHaveBeenInterrupted) {
+  HS_NEEDS_JDK();
+  EXPECT_PRED1(
+      is_not_safe,
+      "void m() { try { Thread.sleep(1); } catch (InterruptedException e) { assert false; } }");
+  EXPECT_EQ(checked("void m() { try { Thread.sleep(1); } catch (InterruptedException e) { "
+                    "Thread.currentThread().interrupt(); } }")
+                .exit_code,
+            0);
+}
+
+TEST(JdkBorder, AVerdictThatUsesTheDefaultLocaleSaysSo) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(says(checked(R"(void m() { "I".toLowerCase(); })"), "the default locale is English"));
+  EXPECT_FALSE(says(checked(R"(void m() { "I".toLowerCase(Locale.ROOT); })"), "default locale"));
+}
+
+TEST(JdkBorder, NoAcceptedBoundFixesThePlaceOfANewKey) {
+  HS_NEEDS_JDK();
+  for (const std::string of : {"HashMap", "Hashtable", "java.util.concurrent.ConcurrentHashMap"})
+    for (const std::string first : {"1", "2"})
+      EXPECT_PRED1(
+          is_not_safe,
+          fmt::format("private final {0}<Integer, Integer> t = new {0}<>(); void m() {{ t.clear(); "
+                      "t.put(2, 0); t.put(1, 0); assert t.keySet().iterator().next() == {1}; }}",
+                      of, first));
+}
+
+TEST(JdkBorder, OnlyAnObjectThatEachCallAllocatesIsFresh) {
+  HS_NEEDS_JDK();
+  const auto returning = [](const std::string& value) {
+    return R"(/*@ ensures \fresh(\result); @*/ Object m() { return )" + value + "; }";
+  };
+  for (const char* value : {"Collections.emptyList()", "\"a\"", "7", "(Runnable) () -> {}"})
+    EXPECT_PRED1(is_not_safe, returning(value));
+  EXPECT_EQ(checked(returning("new ArrayList<>(List.of(1))")).exit_code, 0);
+}
+
+TEST(JdkBorder, AFrameSeesTheStateOfAModelAndNoCache) {
+  HS_NEEDS_JDK();
+  const std::string frame = R"(/*@ assignable \nothing; @*/ )";
+  EXPECT_PRED1(is_not_safe, frame + "void m(ThreadLocal<String> t) { t.set(null); }");
+  EXPECT_PRED1(is_not_safe, frame + "void m(java.io.StringWriter w) { w.write(65); }");
+  EXPECT_EQ(checked(frame + "int m(HashMap<K, K> t) { return t.keySet().size(); }", "on").exit_code,
+            0);
+}
+
+TEST(JdkBorder, AViewOfTheInputRefusesWrites) {
+  HS_NEEDS_JDK();
+  EXPECT_PRED1(is_not_safe,
+               "private final List<K> all = Collections.unmodifiableList(new ArrayList<>()); void "
+               "m() { all.clear(); }");
+}
+
+TEST(JdkBorder, AMapHoldsNeitherItselfNorAValueOfAnotherType) {
+  HS_NEEDS_JDK();
+  for (const char* members : {"private final Map<String, String> t = new HashMap<>(); String m() { "
+                              "return t.toString(); } public String toString() { return m(); }",
+                              "private final Map<K, K> t = new HashMap<>(); boolean m(K k) { "
+                              "return t.containsKey(k); }"}) {
+    const ToolRun run = checked(members);
+    EXPECT_TRUE(run.exit_code == 0 || run.exit_code == 5) << run.out << run.err;
+  }
+}
+
+TEST(JdkBorder, AResourceThatTheSecondOpinionLacksIsNotADefect) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(checked(R"(static void m() { ResourceBundle.getBundle("labels"); })", "on").exit_code,
+            5);
+}
+
+}  // namespace
+}  // namespace heapsum::testing::jdk_border_test

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "contracts/model_state.hpp"
+
+#include <fmt/format.h>
+
+#include "models/graft.hpp"
+#include "models/models.hpp"
+
+namespace heapsum::lower {
+
+namespace {
+
+void count_writes(syntax::Program& program, const std::string& field, const std::string& counter) {
+  for (std::size_t n = 0, end = program.exprs.size(); n < end; ++n) {
+    const auto* found = std::get_if<syntax::WriteField>(&program.exprs[n].node);
+    if (found == nullptr || found->field != field) continue;
+    const syntax::Expr write = program.exprs[n];
+    const syntax::ExprId count =
+        graft(program, fmt::format("({0} $ {1} := (({0} $ {1}) + 1))", found->variable, counter),
+              write.where);
+    program.exprs.push_back(write);
+    program.exprs[n].node = syntax::Begin{{count, syntax::ExprId(program.exprs.size() - 1)}};
+  }
+}
+
+}  // namespace
+
+void show_state_to_frames(const JavaNames& names, syntax::Program& program) {
+  for (syntax::Class& c : program.classes) {
+    const auto of = names.classes.find(c.name);
+    if (of == names.classes.end()) continue;
+    for (std::size_t n = 0, end = c.fields.size(); n < end; ++n) {
+      const auto java = names.fields.find({c.name, c.fields[n].name});
+      const std::string name = java == names.fields.end() ? c.fields[n].name : java->second.name;
+      if (model(of->second, "cache", name)) c.fields[n].is_ghost = true;
+      if (!model(of->second, "state", name)) continue;
+      c.fields.push_back({{"int", {}}, "writes-of-" + name.substr(0, name.size() - 1), {}});
+      count_writes(program, name, c.fields.back().name);
+    }
+  }
+}
+
+}  // namespace heapsum::lower
