@@ -255,6 +255,8 @@ Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classe
   return WithOrigins{std::move(*whole).value().lowered, std::move(origins)};
 }
 
+bool is_interrupt_flag(std::string_view field) { return field.ends_with(".interrupt-toggled!"); }
+
 std::string block_label(classfile::Pc pc) { return label(pc); }
 
 }  // namespace heapsum::lower

@@ -31,4 +31,7 @@ std::string block_label(classfile::Pc pc);
 /// fields and still differ on a JVM.
 bool model_loses_state(std::string_view internal_name);
 
+/// The static field of this lowered name says whether the interrupt flag has changed.
+bool is_interrupt_flag(std::string_view field);
+
 }  // namespace heapsum::lower

@@ -1,4 +1,4 @@
-// start violation 14; claim violation 15; swap violation 16; zero violation 17; empty safe; joined violation 19; appended violation 20
+// start violation 14; claim violation 15; swap violation 16; zero violation 17; empty safe; emptyInt safe; emptyLong safe; emptyDouble safe; joined violation 19; appended violation 20
 import java.util.*;
 import java.util.concurrent.atomic.*;
 
@@ -18,4 +18,7 @@ class JdkIdentity {
   static void empty(Optional<String> o) { assert o == null || o.isPresent() || o == Optional.<String>empty(); }
   static void joined(String a) { assert !"".equals(a) || a + a == ""; }
   static void appended(char[] a) { new StringBuilder().append(a); }
+  static void emptyInt(OptionalInt o) { assert o == null || o.isPresent() != (o == OptionalInt.empty()); }
+  static void emptyLong(OptionalLong o) { assert o == null || o.isPresent() != (o == OptionalLong.empty()); }
+  static void emptyDouble(OptionalDouble o) { assert o == null || o.isPresent() != (o == OptionalDouble.empty()); }
 }

@@ -1,4 +1,4 @@
-// join inconclusive; take inconclusive; cut inconclusive; step safe; lent inconclusive; code inconclusive; bits inconclusive; tags inconclusive; viewed safe; local safe
+// join inconclusive; take inconclusive; cut inconclusive; step safe; lent inconclusive; code inconclusive; bits safe; tags inconclusive; viewed safe; local safe; grouped inconclusive
 import java.util.*;
 import java.util.stream.*;
 
@@ -34,5 +34,11 @@ class JdkResults {
     int tags() { return tags == null ? 0 : tags.size(); }
     int viewed() { return view.size(); }
     static void local() { Holder h = new Holder(); assert h.tags.isEmpty() && h.spill == null; }
+  }
+
+  static class Groups {
+    private final Map<String, List<String>> all = new HashMap<>();
+    void fill() { all.putAll(Stream.of("a").collect(Collectors.groupingBy(s -> s, Collectors.toUnmodifiableList()))); }
+    boolean grouped() { return all.isEmpty(); }
   }
 }

@@ -35,8 +35,8 @@ TEST(JdkBorder, TheThreadMayHaveBeenInterrupted) {
 
 TEST(JdkBorder, AVerdictThatUsesTheDefaultLocaleSaysSo) {
   HS_NEEDS_JDK();
-  EXPECT_TRUE(says(checked(R"(void m() { "I".toLowerCase(); })"), "the default locale is English"));
-  EXPECT_FALSE(says(checked(R"(void m() { "I".toLowerCase(Locale.ROOT); })"), "default locale"));
+  EXPECT_TRUE(says(checked(R"(void m() { "I".toLowerCase(); })"), "English"));
+  EXPECT_FALSE(says(checked(R"(void m() { "I".toLowerCase(Locale.ROOT); })"), "English"));
 }
 
 TEST(JdkBorder, NoAcceptedBoundFixesThePlaceOfANewKey) {

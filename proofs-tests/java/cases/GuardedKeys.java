@@ -1,4 +1,4 @@
-// smallBoxes safe; largeBoxes violation 13; givenBox violation 14; viewTwice violation 15; givenViewTwice violation 16; ownViewTwice violation 17; insertionOrder violation 18; concurrentOrder violation 19; largerTable inconclusive; missingHashCode violation 21; records safe; recordKey violation 23; enumKey violation 24; threeEntries violation 25; aliases violation 26; table violation 27; concurrent violation 28; concurrentRemoval inconclusive
+// smallBoxes safe; largeBoxes violation 13; givenBox violation 14; viewTwice violation 15; givenViewTwice violation 16; ownViewTwice violation 17; insertionOrder violation 18; concurrentOrder violation 19; missingHashCode violation 20; records safe; recordKey violation 22; enumKey violation 23; threeEntries violation 24; aliases violation 25; table violation 26; concurrent violation 27; concurrentRemoval inconclusive
 import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -17,7 +17,6 @@ class GuardedKeys {
   static void ownViewTwice(Own m, int n) { if (m != null) { m.keySet(); m.keySet(); assert n != 1; } }
   static void insertionOrder(int a, int b) { var s = new HashSet<Integer>(); s.add(a); s.add(b); assert s.iterator().next() == a; }
   static void concurrentOrder(int a, int b) { var m = new ConcurrentHashMap<Integer, Integer>(); m.put(a, 1); m.put(b, 1); assert m.keys().nextElement() == a; }
-  static void largerTable(HashSet<Integer> s) { if (s != null && s.size() == 1 && s.contains(4)) { s.add(2); assert s.iterator().next() == 4; } }
   static void missingHashCode(int a) { var s = new HashSet<Bare>(); s.add(new Bare(a)); assert s.contains(new Bare(a)); }
   static void records(HashMap<Cell, String> m) { if (m != null && m.size() == 1) for (Cell c : m.keySet()) assert m.containsKey(c); }
   static void recordKey(HashSet<Cell> s) { assert s == null || !s.contains(new Cell(3, 4)); }

@@ -17,6 +17,7 @@ class Orders {
     assert sum(m.values()) == 6;
   }
 
+  static void largerTableRests(HashSet<Integer> s) { if (s != null && s.size() == 1 && s.contains(4)) { s.add(2); assert s.iterator().next() == 4; } }
   static void firstRests() { assert set(2).iterator().next() == 1; }
   static void oneOfAllRests() { assert digits(set(6)) != 0351642; }
   static void symbolicRests(int a) { var s = new HashSet<Integer>(); s.add(0); s.add(a); assert s.iterator().next() == 0; }

@@ -8,6 +8,8 @@
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/transform.hpp>
 
+#include <heapsum/classfile/signatures.hpp>
+
 #include "constructed.hpp"
 #include "escape/leaks.hpp"
 
@@ -120,6 +122,8 @@ class Finder {
       if (site.kind == Site::Kind::allocated && is_direct &&
           (code_.is_own(type) || is_abstract_container(type)))
         all_.classes.insert(site.type);
+      else if (id == kUnknown && has_abstract_elements())
+        unmodelled_.push_back(&site);
       else if (id != kOutside && !escape_.is_own(id))
         add_library_class(site, is_direct && is_abstract_container(type) ? type : known_type(site));
     }
@@ -145,6 +149,14 @@ class Finder {
       }
     }
     all_.view_factory = factory;
+  }
+
+  /// The field's type is like Map<K, List<V>>.
+  bool has_abstract_elements() {
+    const auto type = classfile::Signatures(field_.field->signature.value_or("")).whole();
+    return type && std::ranges::any_of(type->arguments, [&](const auto& argument) {
+             return is_abstract_container(argument.name);
+           });
   }
 
   bool is_abstract_container(const std::string& type) {

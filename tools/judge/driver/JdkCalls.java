@@ -107,8 +107,15 @@ final class JdkCalls {
     return "result != null";
   }
 
+  /** Prefers methods that take references, since null, aliases and constants are their special cases. */
   private Term callOn(Term receiver) {
-    return call(pick(api.methods(receiver.type)), receiver, 1);
+    List<Executable> all = api.methods(receiver.type);
+    Executable one = pick(all), other = pick(all);
+    return call(references(other) > references(one) ? other : one, receiver, 1);
+  }
+
+  private static long references(Executable member) {
+    return Stream.of(member.getParameterTypes()).filter(type -> !type.isPrimitive()).count();
   }
 
   private Term call(Executable member, Term receiver, int depth) {
@@ -127,7 +134,7 @@ final class JdkCalls {
 
   private Term argument(Class<?> type, int depth) {
     if (!Modifier.isPublic(type.getModifiers())) throw new IllegalStateException("a program cannot name " + type);
-    if (!type.isPrimitive() && random.nextInt(8) == 0) return new Term(type, "null", () -> null);
+    if (!type.isPrimitive() && random.nextInt(5) == 0) return new Term(type, "null", () -> null);
     if (type == Object.class && random.nextInt(4) > 0) return favourite;
     if (type.isAnnotationPresent(FunctionalInterface.class)) return constantFunction(type);
     List<Term> known = Stream.concat(literals(type).stream(), constants(type).stream()).toList();

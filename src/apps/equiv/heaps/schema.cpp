@@ -123,7 +123,7 @@ std::optional<ComparedField> Schema::of_java(ClassId of, FieldSlot slot) const {
   const FieldName name{field.owner, field.name};
   if (of == program().statics) {
     if (origin == FieldRole::output) return ComparedField{slot, "the printed output", true};
-    if (lowered.name.ends_with(".interrupt-toggled!"))
+    if (lower::is_interrupt_flag(lowered.name))
       return ComparedField{slot, "the interrupt flag", true};
     if (origin == FieldRole::hash_order)
       return ComparedField{slot, "the identity hashes", true, true};
