@@ -11,7 +11,8 @@ EXPERIMENTS = 12
 HOMES = [
     ("private final {0} held = {1};", "held"),
     ("private static final {0} HELD = {1};", "HELD"),
-    ("private static final List HELD = List.copyOf(java.util.stream.Stream.of(0).map(n -> (Object) {1}).toList());", "({0}) HELD.get(0)"),
+    ("private static final List HELD = List.copyOf(java.util.stream.Stream.of(0).map(n -> (Object) {1}).toList());",
+     "({0}) HELD.get(0)"),
     ("", "{1}"),
 ]
 CONSTANT_ARGUMENT = re.compile(r"\(\(([\w.\[\]]+)\) (null|-?\d+L?|true|false|\"\w*\"|[\w.]+\.[A-Z_]+)\)")
