@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The engine and the rules that are extracted from Coq agree on random core programs: in the decisions and the outcome of
-// every lazy and summary path, and in whether k left heaps out of it. For a sample of input heaps they also agree in the
+// every lazy, listed and deferred path, and in whether k left heaps out of it. For a sample of input heaps they also agree in the
 // concrete run and the paths that admit each heap, with the returned value and the final heap.
 #include <algorithm>
 #include <cstdio>
@@ -102,9 +102,8 @@ Lines policy_lines(const syntax::Program& program, const char* policy, const Exp
     lines.insert(fmt::format("{} {}{}", policy, path_text(c),
                              c.heaps_left_out.is_false() ? "" : ", heaps left out"));
     for (std::size_t i = 0; i < heaps.size(); ++i)
-      if (const guard::ModelPtr model = model_of(*e.terms, c, heaps[i]))
-        lines.insert(
-            heap_line(i, policy, c, ResultText(*e.terms, c, heaps[i], model).text(program)));
+      if (const auto on = instance_of(program, e, c, heaps[i]))
+        lines.insert(heap_line(i, policy, c, ResultText(*e.terms, *on, heaps[i]).text(program)));
   }
   return lines;
 }
@@ -114,12 +113,14 @@ Lines engine_lines(const syntax::Program& program, const semantics::Bounds& boun
                    const std::vector<InputHeap>& heaps) {
   Lines lines = policy_lines(program, "lazy", lazy, heaps);
   lines.merge(policy_lines(program, "summary", summary, heaps));
-  const auto no_symbols = std::make_shared<const guard::Model>();
   semantics::Machine concrete(program, PolicyName::concrete, bounds, *lazy.terms, *lazy.solver);
   for (std::size_t i = 0; i < heaps.size(); ++i) {
     const auto ran = [&](std::uint64_t, const Config& c) {
-      lines.insert(heap_line(i, "concrete", c,
-                             ResultText(*lazy.terms, c, heaps[i], no_symbols).text(program)));
+      Instance on{c, std::make_shared<const guard::Model>(), {}};
+      for (std::size_t n = 0; n < c.heap.input_count(); ++n)
+        on.objects.emplace(semantics::Location::input(n), semantics::ObjectIndex(n));
+      lines.insert(
+          heap_line(i, "concrete", c, ResultText(*lazy.terms, on, heaps[i]).text(program)));
     };
     explore::explore(concrete, {concrete.start(heaps[i])}, {}, {ran, {}});
   }
@@ -163,8 +164,12 @@ std::optional<std::string> difference(const syntax::Program& program,
   const std::optional<Lines> model = model_lines(case_text(program, bounds, heaps));
   if (!model) return "the model failed";
   if (model->contains("too large")) return skipped();
-  const Lines engine = engine_lines(program, bounds, lazy, summary, heaps);
-  if (engine != *model) return only_in("C++", engine, *model) + only_in("Coq", *model, engine);
+  const Explored deferred = explored(program, kDeferred, bounds, kEffort);
+  for (const auto& [sets, e] :
+       {std::pair("listed sets", &summary), std::pair("deferred sets", &deferred)}) {
+    const Lines engine = engine_lines(program, bounds, lazy, *e, heaps);
+    if (engine != *model) return only_in(sets, engine, *model) + only_in("Coq", *model, engine);
+  }
   tally["lazy paths"] += lazy.ended.size();
   tally["summary paths"] += summary.ended.size();
   tally["heaps"] += heaps.size();

@@ -21,14 +21,18 @@
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
+#include "judge/represents.hpp"
+
 namespace heapsum::testing::coq_tie_test {
 
 class ResultText {
  public:
-  /// The model is that of the input on this path.
-  ResultText(const guard::Terms& terms, const semantics::Config& ended,
-             const semantics::InputHeap& input, guard::ModelPtr model)
-      : ended_(&ended), input_(&input), model_(std::move(model)), evaluator_(terms) {}
+  ResultText(const guard::Terms& terms, const Instance& on, const semantics::InputHeap& input)
+      : ended_(&on.state),
+        objects_(&on.objects),
+        input_(&input),
+        model_(on.model),
+        evaluator_(terms) {}
 
   std::string text(const syntax::Program& program) {
     const semantics::Heap& heap = ended_->heap;
@@ -49,19 +53,7 @@ class ResultText {
   using Location = semantics::Location;
   static constexpr const char* kUninitialised = "?";
 
-  std::size_t object_at(const semantics::AccessPath& path) const {
-    if (!path.base && path.root.index() == 0) return 0;
-    const semantics::InputValue& content =
-        path.base ? input_->objects.at(object_at(*path.base)).fields.at(path.field.index())
-                  : input_->arguments.at(path.root.index() - 1);
-    return std::get<semantics::ObjectIndex>(content).index();
-  }
-
-  /// `this` and the objects of a concrete run are given, in the input's order. The others are discovered.
-  std::size_t number(Location l) const {
-    const semantics::InputObject& known = ended_->heap.input(l);
-    return known.chain == 0 ? l.index() : object_at(*known.name);
-  }
+  [[nodiscard]] std::size_t number(Location l) const { return objects_->at(l).index(); }
 
   std::string name(Location l) const {
     if (!l.is_object()) return l.is_null() ? "null" : kUninitialised;
@@ -96,6 +88,7 @@ class ResultText {
   }
 
   const semantics::Config* ended_;
+  const std::map<Location, semantics::ObjectIndex>* objects_;
   const semantics::InputHeap* input_;
   guard::ModelPtr model_;
   guard::Evaluator evaluator_;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "steps/deferred_step.hpp"
 #include "steps/step_check.hpp"
 #include "tool_run.hpp"
 
@@ -26,13 +27,18 @@ std::string test_name(const ::testing::TestParamInfo<path>& file) {
   return name;
 }
 
+StepVerdict checked(const path& file, const StepText& step, semantics::PolicyName policy) {
+  return folder_of(file).starts_with("deferred/") ? check_deferred_step(step)
+                                                  : check_step(step, policy);
+}
+
 class Rules : public ::testing::TestWithParam<path> {};
 
 TEST_P(Rules, TheStepIsAsTheCaseSays) {
   try {
     const StepText step = read_step_text(GetParam());
     for (const semantics::PolicyName policy : policies_of(GetParam(), step))
-      for (const std::string& wrong : check_step(step, policy).wrong)
+      for (const std::string& wrong : checked(GetParam(), step, policy).wrong)
         ADD_FAILURE() << GetParam() << " (" << step.what << "): " << wrong;
   } catch (const BadStep& e) {
     ADD_FAILURE() << GetParam() << ": " << e.what();
@@ -48,7 +54,7 @@ TEST(RuleFolders, HaveACaseInWhichTheRuleFiresAndOneInWhichItDoesNot) {
   std::map<std::string, Cases> folders;
   for (const path& file : step_files()) {
     const StepText step = read_step_text(file);
-    const auto fired = check_step(step, policies_of(file, step)[0]).fired;
+    const auto fired = checked(file, step, policies_of(file, step)[0]).fired;
     Cases& cases = folders[folder_of(file)];
     const bool fires = std::any_of(fired.begin(), fired.end(), [&](semantics::RuleId r) {
       return info(r).id == folder_of(file);

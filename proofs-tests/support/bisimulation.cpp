@@ -37,11 +37,11 @@ Walked walk(const syntax::Program& program, const semantics::Bounds& bounds, con
   Walked w;
   Effort effort{};
   if (most_steps < kUnlimited) effort.most_work = kMostWork;
-  const solver::ChainOptions options = effort.chain_options();
-  const auto left_solver = solver::make_chain(*w.left_terms, options);
-  const auto right_solver = solver::make_chain(*w.right_terms, options);
-  Machine left(program, policies.left, bounds, *w.left_terms, *left_solver);
-  Machine right(program, policies.right, bounds, *w.right_terms, *right_solver);
+  const auto left_engine = engine_for(program, policies.left, bounds, *w.left_terms, effort);
+  const auto right_engine =
+      engine_for(program, {policies.right, policies.sets}, bounds, *w.right_terms, effort);
+  const auto &left_solver = left_engine->solver, &right_solver = right_engine->solver;
+  Machine &left = left_engine->machine, &right = right_engine->machine;
   bisim::Side summary = bisim::side_of(program, right, *w.right_terms, *right_solver);
   if (fault)
     summary.step = [&](Config& c, std::vector<Config>& forks) {

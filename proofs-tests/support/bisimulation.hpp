@@ -11,6 +11,7 @@
 
 #include <heapsum/bisim/check.hpp>
 #include <heapsum/guard/formula.hpp>
+#include <heapsum/task/settings.hpp>
 
 namespace heapsum::testing {
 
@@ -22,6 +23,7 @@ using Fault = std::function<void(const semantics::Config& before, semantics::Con
 struct Policies {
   semantics::PolicyName left = semantics::PolicyName::lazy;
   semantics::PolicyName right = semantics::PolicyName::summary;
+  task::Sets sets = task::Sets::listed;
 };
 
 /// What a walk found, with the tables that its states refer to.

@@ -156,7 +156,8 @@ std::optional<std::string> violation(const syntax::Program& program, const Explo
 guard::ModelPtr model_for_witness(const guard::Terms& terms, const semantics::Config& ended) {
   constexpr unsigned kEffort = 5000;
   guard::ModelPtr least;
-  if (is_cut_by_length(ended)) least = solver::canonical_model(terms, ended.path, kEffort).model;
+  if (is_cut_by_length(ended) || !ended.path.model())
+    least = solver::canonical_model(terms, ended.path, kEffort).model;
   return least ? least : ended.path.model();
 }
 
@@ -183,11 +184,12 @@ std::optional<Compared> compared(const syntax::Program& program, const semantics
   if (heaps) {
     Compared all{*std::move(heaps),
                  explored(program, semantics::PolicyName::lazy, bounds, kSmallEffort),
-                 explored(program, semantics::PolicyName::summary, bounds, kSmallEffort)};
+                 explored(program, semantics::PolicyName::summary, bounds, kSmallEffort),
+                 explored(program, kDeferred, bounds, kSmallEffort)};
     const auto finished = [](const Explored& e) {
       return e.result.stop == explore::Stop::finished;
     };
-    if (finished(all.lazy) && finished(all.summary)) {
+    if (finished(all.lazy) && finished(all.summary) && finished(all.deferred)) {
       count_deeds(program, all.summary, tally);
       for (const Judged& judged : all.heaps) count_attributes(program, judged, tally);
       if (program.object) ++tally["cases that name Object"];
@@ -207,13 +209,12 @@ Followed path_of(const syntax::Program& program, const Explored& e, const Judged
   for (std::size_t i = 0; i < e.ended.size(); ++i) {
     const semantics::Config& c = e.ended[i];
     if (stands_for_no_heap(c)) continue;
-    const guard::ModelPtr model = model_of(*e.terms, c, judged.heap);
-    if (!model) continue;
+    const auto on = instance_of(program, e, c, judged.heap);
+    if (!on) continue;
     ++followed.count;
     followed.path = i;
     if (chose_otherwise(c, judged)) continue;
-    const semantics::Config whole = resolved_as(program, *e.terms, c, judged.heap);
-    const std::string wrong = difference(whole, final_heap(program, *e.terms, whole, model),
+    const std::string wrong = difference(c, final_heap(program, *e.terms, on->state, on->model),
                                          judged.verdict, judged.final_heap);
     if (!wrong.empty())
       followed.wrong =
@@ -227,14 +228,23 @@ Followed path_of(const syntax::Program& program, const Explored& e, const Judged
   return followed;
 }
 
+std::optional<semantics::InputHeap> witness_of(const syntax::Program& program, const Explored& e,
+                                               const semantics::Config& ended) {
+  const auto shape =
+      ended.is_deferred() ? semantics::deferred::first_shape(e.engine->machine, ended) : ended;
+  const guard::ModelPtr model = shape ? model_for_witness(*e.terms, *shape) : nullptr;
+  if (!model) return std::nullopt;
+  return explore::witness(program, *e.terms, *shape, model);
+}
+
 std::string witness_violation(const syntax::Program& program, const Explored& e,
                               const semantics::Config& ended, const semantics::Bounds& bounds) {
   if (ended.is_unsure()) return "a question was not answered";
-  const guard::ModelPtr found = model_for_witness(*e.terms, ended);
+  const auto found = witness_of(program, e, ended);
   if (!found) return "a path without a model";
-  const semantics::InputHeap heap = explore::witness(program, *e.terms, ended, found);
-  const guard::ModelPtr model = model_of(*e.terms, ended, heap);
-  if (!model)
+  const semantics::InputHeap& heap = *found;
+  const auto on = instance_of(program, e, ended, heap);
+  if (!on)
     return fmt::format("a witness that does not satisfy its path\n  decisions of the path {}\n{}",
                        decisions(ended), shown(program, heap));
   const Verdict v = run_concrete(program, heap, concrete_bounds(bounds));
@@ -242,8 +252,7 @@ std::string witness_violation(const syntax::Program& program, const Explored& e,
   const bool may_go_on = is_cut_in_loop(ended) && bounds.forced_rounds > bounds.unwind;
   if (may_go_on && v.decisions.starts_with(decisions(ended))) return {};
   if (is_cut_by_length(ended)) return went_on(ended, v);
-  const semantics::Config whole = resolved_as(program, *e.terms, ended, heap);
-  const std::string path_heap = with_nulls(final_heap(program, *e.terms, whole, model));
+  const std::string path_heap = with_nulls(final_heap(program, *e.terms, on->state, on->model));
   const std::string wrong = difference(ended, path_heap, v, v.heap);
   return wrong.empty()
              ? wrong
@@ -263,9 +272,11 @@ std::optional<std::string> exactness_violation(const syntax::Program& program,
           judged.verdict.decisions, judged.verdict.value, judged.verdict.heap, machine.decisions,
           machine.value, machine.heap, shown(program, judged.heap));
   }
-  for (const Explored* e : {&all->lazy, &all->summary})
+  for (const auto& [name, e] :
+       {std::pair("lazy", &all->lazy), std::pair("listed sets", &all->summary),
+        std::pair("deferred sets", &all->deferred)})
     if (auto wrong = violation(program, *e, all->heaps, bounds))
-      return fmt::format("{}: {}", e == &all->lazy ? "lazy" : "summary", *wrong);
+      return fmt::format("{}: {}", name, *wrong);
   return std::nullopt;
 }
 

@@ -19,7 +19,7 @@ inline constexpr Effort kSmallEffort{
 /// Everything that is compared, of one program under one bound.
 struct Compared {
   std::vector<Judged> heaps;
-  Explored lazy, summary;
+  Explored lazy, summary, deferred;
 };
 
 /// Nothing, and one more of kSkipped, where there are too many heaps or paths.
@@ -37,11 +37,15 @@ Followed path_of(const syntax::Program& program, const Explored& e, const Judged
 /// --max-array-length ended it: a path that the concrete machine, which has no such bound, goes on.
 bool is_cut_by_length(const semantics::Config& ended);
 
+/// Returns an input that takes the path.
+std::optional<semantics::InputHeap> witness_of(const syntax::Program& program, const Explored& e,
+                                               const semantics::Config& ended);
+
 /// What is wrong with a path's witness, or with what the concrete machine makes of it.
 std::string witness_violation(const syntax::Program& program, const Explored& e,
                               const semantics::Config& ended, const semantics::Bounds& bounds);
 
-/// All of it, both policies.
+/// All of it, under lazy and with both kinds of sets.
 std::optional<std::string> exactness_violation(const syntax::Program& program,
                                                const semantics::Bounds& bounds, Tally& tally);
 

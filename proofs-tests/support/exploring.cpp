@@ -33,12 +33,13 @@ class Seen : public explore::Frontier {
   std::function<void(const semantics::Config&)> look_;
 };
 
-Explored explored_by(const syntax::Program& program, semantics::PolicyName policy,
+Explored explored_by(const syntax::Program& program, Explorer policy,
                      const semantics::Bounds& bounds, const Effort& effort, explore::Merge merge,
                      const Look& look, const Look& joins) {
   Explored e;
-  e.solver = solver::make_chain(*e.terms, effort.chain_options());
-  semantics::Machine machine(program, policy, bounds, *e.terms, *e.solver);
+  e.engine = engine_for(program, policy, bounds, *e.terms, effort, merge);
+  e.solver = {e.engine, e.engine->solver.get()};
+  semantics::Machine& machine = e.engine->machine;
   std::atomic<bool> enough = false;
   const explore::Budget budget{.max_paths = effort.most_paths,
                                .cancel = &enough,
@@ -67,8 +68,27 @@ Explored explored_by(const syntax::Program& program, semantics::PolicyName polic
 
 }  // namespace
 
-Explored explored(const syntax::Program& program, semantics::PolicyName policy,
-                  const semantics::Bounds& bounds, const Effort& effort) {
+std::shared_ptr<task::Engine> engine_for(const syntax::Program& program, Explorer policy,
+                                         const semantics::Bounds& bounds, guard::Terms& terms,
+                                         const Effort& effort, explore::Merge merge) {
+  task::Settings settings;
+  settings.mode.policy = policy.name;
+  settings.sets = policy.sets;
+  settings.merge = merge;
+  return std::make_shared<task::Engine>(program, settings, bounds, terms, effort.chain_options());
+}
+
+std::optional<Instance> instance_of(const syntax::Program& program, const Explored& e,
+                                    const semantics::Config& ended,
+                                    const semantics::InputHeap& heap) {
+  if (!ended.is_deferred()) return instance_of(program, *e.terms, ended, heap);
+  if (!e.expansions.contains(&ended))
+    e.expansions.emplace(&ended, semantics::deferred::expanded(e.engine->machine, ended));
+  return instance_of(e.engine->machine, ended, e.expansions.at(&ended), heap);
+}
+
+Explored explored(const syntax::Program& program, Explorer policy, const semantics::Bounds& bounds,
+                  const Effort& effort) {
   return explored_by(program, policy, bounds, effort, explore::Merge::none, {}, {});
 }
 

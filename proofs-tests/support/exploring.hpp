@@ -11,16 +11,31 @@
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/explore/merging.hpp>
 #include <heapsum/solver/chain.hpp>
+#include <heapsum/task/engine.hpp>
 #include <heapsum/task/work.hpp>
+
+#include "judge/trace_reading.hpp"
 
 namespace heapsum::testing {
 
+/// A policy, and the sets of a summary.
+struct Explorer {
+  constexpr Explorer(semantics::PolicyName of, task::Sets with = task::Sets::listed)
+      : name(of), sets(with) {}
+  semantics::PolicyName name;
+  task::Sets sets;
+};
+inline constexpr Explorer kListed{semantics::PolicyName::summary};
+inline constexpr Explorer kDeferred{semantics::PolicyName::summary, task::Sets::deferred};
+
 struct Explored {
   std::unique_ptr<guard::Terms> terms = std::make_unique<guard::Terms>();
-  std::unique_ptr<solver::Solver> solver;
+  std::shared_ptr<task::Engine> engine;
+  std::shared_ptr<solver::Solver> solver;
   std::vector<semantics::Config> ended;
   explore::Result result;
   semantics::RuleCounts fired{};
+  mutable std::map<const semantics::Config*, semantics::deferred::Expansion> expansions;
 };
 
 /// Beyond this an exploration stops, as interrupted, out of paths or out of work. A random program
@@ -29,7 +44,7 @@ struct Explored {
 struct Effort {
   std::optional<std::uint64_t> most_paths, most_steps;
   std::optional<task::Work> most_work;
-  std::size_t table_rows = 0;  // of the solver
+  std::size_t table_rows = 0;  // of the solver; 0: as in a run
 
   /// One query may take all the work.
   [[nodiscard]] solver::ChainOptions chain_options() const {
@@ -44,8 +59,19 @@ struct Effort {
   }
 };
 
-Explored explored(const syntax::Program& program, semantics::PolicyName policy,
-                  const semantics::Bounds& bounds, const Effort& effort = {});
+/// Returns the machine and solver that `heapsum run` has with these options.
+std::shared_ptr<task::Engine> engine_for(const syntax::Program& program, Explorer policy,
+                                         const semantics::Bounds& bounds, guard::Terms& terms,
+                                         const Effort& effort,
+                                         explore::Merge merge = explore::Merge::none);
+
+/// `ended` is one of e.ended, under any policy and with any sets.
+std::optional<Instance> instance_of(const syntax::Program& program, const Explored& e,
+                                    const semantics::Config& ended,
+                                    const semantics::InputHeap& heap);
+
+Explored explored(const syntax::Program& program, Explorer policy, const semantics::Bounds& bounds,
+                  const Effort& effort = {});
 /// Of flows that came together at one place, so many are told one by one.
 inline constexpr std::size_t kMostCases = 16;
 

@@ -34,11 +34,13 @@ std::string text_of(const std::string& file) {
 }
 
 void expect_related(const syntax::Program& program, const Bounds& bounds, Tally& tally) {
-  const bisim::Result result = bisimulated(program, bounds);
-  EXPECT_EQ(bisimulation_violation(result), "");
-  EXPECT_GE(result.left_ended, result.right_ended);
-  EXPECT_GT(result.pairs, 0U);
-  tally["pairs of related states"] += result.pairs;
+  for (const task::Sets sets : {task::Sets::deferred, task::Sets::listed}) {
+    const bisim::Result result = bisimulated(program, bounds, {}, UINT64_MAX, {.sets = sets});
+    EXPECT_EQ(bisimulation_violation(result), "");
+    EXPECT_GE(result.left_ended, result.right_ended);
+    EXPECT_GT(result.pairs, 0U);
+    tally["pairs of related states"] += result.pairs;
+  }
   ++tally["programs and bounds"];
 }
 
@@ -167,7 +169,10 @@ std::optional<std::string> random_violation(const syntax::Program& program, cons
 
 std::optional<std::string> lazy_and_summary(const syntax::Program& program, const Bounds& bounds,
                                             Tally& tally) {
-  return random_violation(program, bounds, tally);
+  const std::uint64_t skipped = tally[kSkipped];
+  if (const auto wrong = random_violation(program, bounds, tally, {.sets = task::Sets::deferred}))
+    return "deferred sets: " + *wrong;
+  return tally[kSkipped] > skipped ? std::nullopt : random_violation(program, bounds, tally);
 }
 
 TEST(RandomBisimulation, HoldsOnRandomProgramsOfReferencesAndBools) {
@@ -269,7 +274,9 @@ INSTANTIATE_TEST_SUITE_P(Policies, RandomLazierBisimulation,
                                            Policies{PolicyName::lazier_sharp, PolicyName::summary},
                                            Policies{PolicyName::lazy, PolicyName::lazier},
                                            Policies{PolicyName::lazy, PolicyName::lazier_sharp},
-                                           Policies{PolicyName::lazier, PolicyName::lazier_sharp}));
+                                           Policies{PolicyName::lazier, PolicyName::lazier_sharp},
+                                           Policies{PolicyName::lazier_sharp, PolicyName::summary,
+                                                    task::Sets::deferred}));
 
 TEST(RandomBisimulation, HoldsOnRandomProgramsWithIntegers) {
   const Tally tally = expect_of_random_programs({.count = 800, .vocabulary = {}}, lazy_and_summary);

@@ -40,7 +40,8 @@ std::optional<std::string> violation(const syntax::Program& program,
                                      const semantics::Bounds& bounds, Tally& tally) {
   const Explored lazy = explored(program, PolicyName::lazy, bounds, kSmallEffort);
   const Explored summary = explored(program, PolicyName::summary, bounds, kSmallEffort);
-  for (const Explored* e : {&lazy, &summary}) {
+  const Explored deferred = explored(program, kDeferred, bounds, kSmallEffort);
+  for (const Explored* e : {&lazy, &summary, &deferred}) {
     if (e->result.stop == explore::Stop::finished) continue;
     ++tally[kSkipped];
     return std::nullopt;
@@ -54,6 +55,7 @@ std::optional<std::string> violation(const syntax::Program& program,
     });
     return "a flow that two final summary states have: " + *twice;
   }
+  if (flows(deferred) != summary_flows) return "other flows with deferred sets";
   if (lazy_flows.size() < summary_flows.size()) return "fewer lazy paths than flows";
   tally["flows"] += found.size();
   tally["lazy paths"] += lazy_flows.size();

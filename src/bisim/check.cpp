@@ -4,11 +4,13 @@
 
 #include "completion.hpp"
 
+#include <heapsum/semantics/unbound.hpp>
+
 namespace heapsum::bisim {
 
 Side side_of(const syntax::Program& program, semantics::Machine& machine, guard::Terms& terms,
              guard::Oracle& oracle) {
-  Side side{terms, oracle, machine.start(),
+  Side side{terms, oracle, semantics::start_on_demand(machine),
             [&machine](semantics::Config& c, std::vector<semantics::Config>& forks) {
               machine.step(c, forks);
             }};

@@ -18,6 +18,7 @@
 #include "wording.hpp"
 
 #include <heapsum/explore/flow.hpp>
+#include <heapsum/semantics/unbound.hpp>
 
 namespace heapsum::bisim {
 
@@ -64,13 +65,32 @@ class Walk {
 
  private:
   void walk() {
-    std::vector<LeftState> start;
-    for (Config& c : left_.start) start.push_back({std::move(c)});
-    match(std::move(start), std::move(right_.start), 0, {});
+    while (std::ranges::any_of(right_.start, semantics::is_unbound) && may_go_on()) {
+      const auto at =
+          std::find_if(right_.start.rbegin(), right_.start.rend(), semantics::is_unbound).base() -
+          1;
+      const std::vector<Config> next = successors(right_, *at);
+      right_.start.insert(right_.start.erase(at), next.begin(), next.end());
+    }
+    if (result_.stop == explore::Stop::finished) begin(std::move(left_.start), {});
     if (!share_.from.empty()) follow_route();
     while (!waiting_.empty() && may_go_on()) {
       if (waiting_.size() > 1 && share_.is_wanted && share_.is_wanted()) give_oldest();
       advance_newest();
+    }
+  }
+
+  /// A left state with unbound parameters waits as a batch of its own.
+  void begin(std::vector<Config> states, Way way) {
+    if (std::ranges::none_of(states, semantics::is_unbound)) {
+      std::vector<LeftState> left;
+      for (Config& c : states) left.push_back({std::move(c)});
+      return match(std::move(left), right_.start, 0, std::move(way));
+    }
+    for (std::uint32_t i = 0; i < states.size(); ++i) {
+      if (note(states[i])) continue;
+      waiting_.push_back({{}, {{std::move(states[i])}}, {}, way.route, {.splits = 1}});
+      if (share_.is_wanted) waiting_.back().route.push_back(i);
     }
   }
 
@@ -121,6 +141,9 @@ class Walk {
 
   void advance(Pair pair) {
     if (pair.right.ended()) return finish(pair);
+    if (semantics::is_unbound(pair.left[0].state))
+      return begin(successors(left_, std::move(pair.left[0].state)),
+                   {{}, {}, std::move(pair.route), pair.batch});
     if (pair.left.size() > pair.batch.most_states()) return split(std::move(pair));
     if (is_at_head(program_, pair.right) && has_come_back(pair)) return;
     Way way{pair.right, pair.visited, std::move(pair.route), pair.batch};

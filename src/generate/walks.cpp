@@ -57,6 +57,7 @@ constexpr auto kProductions = std::to_array<Production>({
   {Feature::numbers, 'C', "((#V $ key) < #N)"}, {Feature::numbers, 'C', "((#R $ key) = #N)"}, {Feature::numbers, 'C', "(#R $ seen)"},
   {Feature::numbers, 'S', "(#V $ key := (#N + 1))"}, {Feature::numbers, 'S', "(#V $ seen := (#N < 1))"},
   {Feature::numbers, 'S', "(x $ visits := ((x $ visits) + 1))"}, {Feature::numbers, 'S', "(6 / #N)"},
+  {Feature::numbers, 'N', "(bits (sqrt 2.0f))"},
 
   {Feature::allocation, 'S', "(#V $ #F := (new Node))"},
   {Feature::allocation, 'S', "(var Node n := (new Node) in (begin (n $ #F := #R) (#V $ #F := n) (y := n)))"},
@@ -90,7 +91,7 @@ constexpr auto kProductions = std::to_array<Production>({
 
   {Feature::jumps, 'L', "(while (x != null) (begin (y := x) (x := (x $ next)) (if #C (continue) else true) #S (break)))"},
   {Feature::jumps, 'L', "(blocks (head (if (x = null) (goto done) else (begin #S (x := (x $ next)) (goto head)))) (done true))"},
-  {Feature::jumps, 'S', "(if #C (unsupported \"a call\") else true)"},
+  {Feature::jumps, 'S', "(if #C (unsupported \"a call\") else true)"}, {Feature::jumps, 'S', "(begin)"},
 
   {Feature::attributes, 'A', ":owned"}, {Feature::attributes, 'A', ":unshared"}, {Feature::attributes, 'A', ":ghost"},
 });

@@ -33,7 +33,7 @@ std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const
   if (!is_plain_summary(program, settings)) return solver::make_chain(terms, options);
   if (settings.sets == Sets::deferred && semantics::deferred::obstacle(program, bounds).empty())
     return solver::make_trace_solver(terms, options);
-  options.table_rows = kTableRows;
+  if (options.table_rows == 0) options.table_rows = kTableRows;
   return solver::make_chain(terms, options);
 }
 
@@ -43,7 +43,7 @@ semantics::Bounds with_sharing(const syntax::Program& program, const Settings& s
   // The names of a Java input need one field for each choice.
   if (is_plain_summary(program, settings) && settings.shares_choices &&
       !program.is_from_class_files() && !bounds.has_published_rule)
-    bounds.shares_from = kSharesFrom;
+    bounds.shares_from = std::min(bounds.shares_from, kSharesFrom);
   return bounds;
 }
 

@@ -63,6 +63,8 @@ class Reading {
     return model;
   }
 
+  [[nodiscard]] const std::map<Location, ObjectIndex>& objects() const { return object_of_; }
+
  private:
   /// Those of objects that are known by now, of a class with that field.
   void read_symbols() {
@@ -156,11 +158,12 @@ ModelPtr model_of(const guard::Terms& terms, const Config& ended, const InputHea
   return Reading(terms, ended, heap).model();
 }
 
-Config resolved_as(const syntax::Program& program, const guard::Terms& terms, const Config& ended,
-                   const InputHeap& heap) {
+std::optional<Instance> instance_of(const syntax::Program& program, const guard::Terms& terms,
+                                    const Config& ended, const InputHeap& heap) {
   Reading reading(terms, ended, heap);
-  reading.model();
-  return reading.resolved(program);
+  const ModelPtr model = reading.model();
+  if (!model) return std::nullopt;
+  return Instance{reading.resolved(program), model, reading.objects()};
 }
 
 bool represents(const guard::Terms& terms, const Config& ended, const InputHeap& heap) {

@@ -3,6 +3,9 @@
 // other, and evaluates the path condition.
 #pragma once
 
+#include <map>
+#include <optional>
+
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/model.hpp>
 #include <heapsum/semantics/config.hpp>
@@ -15,10 +18,17 @@ namespace heapsum::testing {
 guard::ModelPtr model_of(const guard::Terms& terms, const semantics::Config& ended,
                          const semantics::InputHeap& heap);
 
-/// The state, where what a lazier policy left open is what the heap has there. Requires: the heap
-/// satisfies the path condition.
-semantics::Config resolved_as(const syntax::Program& program, const guard::Terms& terms,
-                              const semantics::Config& ended, const semantics::InputHeap& heap);
+/// A path on one concrete heap.
+struct Instance {
+  semantics::Config state;  // with listed sets; what a lazier policy left open is resolved
+  guard::ModelPtr model;
+  std::map<semantics::Location, semantics::ObjectIndex> objects;  // of the existing input locations
+};
+
+/// Returns nothing if the heap does not satisfy the path condition.
+std::optional<Instance> instance_of(const syntax::Program& program, const guard::Terms& terms,
+                                    const semantics::Config& ended,
+                                    const semantics::InputHeap& heap);
 
 /// True where the heap satisfies the path condition of `ended`.
 bool represents(const guard::Terms& terms, const semantics::Config& ended,

@@ -39,7 +39,7 @@ bool shares_a_choice(const semantics::Config& c) {
   return false;
 }
 
-/// Compares a summary that has both mechanisms with the interpreter, and with a summary that has neither.
+/// Compares a summary that has both mechanisms with the interpreter, and with a summary that has the usual thresholds.
 std::optional<std::string> violation(const syntax::Program& program, Bounds bounds, Tally& tally) {
   const auto plain = compared(program, bounds, tally);
   if (!plain) return std::nullopt;
