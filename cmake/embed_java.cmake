@@ -18,6 +18,6 @@ add_custom_command(OUTPUT embedded_models.cpp
 target_sources(heapsum_models PRIVATE ${PROJECT_BINARY_DIR}/embedded_models.cpp)
 set_source_files_properties(${PROJECT_BINARY_DIR}/embedded_models.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
-foreach(room jml jvm programs)
+foreach(room jml jvm)
   target_include_directories(heapsum_${room} PRIVATE ${PROJECT_BINARY_DIR}/generated)
 endforeach()

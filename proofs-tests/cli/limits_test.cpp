@@ -71,7 +71,7 @@ TEST(MaxPaths, StopsTheExploration) {
 TEST(Trace, NamesTheRulesOnStandardError) {
   const ToolRun run = heapsum({"run", kEndless, "--k", "0", "--trace", "-q"});
   EXPECT_EQ(run.exit_code, 0);
-  EXPECT_EQ(run.err.rfind("→ summary/initialise ", 0), 0U) << run.err.substr(0, 200);
+  EXPECT_EQ(run.err.rfind("→ deferred/initialise ", 0), 0U) << run.err.substr(0, 200);
   EXPECT_NE(run.err.find("\n→ ceks/branch-eval "), std::string::npos);
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "intrinsics/sequence.hpp"
+#include "policies/deferred/store.hpp"
 
 namespace heapsum::semantics::intrinsics {
 
@@ -156,7 +157,9 @@ Returned with_tail(const Call& call) {
     return allocated(call, *length, splice.elements_from(0), splice.size());
   const Reference old = call.reference(0);
   Heap& heap = call.c.heap;
-  if (!old.is_certain() || old.location().is_input() ||
+  const bool is_in_trace =
+      call.c.is_deferred() && deferred::Store(call.s, call.c).has_term(old.location());
+  if (!old.is_certain() || old.location().is_input() || is_in_trace ||
       most_elements(heap[old.location()]) < splice.size())
     return allocated(call, *length, splice.elements_from(0),
                      std::max(2 * splice.size(), kLeastRoom));

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "intrinsics/sequence.hpp"
+#include "policies/policy.hpp"
 
 namespace heapsum::semantics::intrinsics {
 
@@ -121,7 +122,8 @@ NumberTerm in_rows(const Call& call, const Sequence& table, std::int64_t first, 
 
 Returned same_chars(const Call& call) {
   guard::Terms& terms = call.s.terms;
-  const Formula identical = same_reference(call.s, call.reference(0), call.reference(1));
+  const Formula identical =
+      call.s.policy.tests->same(call.s, call.c, call.reference(0), call.reference(1));
   if (identical.is_true()) return identical;
   const Sequence a(call, 0), b(call, 1);
   const Sequence &known = a.length().is_literal() ? a : b, &other = a.length().is_literal() ? b : a;

@@ -8,6 +8,8 @@
 #include <heapsum/guard/extent.hpp>
 #include <heapsum/guard/walk.hpp>
 
+#include "policies/deferred/store.hpp"
+
 namespace heapsum::semantics::intrinsics {
 
 namespace {
@@ -30,8 +32,9 @@ class Extents {
     return t.is_literal() ? terms_.extent(t) : known_.at(t.node());
   }
 
-  [[nodiscard]] guard::Extent of(const guard::NumberNode& n) const {
-    if (n.kind == guard::NumberKind::symbol) return of_symbol(n);
+  guard::Extent of(const guard::NumberNode& n) {
+    if (n.kind == guard::NumberKind::symbol)
+      return call_.c.is_deferred() ? of_read(n) : of_symbol(n);
     if (n.kind != guard::NumberKind::if_then_else)
       return guard::extent_of(n, known(n.left), known(n.right));
     guard::Extent all = guard::extent_of(n, known(n.left), known(n.right));
@@ -43,6 +46,29 @@ class Extents {
     if (is_minimum) all.range.greatest = std::min(a.greatest, b.greatest);
     if (is_maximum) all.range.least = std::max(a.least, b.least);
     return all;
+  }
+
+  /// A deferred read yields the content at entry, or one of the written values.
+  guard::Extent of_read(const guard::NumberNode& n) {
+    guard::TraceView& view = call_.s.traces->view();
+    view.follow(call_.c.trace);
+    const guard::Place at = view.numbers[n.symbol]->place;
+    const guard::IntRange all = guard::range_of(n.type);
+    if (at.access == nullptr) return {all};
+    guard::IntRange range{0, 0};
+    if (std::ranges::any_of(view.signature.kinds[at.access->all.holders], &guard::Kind::is_input)) {
+      const ClassId of(at.access->owner);
+      if (at.access->slot != syntax::kLength.value || !syntax::is_array(call_.s.program, of))
+        return {all};
+      range.greatest = call_.s.bounds.room_in(call_.s.program, of);
+    }
+    for (guard::WriteId w = at.after; w != guard::kAtEntry; w = view.before(w)) {
+      const auto value = std::get<NumberTerm>(view.write(w).value);
+      if (value.is_float()) return {all};
+      const guard::IntRange one = (value.is_literal() ? known(value) : of(value)).range;
+      range = {std::min(range.least, one.least), std::max(range.greatest, one.greatest)};
+    }
+    return {range};
   }
 
   [[nodiscard]] guard::Extent of_symbol(const guard::NumberNode& n) const {
@@ -75,8 +101,17 @@ Value fresh(const Call& call, syntax::Type::Kind kind) {
   return primitive_unknown(call.s.terms, call.c, {}, {kind, {}});
 }
 
-Sequence::Sequence(const Call& call, std::size_t argument)
-    : call_(call), arrays_(live_objects(call.s, call.c, call.reference(argument))) {
+Sequence::Sequence(const Call& call, std::size_t argument) : call_(call) {
+  if (call.c.is_deferred()) {
+    deferred::Store store(call.s, call.c);
+    const Location array = call.reference(argument).location();
+    if (store.kinds(array) == guard::kOnlyNull) return;
+    arrays_ = LocationSet(array);
+    length_ = std::get<NumberTerm>(store.read(array, syntax::kLength));
+    size_ = std::min<std::int64_t>(store.room(array), bounded_range(call, length_).greatest);
+    return;
+  }
+  arrays_ = live_objects(call.s, call.c, call.reference(argument));
   if (arrays_.empty()) return;
   length_ = length_of(call.s, call.c, Reference(arrays_, nullptr));
   for (const auto& [guard, l] : arrays_) {
@@ -90,6 +125,12 @@ Sequence::Sequence(const Call& call, std::size_t argument)
 }
 
 NumberTerm Sequence::operator[](std::int64_t index) const {
+  if (call_.c.is_deferred()) {
+    if (index < 0 || index >= size_) return {};
+    return std::get<NumberTerm>(
+        deferred::Store(call_.s, call_.c)
+            .read(arrays_[0].value, syntax::element_slot(static_cast<std::size_t>(index))));
+  }
   std::optional<NumberTerm> all;
   for (std::size_t i = arrays_.size(); i-- > 0;) {
     const auto& [guard, l] = arrays_[i];

@@ -9,6 +9,7 @@
 
 #include "intrinsics/intrinsics.hpp"
 #include "intrinsics/sequence.hpp"
+#include "policies/deferred/store.hpp"
 #include "policies/policy.hpp"
 
 namespace heapsum::semantics::intrinsics {
@@ -28,6 +29,10 @@ Returned select_primitive(const Call& call) {
 Returned select_reference(const Call& call) {
   const Formula condition = call.truth(0);
   if (condition.is_constant()) return call.arguments[condition.is_true() ? 1 : 2];
+  if (call.c.is_deferred())
+    return Reference(
+        deferred::Store(call.s, call.c)
+            .either(condition, call.reference(1).location(), call.reference(2).location()));
   LocationSet set = strengthen(call.s, call.c, call.reference(1), call.reference(2), condition);
   if (set.empty()) return {};
   return Reference(std::move(set), nullptr);
@@ -42,12 +47,12 @@ Returned between(const Call& call) {
 Returned is_literal(const Call& call) { return guard::constant(call.number(0).is_literal()); }
 Returned is_constant(const Call& call) { return guard::constant(call.truth(0).is_constant()); }
 Returned same(const Call& call) {
-  return same_reference(call.s, call.reference(0), call.reference(1));
+  return call.s.policy.tests->same(call.s, call.c, call.reference(0), call.reference(1));
 }
 
 Returned is_instance(const Call& call) {
-  return instance_guard(call.s, call.c, call.reference(0),
-                        call.method.parameters[1].type.resolved.of);
+  return call.s.policy.tests->instance(call.s, call.c, call.reference(0),
+                                       call.method.parameters[1].type.resolved.of);
 }
 
 Returned most(const Call& call) {
@@ -102,10 +107,8 @@ char letter(const syntax::Program& program, syntax::Type type) {
 }  // namespace
 
 const Intrinsic* find(const syntax::Program& program, MethodId m) {
-  constexpr std::string_view kClass = "HeapsumIntrinsics";
   const syntax::Method& method = program[m];
-  if (method.kind != syntax::Method::Kind::of_class || program[method.owner].name != kClass)
-    return nullptr;
+  if (!method.is_intrinsic || method.kind != syntax::Method::Kind::of_class) return nullptr;
   const std::string_view name = std::string_view(method.name).substr(0, method.name.find('-'));
   std::string types;
   for (const syntax::Parameter& p : method.parameters) types += letter(program, p.type.resolved);
@@ -130,7 +133,7 @@ void apply(const Intrinsic& intrinsic, const Call& call, syntax::ExprId at,
   for (std::size_t i = 0; i < call.arguments.size(); ++i) {
     if (!std::holds_alternative<Reference>(call.arguments[i])) continue;
     const Reference r = call.reference(i);
-    if (is_symbolic(r))
+    if (is_symbolic(r) && !call.c.is_deferred())
       return identified(s, call.c, r, [&](Config& side, const Reference&) {
         apply(intrinsic, {s, side, call.method, call.arguments}, at, then);
       });
@@ -144,11 +147,13 @@ void apply(const Intrinsic& intrinsic, const Call& call, syntax::ExprId at,
 
 namespace heapsum::semantics {
 
+/// Copies run their bodies too, because their elements beyond the length depend on what is known.
 void answer_nothing_known(syntax::Program& program) {
   for (std::size_t i = 0; i < program.methods.size(); ++i)
     if (const auto* one = intrinsics::find(program, MethodId(i));
-        one != nullptr && (one->name == "isKnown" || one->name == "most"))
-      program.methods[i].name.insert(0, "plain-");
+        one != nullptr &&
+        (one->name == "isKnown" || one->name == "most" || one->types.ends_with('[')))
+      program.methods[i].is_intrinsic = false;
 }
 
 }  // namespace heapsum::semantics

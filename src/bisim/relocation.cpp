@@ -113,8 +113,14 @@ void Relocation::add_unknowns(Config& to) {
 }
 
 void Relocation::add_path(Config& to) const {
-  for (const Formula f : c_.path.conjuncts())
-    if (!is_pick(terms_, f)) to.path = to.path.with(f, nullptr);
+  const std::vector<semantics::Event> choices = c_.history.of_input();
+  for (const guard::PathNode* node : c_.path.after(0)) {
+    const Formula f = node->conjunct;
+    if (is_pick(terms_, f)) continue;
+    const bool is_test =
+        !node->is_fact && std::ranges::count(choices, f, &semantics::Event::added) == 0;
+    to.path = is_test ? to.path.with(f, nullptr) : to.path.with_fact(f, nullptr);
+  }
 }
 
 /// An array or string that nobody has looked at has a length that is unknown, as lazy would have it.

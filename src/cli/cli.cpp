@@ -11,6 +11,8 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/match.hpp>
 
+#include <heapsum/base/edition.hpp>
+#include <heapsum/lower/counts.hpp>
 #include <heapsum/options/options.hpp>
 #include "allocator.hpp"
 #include "commands/check.hpp"
@@ -37,28 +39,43 @@ namespace heapsum::cli {
 
 namespace {
 
+[[maybe_unused]] void print_lowering(const lower::Counts& counts) {
+  const auto print = [](std::string_view where, const lower::Counts::Bodies& bodies) {
+    if (bodies.lowered > 0)
+      fmt::print(stderr, "bodies lowered {}: {} ({} distinct)\n", where, bodies.lowered,
+                 bodies.distinct);
+  };
+  print("into the store", counts.stored);
+  print("as drivers", counts.entries);
+  print("for symbolic inputs", counts.whole);
+}
+
 int run_command(const options::Command& command, cluster::Job* job) {
-  return std::visit(
+  const auto core =
       match{[&](const options::Run& o) { return run(o, job); },
-            [](const options::Effects& o) { return run_effects(o); },
-            [](const options::Contract& o) { return run_contract(o); },
-            [&](const options::View& o) { return run_view(o, job); },
             [](const options::Diff& o) { return run_diff(o); },
-            [&](const options::Equiv& o) { return run_equiv(o, job); },
             [&](const options::Compare& o) { return run_compare(o, job); },
-            [&](const options::Check& o) { return run_check(o, job); },
-            [&](const options::Scan& o) { return run_scan(o, job); },
-            [](const options::Testgen& o) { return run_testgen(o); },
-            [](const options::Show& o) { return run_show(o); },
-            [](const options::Weave& o) { return run_weave(o); },
-            [](const options::JavaLibrary& o) { return run_java_library(o); },
-            [](const options::Lower& o) { return run_lower(o); },
-            [](const options::Enumerate& o) { return run_enumerate(o); },
-            [](const options::Prob& o) { return run_prob(o); },
-            [](const options::Sample& o) { return run_sample(o); },
             [](const options::Texts& o) { return run_texts(o); },
-            [](const options::Ended& end) { return end.is_mistake ? kUsage : kDone; }},
-      command);
+            [](const options::Ended& end) { return end.is_mistake ? kUsage : kDone; }};
+#ifdef HEAPSUM_CORE_BUILD
+  const auto others = [](const auto&) { return kUsage; };  // the parser does not have them
+#else
+  const auto others = match{[](const options::Effects& o) { return run_effects(o); },
+                            [](const options::Contract& o) { return run_contract(o); },
+                            [&](const options::View& o) { return run_view(o, job); },
+                            [&](const options::Equiv& o) { return run_equiv(o, job); },
+                            [&](const options::Check& o) { return run_check(o, job); },
+                            [&](const options::Scan& o) { return run_scan(o, job); },
+                            [](const options::Testgen& o) { return run_testgen(o); },
+                            [](const options::Show& o) { return run_show(o); },
+                            [](const options::Weave& o) { return run_weave(o); },
+                            [](const options::JavaLibrary& o) { return run_java_library(o); },
+                            [](const options::Lower& o) { return run_lower(o); },
+                            [](const options::Enumerate& o) { return run_enumerate(o); },
+                            [](const options::Prob& o) { return run_prob(o); },
+                            [](const options::Sample& o) { return run_sample(o); }};
+#endif
+  return std::visit(match{core, others}, command);
 }
 
 }  // namespace
@@ -66,9 +83,12 @@ int run_command(const options::Command& command, cluster::Job* job) {
 int run_command_line(int argc, char** argv, cluster::Link* link) {
   tune_allocator();
   try {
-    if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
-    options::Invocation invocation = options::read(argc, argv);
-    const int code = run_job(std::move(invocation), link, run_command);
+    if constexpr (kIsFullBuild)
+      if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
+    const options::Invocation invocation = options::read(argc, argv);
+    const int code = run_job(invocation, link, run_command);
+    if constexpr (kIsFullBuild)
+      if (invocation.job.stats) print_lowering(lower::counts());
     return code != kDone || Output("").finish() ? code : kUsage;
   } catch (const WriteFailure& failure) {
     return complain(failure.what(), kUsage);

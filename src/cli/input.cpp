@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/apps/prob/profile.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
@@ -14,7 +13,8 @@ namespace heapsum::cli {
 
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
                                                      const std::string& encoding,
-                                                     const syntax::Program& program) {
+                                                     const report::FrontEnd& source) {
+  const syntax::Program& program = source.program();
   if (file.empty()) return semantics::default_input_heap(program);
   const auto text = read_text_file(file, TextKind::json, encoding);
   if (!text) return Failure{text.error()};
@@ -23,16 +23,9 @@ Result<semantics::InputHeap, std::string> read_input(const std::string& file,
   };
   const auto literal = report::heap_from_json(text.value());
   if (!literal) return complaint(literal.error());
-  auto heap = report::resolve(program, literal.value());
+  auto heap = report::resolve(program, source.adapted(literal.value()));
   if (!heap) return complaint(heap.error());
   return std::move(heap).value();
-}
-
-std::string add_profile(const std::string& file, const std::string& encoding, prob::Settings& to) {
-  if (file.empty()) return {};
-  auto text = read_text_file(file, TextKind::json, encoding);
-  if (!text) return text.error();
-  return prob::add_profile(file, std::move(text).value(), to);
 }
 
 }  // namespace heapsum::cli

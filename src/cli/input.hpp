@@ -6,6 +6,7 @@
 
 #include <heapsum/apps/prob/prob.hpp>
 #include <heapsum/base/result.hpp>
+#include <heapsum/report/front_end.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/syntax/ast.hpp>
 
@@ -14,7 +15,7 @@ namespace heapsum::cli {
 /// From a file with a heap literal; without one, the entry's object with default fields. Errors are ready to print.
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
                                                      const std::string& encoding,
-                                                     const syntax::Program& program);
+                                                     const report::FrontEnd& source);
 
 /// What the file says of inputs, into the settings; nothing where no file is named. Empty: it is there; else the error, ready to
 /// print.

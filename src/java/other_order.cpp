@@ -5,6 +5,7 @@
 #include <optional>
 
 #include <heapsum/lower/order_input.hpp>
+#include <heapsum/semantics/deferred.hpp>
 
 namespace heapsum::java {
 
@@ -32,6 +33,12 @@ bool has_other_order(const syntax::Program& program, const semantics::InputHeap&
 bool has_other_order(const syntax::Program& program, const semantics::Config& state) {
   const auto slot = order_slot(program);
   if (!slot) return false;
+  if (state.is_deferred())
+    return semantics::deferred::has_tested(state, [&](const guard::Symbol& read) {
+      const guard::Access* field = read.place.access;
+      return field != nullptr && syntax::ClassId(field->owner) == program.statics &&
+             field->slot == slot;
+    });
   const auto& fields = state.heap[semantics::Location::input(statics_object(program))].fields;
   if (*slot >= fields.size()) return false;
   const auto* is_other = std::get_if<guard::Formula>(&fields[*slot]);

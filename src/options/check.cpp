@@ -202,8 +202,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     check_contracts(into.what, into.how.how);
     into.how.is_raising_brief = says_nothing_of_bounds(check);
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
-    into.how.may_merge_strings = leaves_merging_open(check, into.how.how);
-    into.how.may_merge = flags.are_raised && into.how.may_merge_strings;
+    into.how.may_merge = leaves_merging_open(check, into.how.how);
     into.reports = wishes(check, flags);
     if (into.watch && into.what.program == "-")
       throw CLI::ValidationError("--watch: standard input cannot be watched");

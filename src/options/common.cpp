@@ -300,6 +300,7 @@ void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
   add_text(command, "--class", of_class,
            fmt::format("{} all methods of class C (default: {})", doing, otherwise), "C");
   add_mode(command, how.mode, Modes::symbolic);
+  add_sets(command, how);
   add_whole(command, "-j,--jobs", how.jobs, "Work on N methods in parallel; the result is the same",
             kJobs);
 }

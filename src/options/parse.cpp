@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include <heapsum/base/edition.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/options/options.hpp>
 #include "check.hpp"
@@ -40,7 +41,9 @@ void print_mistake(const CLI::App& app, const std::vector<std::string>& given,
   const auto command = app.get_subcommands();
   const std::string what = mistake_in(app, given, wrong);
   fmt::print(stderr, "heapsum: error: {}\n", what);
-  if (what.find("\n  hint: ") == std::string::npos)
+  if (!kIsFullBuild && command.empty())
+    fmt::print(stderr, "  hint: {}\n", kHintOfCoreBuild);
+  else if (what.find("\n  hint: ") == std::string::npos)
     fmt::print(stderr, "  hint: heapsum {}--help shows the usage\n",
                command.empty() ? "" : command[0]->get_name() + " ");
 }
@@ -138,6 +141,8 @@ Commands add_commands(CLI::App& app, All& all, std::string_view only) {
   list.add("diff", "Check step by step that two policies agree on a program", add_diff, all.diff);
   list.add("compare", "Compare the path counts and costs of policies at several bounds",
            add_compare, all.compare);
+  for (const char* name : {"run", "compare"}) add_job(*app.get_subcommand(name), all.job);
+#ifndef HEAPSUM_CORE_BUILD
   list.add("check", "Check the methods of a class, and show a counterexample for each defect",
            add_check, all.check, all.check_flags);
   list.add("scan", "Search a Java project for bugs, and show the calls that cause each", add_scan,
@@ -155,7 +160,7 @@ Commands add_commands(CLI::App& app, All& all, std::string_view only) {
   list.section("Inspection commands");
   list.add("view", "Write an HTML page with source, paths, heaps and verdicts", add_view, all.view,
            all.view_flags);
-  for (const char* name : {"run", "compare", "check", "view", "scan", "equiv"})
+  for (const char* name : {"check", "view", "scan", "equiv"})
     add_job(*app.get_subcommand(name), all.job);
   list.add("effects", "Show what a method writes, allocates and unlinks on each path", add_effects,
            all.effects);
@@ -168,6 +173,7 @@ Commands add_commands(CLI::App& app, All& all, std::string_view only) {
            all.weave);
   list.add("java-library", "Write the source and jar of heapsum.Any, which returns symbolic values",
            add_java_library, all.java_library);
+#endif
   list.add_generated("completion", "Print a completion script for a shell", add_completion,
                      all.completion);
   list.add_generated("man", "Print manual pages", add_man, all.man);

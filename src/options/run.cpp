@@ -150,8 +150,8 @@ void check_smt(const Run& o) {
           fmt::format("the format smt2 cannot express {}\n  hint: {}", what, hint));
   };
   constexpr std::string_view kInJson = "--format json has each path as a graph";
-  refuse(programs::is_java(o.what.program), "a Java program",
-         "heapsum lower prints it as Javalite, which can be exported");
+  refuse(programs::is_java(o.what.program) && o.what.entry.empty(), "a concrete run of main",
+         "name a method with --entry");
   refuse(o.how.mode.policy != semantics::PolicyName::summary, "the paths of this --mode",
          "use --mode summary");
   refuse(o.how.merge != explore::Merge::none, "merged paths", kInJson);

@@ -10,8 +10,6 @@
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/base/unicode.hpp>
-#include <heapsum/programs/deadline.hpp>
-#include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
@@ -140,48 +138,6 @@ Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& 
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;
-}
-
-Target java_target(const Wanted& wanted, lower::Lowered lowered) {
-  Target target{.file = wanted.program, .program = std::move(lowered.program)};
-  target.assumed = assumed_of(target.program, wanted);
-  target.java = std::move(lowered.names);
-  target.purpose = wanted.purpose;
-  target.encoding = wanted.encoding;
-  target.printing = std::move(lowered.printing);
-  target.unsupported = std::move(lowered.unsupported);
-  return target;
-}
-
-Result<Targets, std::string> read_with_classes(const Wanted& wanted, double timeout_seconds) {
-  Targets one{.file = wanted.program};
-  if (!is_java(wanted.program)) {
-    auto target = read_javalite(wanted);
-    if (!target) return Failure{target.error()};
-    one.methods.push_back(std::move(target).value());
-    return one;
-  }
-  const Clock::time_point asked = Clock::now();
-  auto opened = JavaSubject::open(wanted);
-  if (!opened) return Failure{opened.error()};
-  const Clock::time_point begin = counted_from(timeout_seconds, asked);
-  const Deadline end = deadline_after(timeout_seconds, begin);
-  opened.value()->end_at(end);
-  auto lowered = opened.value()->lowered(wanted.entry, syntax::Unfit::wrong, end);
-  if (!lowered) return Failure{lowered.error()};
-  Target target = java_target(wanted, std::move(lowered).value());
-  if (std::string wrong = set_regions(target, opened.value()->regions()); !wrong.empty())
-    return Failure{std::move(wrong)};
-  target.took = Clock::now() - begin;
-  one.methods.push_back(std::move(target));
-  one.java = std::move(opened).value();
-  return one;
-}
-
-Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds) {
-  auto one = read_with_classes(wanted, timeout_seconds);
-  if (!one) return Failure{one.error()};
-  return std::move(std::move(one).value().methods.front());
 }
 
 }  // namespace heapsum::programs

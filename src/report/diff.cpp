@@ -129,8 +129,8 @@ void write_indented(const Json& json, std::ostream& out) {
 Derivation derivation(const syntax::Program& program, const guard::Terms& terms,
                       const std::string& policy, const semantics::Config& state) {
   const std::vector<Event> events = state.history.events();
-  DescribedPlaces places(program);
-  const Naming naming(program, terms, state);
+  DescribedPlaces places(std::make_shared<const FrontEnd>(program));
+  const Naming naming(places.source(), terms, state);
   const std::vector<Decision> decided = decisions(places, naming, events);
   const std::vector<std::string> said = conditions(program, naming, events);
   Derivation made{policy, {}};

@@ -48,10 +48,12 @@ class Log {
   /// The fingerprint of earlier releases, which numbered all properties with the same expression.
   std::string property_fingerprint(const Defect& d) const {
     const auto before = std::ranges::count_if(f_.properties, [&](const Property& p) {
-      return p.kind == d.kind && p.where.file == d.where.file && p.where.text == d.where.text &&
+      return p.kind == d.kind && p.where.file == d.where.file &&
+             p.where.stable_text() == d.where.stable_text() &&
              std::tie(p.where.line, p.where.column) < std::tie(d.where.line, d.where.column);
     });
-    return hash_of(fmt::format("{}|{}|{}|{}", rule_id(d.kind), d.where.file, d.where.text, before));
+    return hash_of(
+        fmt::format("{}|{}|{}|{}", rule_id(d.kind), d.where.file, d.where.stable_text(), before));
   }
 
   static std::string kind_of(const Defect& d) {
@@ -74,7 +76,7 @@ class Log {
     const std::string found = path_of(d.where);
     const std::string& path = found.empty() ? d.where.file : found;
     const std::string subject =
-        fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.text);
+        fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.stable_text());
     SarifLog::Finding all{.rule = rule_id(d.kind),
                           .kind = d.unconfirmed.empty() ? "fail" : "review",
                           .level = d.unconfirmed.empty() ? "error" : "none",

@@ -56,6 +56,7 @@ void add_attributes(Pieces& p, const Method& method) {
   add_flag(p, attribute::kConstructor, method.role == Method::Role::constructor);
   add_flag(p, attribute::kWrapper, method.role == Method::Role::wrapper);
   add_flag(p, attribute::kLibrary, method.is_library);
+  add_flag(p, attribute::kIntrinsic, method.is_intrinsic);
 }
 
 void add_attributes(Pieces& p, const Program& program) {

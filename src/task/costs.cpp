@@ -39,7 +39,7 @@ report::Stats costs_of(const syntax::Program& program, const solver::Stats& aske
   for (const solver::SlowQuestion& slow : asked.slowest)
     stats.slowest.push_back(
         {slow.seconds, slow.answerer, slow.conjuncts,
-         shown(report::describe(program, syntax::ExprId(std::size_t{slow.place})))});
+         shown(report::located(program, syntax::ExprId(std::size_t{slow.place}), {}))});
   return stats;
 }
 

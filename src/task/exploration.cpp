@@ -71,7 +71,7 @@ class Exploration {
     report::PathFinding path = desk.describe(ended, writer_->formulas());
     if (!wish_.witness) return path;
     if (const auto input = desk.input_of(ended))
-      path.witness = report::describe({task_.program(), task_.target.java}, *input);
+      path.witness = task_.target.front_end()->described(*input);
     return path;
   }
 
@@ -197,8 +197,8 @@ class Exploration {
 }  // namespace
 
 report::Head head_of(const Task& task) {
-  return {tool_version(), solver_version(), task.target.file,
-          report::DescribedPlaces(task.program(), task.target.java).entry(), shown_options(task)};
+  return {tool_version(), solver_version(), task.target.file, task.target.front_end()->entry(),
+          shown_options(task)};
 }
 
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,

@@ -92,13 +92,13 @@ bool is_among(const BoundKinds& some, const BoundKinds& all) {
   return (all.heaps || !some.heaps) && (all.rounds || !some.rounds) && (all.arrays || !some.arrays);
 }
 
-std::string cut_text(const Task& task, const explore::CutAt& cut, std::uint64_t paths) {
+std::string cut_text(const Task& task, const report::FrontEnd& source, const explore::CutAt& cut,
+                     std::uint64_t paths) {
   const semantics::Bounds& bounds = task.bounds;
   if (cut.bound == semantics::Bound::inputs)
     return fmt::format("{} left {} without an input heap", input_bounds(task),
                        counted(paths, "path"));
-  const report::PlaceInSource at =
-      as_written(task.target, report::describe(task.program(), cut.where));
+  const report::PlaceInSource at = as_written(task.target, report::describe(source, cut.where));
   if (cut.bound == semantics::Bound::lengths)
     return fmt::format("{} cut {} (longer arrays) at {} {}", longest(task.bounds),
                        counted(paths, "path"), report::shown(at), shortened(at.text));
@@ -131,7 +131,8 @@ std::vector<std::string> reasons(const Task& task, const explore::Result& result
     list.push_back(fmt::format("{} left larger input heaps out", input_bounds(task)));
   if (result.arrays_left_out)
     list.push_back(longest(task.bounds) + " left longer arrays of the input out");
-  for (const auto& [cut, paths] : result.cuts) list.push_back(cut_text(task, cut, paths));
+  const auto source = task.target.front_end();
+  for (const auto& [cut, paths] : result.cuts) list.push_back(cut_text(task, *source, cut, paths));
   if (result.unsure > 0)
     list.push_back(fmt::format(
         "{} on a query that the solver could not decide",
@@ -156,7 +157,7 @@ std::vector<std::string> reasons(const Task& task, const explore::Result& result
 std::vector<std::string> reasons_of_program(const Task& task) {
   std::vector<std::string> list = task.target.not_checked;
   if (is_symbolic(task))
-    std::ranges::move(programs::unknown_classes(task.target), std::back_inserter(list));
+    std::ranges::move(task.target.front_end()->missing_inputs(), std::back_inserter(list));
   return list;
 }
 

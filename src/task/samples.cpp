@@ -30,6 +30,7 @@ bool is_math_function(const std::string& owner, const std::string& method) {
 Task briefly(Task task) {
   task.settings.merge = explore::Merge::none;
   task.settings.budget.work_share = kWorkOfShapes;
+  task.settings.sets = Sets::listed;  // each state has a model at hand
   task.searched_for = nullptr;
   task.effort = kBriefEffort;
   return task;

@@ -90,6 +90,13 @@ bool is_stack_variable(std::string_view variable);
 std::optional<syntax::ExprId> held_by(const syntax::Program& program, std::string_view variable,
                                       syntax::ExprId read);
 
+/// For a loop over an array, javac adds variables for the array, its length and the index.
+struct ForEachVariable {
+  std::optional<syntax::ExprId> copy_of;  // none for the index
+};
+std::optional<ForEachVariable> for_each_variable(const syntax::Program& program,
+                                                 std::string_view variable, syntax::ExprId read);
+
 struct ConstantOrigin {
   std::vector<char16_t> text{};
   bool is_class = false;  // the text is its name

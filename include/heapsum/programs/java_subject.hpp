@@ -60,6 +60,10 @@ class JavaSubject {
   /// From the entry, main where there is none; where `entry` names no class it is one of its own.
   Result<lower::Lowered, std::string> lowered(const std::string& entry, syntax::Unfit unfit,
                                               Deadline deadline);
+  Result<lower::OnDemand, std::string> lowered_in_part(const std::string& entry,
+                                                       const lower::Demand& demand) {
+    return on_demand(entry, syntax::Unfit::wrong, demand, Callees::as_wanted);
+  }
   /// The same on demand, with the regions and contracts of the entry.
   Result<Target, std::string> target(const std::string& entry, syntax::Unfit unfit,
                                      const lower::Demand& demand);

@@ -17,6 +17,7 @@
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/programs/java_subject.hpp>
 #include <heapsum/programs/wanted.hpp>
+#include <heapsum/report/front_end.hpp>
 #include <heapsum/syntax/ast.hpp>
 
 namespace heapsum::programs {
@@ -47,10 +48,21 @@ struct Target {
   Purpose purpose = Purpose::run;              // of a Java program
   std::string encoding{};                      // of the source of a Java program
   lower::Deferred deferred{};                  // methods that were not lowered yet
+
+  /// Returns the source language of the program. The target must outlive it.
+  [[nodiscard]] std::shared_ptr<const report::FrontEnd> front_end() const;
 };
 
+/// Explores a program with deferred methods. It returns where paths ended at unsupported code, or nothing if it cannot tell.
+using Probe = std::function<std::optional<std::set<syntax::ExprId>>(const Target&)>;
+
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.
-Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds);
+/// With a probe, it is lowered on demand.
+Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds,
+                                 const Probe& probe = {});
+
+/// Returns the target with Javalite as its front end, so that reports leave nothing of a lowered program out.
+Target as_javalite(Target target);
 
 /// A method of the class that cannot be started in.
 struct LeftOut {

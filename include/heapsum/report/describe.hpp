@@ -2,6 +2,7 @@
 // From ended paths to findings: names, conditions and heaps in the words of the source.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,26 +12,31 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/report/findings.hpp>
+#include <heapsum/report/front_end.hpp>
 #include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::report {
 
+PlaceInSource describe(const FrontEnd& source, syntax::ExprId where);
+PlaceInSource located(const syntax::Program& program, syntax::ExprId at,
+                      FrontEnd::Expression shown);
+/// The same for a program of any language, by the spelling of its names. The core build lacks this.
 PlaceInSource describe(const syntax::Program& program, syntax::ExprId where);
 
 /// The places of a program, each described once, however many paths come through it.
 class DescribedPlaces {
  public:
-  explicit DescribedPlaces(const syntax::Program& program)
-      : program_(&program) {}  // which outlives them
-  /// With the names of a Java program, which outlive them too. `libraries`: as JavaView takes them.
+  explicit DescribedPlaces(std::shared_ptr<const FrontEnd> source) : source_(std::move(source)) {}
+  /// For the commands that know Java. The program and its names must outlive them. `libraries`: as JavaView takes them.
   DescribedPlaces(const syntax::Program& program, const std::optional<lower::JavaNames>& names,
                   std::set<std::string> libraries = {});
 
-  [[nodiscard]] const syntax::Program& program() const { return *program_; }
-  /// Null for Javalite.
-  [[nodiscard]] const JavaView* java() const { return java_ ? &*java_ : nullptr; }
+  [[nodiscard]] const syntax::Program& program() const { return source_->program(); }
+  [[nodiscard]] const FrontEnd& source() const { return *source_; }
+  /// Null unless they were made with the names of a Java program.
+  [[nodiscard]] const JavaView* java() const { return java_; }
   /// "C.m"
   [[nodiscard]] std::string entry() const;
   const PlaceInSource& operator[](syntax::ExprId where);
@@ -47,17 +53,16 @@ class DescribedPlaces {
   };
   Described& described(syntax::ExprId where);
 
-  const syntax::Program* program_;
-  std::optional<JavaView> java_{};
+  std::shared_ptr<const FrontEnd> source_;
+  const JavaView* java_ = nullptr;
   std::unordered_map<syntax::ExprId, Described> described_{};
 };
 
 /// If the path fails inside a library, returns the user's call that led there.
-std::optional<syntax::ExprId> library_call(const JavaView& java, const guard::Terms& terms,
-                                           const semantics::Config& ended);
-/// The same for an input that takes the path.
-std::optional<syntax::ExprId> library_call(const JavaView& java, const semantics::InputHeap& input,
-                                           const semantics::Config& ended);
+/// `input` is called only if a concrete run must find that call.
+std::optional<syntax::ExprId> library_call(
+    const FrontEnd& source, const semantics::Config& ended,
+    const std::function<std::optional<semantics::InputHeap>()>& input);
 
 PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
                      const semantics::Config& ended);
@@ -70,6 +75,9 @@ std::pair<PathFinding, HeapPicture> describe_whole(DescribedPlaces& places,
                                                    const semantics::Config& ended,
                                                    const semantics::Config& shown,
                                                    const semantics::Config& start);
+
+/// Returns the condition with the short names and the writes that it mentions, for a report without the rest of the path.
+std::vector<std::string> closed_condition(const PathFinding& path);
 
 /// A value in a state of a concrete run.
 std::string describe(const DescribedPlaces& places, const guard::Terms& terms,

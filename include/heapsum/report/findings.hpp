@@ -25,6 +25,13 @@ struct PlaceInSource {
   std::uint32_t line = 0, column = 0;
   std::string text;    // the expression, on one line, shortened
   std::string file{};  // where it is not the program's; there are no columns then
+  std::string
+      compiled_text{};  // with a compiler's variables, where `text` has the source's expressions for them
+
+  /// Fingerprints use the text that does not change between releases.
+  [[nodiscard]] const std::string& stable_text() const {
+    return compiled_text.empty() ? text : compiled_text;
+  }
 };
 
 /// "12:7", or "Foo.java:12"

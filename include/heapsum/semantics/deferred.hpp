@@ -14,6 +14,9 @@ namespace heapsum::semantics::deferred {
 /// Returns the feature for which the program needs listed sets, or nothing.
 std::string_view obstacle(const syntax::Program& program, const Bounds& bounds);
 
+/// True if the path has tested such a boolean symbol, and found it to hold.
+bool has_tested(const Config& c, const std::function<bool(const guard::Symbol&)>& is_wanted);
+
 ClassId declaring_class(const syntax::Program& program, ClassId of, FieldSlot f);
 guard::FieldId field_id(const syntax::Program& program, guard::Signature& signature, ClassId of,
                         FieldSlot f);

@@ -147,6 +147,8 @@ struct Method {
   Contract contract{};
   Role role = Role::ordinary;
   bool is_library = false;  // :library: --call-depth does not count its calls
+  bool is_intrinsic =
+      false;  // :intrinsic: the machine may compute it by its name and types, without its body
   // resolved
   ClassId owner{};
   std::uint32_t selector = 0;              // methods of one name have one selector

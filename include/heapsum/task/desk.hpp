@@ -52,6 +52,8 @@ class Desk {
                                report::Formulas formulas = report::Formulas::shortened);
   /// An input that takes the path; none where no model of it is found.
   std::optional<semantics::InputHeap> input_of(const semantics::Config& c);
+  /// The same, but not the simplest if the path has a model at hand.
+  std::optional<semantics::InputHeap> any_input_of(const semantics::Config& c);
 
   /// What is done between these two was done before, and is not counted.
   void before_replay();

@@ -51,6 +51,8 @@ enum class Values : std::uint8_t { fixed, free };
 /// Everything in the old document is in the new one, with the same type.
 void expect_kept(const json& old, const json& now, const std::string& path, Values values) {
   ASSERT_STREQ(now.type_name(), old.type_name()) << path;
+  // A graph may say the same with fewer terms; theorems/export tests what it means.
+  if (path.ends_with("/graph/nodes") || path.ends_with("/graph/objects")) return;
   if (old.is_array()) {
     ASSERT_GE(now.size(), old.size()) << path;
     for (std::size_t i = 0; i < old.size(); ++i)

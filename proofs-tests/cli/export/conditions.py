@@ -127,7 +127,7 @@ def atoms(path):
 
 def main():
     bound = largest_bound()
-    summary, lazy = {flow(p): p for p in paths(*bound)}, paths(*bound, "--mode", "lazy", "--witness")
+    summary, lazy = {flow(p): p for p in paths(*bound, "--sets", "listed")}, paths(*bound, "--mode", "lazy", "--witness")
     sizes = collections.Counter(map(flow, lazy))
     for one in lazy:
         own = summary[flow(one)]

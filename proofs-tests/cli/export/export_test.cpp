@@ -54,20 +54,21 @@ TEST(Conditions, HaveBracketsAroundADisjunctionInDot) {
 TEST(JsonGraph, TakesThePlaceOfWhatTextCutsOff) {
   const ScratchFile json("", ".json");
   const std::string program = "proofs-tests/bench/aliasing/reverse.javalite";
-  const ToolRun text = heapsum({"run", program, "--k", "6", "--report", "json=" + json.name()});
+  const ToolRun text =
+      heapsum({"run", program, "--sets=listed", "--k", "6", "--report", "json=" + json.name()});
   EXPECT_TRUE(says(text, " ..."));
-  EXPECT_EQ(text.out, heapsum({"run", program, "--k", "6"}).out);
+  EXPECT_EQ(text.out, heapsum({"run", program, "--sets=listed", "--k", "6"}).out);
   const auto report = nlohmann::json::parse(shell("cat " + json.name()).out);
   for (const auto& path : report["paths"])
     EXPECT_EQ((path["condition"].dump() + path["heap"].dump()).find("..."), std::string::npos);
-  EXPECT_EQ(report["paths"], findings(program, {"--k", "6", "-j", "2"})["paths"]);
+  EXPECT_EQ(report["paths"], findings(program, {"--sets=listed", "--k", "6", "-j", "2"})["paths"]);
   EXPECT_EQ(JsonSchema("findings.schema.json").complaint(findings(program)), "");
 }
 
 TEST(JsonGraph, CompletesTheFormulasOfEffects) {
   const std::string program = "proofs-tests/bench/aliasing/reverse.javalite";
-  const auto report =
-      nlohmann::json::parse(heapsum({"effects", program, "--k", "6", "--format", "json"}).out);
+  const auto report = nlohmann::json::parse(
+      heapsum({"effects", program, "--sets=listed", "--k", "6", "--format", "json"}).out);
   EXPECT_NE(report.dump().find(" #"), std::string::npos);
   for (const auto& path : report["paths"]) {
     EXPECT_EQ((path["condition"].dump() + path["objects"].dump()).find("..."), std::string::npos);
@@ -85,7 +86,8 @@ TEST(JsonGraph, CompletesTheConditionOfADefect) {
     (Main mix)))",
                             ".javalite");
   const auto report = nlohmann::json::parse(
-      heapsum({"check", program.name(), "--unwind", "70", "--format", "json"}).out);
+      heapsum({"check", program.name(), "--sets=listed", "--unwind", "70", "--format", "json"})
+          .out);
   const auto& defect = report.at("defects").at(0);
   EXPECT_EQ(defect["condition"].dump().find("..."), std::string::npos);
   EXPECT_GT(defect.at("graph").at("nodes").size(), 60U);
@@ -108,11 +110,10 @@ TEST(SmtExport, OfSomePathsDoesNotDefineTheBounds) {
 
 TEST(SmtExport, NamesWhatItCannotExpress) {
   const ScratchFile rest("(((class C () ((float m [float a] [float b] (a % b))))) (C m))");
-  const std::map<std::string, std::string> refused{
-      {rest.name(), "remainder"},
-      {kUnion + " --merge all", "merged paths"},
-      {kUnion + " --mode lazy", "--mode"},
-      {"examples/java/SortedList.java --entry insert", "a Java program"}};
+  const std::map<std::string, std::string> refused{{rest.name(), "remainder"},
+                                                   {kUnion + " --merge all", "merged paths"},
+                                                   {kUnion + " --mode lazy", "--mode"},
+                                                   {"examples/java/SortedList.java", "--entry"}};
   for (const auto& [arguments, reason] : refused) {
     const ToolRun run = shell("heapsum run --format smt2 " + arguments);
     EXPECT_EQ(run.exit_code, 1) << arguments;

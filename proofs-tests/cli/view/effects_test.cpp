@@ -63,8 +63,9 @@ TEST(Effects, OfAMethodThatOnlyReadsAreNone) {
 
 /// A summary, and one in which states were joined, says under which guards.
 TEST(Effects, OfManyHeapsAreUnderGuards) {
+  EXPECT_TRUE(has(shown("Queue.drop", {}), "this.head := this.head.next"));
   for (const char* merge : {"none", "all"}) {
-    const std::string text = shown("Queue.drop", {"--merge", merge});
+    const std::string text = shown("Queue.drop", {"--merge", merge, "--sets", "listed"});
     EXPECT_TRUE(has(text, "this.head: ")) << text;
     EXPECT_TRUE(has(text, " if ")) << text;
   }

@@ -64,7 +64,7 @@ StepVerdict check_deferred_step(const StepText& step) {
     firings.emplace_back(info(rule).id, c.trace);
     verdict.fired.insert(rule);
   });
-  report::DescribedPlaces places(program);
+  report::DescribedPlaces places(std::make_shared<const report::FrontEnd>(program));
   std::string found, wanted;
   const auto add_path = [&](std::uint64_t, const semantics::Config& c) {
     std::vector<std::string_view> rules;

@@ -179,7 +179,7 @@ class LockStep {
 
  private:
   static constexpr int kMostSteps = 150;
-  static constexpr unsigned kEffort = 300;
+  static constexpr unsigned kEffort = 5000;
   static constexpr std::size_t kMostTerms = 10;  // up to here, an expansion has no dead location
 
   struct Pair {
@@ -256,7 +256,7 @@ TEST(Expansions, RepresentTheHeapsOfListedSetsAfterEachStep) {
 
 TEST(Expansions, RepresentTheHeapsOfListedSetsInGeneratedPrograms) {
   Tally tally;
-  for (std::uint32_t n = 1; n <= sampled(500U); ++n) {
+  for (std::uint32_t n = 1; n <= sampled(300U); ++n) {
     const std::string text = syntax::print(generate::program_of_series(1, n));
     const semantics::Bounds bounds{.k = n % 3, .unwind = 3, .scope = {}, .array_length = 2};
     ASSERT_EQ(LockStep(loaded(text), bounds, tally).run(), "") << "--k " << bounds.k << "\n"

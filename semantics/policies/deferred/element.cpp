@@ -37,32 +37,21 @@ class ArrayAccess {
       if (r == nullptr) {
         store_.write(array_, f, if_then_else(s_.terms, when, v, store_.read(array_, f)), element);
       } else if (const auto old = store_.known(array_, f)) {
-        store_.write(array_, f,
-                     Reference(either(when, r->location(), std::get<Reference>(*old).location())),
-                     element);
+        store_.write(
+            array_, f,
+            Reference(store_.either(when, r->location(), std::get<Reference>(*old).location())),
+            element);
       } else {
-        store_.write(either(when, array_, Location::null()), f, v, element);
+        store_.write(store_.either(when, array_, Location::null()), f, v, element);
       }
     }
     note(v, true);
   }
 
  private:
-  /// Returns how many elements the array has at most.
-  std::uint32_t room() {
-    if (!array_.is_symbolic()) return most_elements(c_.heap[array_]);
-    std::uint32_t most = 0;
-    for (const guard::Kind& kind : view_.signature.kinds[store_.kinds(array_)])
-      if (kind.is_input()) most = s_.bounds.room_in(s_.program, ClassId(kind.of));
-    for (const TermId t : view_.objects)
-      if (!s_.traces->are_apart(c_.trace, t, store_.term(array_)))
-        most = std::max(most, most_elements(c_.heap[location_of(view_, t)]));
-    return most;
-  }
-
   std::vector<guard::Cell<FieldSlot>> named_slots() {
     const auto [least, greatest] = s_.terms.range(index_);
-    const std::int64_t end = std::min<std::int64_t>(greatest + 1, room());
+    const std::int64_t end = std::min<std::int64_t>(greatest + 1, store_.room(array_));
     std::vector<Formula> guards;
     const std::int64_t first = std::max<std::int64_t>(least, 0);
     for (std::int64_t j = first; j < end; ++j)
@@ -77,18 +66,11 @@ class ArrayAccess {
     return slots;
   }
 
-  Location either(Formula when, Location a, Location b) {
-    LocationSet cases;
-    cases.add(s_.terms, when, a);
-    cases.add(s_.terms, !when, b);
-    return store_.select(cases);
-  }
-
   Location read_reference(ClassId declared) {
     LocationSet cases;
     for (const auto& [when, f] : slots_) {
       std::optional<Value> v = store_.known(array_, f);
-      if (!v) v = store_.read(either(when, array_, Location::null()), f);
+      if (!v) v = store_.read(store_.either(when, array_, Location::null()), f);
       if (c_.ended()) return Location::null();
       cases.add(s_.terms, when, std::get<Reference>(*v).location());
     }
@@ -140,6 +122,17 @@ class ArrayAccess {
 };
 
 }  // namespace
+
+std::uint32_t Store::room(Location array) {
+  if (!array.is_symbolic()) return most_elements(c_.heap[array]);
+  std::uint32_t most = 0;
+  for (const guard::Kind& kind : view_.signature.kinds[kinds(array)])
+    if (kind.is_input()) most = s_.bounds.room_in(s_.program, ClassId(kind.of));
+  for (const TermId t : view_.objects)
+    if (t != guard::kNullTerm && !oracle_.are_apart(c_.trace, t, term(array)))
+      most = std::max(most, most_elements(c_.heap[location_of(view_, t)]));
+  return most;
+}
 
 // RULE   deferred/read-element                               ours
 //   from   ⟨T φ η i (t at * → k)⟩

@@ -49,7 +49,7 @@ void begin(const Step& s, Config& c) {
   guard::TraceView& view = s.traces->view();
   view.signature.k = s.bounds.k;
   view.signature.scopes.clear();
-  for (std::uint32_t of = 0; of < s.bounds.scope.size(); ++of)
+  for (std::uint32_t of = 0; of < std::min(s.bounds.scope.size(), s.program.classes.size()); ++of)
     if (s.bounds.scope[of] != kUnbounded && !s.program.classes[of].is_stream)
       view.signature.scopes.push_back({of, s.bounds.scope[of]});
   Store store(s, c);

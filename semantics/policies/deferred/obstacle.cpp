@@ -2,8 +2,6 @@
 // The features whose rules read listed sets.
 #include <heapsum/semantics/deferred.hpp>
 
-#include "intrinsics/intrinsics.hpp"
-
 namespace heapsum::semantics::deferred {
 namespace {
 
@@ -11,12 +9,6 @@ bool speaks_of_heaps(const syntax::Expr& e) {
   return std::holds_alternative<syntax::Fresh>(e.node) ||
          std::holds_alternative<syntax::Unchanged>(e.node) ||
          std::holds_alternative<syntax::CallByContract>(e.node);
-}
-
-bool has_intrinsics(const syntax::Program& program) {
-  for (std::size_t m = 0; m < program.methods.size(); ++m)
-    if (intrinsics::find(program, MethodId(m)) != nullptr) return true;
-  return false;
 }
 
 /// A stream is exempt from k. A term can say that only if the stream is a field of an object.
@@ -40,7 +32,6 @@ std::string_view obstacle(const syntax::Program& program, const Bounds& bounds) 
   if (bounds.is_length_free) return "arrays of any length";
   if (program.linker != nullptr) return "linking on demand";
   if (std::ranges::any_of(program.exprs, speaks_of_heaps)) return "contracts on the heap";
-  if (has_intrinsics(program)) return "intrinsics";
   if (has_loose_streams(program, bounds)) return "streams outside fields";
   return {};
 }

@@ -60,7 +60,31 @@ std::optional<Value> Store::known(Location base, FieldSlot f) {
   return known_at(place(base, f));
 }
 
+std::optional<Value> Store::read_in_cases(Location base, FieldSlot f) {
+  const auto cases = base.is_symbolic() ? view_.terms[base.index()].cases : nullptr;
+  if (!cases) return std::nullopt;
+  LocationSet targets;
+  std::optional<Value> value;
+  for (const auto& [when, t] : *cases) {
+    const Location l = location_of(view_, t);
+    if (l.is_symbolic() || l.is_input()) return std::nullopt;
+    if (l.is_null() || f.index() >= c_.heap[l].fields.size() ||
+        oracle_.are_apart(c_.trace, term(base), t)) {
+      targets.add(s_.terms, when, Location::null());
+      continue;
+    }
+    if (!private_holder(l, f)) return std::nullopt;
+    const Value& own = c_.heap[l].fields[f.index()];
+    const auto* r = std::get_if<Reference>(&own);
+    if (r != nullptr) targets.add(s_.terms, when, r->location());
+    value = value && r == nullptr ? if_then_else(s_.terms, when, own, *value) : own;
+  }
+  if (value && std::holds_alternative<Reference>(*value)) return Reference(select(targets));
+  return value;
+}
+
 Value Store::read(Location base, FieldSlot f) {
+  if (auto value = read_in_cases(base, f)) return *std::move(value);
   if (const auto holder = private_holder(base, f)) return c_.heap[*holder].fields[f.index()];
   const guard::Place at = place(base, f);
   if (auto value = known_at(at)) return *std::move(value);
@@ -107,6 +131,7 @@ void Store::bound_length(const guard::Place& at, NumberTerm length) {
 //   to     ⟨T φ η v k⟩                    if w writes v to t itself, or v is a read of t.f since w
 //          ⟨T + t.f@w φ′ η t.f@w k⟩       otherwise, with φ′ by deferred/initialise
 //   also   a field of an allocated object is in the ordinary heap until deferred/publish
+//          if t is a choice among such objects, v is the same choice among their fields
 void read(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::ExprId) {
   Value value = Store(s, c).read(r.location(), f);
   if (c.ended()) return;

@@ -34,6 +34,10 @@ class Store {
   KindSet kinds(Location l);
   /// One of the guards must hold on the path, and no two together.
   Location select(const LocationSet& cases);
+  Location either(Formula when, Location a, Location b);
+  [[nodiscard]] bool has_term(Location l) const { return term_at(view_, l) != guard::kAbsent; }
+  /// Returns how many elements the array has at most.
+  std::uint32_t room(Location array);
   Formula same(Location a, Location b);
   Formula among(Location l, const std::function<bool(const guard::Kind&)>& test);
 
@@ -61,6 +65,8 @@ class Store {
   bool may_be_same(TermId a, TermId b);
   const guard::TraceView::Read* last_read(const guard::Place& at);
   std::optional<Value> known_at(const guard::Place& at);
+  /// Returns the content if the base is a select among allocated objects that have the field in the ordinary heap.
+  std::optional<Value> read_in_cases(Location base, FieldSlot f);
   Value new_reference(const guard::Place& at);
   Value new_primitive(const guard::Place& at, syntax::Type type);
   void bound_length(const guard::Place& at, NumberTerm length);

@@ -46,6 +46,13 @@ Location Store::select(const LocationSet& cases) {
            .cases = std::make_shared<const std::vector<guard::Cell<TermId>>>(std::move(cells))}));
 }
 
+Location Store::either(Formula when, Location a, Location b) {
+  LocationSet cases;
+  cases.add(s_.terms, when, a);
+  cases.add(s_.terms, !when, b);
+  return select(cases);
+}
+
 Formula Store::atom(Fact fact) {
   const Formula symbol = s_.terms.symbol(guard::BoolSymbol(view_.bools.size()));
   append(guard::Symbol{.form = guard::Symbol::Form::atom, .value = symbol, .fact = fact});

@@ -84,6 +84,18 @@ void compare(const Step&, Config& c, const Reference& a, const Reference& b,
 
 void identify(const Step&, Config& c, Location l, const Identified& then) { then(c, Reference(l)); }
 
+bool has_tested(const Config& c, const std::function<bool(const guard::Symbol&)>& is_wanted) {
+  std::set<Formula> tests;
+  for (const guard::TraceLink* at = c.trace.newest.get(); at != nullptr; at = at->before.get()) {
+    if (const auto* literal = std::get_if<guard::Literal>(&at->entry))
+      tests.insert(literal->formula);
+    const auto* symbol = std::get_if<guard::Symbol>(&at->entry);
+    const auto* f = symbol != nullptr ? std::get_if<Formula>(&symbol->value) : nullptr;
+    if (f != nullptr && tests.contains(*f) && is_wanted(*symbol)) return true;
+  }
+  return false;
+}
+
 bool add_written_cases(const Step& s, Config& c, NumberTerm t, std::vector<NumberTerm>& cases) {
   guard::TraceView& view = s.traces->view();
   view.follow(c.trace);

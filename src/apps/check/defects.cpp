@@ -151,15 +151,9 @@ class Confirmer {
     return with_other_numbers(task_.target, input, site, path.steps);
   }
 
-  /// A model that the path has at hand is much cheaper than the smallest input.
-  std::optional<semantics::InputHeap> any_input_of(const Config& path) {
-    if (!path.path.model()) return desk_.input_of(path);
-    return explore::witness(program_, desk_.terms(), path, path.path.model());
-  }
-
   /// A defect that the hunt does not want is told as it is, without a replay.
   bool is_passed_over(const Site& site, const Config& path) {
-    const auto input = any_input_of(path);
+    const auto input = desk_.any_input_of(path);
     if (!input) return true;
     report::Defect d = described(site, path);
     explain(d, *input, path);
@@ -207,7 +201,7 @@ class Confirmer {
                      .where = explored_.place_of(site.where),
                      .entry = entry_,
                      .call = {},
-                     .condition = found.condition,
+                     .condition = report::closed_condition(found),
                      .input = {},
                      .heap = {},
                      .decisions = found.decisions,
@@ -237,8 +231,7 @@ class Confirmer {
 
   /// What fails in a library is shown where the user's code led there.
   void lead(report::Defect& d, const semantics::InputHeap& input, const Config& path) const {
-    const report::JavaView* java = explored_.places.java();
-    const auto call = java != nullptr ? report::library_call(*java, input, path) : std::nullopt;
+    const auto call = report::library_call(explored_.places.source(), path, [&] { return input; });
     if (!call) return;
     d.thrown_at = d.where;
     d.where = explored_.place_of(*call);
@@ -265,7 +258,7 @@ class Confirmer {
   }
 
   std::vector<semantics::InputHeap> variants_of(const Config& path, std::size_t most) {
-    const auto input = java_.hunt != nullptr ? any_input_of(path) : desk_.input_of(path);
+    const auto input = java_.hunt != nullptr ? desk_.any_input_of(path) : desk_.input_of(path);
     if (!input) return {};
     if (java_.hunt == nullptr) return small_ones(program_, *input, kSmall);
     std::vector<semantics::InputHeap> all = small_ones(program_, *input, kSmallInHunt);

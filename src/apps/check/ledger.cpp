@@ -43,20 +43,22 @@ void Ledger::look_at(const semantics::History& history) {
 
 /// Finding the call takes a concrete run, so it is done for a few of the paths that end alike.
 std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantics::Config& failed) {
-  if (java_ == nullptr || java_->is_users(site.where)) return Origin(site, std::nullopt);
+  if (places_.java() == nullptr || places_.java()->is_users(site.where))
+    return Origin(site, std::nullopt);
   const std::vector<semantics::Event> events = failed.history.events();
   const auto own = std::find_if(events.rbegin(), events.rend(), [&](const semantics::Event& e) {
-    return semantics::is_decision(e) && java_->is_users(e.where);
+    return semantics::is_decision(e) && places_.java()->is_users(e.where);
   });
   const auto last = own == events.rend() ? std::nullopt : std::optional(own->where);
   const auto after = static_cast<std::size_t>(own - events.rbegin());
   if (++alike_[{site, last, after, needs_null(failed)}] > 2 * kPathsKept) return {};
-  const auto call = report::library_call(*java_, terms_, failed);
+  const auto call =
+      report::library_call(places_.source(), failed, [&] { return desk_.any_input_of(failed); });
   return Origin(site, call ? call : last);
 }
 
 bool Ledger::needs_null(const semantics::Config& failed) const {
-  return java_ != nullptr && !null_arguments(program_, failed).empty();
+  return places_.java() != nullptr && !null_arguments(program_, failed).empty();
 }
 
 void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
@@ -74,10 +76,11 @@ void Ledger::see(const semantics::Config& ended) {
   if (outcome.kind == OutcomeKind::unsupported) unsupported_.insert(outcome.where);
   if (outcome.bound == semantics::Bound::calls || outcome.bound == semantics::Bound::stack) {
     std::vector<semantics::Config>& kept = deep_[outcome.where];
-    if (kept.size() < kPathsKept && !is_in_cyclic_collection(java_, ended)) kept.push_back(ended);
+    if (kept.size() < kPathsKept && !is_in_cyclic_collection(places_.java(), ended))
+      kept.push_back(ended);
   }
-  if (outcome.bound == semantics::Bound::iterations && java_ != nullptr &&
-      java_->is_users(outcome.where)) {
+  if (outcome.bound == semantics::Bound::iterations && places_.java() != nullptr &&
+      places_.java()->is_users(outcome.where)) {
     std::vector<semantics::Config>& kept = loops_[outcome.where];
     if (kept.size() < 2 * kPathsKept) kept.push_back(ended);
   }

@@ -12,6 +12,7 @@
 
 #include <heapsum/apps/check/sites.hpp>
 #include <heapsum/report/java_view.hpp>
+#include <heapsum/task/desk.hpp>
 
 #include "java/assertions.hpp"
 
@@ -27,8 +28,8 @@ class Ledger {
   using Origin = std::pair<Site, std::optional<syntax::ExprId>>;
 
   /// `java` is null for Javalite.
-  Ledger(const syntax::Program& program, const guard::Terms& terms, const report::JavaView* java)
-      : program_(program), terms_(terms), java_(java), assertions_(program) {}
+  Ledger(task::Desk& desk, const report::DescribedPlaces& places)
+      : program_(places.program()), desk_(desk), places_(places), assertions_(program_) {}
 
   void see(const semantics::Config& ended);
   /// What a state that is about to be joined has done.
@@ -64,8 +65,8 @@ class Ledger {
   void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
 
   const syntax::Program& program_;
-  const guard::Terms& terms_;
-  const report::JavaView* java_;
+  task::Desk& desk_;
+  const report::DescribedPlaces& places_;
   Assertions assertions_;
   /// Counts paths by their site, their last event in the user's code, the number of events after that, and a null argument.
   std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t, bool>, std::size_t> alike_;

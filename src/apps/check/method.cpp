@@ -40,7 +40,7 @@ class MethodRun {
         reporter_(reporter),
         desk_(task),
         places_(std::in_place, program_, task.target.java, libraries()),
-        ledger_(program_, desk_.terms(), places_->java()) {}
+        ledger_(desk_, *places_) {}
 
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});

@@ -232,7 +232,7 @@ class Checker {
             task::with_length(rung.how.limits, length, {.rounds = settings_.raised.rounds});
         rung.how.limits.max_string_length = length;
         Ladder ladder =
-            ladder_of(turn.task, rung, {.may_merge = settings_.may_merge_strings}, Until::defect);
+            ladder_of(turn.task, rung, {.may_merge = settings_.may_merge}, Until::defect);
         CheckedMethod far = ladder.first();
         spent += ladder.spent();
         rung.how.budget.spend(ladder.spent());
@@ -262,7 +262,8 @@ class Checker {
 
   CheckedMethod climbed(std::size_t at, task::Rung given, Until until) {
     if (is_over(given.deadline)) return checked_[at];
-    task::Leeway leeway{settings_.raised, settings_.may_merge && until == Until::defect};
+    task::Leeway leeway{settings_.raised,
+                        settings_.may_merge && is_patient() && until == Until::defect};
     if (until == Until::defect && checked_[at].left_out_by.arrays) leeway.lengths = lengths_of(at);
     auto [best, stopped] =
         ladder_of(at, std::move(given), std::move(leeway), until).climb(checked_[at]);

@@ -45,7 +45,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
   const task::Task task = task::task_of(target, settings.how).value();
   report::EffectsFindings made{.head = task::head_of(task), .paths = {}, .tail = {}};
   std::uint64_t number = 0;
-  report::DescribedPlaces places(task.program(), task.target.java);
+  report::DescribedPlaces places(task.target.front_end());
   task::Hooks hooks;
   hooks.on_progress = on_progress;
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {

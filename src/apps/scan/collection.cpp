@@ -184,8 +184,8 @@ void Collection::mark_known(const std::set<std::string>& baseline) {
   std::map<std::string, int> seen;
   for (auto& [at, one] : findings_) {
     Defect& d = one.defect;
-    d.fingerprint =
-        fingerprint(d, *d.label, d.where.text, seen[fingerprint(d, *d.label, d.where.text, 0)]++);
+    d.fingerprint = fingerprint(d, *d.label, d.where.stable_text(),
+                                seen[fingerprint(d, *d.label, d.where.stable_text(), 0)]++);
     one.is_known = unused.erase(d.fingerprint) > 0;
   }
   constexpr int kMostAlike = 4;
@@ -193,8 +193,9 @@ void Collection::mark_known(const std::set<std::string>& baseline) {
     for (const Label label :
          {Label::bug, Label::rejected_argument, Label::unreached_state, Label::null_argument})
       for (int n = 0; n < kMostAlike && !one.is_known && !unused.empty(); ++n)
-        one.is_known = unused.erase(fingerprint(one.defect, label, one.defect.where.text, n)) > 0 ||
-                       unused.erase(fingerprint(one.defect, label, "", n)) > 0;
+        one.is_known =
+            unused.erase(fingerprint(one.defect, label, one.defect.where.stable_text(), n)) > 0 ||
+            unused.erase(fingerprint(one.defect, label, "", n)) > 0;
 }
 
 void Collection::move_into(report::ScanFindings& found, const std::set<std::string>& baseline) && {

@@ -31,7 +31,7 @@ constexpr std::uint64_t kMoreSteps = 10'000;  // of a run on an input, than its 
 class Beside {
  public:
   explicit Beside(const task::Task& task)
-      : task_(task), lines_(task.program()), places_(task.program(), task.target.java) {}
+      : task_(task), lines_(task.program()), places_(task.target.front_end()) {}
 
   void look_at(const Config& ended, task::Desk& desk) {
     if (ended.is_deferred()) {

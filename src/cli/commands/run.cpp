@@ -12,12 +12,12 @@
 
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
-#include <heapsum/jvm/printed.hpp>
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/page.hpp>
 #include <heapsum/report/writers.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
+#include <heapsum/task/linking.hpp>
 
 #include "lower.hpp"
 
@@ -65,12 +65,15 @@ report::PathFinding numbered_as(const report::PathFinding& other, report::PathFi
   return path;
 }
 
+bool writes_smt(const options::Run& options) {
+  return options.format == options::Format::smt2 ||
+         std::ranges::count(options.reports, options::Format::smt2,
+                            &options::Report<options::Format>::kind) > 0;
+}
+
 /// Why a task has no summary in SMT-LIB, as far as the options alone do not tell; else empty.
 std::string obstacle_to_smt(const task::Task& task, const options::Run& options) {
-  if (options.format != options::Format::smt2 &&
-      std::ranges::count(options.reports, options::Format::smt2,
-                         &options::Report<options::Format>::kind) == 0)
-    return {};
+  if (!writes_smt(options)) return {};
   if (!task.searched_for && task.program().by_contract.empty() &&
       task.settings.merge == explore::Merge::none)
     return {};
@@ -176,7 +179,7 @@ void trace(semantics::RuleId rule, const Config& c) {
 }
 
 /// What the program printed, on the streams that it meant.
-void pass_on(const jvm::Printed& text, options::Format format) {
+void pass_on(const report::FrontEnd::Output& text, options::Format format) {
   if (format == options::Format::text) {
     std::fwrite(text.out.data(), 1, text.out.size(), stdout);
     std::fflush(stdout);
@@ -200,10 +203,10 @@ int explore(const task::Task& task, const options::Run& options,
     hooks.on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
   if (options.trace) hooks.on_rule = trace;
   hooks.on_described = [&](report::PathFinding&) { progress.erase(); };
-  jvm::Printed text;
+  report::FrontEnd::Output text;
   if (task.target.printing && task.input) {
     hooks.on_path = [&](const Config& c, task::Desk&) {
-      text = jvm::printed({task.program(), *task.target.java}, c);
+      text = task.target.front_end()->output_of(c);
       pass_on(text, options.format);
     };
     hooks.on_described = [&](report::PathFinding& path) { path.printed = text.out; };
@@ -227,12 +230,20 @@ bool is_main(const programs::Wanted& what) {
   return programs::is_java(what.program) && what.entry.empty();
 }
 
+Result<programs::Target, std::string> target_of(const options::Run& options) {
+  if (is_main(options.what))
+    return programs::read(options.what, options.how.budget.timeout_seconds);
+  auto target = task::read_for(options.what, options.how);
+  if (!target || !writes_smt(options)) return target;
+  return programs::as_javalite(std::move(target).value());
+}
+
 }  // namespace
 
 int run(const options::Run& options, cluster::Job* job) {
   catch_interrupts();
   if (options.list_unsupported) return run_lower({options.what, options.output, true});
-  const auto target = programs::read(options.what, options.how.budget.timeout_seconds);
+  const auto target = target_of(options);
   if (!target) return complain(target.error(), kBadInput);
   task::Settings how = options.how;
   const MemoryLimit memory(memory_of(how.budget, job));
@@ -244,7 +255,7 @@ int run(const options::Run& options, cluster::Job* job) {
   if (!task) return complain(task.error(), kUsage);
   task::Task whole = std::move(task).value();
   if (how.mode.policy == semantics::PolicyName::concrete) {
-    auto input = read_input(options.heap, options.what.encoding, target.value().program);
+    auto input = read_input(options.heap, options.what.encoding, *target.value().front_end());
     if (!input) return complain(input.error(), kBadInput);
     whole.input = std::move(input).value();
   }

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/match.hpp>
-#include <heapsum/lower/counts.hpp>
 #include <heapsum/programs/input_files.hpp>
 
 #include "../exit_codes.hpp"
@@ -33,17 +32,6 @@ std::vector<programs::Wanted> each_alone(programs::Wanted first) {
   std::vector<programs::Wanted> all{first};
   for (const std::string& program : more) all.emplace_back(first).program = program;
   return all;
-}
-
-void print_lowering(const lower::Counts& counts) {
-  const auto print = [](std::string_view where, const lower::Counts::Bodies& bodies) {
-    if (bodies.lowered > 0)
-      fmt::print(stderr, "bodies lowered {}: {} ({} distinct)\n", where, bodies.lowered,
-                 bodies.distinct);
-  };
-  print("into the store", counts.stored);
-  print("as drivers", counts.entries);
-  print("for symbolic inputs", counts.whole);
 }
 
 void print_ranks(const std::vector<cluster::RankStats>& ranks) {
@@ -135,7 +123,6 @@ int run_job(options::Invocation invocation, cluster::Link* link, const RunComman
   const int code = run(invocation.command, &job);
   if (wish.stats || (link != nullptr && exploration != nullptr && exploration->stats))
     print_ranks(job.stats());
-  if (wish.stats) print_lowering(lower::counts());
   return code;
 }
 

@@ -76,6 +76,36 @@ std::optional<syntax::ExprId> held_by(const syntax::Program& program, std::strin
   return {};
 }
 
+/// The loop begins with `lA := array; lB := lA.length; lC := 0`, on one line and in consecutive slots without names.
+std::optional<ForEachVariable> for_each_variable(const syntax::Program& program,
+                                                 std::string_view variable, syntax::ExprId read) {
+  const auto slot_of = [](std::string_view name) {
+    const std::string written = source_variable(name);
+    const bool is_unnamed = written.size() > 1 && written.size() < 6 && written[0] == 'l' &&
+                            written.find_first_not_of("0123456789", 1) == std::string::npos;
+    return is_unnamed ? std::stoi(written.substr(1)) : -1;
+  };
+  if (slot_of(variable) < 0) return {};
+  std::vector<const syntax::Assign*> line;
+  for (const syntax::Expr& e : program.exprs)
+    if (const auto* one = std::get_if<syntax::Assign>(&e.node);
+        one != nullptr && e.where == program[read].where && slot_of(one->variable) >= 0)
+      line.push_back(one);
+  std::vector<ForEachVariable> found;
+  for (std::size_t i = 0; i + 2 < line.size(); ++i) {
+    const auto* length = node_if<syntax::ReadField>(program, line[i + 1]->value);
+    const auto* array =
+        length != nullptr ? node_if<syntax::Variable>(program, length->object) : nullptr;
+    if (array == nullptr || array->name != line[i]->variable || length->field != "length" ||
+        slot_of(line[i + 2]->variable) != slot_of(array->name) + 2)
+      continue;
+    for (const syntax::Assign* copy : {line[i], line[i + 1]})
+      if (copy->variable == variable) found.push_back({copy->value});
+    if (line[i + 2]->variable == variable) found.push_back({});
+  }
+  return found.size() == 1 ? std::optional(found[0]) : std::nullopt;
+}
+
 std::optional<ConstantOrigin> constant_returned_by(const syntax::Program& program,
                                                    const syntax::Invoke& call) {
   const syntax::Method& method = program[call.target];

@@ -22,6 +22,7 @@ void Methods::declare(syntax::Method& m, const MethodPlace& place, bool is_const
   for (const classfile::FieldType& type : method.type->parameters)
     m.parameters.push_back({{classes_.type_name(type), {}}, {}, {}});
   if (is_constructor) m.role = syntax::Method::Role::constructor;
+  m.is_intrinsic = place.owner->name == "java/lang/HeapsumIntrinsics";
   if (method.flags.is_static())
     m.kind = syntax::Method::Kind::of_class;
   else if (method.flags.is_abstract())

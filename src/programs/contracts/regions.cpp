@@ -21,12 +21,6 @@ bool is_called(std::string_view whole, std::string_view given) {
   return whole.size() == given.size() || whole[whole.size() - given.size() - 1] == '.';
 }
 
-std::string dotted(const std::string& internal) {
-  std::string name = classfile::java_name(internal);
-  std::ranges::replace(name, '$', '.');
-  return name;
-}
-
 /// Finds what a region is stated of, and notes it there.
 class RegionSetter {
  public:
@@ -46,25 +40,8 @@ class RegionSetter {
   }
 
  private:
-  [[nodiscard]] std::string class_name(const Class& c) const {
-    if (!target_.java) return c.name;
-    const auto at = target_.java->classes.find(c.name);
-    return at == target_.java->classes.end() ? c.name : dotted(at->second);
-  }
-  [[nodiscard]] std::string field_called(const Class& of, const std::string& name) const {
-    if (!target_.java) return name;
-    const auto at = target_.java->fields.find({of.name, name});
-    return at == target_.java->fields.end() ? std::string() : at->second.name;
-  }
-  [[nodiscard]] std::string entry() const {
-    if (!target_.java) return syntax::entry_name(program_);
-    const lower::JavaNames& names = *target_.java;
-    return fmt::format("{}.{}", dotted(names.entry_owner),
-                       shown_method(names.entry_method, names.entry_owner));
-  }
-
   bool parameter() {
-    if (!is_called(entry(), in_)) return false;
+    if (!is_called(source_->qualified_entry(), in_)) return false;
     auto& all = program_.methods[program_.entry.index()].parameters;
     if (given_.parameters.value_or(all.size()) != all.size()) return false;
     const auto at = std::ranges::find(all, name_, &syntax::Parameter::name);
@@ -76,13 +53,13 @@ class RegionSetter {
   /// Those that the class declares.
   bool fields_of(ClassId declaring) {
     const Class& c = program_[declaring];
-    if (c.is_made() || !is_called(class_name(c), in_)) return false;
+    if (c.is_made() || !is_called(source_->qualified_name(c), in_)) return false;
     bool found = false;
     for (std::size_t slot = c.inherited; slot < c.fields.size(); ++slot)
-      if (!c.fields[slot].is_gap() && field_called(c, c.fields[slot].name) == name_)
+      if (!c.fields[slot].is_gap() && source_->declared_name(c, c.fields[slot]) == name_)
         found = true, field(declaring, slot);
     for (const syntax::Field& f : c.of_class)
-      if (field_called(c, f.name) == name_) found = true, of_class(c.name + "." + f.name);
+      if (source_->declared_name(c, f) == name_) found = true, of_class(c.name + "." + f.name);
     return found;
   }
 
@@ -125,21 +102,11 @@ class RegionSetter {
   Target& target_;
   const RegionOf& given_;
   Program& program_ = target_.program;
+  std::shared_ptr<const report::FrontEnd> source_ = target_.front_end();
   std::string in_{}, name_{}, wrong_{};
 };
 
 }  // namespace
-
-std::vector<RegionOf> regions_of(const Contracted& source) {
-  std::vector<RegionOf> all;
-  for (const jml::Region& r : source.woven.regions) {
-    const std::string type =
-        dotted(source.woven.package.empty() ? r.type : source.woven.package + "/" + r.type);
-    const std::string of = r.method.empty() ? type : type + "." + r.method;
-    all.push_back({of + "." + r.name, r.objects, r.elements, r.parameters});
-  }
-  return all;
-}
 
 std::string set_regions(Target& target, const std::vector<RegionOf>& all) {
   for (const RegionOf& given : all) {

@@ -15,6 +15,7 @@
 #include <heapsum/classfile/class_path_entries.hpp>
 #include <heapsum/programs/java_home.hpp>
 
+#include "java_front_end.hpp"
 #include "javac.hpp"
 #include "layout.hpp"
 #include "sources/neighbours.hpp"
@@ -130,10 +131,9 @@ void add_surroundings(const std::string& target, Wanted wanted, InputFinder& fin
 
 }  // namespace
 
-InputFiles input_files(const Wanted& wanted) {
+InputFiles java_input_files(const Wanted& wanted) {
   InputFinder finder;
   finder.add_file(wanted.program);
-  if (!may_be_java(wanted.program)) return {finder.all()};
   const auto listed = with_class_path_file(wanted);
   const Wanted& whole = listed ? listed.value() : wanted;
   const auto found = layout_of(whole);
@@ -184,8 +184,7 @@ Wanted in_copy(Wanted wanted, const std::string& class_path, const std::string& 
   return wanted;
 }
 
-std::string jdk_of(const Wanted& wanted) {
-  if (!may_be_java(wanted.program)) return {};
+std::string described_jdk(const Wanted& wanted) {
   const fs::path home = java_home(wanted.jdk);
   std::error_code missing;
   const std::uintmax_t size = fs::file_size(home / "lib/modules", missing);

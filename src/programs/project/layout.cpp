@@ -13,6 +13,7 @@
 #include <heapsum/programs/project.hpp>
 
 #include "applications.hpp"
+#include "java_front_end.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -184,9 +185,8 @@ bool is_class_with_code(const std::string& name) {
          !name.ends_with("package-info");
 }
 
-bool may_be_java(const std::string& program) {
-  return is_java(program) || is_folder(program) || is_archive_file(program) ||
-         looks_like_package(program);
+bool may_hold_classes(const std::string& name) {
+  return is_folder(name) || is_archive_file(name) || looks_like_package(name);
 }
 
 bool is_project(const Wanted& wanted) {

@@ -32,14 +32,14 @@ bool same(const Value& a, const Value& b) {
 
 std::string describe(const DescribedPlaces& places, const guard::Terms& terms, const Config& c,
                      const Value& v) {
-  return text(Naming(places.program(), terms, c, places.java()), v);
+  return text(Naming(places.source(), terms, c), v);
 }
 
 std::vector<std::string> changes(const DescribedPlaces& places, const guard::Terms& terms,
                                  const Config& c) {
   std::vector<std::string> all;
   if (!c.given) return all;
-  const Naming naming(places.program(), terms, c, places.java());
+  const Naming naming(places.source(), terms, c);
   for (std::size_t i = 0; i < c.given->input_count(); ++i) {
     const Location l = Location::input(i);
     const semantics::Object& before = (*c.given)[l];
@@ -47,8 +47,8 @@ std::vector<std::string> changes(const DescribedPlaces& places, const guard::Ter
       const Value& was = before.fields[f];
       const Value& is = c.heap[l].fields[f];
       if (std::holds_alternative<semantics::Unread>(was) || same(was, is)) continue;
-      const std::string field = naming.field(before.of, syntax::FieldSlot(f));
-      if (field.empty() || naming.is_value(l)) continue;
+      const std::string field = naming.source().field_name(before.of, syntax::FieldSlot(f));
+      if (field.empty() || naming.values().is_value(l)) continue;
       const std::string of = naming.object(l);  // of static fields: none
       const bool is_dotted = !of.empty() && !field.starts_with('[');
       all.push_back(fmt::format("{}{}{}: {} → {}", of, is_dotted ? "." : "", field,

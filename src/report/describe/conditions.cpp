@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/describe.hpp>
 
 namespace heapsum::report {
@@ -29,22 +28,22 @@ std::string class_test(const syntax::Program& program, const Naming& naming, con
 }
 
 /// What flows that were joined have in common, in a few words: the invariant that is assumed, or where they met.
-std::string joined(const syntax::Program& program, const Event& e, std::span<const Event> events) {
-  if (const auto* assumed = std::get_if<syntax::Assume>(&program[e.where].node)) {
+std::string joined(const FrontEnd& source, const Event& e, std::span<const Event> events) {
+  if (const auto* assumed = std::get_if<syntax::Assume>(&source.program()[e.where].node)) {
     const bool fails = std::ranges::any_of(events, [&](const Event& other) {
       return other.where == e.where && other.kind == Event::Kind::branch && !other.result;
     });
-    const std::string condition = describe(program, assumed->condition).text;
+    const std::string condition = describe(source, assumed->condition).text;
     return (fails ? "not " : "") + (condition.empty() ? "the input is valid" : condition);
   }
-  const PlaceInSource met = describe(program, e.where);
+  const PlaceInSource met = describe(source, e.where);
   return fmt::format("one of {} flows merged at {}  {}", e.target, shown(met), met.text);
 }
 
 /// In names; empty where it takes a formula.
 std::string in_names(const syntax::Program& program, const Naming& naming, const Event& e,
                      std::span<const Event> events) {
-  if (e.kind == Event::Kind::join) return joined(program, e, events);
+  if (e.kind == Event::Kind::join) return joined(naming.source(), e, events);
   if (e.kind == Event::Kind::choice) return naming.pick(e.reference, e.target, true);
   const std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
@@ -66,11 +65,10 @@ std::string in_names(const syntax::Program& program, const Naming& naming, const
 }
 
 /// True if the event asks whether an object is of a class that lowering generated.
-bool tests_generated_class(const syntax::Program& program, const JavaView* java, const Event& e) {
-  if (java == nullptr || e.kind != Event::Kind::class_test) return false;
-  const auto* test = std::get_if<syntax::InstanceOf>(&program[e.where].node);
-  return test != nullptr && !syntax::is_array(program, test->of) &&
-         java->internal_name(test->of).empty();
+bool tests_generated_class(const FrontEnd& source, const Event& e) {
+  if (e.kind != Event::Kind::class_test) return false;
+  const auto* test = std::get_if<syntax::InstanceOf>(&source.program()[e.where].node);
+  return test != nullptr && source.is_generated(test->of);
 }
 
 /// One that says itself in names, or a formula as conjuncts that are shown one by one.
@@ -153,7 +151,7 @@ class Conditions {
   }
 
   void add(const syntax::Program& program, const Event& e) {
-    if (naming_.is_internal(e) || tests_generated_class(program, naming_.java(), e)) return;
+    if (naming_.is_internal(e) || tests_generated_class(naming_.source(), e)) return;
     Condition c{.event = &e, .text = in_names(program, naming_, e, events_)};
     if (c.text.empty()) {
       catch_up();
@@ -196,8 +194,7 @@ class Conditions {
 
 std::string method_name(const syntax::Program& program, const Naming& naming, syntax::MethodId id) {
   const syntax::Method& m = program[id];
-  return fmt::format("{}.{}", naming.type(m.owner),
-                     naming.java() != nullptr ? lower::source_member(program, m.name) : m.name);
+  return fmt::format("{}.{}", naming.type(m.owner), naming.source().method_name(id));
 }
 
 std::string class_name(const syntax::Program& program, const Naming& naming, const Event& e) {

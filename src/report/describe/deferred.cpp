@@ -20,7 +20,7 @@ class DeferredPath {
         ended_(ended),
         shown_(std::move(shown)),
         writes_(semantics::deferred::add_names(machine, ended, shown_)),
-        naming_(places.program(), machine.terms(), shown_.state, places.java()) {
+        naming_(places.source(), machine.terms(), shown_.state) {
     naming_.share(shown_.shared);
   }
 
@@ -72,8 +72,7 @@ class DeferredPath {
   [[nodiscard]] semantics::Config with_input_if_needed() const {
     constexpr unsigned kEffort = 1000;
     const semantics::Outcome& outcome = ended_.outcome();
-    const bool is_needed = places_.java() != nullptr && is_error(outcome.kind) &&
-                           !places_.java()->is_users(outcome.where);
+    const bool is_needed = is_error(outcome.kind) && !places_.source().is_users(outcome.where);
     semantics::Config c =
         is_needed ? semantics::deferred::first_shape(machine_, ended_).value_or(ended_) : ended_;
     c.path = c.path.with_model(

@@ -23,6 +23,10 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                 match{[&](std::monostate) { return extended(p); },
                       [&](const Derivation::Allocated& one) { return plain(object(one.object)); },
                       [&](const Derivation::Index& index) {
+                        if (const auto hop = values_->hop(p);
+                            hop && std::holds_alternative<PathText>(*hop))
+                          return std::get<PathText>(*hop);
+
                         return plain(fmt::format("{}[{}]", text(paths_.at(p.base.get())),
                                                  index_text(index.term)));
                       },
@@ -48,7 +52,7 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                 p.derivation->form);
   if (!p.base) return made;
   const bool is_base_late = paths_.at(p.base.get()).is_late,
-             is_late = p.derivation && p.derivation->after > 0;
+             is_late = p.derivation && p.derivation->after > 0 && !values_->is_inside_value(p);
   if (is_late)
     made = {fmt::format("{}@{}", text(made), p.derivation->after), {}, 0, made.visibility};
   has_late_names_ |= is_late;
@@ -115,11 +119,11 @@ void Naming::share(std::span<const guard::Formula> parts) {
 
 std::optional<Equation> Naming::assignment(const semantics::AccessPathPtr& place,
                                            const semantics::Value& v) const {
+  if (values_->is_inside_value(*place)) return std::nullopt;
   assigned_ = place.get();
   const std::size_t internals = internals_shown_;
   std::string left = path(place);
-  if (internals_shown_ != internals ||
-      (java_ != nullptr && field(place->owner, place->field).empty()))
+  if (internals_shown_ != internals || source_.field_name(place->owner, place->field).empty())
     return std::nullopt;
   return Equation{std::move(left), value(v)};
 }

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/explore/witness.hpp>
 
 #include "conditions.hpp"
 #include "describe/outline.hpp"
@@ -63,7 +64,7 @@ std::string bound_word(const syntax::Program& program, const Naming& naming,
 
 /// Java has no null check of `this`, of a class or of a new object, and javac generates arrays that it fills itself.
 bool is_step_of_source(DescribedPlaces& places, const Event& e) {
-  if (places.java() == nullptr || e.kind == Event::Kind::join) return true;
+  if (!places.source().has_generated_parts() || e.kind == Event::Kind::join) return true;
   if (places.is_internal(e.where)) return false;
   const bool is_null_check = e.kind == Event::Kind::null_check;
   const bool always_passes = is_null_check ? !e.result : e.kind == Event::Kind::bounds && e.result;
@@ -93,7 +94,8 @@ std::vector<Decision> decisions(DescribedPlaces& places, const Naming& naming,
     if (e.kind == Event::Kind::join) d.flows = e.target;
     if (e.kind == Event::Kind::dispatch)
       d.method = method_name(program, naming, syntax::MethodId(e.target));
-    if (places.java() != nullptr && !all.empty() && is_part_of(all.back(), d)) all.pop_back();
+    if (places.source().has_generated_parts() && !all.empty() && is_part_of(all.back(), d))
+      all.pop_back();
     all.push_back(std::move(d));
   }
   return all;
@@ -130,8 +132,11 @@ PathFinding outline_of(DescribedPlaces& places, const Naming& naming, const Conf
       outcome.kind == OutcomeKind::cut ? bound_word(program, naming, outcome) : std::string();
   const bool placed = outcome.kind != OutcomeKind::returned && outcome.bound != Bound::inputs;
   if (placed) path.where = places[outcome.where];
-  if (const auto call =
-          places.java() != nullptr ? library_call(*places.java(), terms, ended) : std::nullopt)
+  const auto input = [&]() -> std::optional<semantics::InputHeap> {
+    if (!ended.path.model()) return std::nullopt;
+    return explore::witness(program, terms, ended, ended.path.model());
+  };
+  if (const auto call = library_call(places.source(), ended, input))
     path.thrown_at = std::exchange(path.where, places[*call]);
   path.certain = !ended.is_unsure();
   path.heaps_left_out = !ended.heaps_left_out.is_false() || !ended.arrays_left_out.is_false();
@@ -157,15 +162,14 @@ PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const C
 
 PathFinding describe(DescribedPlaces& places, const guard::Terms& terms, std::uint64_t number,
                      const Config& ended) {
-  PathFinding path =
-      path_in_words(places, Naming(places.program(), terms, ended, places.java()), ended);
+  PathFinding path = path_in_words(places, Naming(places.source(), terms, ended), ended);
   path.number = number;
   return path;
 }
 
 PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms, const Config& ended,
                            const Config& shown) {
-  Naming naming(places.program(), terms, shown, places.java());
+  Naming naming(places.source(), terms, shown);
   GraphBuilder graph(places.program(), naming, ended);
   naming.refer_to(graph);
   PathFinding path = path_in_words(places, naming, shown);
@@ -176,8 +180,8 @@ PathFinding describe_whole(DescribedPlaces& places, const guard::Terms& terms, c
 std::pair<PathFinding, HeapPicture> describe_whole(DescribedPlaces& places,
                                                    const guard::Terms& terms, const Config& ended,
                                                    const Config& shown, const Config& start) {
-  Naming at_end(places.program(), terms, shown, places.java());
-  Naming at_start(places.program(), terms, start, places.java());
+  Naming at_end(places.source(), terms, shown);
+  Naming at_start(places.source(), terms, start);
   GraphBuilder graph(places.program(), at_end, ended);
   at_end.refer_to(graph);
   at_start.refer_to(graph);

@@ -133,7 +133,8 @@ std::string Naming::conjunction(const std::vector<Said>& all, const guard::Settl
 /// As show_atom would, if the table had the comparison.
 std::string Naming::show(const TermBound& bound, Budget& left) const {
   if (bound.kind == TermBound::Kind::equal)
-    if (std::string java = java_equation(bound.term, bound.value, true); !java.empty()) return java;
+    if (std::string own = values_->equation(bound.term, bound.value, true); !own.empty())
+      return own;
   const std::string term = show(bound.term, true, left);
   const std::string number = guard::literal_text(literal_like(bound.term, bound.value));
   switch (bound.kind) {
@@ -237,8 +238,8 @@ std::string Naming::show_atom(Formula f, Budget& left) const {
       const bool swap = n.left.is_literal();
       const NumberTerm term = swap ? n.right : n.left, other = swap ? n.left : n.right;
       if (other.is_literal())
-        if (std::string java = java_equation(term, other.value(), !f.negated()); !java.empty())
-          return java;
+        if (std::string own = values_->equation(term, other.value(), !f.negated()); !own.empty())
+          return own;
       return show(term, true, left) + (f.negated() ? " != " : " = ") + show(other, true, left);
     }
     case FormulaKind::same: return show_related(f, "is", left);
@@ -278,8 +279,7 @@ std::string Naming::show(NumberTerm t, bool nested, Budget& left) const {
     return path(named->second);
   if (left.atoms <= 0 || left.depth <= 0) return beyond(t);
   const guard::NumberNode& n = terms_.node(t);
-  if (std::string character = latin_character(unsigned_byte(t)); !character.empty())
-    return character;
+  if (std::string character = values_->number(t); !character.empty()) return character;
   if (left.known != nullptr && n.kind == NumberKind::if_then_else)
     if (const std::optional<bool> known = left.known->value(n.condition))
       return show(*known ? n.left : n.right, nested, left);

@@ -12,7 +12,6 @@
 #include <fmt/format.h>
 
 #include "float_literal.hpp"
-#include "java/byte_strings.hpp"
 
 namespace heapsum::report {
 
@@ -270,8 +269,12 @@ HeapLiteral describe(const syntax::Program& program, const InputHeap& input) {
   return literal;
 }
 
+HeapLiteral describe(const DescribedPlaces& places, const InputHeap& input) {
+  return places.source().described(input);
+}
+
 Result<InputHeap, std::string> resolve(const syntax::Program& program, const HeapLiteral& literal) {
-  return Resolver(program, with_modelled_strings(program, literal)).run();
+  return Resolver(program, literal).run();
 }
 
 }  // namespace heapsum::report

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::report {
@@ -29,9 +28,12 @@ std::string name_of_call(std::size_t number, const std::string& method) {
   return fmt::format("call {} of {}", number, method);
 }
 
-Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
-               const semantics::Config& c, const JavaView* java)
-    : program_(program), terms_(terms), config_(c), java_(java), settled_(terms, c.path) {
+Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c)
+    : program_(source.program()),
+      terms_(terms),
+      config_(c),
+      source_(source),
+      settled_(terms, c.path) {
   for (std::size_t i = 0; i < c.inputs.references.size(); ++i)
     references_[c.inputs.references[i].choice] = i;
   for (std::size_t i = 0; i < c.inputs.term_names.size(); ++i) {
@@ -42,7 +44,7 @@ Naming::Naming(const syntax::Program& program, const guard::Terms& terms,
       formula_names_.emplace(std::get<guard::Formula>(named.term), named.name);
     }
   }
-  if (java != nullptr) prepare_java();
+  values_ = source.values_of(*this);
   // Short names are numbered in the order of their use.
   if (!is_deferred()) name_inputs();
   for (std::size_t i = 0; i < c.heap.input_count(); ++i)
@@ -83,9 +85,7 @@ std::vector<syntax::ClassId> Naming::classes(Location l) const {
   return all;
 }
 
-std::string Naming::type(syntax::ClassId of) const {
-  return java_ != nullptr ? java_->type(of) : program_[of].name;
-}
+std::string Naming::type(syntax::ClassId of) const { return source_.class_name(of); }
 
 std::string Naming::class_of(Location l) const {
   std::vector<std::string> names;
@@ -113,14 +113,14 @@ std::string Naming::boolean(const AccessPathPtr& p, bool holds) const {
 }
 
 bool Naming::is_internal(guard::Formula f) const {
-  if (java_ == nullptr) return false;
+  if (!source_.has_generated_parts()) return false;
   const std::size_t before = internals_shown_;
   static_cast<void>(formula(f));
   return internals_shown_ != before;
 }
 
 bool Naming::is_internal(const semantics::Event& e) const {
-  if (java_ == nullptr) return false;
+  if (!source_.has_generated_parts()) return false;
   AccessPathPtr name = e.left.origin();
   if (e.kind == semantics::Event::Kind::choice) {
     name = config_.inputs.references[e.reference].name;
@@ -140,13 +140,12 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
   if (p.constant) return {program_.constants[*p.constant].literal, {}, 0};
   if (!p.base) {
     const std::string& root = program_[program_.entry].local_names[p.root.index()];
-    return {java_ != nullptr ? lower::source_variable(root) : root, {}, 0};
+    return {source_.variable_name(root), {}, 0};
   }
   std::string field = syntax::field_name(program_, p.owner, p.field);
-  if (java_ != nullptr && p.base->call == 0) {
-    const JavaField in_java = last_field(p);
-    if (auto hop = java_hop(p, in_java)) return *std::move(hop);
-    field = in_java.text;
+  if (const auto hop = p.base->call == 0 ? values_->hop(p) : std::nullopt) {
+    if (const auto* whole = std::get_if<PathText>(&*hop)) return *whole;
+    field = std::get<std::string>(*hop);
   }
   const PathText& before = paths_.at(p.base.get());
   if (p.base->statics) return {field, {}, 0};
@@ -167,7 +166,7 @@ std::string Naming::object(Location l) const {
   if (l.is_null()) return "null";
   if (l.is_uninitialised()) return "?";
   if (l.is_symbolic()) return symbolic(config_.inputs.symbolic[l.index()]);
-  if (std::string value = java_value(l); !value.empty()) return value;
+  if (std::string value = values_->literal(l); !value.empty()) return value;
   if (!l.is_input()) return fmt::format("new {} #{}", type(config_.heap[l].of), l.index() + 1);
   if (is_deferred() && l.index() < semantics::given_inputs(program_))
     return path(config_.heap.input(l).name);

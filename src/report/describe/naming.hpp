@@ -15,13 +15,13 @@
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/settled.hpp>
 #include <heapsum/guard/walk.hpp>
-#include <heapsum/java/reader.hpp>
 #include <heapsum/report/findings.hpp>
-#include <heapsum/report/java_view.hpp>
+#include <heapsum/report/front_end.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/solver/cases.hpp>
 
 #include "least.hpp"
+#include "value_names.hpp"
 
 namespace heapsum::report {
 
@@ -33,31 +33,18 @@ class GraphBuilder;
 /// The words of one state. Formulas are shown with at most some dozen atoms; what is beyond is "…".
 class Naming {
  public:
-  /// `java` is null for Javalite.
-  Naming(const syntax::Program& program, const guard::Terms& terms, const semantics::Config& c,
-         const JavaView* java = nullptr);
+  Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c);
+  Naming(const Naming&) = delete;
+  Naming& operator=(const Naming&) = delete;
 
   /// What is beyond is then a node of the graph, as "#17".
   void refer_to(GraphBuilder& graph) { graph_ = &graph; }
   /// How often a formula has been too long so far.
   [[nodiscard]] std::size_t cuts() const { return cuts_; }
 
-  [[nodiscard]] const JavaView* java() const { return java_; }
+  [[nodiscard]] const FrontEnd& source() const { return source_; }
+  [[nodiscard]] const ValueNames& values() const { return *values_; }
   [[nodiscard]] std::string type(syntax::ClassId of) const;
-  /// Empty for a field that reports leave out.
-  [[nodiscard]] std::string field(syntax::ClassId of, syntax::FieldSlot slot) const;
-  /// True for a Java object that is shown without its fields: a string, a box, an enum constant.
-  [[nodiscard]] bool is_value(semantics::Location l) const;
-  /// "ab" with its quotes, 7, Color.RED; empty for other objects.
-  [[nodiscard]] std::string java_value(semantics::Location l) const;
-  struct Elements {
-    bool is_map = false;  // each key is followed by its value
-    std::vector<semantics::Value> values{};
-  };
-  /// The elements of a JDK collection whose structure does not depend on the input.
-  [[nodiscard]] std::optional<Elements> elements(semantics::Location l) const;
-  /// The quoted content of such a StringBuilder; else empty.
-  [[nodiscard]] std::string built_string(semantics::Location l) const;
   /// True if the formula mentions something that Java does not have.
   [[nodiscard]] bool is_internal(guard::Formula f) const;
   /// True if the event is about a reference that Java does not have, or one that only backs another object's value.
@@ -121,16 +108,10 @@ class Naming {
 
  private:
   static constexpr std::string_view kCall = "?";  // as a PathText's field: the n-th call of `start`
-  /// backing: an array or list that holds another object's value · equation: the text is `x = C.F`.
-  enum class Visibility : std::uint8_t { shown, backing, equation, internal };
-  /// start.field.field…: a long list has long paths, so the last field is counted, not repeated.
-  struct PathText {
-    std::string start, field;
-    std::size_t times;
-    Visibility visibility = Visibility::shown;
-    std::size_t operator_at = 0;  // in an equation between terms
-    bool is_late = false;         // it passes a field after a write
-  };
+  using PathText = AccessText;
+  using Visibility = AccessText::Visibility;
+  friend class JavaValueNames;
+
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
   [[nodiscard]] PathText extended(const semantics::AccessPath& p) const;
@@ -149,26 +130,6 @@ class Naming {
     return f != defined_ && shared_.contains(f.node());
   }
   void name_inputs() const;
-
-  // In java/java_naming.cpp.
-  void prepare_java();
-  [[nodiscard]] const semantics::AccessPath* name_of(guard::NumberTerm t) const;
-  [[nodiscard]] JavaField last_field(const semantics::AccessPath& p) const;
-  [[nodiscard]] std::optional<bool> is_latin(const semantics::AccessPathPtr& string) const;
-  [[nodiscard]] std::optional<PathText> inside_array(const semantics::AccessPath& p) const;
-  [[nodiscard]] std::optional<PathText> java_hop(const semantics::AccessPath& p,
-                                                 const JavaField& field) const;
-  /// Returns b for `b & 255`, also if that is converted to a char; else a literal.
-  [[nodiscard]] guard::NumberTerm unsigned_byte(guard::NumberTerm t) const;
-  /// "s.charAt(0)" if the term is the byte of that character; else empty.
-  [[nodiscard]] std::string latin_character(guard::NumberTerm byte) const;
-  [[nodiscard]] syntax::ClassId declared_class(const semantics::AccessPath& p) const;
-  [[nodiscard]] std::string enum_constant(const semantics::AccessPathPtr& p,
-                                          std::int64_t ordinal) const;
-  /// Java's form of `t = value` or of its negation; empty if it has no form of its own.
-  [[nodiscard]] std::string java_equation(guard::NumberTerm t, std::int64_t value,
-                                          bool holds) const;
-  [[nodiscard]] bool is_known(semantics::Location l) const;
 
   struct Budget {
     int atoms;
@@ -198,13 +159,11 @@ class Naming {
   const syntax::Program& program_;
   const guard::Terms& terms_;
   const semantics::Config& config_;
-  const JavaView* java_;
+  const FrontEnd& source_;
   guard::Settled settled_;
   GraphBuilder* graph_ = nullptr;
   mutable std::size_t cuts_ = 0;
-  std::optional<java::Reader> values_{};
-  std::map<const semantics::AccessPath*, bool>
-      is_latin_{};                           // by string, as the path condition says
+  std::shared_ptr<const ValueNames> values_;
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
   mutable std::unordered_map<const semantics::AccessPath*, PathText> paths_;
   mutable std::vector<std::string> input_names_;       // of the input objects; no two alike

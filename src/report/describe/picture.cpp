@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/match.hpp>
-#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/unknown.hpp>
@@ -26,16 +25,15 @@ using semantics::Value;
 class Painter {
  public:
   Painter(const syntax::Program& program, const Naming& naming, const Config& c)
-      : program_(program), naming_(naming), config_(c), java_(naming.java()) {}
+      : program_(program), naming_(naming), config_(c), source_(naming.source()) {}
 
   HeapPicture paint() {
     const syntax::Method& entry = program_[program_.entry];
     if (program_.has_this())
       root("this", {naming_.type(program_.entry_owner), FieldKind::reference}, (*config_.roots)[0]);
     for (std::size_t i = 0; i < entry.parameters.size(); ++i)
-      root(java_ != nullptr ? lower::source_variable(entry.parameters[i].name)
-                            : entry.parameters[i].name,
-           shape(entry.parameters[i].type), (*config_.roots)[i + 1]);
+      root(source_.variable_name(entry.parameters[i].name), shape(entry.parameters[i].type),
+           (*config_.roots)[i + 1]);
     if (has_result(naming_, config_)) root("result", shape(entry.result), config_.outcome().value);
     if (program_.statics)
       statics(config_.heap[std::get<Reference>(config_.roots->back()).location()]);
@@ -49,7 +47,7 @@ class Painter {
     FieldKind kind;
   };
   [[nodiscard]] Shape shape(const syntax::TypeName& type) const {
-    std::string name = java_ != nullptr ? java_->type(type.resolved) : type.name;
+    std::string name = source_.type_name(type);
     if (type.resolved.kind == syntax::Type::Kind::boolean)
       return {std::move(name), FieldKind::truth};
     return {std::move(name), type.resolved.is_number() ? FieldKind::number : FieldKind::reference};
@@ -73,33 +71,25 @@ class Painter {
     const auto& declared = program_[holder.of].fields;
     for (std::size_t f = 0; f < declared.size(); ++f) {
       const semantics::FieldSlot slot(f);
-      std::string name = naming_.field(holder.of, slot);
+      std::string name = source_.field_name(holder.of, slot);
       if (name.empty() || is_enum_constant(name, holder.fields[f])) continue;
-      const Value& value = holder.fields[shown_slot(holder.of, slot).index()];
+      const Value& value = holder.fields[shown_slot(slot).index()];
       picture_.statics.push_back(field(std::move(name), shape(declared[f].type), value));
-      picture_.statics.back().is_blank = java_ != nullptr && is_blank(value);
+      picture_.statics.back().is_blank = source_.has_generated_parts() && is_blank(value);
     }
   }
 
-  /// Before the first step, the value of a Java static field that earlier calls assign is in another field.
-  [[nodiscard]] semantics::FieldSlot shown_slot(syntax::ClassId of,
-                                                semantics::FieldSlot slot) const {
+  [[nodiscard]] semantics::FieldSlot shown_slot(semantics::FieldSlot slot) const {
     const bool is_start =
         config_.outcome().bound == semantics::Bound::inputs && config_.kont.empty();
-    if (java_ == nullptr || !is_start) return slot;
-    const std::string name = java_->field(of, slot).text;
-    for (std::size_t f = 0; f < program_[of].fields.size(); ++f)
-      if (const JavaField other = java_->field(of, semantics::FieldSlot(f));
-          other.role == JavaField::Role::initial_value && other.text == name)
-        return semantics::FieldSlot(f);
-    return slot;
+    return is_start ? source_.initial_slot(slot) : slot;
   }
 
   /// "Color.RED: Color.RED" would say nothing.
   [[nodiscard]] bool is_enum_constant(const std::string& name, const Value& v) const {
     const auto* r = std::get_if<Reference>(&v);
-    return java_ != nullptr && r != nullptr && r->is_certain() && r->location().is_object() &&
-           !r->location().is_input() && naming_.is_value(r->location()) &&
+    return r != nullptr && r->is_certain() && r->location().is_object() &&
+           !r->location().is_input() && naming_.values().is_value(r->location()) &&
            naming_.object(r->location()) == name;
   }
 
@@ -139,16 +129,16 @@ class Painter {
   }
 
   void fields(Location l, std::size_t object) {
-    if (naming_.is_value(l)) return;
-    if (const auto all = naming_.elements(l)) return elements(*all, object);
-    if (std::string text = naming_.built_string(l); !text.empty())
+    if (naming_.values().is_value(l)) return;
+    if (const auto all = naming_.values().elements(l)) return elements(*all, object);
+    if (std::string text = naming_.values().built_string(l); !text.empty())
       return picture_.objects[object].fields.push_back(
           {"toString()", "String", FieldKind::reference, {{"", std::move(text), std::nullopt}}});
     const semantics::Object& known = config_.heap[l];
     for (std::size_t f = 0; f < known.fields.size(); ++f) {
       const semantics::FieldSlot slot(f);
       if (!has_field(l, f)) continue;
-      std::string name = naming_.field(known.of, slot);
+      std::string name = source_.field_name(known.of, slot);
       if (name.empty()) continue;
       FieldPicture seen = field(
           std::move(name), shape(syntax::field(program_, known.of, slot).type), known.fields[f]);
@@ -158,7 +148,7 @@ class Painter {
     }
   }
 
-  void elements(const Naming::Elements& all, std::size_t object) {
+  void elements(const ValueNames::Elements& all, std::size_t object) {
     const std::size_t size = all.values.size() / (all.is_map ? 2 : 1);
     std::vector<FieldPicture> lines{
         {"size", "int", FieldKind::number, {{"", std::to_string(size), std::nullopt}}}};
@@ -200,14 +190,14 @@ class Painter {
 
   /// A string that the program has is told by its text alone, and so is a value of Java that does not depend on the input.
   [[nodiscard]] bool is_constant(Location l) const {
-    if (naming_.is_value(l)) return !l.is_input() || !naming_.java_value(l).empty();
+    if (naming_.values().is_value(l)) return !l.is_input() || !naming_.values().literal(l).empty();
     return l.is_input() && semantics::constant_at(program_, l.index()) != nullptr;
   }
 
   const syntax::Program& program_;
   const Naming& naming_;
   const Config& config_;
-  const JavaView* java_;
+  const FrontEnd& source_;
   semantics::BreadthFirst<Location> objects_;
   HeapPicture picture_;
 };
@@ -215,8 +205,7 @@ class Painter {
 }  // namespace
 
 bool has_result(const Naming& naming, const Config& ended) {
-  return ended.outcome().kind == semantics::OutcomeKind::returned &&
-         (naming.java() == nullptr || !naming.java()->is_entry_void());
+  return ended.outcome().kind == semantics::OutcomeKind::returned && naming.source().has_result();
 }
 
 HeapPicture picture(const syntax::Program& program, const Naming& naming, const Config& ended) {

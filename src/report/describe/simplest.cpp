@@ -59,11 +59,10 @@ struct ConditionForm {
 };
 
 /// The common facts, and one disjunction of what is left of each case.
-ConditionForm by_cases(const syntax::Program& program, const Naming& naming,
-                       semantics::Config names, solver::PathCases found) {
+ConditionForm by_cases(const Naming& naming, semantics::Config names, solver::PathCases found) {
   names.path = {};
   names.inputs.term_names = {};
-  const Naming of_tests(program, found.terms, names);
+  const Naming of_tests(naming.source(), found.terms, names);
   const auto texts_of = [&](const solver::PathCase& one, const solver::PathCase& given) {
     Conjuncts texts = pick_texts(naming, one.picks, given.picks);
     for (const std::optional<Said>& test : least(found.terms, one.tests))
@@ -128,8 +127,7 @@ Conjuncts shortest_form(const syntax::Program& program, const Naming& naming,
   if (!is_hard && tests.size() <= 2 * references_read(naming, ended)) return tests;
   const auto found = solver::cases_of(naming.terms(), ended.path, guards_of_choices(ended));
   if (!found || found->cases.empty() || (!is_hard && found->cases.size() > 1)) return tests;
-  const ConditionForm as_tests{tests, naming.cuts() > 0},
-      cases = by_cases(program, naming, ended, *found);
+  const ConditionForm as_tests{tests, naming.cuts() > 0}, cases = by_cases(naming, ended, *found);
   if (!is_hard) return !cases.is_cut && 2 * cases.texts.size() < tests.size() ? cases.texts : tests;
   if (found->cases.size() == 1 && !cases.is_cut) return cases.texts;
   return std::ranges::min({under_facts(program, naming, events, found->cases), as_tests, cases}, {},
@@ -173,8 +171,8 @@ LeastConditions simplest_conditions(const syntax::Program& program, const Naming
                                     std::span<const semantics::Event> events) {
   LeastConditions said = least_conditions(program, naming, events);
   // A lazy path is one case already, and a merged one has too many. Java's cases would show the fields of the JDK.
-  if (!std::ranges::all_of(events, semantics::is_decision) || naming.java() != nullptr ||
-      ended.inputs.references.empty())
+  if (!std::ranges::all_of(events, semantics::is_decision) ||
+      naming.source().has_generated_parts() || ended.inputs.references.empty())
     return said;
   for (std::size_t i = 0; i < ended.inputs.references.size(); ++i)
     if (ended.inputs.references[i].name->number > 0) return said;

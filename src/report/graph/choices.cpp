@@ -3,7 +3,6 @@
 // target, so the last target is "none of the others". That it really is the content goes into the path's bounds.
 #include <algorithm>
 
-#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/semantics/numbers.hpp>
 
@@ -147,7 +146,7 @@ GraphBuilder::Index GraphBuilder::cell(Index holder, syntax::ClassId of, syntax:
     node.kind = Kind::element;
     node.value = static_cast<std::int64_t>(syntax::element_index(slot));
   } else {
-    node.name = naming_.field(of, slot);
+    node.name = naming_.source().field_name(of, slot);
     if (node.name.empty()) node.name = syntax::field_name(program_, of, slot);
   }
   return nodes_.add(std::move(node));
@@ -156,10 +155,8 @@ GraphBuilder::Index GraphBuilder::cell(Index holder, syntax::ClassId of, syntax:
 GraphBuilder::Index GraphBuilder::parameter(syntax::LocalSlot slot) {
   if (slot.index() == 0) return nodes_.add(typed({.kind = Kind::parameter, .name = "this"}, {}));
   const syntax::Parameter& p = program_[program_.entry].parameters[slot.index() - 1];
-  return nodes_.add(
-      typed({.kind = Kind::parameter,
-             .name = naming_.java() != nullptr ? lower::source_variable(p.name) : p.name},
-            p.type.resolved));
+  return nodes_.add(typed({.kind = Kind::parameter, .name = naming_.source().variable_name(p.name)},
+                          p.type.resolved));
 }
 
 }  // namespace heapsum::report

@@ -40,7 +40,7 @@ void GraphBuilder::add_writes(
     const std::function<Index(syntax::FieldSlot, Index at_entry)>& final_value) {
   const Location l = locations_[object];
   graph_.objects[object].reference = reference(l);
-  if (naming_.is_value(l)) return;
+  if (naming_.values().is_value(l)) return;
   const semantics::Object& known = config_.heap[l];
   for (std::size_t f = 0; f < known.fields.size(); ++f) {
     const syntax::FieldSlot slot(f);
@@ -50,7 +50,8 @@ void GraphBuilder::add_writes(
                                : std::holds_alternative<semantics::Unread>(known.fields[f]);
     const auto has_it = [&](syntax::ClassId of) { return syntax::has_slot(program_, of, slot); };
     if (is_unread || std::ranges::none_of(config_.heap.classes(l), has_it) ||
-        syntax::field(program_, known.of, slot).is_ghost || naming_.field(known.of, slot).empty())
+        syntax::field(program_, known.of, slot).is_ghost ||
+        naming_.source().field_name(known.of, slot).empty())
       continue;
     const Index at_entry = cell(l, slot), at_end = final_value(slot, at_entry);
     if (at_end != at_entry) graph_.objects[object].writes.push_back({at_entry, at_end});

@@ -142,8 +142,8 @@ TraceGraph::Index TraceGraph::among(TermId t, guard::KindSet kinds) {
 }
 
 void TraceGraph::add_log() {
-  // Only SMT-LIB uses the log, and it does not take Java.
-  if (builder_.naming_.java() != nullptr) return;
+  // Only SMT-LIB uses the log, and it takes a program with all its parts.
+  if (builder_.naming_.source().has_generated_parts()) return;
   for (auto w = static_cast<guard::WriteId>(view_.writes.size()); w != guard::kAtEntry; --w) {
     const guard::Place& place = view_.write(w).place;
     const syntax::ClassId owner(place.access->owner);

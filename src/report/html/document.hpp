@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <ostream>
+#include <sstream>
 #include <string>
 #include <string_view>
 
@@ -31,5 +32,12 @@ struct PageDocument {
   /// The same, packed.
   void pack(std::string_view name, std::string_view text, const Attributes& attributes);
 };
+
+template <typename... Found>
+std::string json_of(const Found&... found) {
+  std::ostringstream text;
+  write_json(found..., text);
+  return text.str();
+}
 
 }  // namespace heapsum::report

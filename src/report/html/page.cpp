@@ -2,7 +2,6 @@
 // The frame of the page: head, style, body, one element a part, and the script that shows the parts.
 #include <heapsum/report/page.hpp>
 
-#include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
@@ -27,13 +26,6 @@ std::string in_element(const std::string& json) {
   std::string made;
   for (const char c : json) c == '<' ? made += "\\u003c" : made += c;
   return made;
-}
-
-template <typename... Found>
-std::string json_of(const Found&... found) {
-  std::ostringstream text;
-  write_json(found..., text);
-  return text.str();
 }
 
 }  // namespace
@@ -74,23 +66,7 @@ Page::~Page() = default;
 
 std::unique_ptr<PathsOnPage> Page::paths() { return paths_on(*document_); }
 
-void Page::add(const CheckFindings& findings, const std::vector<PageTest>& tests) {
-  // A heap literal of Java has the names of the lowered program. The page has the call and the picture instead.
-  CheckFindings shown = findings;
-  for (auto* defects : {&shown.defects, &shown.unconfirmed})
-    for (Defect& d : *defects)
-      if (d.input && d.input->java) d.input.reset();
-  document_->json("check", json_of(shown));
-  nlohmann::json all = nlohmann::json::array();
-  for (const PageTest& test : tests) all.push_back({{"file", test.file}, {"text", test.text}});
-  document_->json("tests", text_of(all));
-}
-
 void Page::add(const Comparison& comparison) { document_->json("comparison", json_of(comparison)); }
-
-void Page::add(const Probabilities& found, Decimals decimals) {
-  document_->json("probability", json_of(found, decimals));
-}
 
 void Page::end() {
   document_->write("<script>\n");

@@ -11,6 +11,7 @@
 
 #include <heapsum/java/literal.hpp>
 #include <heapsum/java/resolve.hpp>
+#include <heapsum/report/java_front_end.hpp>
 
 #include "describe/naming.hpp"
 
@@ -206,10 +207,9 @@ class InputWalk {
 
 }  // namespace
 
-HeapLiteral describe(const DescribedPlaces& places, const semantics::InputHeap& input) {
-  HeapLiteral literal = describe(places.program(), input);
-  if (const JavaView* view = places.java())
-    literal.java = InputWalk(java::scenario_of(*view, input)).walk();
+HeapLiteral JavaFrontEnd::described(const semantics::InputHeap& input) const {
+  HeapLiteral literal = describe(program(), input);
+  literal.java = InputWalk(java::scenario_of(view(), input)).walk();
   return literal;
 }
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The members of Naming that know Java: access paths into the JDK's objects, and objects that read as values.
+// Java's forms of values: access paths into the JDK's objects, and objects that read as values.
 #include <fmt/format.h>
 
 #include <heapsum/java/literal.hpp>
+#include <heapsum/java/reader.hpp>
+#include <heapsum/report/java_front_end.hpp>
+#include <heapsum/semantics/expansion.hpp>
 
 #include "describe/naming.hpp"
 
@@ -44,9 +47,63 @@ bool is_characters(const JavaField& field) {
 
 }  // namespace
 
-void Naming::prepare_java() {
+class JavaValueNames final : public ValueNames {
+ public:
+  JavaValueNames(const JavaView& java, const Naming& naming);
+
+  [[nodiscard]] bool is_value(Location l) const override;
+  [[nodiscard]] std::string literal(Location l) const override;
+  [[nodiscard]] std::optional<Elements> elements(Location l) const override;
+  [[nodiscard]] std::string built_string(Location l) const override;
+  [[nodiscard]] bool is_inside_value(const AccessPath& p) const override;
+  [[nodiscard]] std::optional<Hop> hop(const AccessPath& p) const override {
+    const JavaField field = last_field(p);
+    if (auto whole = java_hop(p, field)) return *std::move(whole);
+    return field.text;
+  }
+  [[nodiscard]] std::string number(guard::NumberTerm t) const override {
+    return latin_character(unsigned_byte(t));
+  }
+  [[nodiscard]] std::string equation(guard::NumberTerm t, std::int64_t value,
+                                     bool holds) const override;
+
+ private:
+  using PathText = AccessText;
+  using Visibility = AccessText::Visibility;
+
+  [[nodiscard]] const semantics::AccessPath* name_of(guard::NumberTerm t) const;
+  [[nodiscard]] JavaField last_field(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::optional<bool> is_latin(const semantics::AccessPathPtr& string) const;
+  [[nodiscard]] std::optional<PathText> inside_array(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::optional<PathText> java_hop(const semantics::AccessPath& p,
+                                                 const JavaField& field) const;
+  /// Returns b for `b & 255`, also if that is converted to a char; else a literal.
+  [[nodiscard]] guard::NumberTerm unsigned_byte(guard::NumberTerm t) const;
+  /// "s.charAt(0)" if the term is the byte of that character; else empty.
+  [[nodiscard]] std::string latin_character(guard::NumberTerm byte) const;
+  [[nodiscard]] syntax::ClassId declared_class(const semantics::AccessPath& p) const;
+  [[nodiscard]] std::string enum_constant(const semantics::AccessPathPtr& p,
+                                          std::int64_t ordinal) const;
+  [[nodiscard]] bool is_known(semantics::Location l) const;
+
+  [[nodiscard]] std::string index_of(const AccessPath& p) const;
+
+  const JavaView* java_;
+  const Naming& naming_;
+  const syntax::Program& program_ = naming_.program_;
+  const guard::Terms& terms_ = naming_.terms_;
+  const semantics::Config& config_ = naming_.config_;
+  java::Reader values_{*java_, config_};
+  std::map<const AccessPath*, bool> is_latin_;  // by string, as the path condition says
+};
+
+std::shared_ptr<const ValueNames> JavaFrontEnd::values_of(const Naming& state) const {
+  return std::make_shared<const JavaValueNames>(view(), state);
+}
+
+JavaValueNames::JavaValueNames(const JavaView& java, const Naming& naming)
+    : java_(&java), naming_(naming) {
   const semantics::Config& c = config_;
-  values_.emplace(*java_, c);
   for (const guard::Formula conjunct : c.path.conjuncts()) {
     if (conjunct.is_constant()) continue;
     const guard::FormulaNode n = terms_.node(conjunct);
@@ -60,20 +117,20 @@ void Naming::prepare_java() {
   }
 }
 
-const AccessPath* Naming::name_of(guard::NumberTerm t) const {
+const AccessPath* JavaValueNames::name_of(guard::NumberTerm t) const {
   if (t.is_literal()) return nullptr;
-  if (const auto named = integer_names_.find(t); named != integer_names_.end())
+  if (const auto named = naming_.integer_names_.find(t); named != naming_.integer_names_.end())
     return named->second.get();
   const guard::NumberNode& n = terms_.node(t);
   return n.kind == guard::NumberKind::symbol ? config_.inputs.ints[n.symbol].name.get() : nullptr;
 }
 
-JavaField Naming::last_field(const AccessPath& p) const {
+JavaField JavaValueNames::last_field(const AccessPath& p) const {
   return p.base ? java_->field(p.owner, p.field) : JavaField{};
 }
 
 /// Whether the string at the path has one byte for a character; nothing if the path condition leaves that open.
-std::optional<bool> Naming::is_latin(const AccessPathPtr& string) const {
+std::optional<bool> JavaValueNames::is_latin(const AccessPathPtr& string) const {
   if (const auto at = is_latin_.find(string.get()); at != is_latin_.end()) return at->second;
   // Two reads of one field make two equal paths.
   const auto is_equal = [](const AccessPath* a, const AccessPath* b) {
@@ -86,28 +143,52 @@ std::optional<bool> Naming::is_latin(const AccessPathPtr& string) const {
   return {};
 }
 
+bool JavaValueNames::is_inside_value(const AccessPath& p) const {
+  if (java_->is_about_jdk()) return false;
+  if (!syntax::is_array(program_, p.owner))
+    return with_content(last_field(p), LayoutKind::string) != nullptr ||
+           with_content(last_field(p), LayoutKind::box) != nullptr;
+  const auto* array = p.base->derivation
+                          ? std::get_if<semantics::Derivation::Allocated>(&p.base->derivation->form)
+                          : nullptr;
+  if (array == nullptr) return with_content(last_field(*p.base), LayoutKind::string) != nullptr;
+  const auto is_array = [&](const semantics::Value& v) {
+    const auto* r = std::get_if<semantics::Reference>(&v);
+    return r != nullptr && !r->guard_of(array->object).is_false();
+  };
+  for (std::size_t i = 0; has_chars(program_, p.owner) && i < config_.heap.made_count(); ++i)
+    if (const Location l = Location::made(i);
+        std::ranges::any_of(config_.heap[l].fields.contents(), is_array) && is_value(l))
+      return true;
+  return false;
+}
+
+std::string JavaValueNames::index_of(const AccessPath& p) const {
+  const auto* index =
+      p.derivation ? std::get_if<semantics::Derivation::Index>(&p.derivation->form) : nullptr;
+  return index != nullptr ? naming_.index_text(index->term)
+                          : std::to_string(syntax::element_index(p.field));
+}
+
 /// The length or an element of an array that a string or an ArrayList owns.
-std::optional<Naming::PathText> Naming::inside_array(const AccessPath& p) const {
+std::optional<JavaValueNames::PathText> JavaValueNames::inside_array(const AccessPath& p) const {
   const JavaField array = last_field(*p.base);
   const bool is_length = p.field == syntax::kLength;
-  const auto holder = [&] { return text(paths_.at(p.base->base.get())); };
+  const auto holder = [&] { return Naming::text(naming_.paths_.at(p.base->base.get())); };
   if (is_array_of_list(array) && !java_->is_about_jdk()) {
     if (is_length)
       return PathText{holder() + "." + array.name + ".length", {}, 0, Visibility::internal};
-    return PathText{fmt::format("{}.get({})", holder(), syntax::element_index(p.field)), {}, 0};
+    return PathText{fmt::format("{}.get({})", holder(), index_of(p)), {}, 0};
   }
   if (is_characters(array) && has_chars(program_, p.owner))
     return PathText{
-        holder() +
-            (is_length ? ".length()" : fmt::format(".charAt({})", syntax::element_index(p.field))),
-        {},
-        0};
+        holder() + (is_length ? ".length()" : fmt::format(".charAt({})", index_of(p))), {}, 0};
   const auto latin =
       with_content(array, LayoutKind::string) ? is_latin(p.base->base) : std::nullopt;
   if (!latin) return {};
   if (is_length)
     return PathText{holder() + (*latin ? ".length()" : ".getBytes(UTF_16LE).length"), {}, 0};
-  const std::size_t index = syntax::element_index(p.field);
+  const std::string index = index_of(p);
   return PathText{*latin ? fmt::format("(byte) {}.charAt({})", holder(), index)
                          : fmt::format("{}.getBytes(UTF_16LE)[{}]", holder(), index),
                   {},
@@ -115,22 +196,22 @@ std::optional<Naming::PathText> Naming::inside_array(const AccessPath& p) const 
 }
 
 /// Returns nothing for a hop that reads as in Javalite, with the field's Java name.
-std::optional<Naming::PathText> Naming::java_hop(const AccessPath& p,
-                                                 const JavaField& field) const {
+std::optional<JavaValueNames::PathText> JavaValueNames::java_hop(const AccessPath& p,
+                                                                 const JavaField& field) const {
   using Role = JavaField::Role;
-  const PathText& before = paths_.at(p.base.get());
+  const PathText& before = naming_.paths_.at(p.base.get());
   const auto of_holder = [&](std::string_view start, std::string_view end,
                              Visibility visibility = Visibility::shown) {
-    return PathText{fmt::format("{}{}{}", start, text(before), end), {}, 0, visibility};
+    return PathText{fmt::format("{}{}{}", start, Naming::text(before), end), {}, 0, visibility};
   };
   if (java_->is_result_list(p.owner))
-    return field.name == "next"
-               ? PathText{before.start, std::string(kCall), before.times + 1, Visibility::backing}
-               : of_holder("", "");
+    return field.name == "next" ? PathText{before.start, std::string(Naming::kCall),
+                                           before.times + 1, Visibility::backing}
+                                : of_holder("", "");
   switch (field.role) {
     case Role::results:
-      return PathText{p.base->statics ? field.text : text(before) + "." + field.text,
-                      std::string(kCall), 1, Visibility::backing};
+      return PathText{p.base->statics ? field.text : Naming::text(before) + "." + field.text,
+                      std::string(Naming::kCall), 1, Visibility::backing};
     case Role::stands_for: return of_holder("", " = " + field.text, Visibility::equation);
     case Role::pooled: return of_holder("isPooled(", ")");
     case Role::internal:
@@ -150,8 +231,8 @@ std::optional<Naming::PathText> Naming::java_hop(const AccessPath& p,
   return {};
 }
 
-guard::NumberTerm Naming::unsigned_byte(guard::NumberTerm t) const {
-  if (java_ == nullptr || t.is_literal()) return {};
+guard::NumberTerm JavaValueNames::unsigned_byte(guard::NumberTerm t) const {
+  if (t.is_literal()) return {};
   const guard::NumberNode& n = terms_.node(t);
   if (n.kind == guard::NumberKind::convert && n.type == guard::NumberType::uint16)
     return unsigned_byte(n.left);
@@ -160,32 +241,32 @@ guard::NumberTerm Naming::unsigned_byte(guard::NumberTerm t) const {
   return n.left == mask ? n.right : n.left;
 }
 
-std::string Naming::latin_character(guard::NumberTerm byte) const {
-  const AccessPath* p = java_ != nullptr ? name_of(byte) : nullptr;
+std::string JavaValueNames::latin_character(guard::NumberTerm byte) const {
+  const AccessPath* p = name_of(byte);
   if (p == nullptr || !p->base || !syntax::is_array(program_, p->owner) ||
       p->field == syntax::kLength ||
       with_content(last_field(*p->base), LayoutKind::string) == nullptr ||
       is_latin(p->base->base) != true)
     return {};
-  return fmt::format("{}.charAt({})", path(p->base->base), syntax::element_index(p->field));
+  return fmt::format("{}.charAt({})", naming_.path(p->base->base), index_of(*p));
 }
 
 /// The class that is declared for the value at the path.
-syntax::ClassId Naming::declared_class(const AccessPath& p) const {
+syntax::ClassId JavaValueNames::declared_class(const AccessPath& p) const {
   if (p.base) return syntax::field(program_, p.owner, p.field).type.resolved.of;
   if (p.root.index() == 0) return program_.entry_owner;
   return program_[program_.entry].parameters[p.root.index() - 1].type.resolved.of;
 }
 
-std::string Naming::enum_constant(const AccessPathPtr& p, std::int64_t ordinal) const {
+std::string JavaValueNames::enum_constant(const AccessPathPtr& p, std::int64_t ordinal) const {
   for (std::size_t i = 0; i < config_.heap.input_count(); ++i)
     if (const Location l = Location::input(i); config_.heap.input(l).name == p)
-      if (const auto all = classes(l); all.size() == 1) return java_->constant(all[0], ordinal);
-  return java_->constant(declared_class(*p), ordinal);
+      if (const auto all = naming_.classes(l); all.size() == 1)
+        return java_->constant(all[0], ordinal);
+  return !p->base && p->derivation ? "" : java_->constant(declared_class(*p), ordinal);
 }
 
-std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool holds) const {
-  if (java_ == nullptr) return {};
+std::string JavaValueNames::equation(guard::NumberTerm t, std::int64_t value, bool holds) const {
   const char* sign = holds ? "=" : "!=";
   const auto is_character = [&](const std::string& character, std::int64_t mask = 0xff) {
     return fmt::format("{} {} {}", character, sign,
@@ -200,41 +281,42 @@ std::string Naming::java_equation(guard::NumberTerm t, std::int64_t value, bool 
   const AccessPath* p = name_of(t);
   if (p != nullptr && p->base && has_chars(program_, p->owner) && p->field != syntax::kLength &&
       is_characters(last_field(*p->base)))
-    return is_character(
-        fmt::format("{}.charAt({})", path(p->base->base), syntax::element_index(p->field)), 0xffff);
+    return is_character(fmt::format("{}.charAt({})", naming_.path(p->base->base), index_of(*p)),
+                        0xffff);
   const JavaField field = p != nullptr ? last_field(*p) : JavaField{};
   if (is_coder(field)) {
-    if (value != 0 && !holds) ++internals_shown_;  // no string is like that
-    return fmt::format("{}{}.isLatin1()", (value == 0) == holds ? "" : "not ", path(p->base));
+    if (value != 0 && !holds) ++naming_.internals_shown_;  // no string is like that
+    return fmt::format("{}{}.isLatin1()", (value == 0) == holds ? "" : "not ",
+                       naming_.path(p->base));
   }
   const std::string constant =
       with_content(field, LayoutKind::constant) ? enum_constant(p->base, value) : std::string();
-  return constant.empty() ? constant : fmt::format("{} {} {}", path(p->base), sign, constant);
+  return constant.empty() ? constant
+                          : fmt::format("{} {} {}", naming_.path(p->base), sign, constant);
 }
 
 /// The fields of an allocated object, or of any object of a concrete run, hold all that there is to know of it.
-bool Naming::is_known(Location l) const {
-  return values_ && l.is_object() &&
+bool JavaValueNames::is_known(Location l) const {
+  return l.is_object() &&
          (!l.is_input() ||
           (config_.inputs.references.empty() && config_.inputs.ints.empty() &&
            config_.inputs.symbolic.empty() && l.index() >= semantics::given_inputs(program_)));
 }
 
-std::string Naming::java_value(Location l) const {
+std::string JavaValueNames::literal(Location l) const {
   if (!is_known(l)) return {};
-  const auto box = values_->boxed(java::number_of(l));
-  if (const auto string = values_->string(java::number_of(l)); string && !string->is_builder)
+  const auto box = values_.boxed(java::number_of(l));
+  if (const auto string = values_.string(java::number_of(l)); string && !string->is_builder)
     return java::literal(string->units, java::Style::report);
-  if (!box) return values_->constant(java::number_of(l)).value_or(java::Constant{}).text;
+  if (!box) return values_.constant(java::number_of(l)).value_or(java::Constant{}).text;
   const semantics::Value& held = config_.heap[l].fields[box->slot.index()];
-  if (const auto* term = std::get_if<guard::NumberTerm>(&held)) return integer(*term);
+  if (const auto* term = std::get_if<guard::NumberTerm>(&held)) return naming_.integer(*term);
   const auto* truth = std::get_if<guard::Formula>(&held);
-  return truth != nullptr ? formula(*truth, settled_) : std::string();
+  return truth != nullptr ? naming_.formula(*truth, naming_.settled_) : std::string();
 }
 
-bool Naming::is_value(Location l) const {
-  if (java_ == nullptr || (l.is_input() && l.index() < semantics::given_inputs(program_)))
-    return false;
+bool JavaValueNames::is_value(Location l) const {
+  if (l.is_input() && l.index() < semantics::given_inputs(program_)) return false;
   const syntax::ClassId of = config_.heap[l].of;
   const java::Layout* layout = java_->layout(of);
   if (layout == nullptr || layout->is_collection() || layout->kind == LayoutKind::builder)
@@ -247,8 +329,8 @@ bool Naming::is_value(Location l) const {
   return true;
 }
 
-std::optional<Naming::Elements> Naming::elements(Location l) const {
-  const auto all = is_known(l) ? values_->collection(java::number_of(l)) : std::nullopt;
+std::optional<JavaValueNames::Elements> JavaValueNames::elements(Location l) const {
+  const auto all = is_known(l) ? values_.collection(java::number_of(l)) : std::nullopt;
   if (!all || !all->is_complete || all->comparator) return {};
   const LayoutKind kind = java_->layout(config_.heap[l].of)->kind;
   if (kind == LayoutKind::optional) return {};
@@ -266,18 +348,17 @@ std::optional<Naming::Elements> Naming::elements(Location l) const {
   return found;
 }
 
-std::string Naming::built_string(Location l) const {
-  const auto string = is_known(l) ? values_->string(java::number_of(l)) : std::nullopt;
+std::string JavaValueNames::built_string(Location l) const {
+  const auto string = is_known(l) ? values_.string(java::number_of(l)) : std::nullopt;
   return string && string->is_builder ? java::literal(string->units, java::Style::report) : "";
 }
 
-std::string Naming::field(syntax::ClassId of, syntax::FieldSlot slot) const {
-  if (java_ == nullptr) return syntax::field_name(program_, of, slot);
-  const JavaField found = java_->field(of, slot);
+std::string JavaFrontEnd::field_name(syntax::ClassId of, syntax::FieldSlot slot) const {
+  const JavaField found = view().field(of, slot);
   const bool is_shown = found.role == JavaField::Role::declared && !is_coder(found) &&
                         found.owner != java::kEnum && !found.name.starts_with('$');
-  const bool is_static = program_[of].kind == syntax::Class::Kind::statics;
-  return is_shown && (!is_static || java_->is_users(found.owner)) ? found.text : std::string();
+  const bool is_static = program()[of].kind == syntax::Class::Kind::statics;
+  return is_shown && (!is_static || view().is_users(found.owner)) ? found.text : std::string();
 }
 
 }  // namespace heapsum::report

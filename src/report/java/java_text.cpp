@@ -38,8 +38,11 @@ std::string java_constant(const Program& program, const Invoke& call) {
 
 class JavaText {
  public:
-  JavaText(const Program& program, const JavaView* java)
-      : program_(program), names_(program, java) {}
+  /// The variables that javac adds for a for-each loop: as the source's expressions, or by their slots.
+  enum class Copies : std::uint8_t { resolved, kept };
+
+  JavaText(const Program& program, const JavaView* java, Copies copies = Copies::resolved)
+      : program_(program), names_(program, java), copies_(copies) {}
 
   JavaExpression of(ExprId at) {
     put(at, Level::any);
@@ -95,7 +98,10 @@ class JavaText {
   }
 
   void variable(const std::string& name, ExprId at, Level least) {
-    if (!lower::is_stack_variable(name)) {
+    if (const auto loop = copies_ == Copies::resolved ? lower::for_each_variable(program_, name, at)
+                                                      : std::nullopt) {
+      loop->copy_of ? put(*loop->copy_of, least) : put("index");
+    } else if (!lower::is_stack_variable(name)) {
       put(names_.variable(name));
     } else if (const auto value = lower::held_by(program_, name, at)) {
       put(*value, least);
@@ -310,6 +316,7 @@ class JavaText {
 
   const Program& program_;
   SourceNames names_;
+  Copies copies_;
   std::string out_{};
   std::size_t depth_ = 0;
 };
@@ -321,7 +328,11 @@ bool is_of_java(const Program& program, ExprId at) {
 }
 
 JavaExpression java_text(const Program& program, const JavaView* java, ExprId at) {
-  return JavaText(program, java).of(at);
+  JavaExpression shown = JavaText(program, java).of(at);
+  if (std::string compiled = JavaText(program, java, JavaText::Copies::kept).of(at).text;
+      compiled != shown.text)
+    shown.compiled_text = std::move(compiled);
+  return shown;
 }
 
 JavaExpression java_text(const Program& program, const JavaView* java, ExprId at,

@@ -5,15 +5,13 @@
 
 #include <string>
 
+#include <heapsum/report/front_end.hpp>
 #include <heapsum/report/java_view.hpp>
 #include <heapsum/syntax/ast.hpp>
 
 namespace heapsum::report {
 
-struct JavaExpression {
-  std::string text;          // of about 72 bytes at most
-  bool is_internal = false;  // it mentions something that lowering or a compiler generated
-};
+using JavaExpression = FrontEnd::Expression;  // of about 72 bytes at most
 
 /// The expression is not of a Javalite text.
 bool is_of_java(const syntax::Program& program, syntax::ExprId at);

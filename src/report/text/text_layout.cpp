@@ -35,7 +35,8 @@ std::vector<std::string> pieces(std::string_view text) {
 }  // namespace
 
 std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
-  if (!text.empty() && text.size() <= width && text.find('\n') == std::string_view::npos)
+  if (!text.empty() && text.size() <= width && text.find('\n') == std::string_view::npos &&
+      text.find("  ") == std::string_view::npos && text.front() != ' ' && text.back() != ' ')
     return {std::string(text)};
   std::vector<std::string> lines;
   for (const std::string& piece : pieces(text)) {

@@ -57,7 +57,8 @@ std::size_t AttributeParser::read(const Items& items, std::size_t next, Method& 
       items, next, "a method",
       {{attribute::kConstructor, Takes::nothing, constructor},
        {attribute::kWrapper, Takes::nothing, wrapper},
-       {attribute::kLibrary, Takes::nothing, [&](DatumId) { method.is_library = true; }}});
+       {attribute::kLibrary, Takes::nothing, [&](DatumId) { method.is_library = true; }},
+       {attribute::kIntrinsic, Takes::nothing, [&](DatumId) { method.is_intrinsic = true; }}});
 }
 
 std::size_t AttributeParser::read(const Items& items, std::size_t next, Program& program) {

@@ -17,6 +17,7 @@ inline constexpr std::string_view kNeverAs = ":never-as";
 inline constexpr std::string_view kConstructor = ":constructor";
 inline constexpr std::string_view kWrapper = ":wrapper";
 inline constexpr std::string_view kLibrary = ":library";
+inline constexpr std::string_view kIntrinsic = ":intrinsic";
 
 inline constexpr std::string_view kArrayLengths = ":array-lengths";
 inline constexpr std::string_view kIterations = ":independent-iterations";

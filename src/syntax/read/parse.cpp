@@ -265,10 +265,24 @@ void ProgramParser::wrong(DatumId at, std::string message, std::string_view shap
   complaints_.add(expressions_.where(at), std::move(message), std::move(hint));
 }
 
+/// Up to version 0.3, `heapsum lower` marked intrinsics only by their class, as library methods.
+Program with_stored_intrinsics(Program program) {
+  if (program.independent_iterations == 0 ||
+      std::ranges::any_of(program.methods, &Method::is_intrinsic))
+    return program;
+  for (const Class& c : program.classes)
+    if (c.name == "HeapsumIntrinsics")
+      for (const MethodId m : c.methods)
+        program.methods[m.index()].is_intrinsic = program[m].is_library;
+  return program;
+}
+
 Result<Program, Diagnostics> parse_javalite(Source source) {
   const auto tree = read(source);
   if (!tree) return Failure{Diagnostics{tree.error()}};
-  return ProgramParser(std::move(source), tree.value()).run();
+  auto parsed = ProgramParser(std::move(source), tree.value()).run();
+  if (!parsed) return parsed;
+  return with_stored_intrinsics(std::move(parsed).value());
 }
 
 /// Finds a mistake that the parser notices only by its consequences.

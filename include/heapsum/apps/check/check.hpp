@@ -36,8 +36,7 @@ struct Settings {
   task::BoundKinds raised{};
   /// Only of Java, and for about a second of counted work a method; only a round that decides the method counts.
   bool is_raising_brief = false;
-  bool may_merge = false;          // where a method has many paths
-  bool may_merge_strings = false;  // the same for the attempt with strings as long as the literals
+  bool may_merge = false;  // where a method has many paths
   /// What they leave out is no reason against a method that has no other: it is safe within its bounds.
   task::BoundKinds accepted{};
   /// What bounds leave out is tried by induction on loops and calls, with so many rounds assumed at most; none: it is not.

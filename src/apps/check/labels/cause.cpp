@@ -7,6 +7,7 @@
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/programs/drivers.hpp>
+#include <heapsum/semantics/deferred.hpp>
 
 namespace heapsum::check {
 
@@ -86,6 +87,11 @@ std::vector<std::size_t> null_arguments(const syntax::Program& program,
   for (std::size_t i = 0; i < program[program.entry].parameters.size(); ++i) {
     const auto* given = std::get_if<semantics::Reference>(&(*ended.roots)[kFirst + i]);
     if (given == nullptr) continue;
+    const auto tests_null = [&](const guard::Symbol& atom) {
+      return atom.fact.form == guard::Fact::Form::same && atom.fact.b == guard::kNullTerm &&
+             atom.fact.a == given->location().index();
+    };
+    if (semantics::deferred::has_tested(ended, tests_null)) all.push_back(i);
     const guard::Formula is_null = ended.current(*given).guard_of(semantics::Location::null());
     if (is_null.is_false()) continue;
     if (events.empty()) events = ended.history.events();

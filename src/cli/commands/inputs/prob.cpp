@@ -66,7 +66,7 @@ void say_why(const report::Probabilities& found) {
 int run_prob(const options::Prob& options) {
   catch_interrupts();
   prob::Settings how = options.how;
-  if (std::string why = add_profile(options.profile, options.what.encoding, how); !why.empty())
+  if (std::string why = cli::add_profile(options.profile, options.what.encoding, how); !why.empty())
     return complain(why, kBadInput);
   const auto read = programs::read_with_classes(options.what, how.how.budget.timeout_seconds);
   if (!read) return complain(read.error(), kBadInput);

@@ -90,7 +90,7 @@ int write_tests(const options::Sample& options, const prob::SampleSettings& how)
 int run_sample(const options::Sample& options) {
   catch_interrupts();
   prob::SampleSettings how = options.how;
-  if (std::string why = add_profile(options.profile, options.what.encoding, how.inputs);
+  if (std::string why = cli::add_profile(options.profile, options.what.encoding, how.inputs);
       !why.empty())
     return complain(why, kBadInput);
   return options::is_tests(options.format) ? write_tests(options, how) : write_heaps(options, how);

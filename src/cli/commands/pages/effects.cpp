@@ -3,6 +3,7 @@
 
 #include <heapsum/apps/effects/effects.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/task/linking.hpp>
 
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
@@ -26,7 +27,7 @@ void write(const report::EffectsFindings& findings, options::Format format, std:
 int run_effects(const options::Effects& options) {
   catch_interrupts();
   effects::Settings how = options.how;
-  auto target = programs::read(options.what, how.how.budget.timeout_seconds);
+  auto target = task::read_for(options.what, how.how);
   if (!target) return complain(target.error(), kBadInput);
   if (const auto task = task::task_of(target.value(), how.how); !task)
     return complain(task.error(), kUsage);

@@ -74,7 +74,6 @@ bool write_views(const programs::Targets& targets, const options::View& options,
     if (options.reports[i].kind == options::ReportKind::html) {
       report::Page page(out.stream(), options.what.program, sources_of(targets));
       task::Settings of_paths = how.how;
-      of_paths.sets = task::Sets::deferred;
       add_paths(targets, of_paths, options.progress, page);
       if (!out.stream()) return out.finish();  // nobody would see the rest
       page.add(findings(), tests_of_defects(targets, findings(), how));

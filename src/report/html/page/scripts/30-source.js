@@ -91,7 +91,8 @@ const chipButton = (text, title, onclick) => make("button", { type: "button", ti
 /** One decision: how many paths took which side; each side shows them. A check that never fails has no chip. */
 function decisionChip(run, number, [yes, no]) {
   const { kind, subject } = run.places[number];
-  const words = sideWords[kind], wrong = wrongSides[kind];
+  // Only the paths that fail an assert of Java come to this decision.
+  const words = sideWords[kind], wrong = kind === "branch" && /^assert\b/.test(subject) ? 1 : wrongSides[kind];
   if (!words || (wrong !== undefined && [yes, no][wrong] === 0)) return null;
   const side = (count, at) => {
     const word = words[at].replace(/^is /, "");

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// The binary without Java.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "tool_run.hpp"
+
+namespace heapsum::testing::core_build_test {
+namespace {
+
+ToolRun core(const std::string& arguments) {
+  return shell("build/release/heapsum-core " + arguments);
+}
+
+TEST(CoreBuild, PrintsWhatTheFullOneDoes) {
+  for (const char* example : {"lists/contains", "aliasing/swap", "trees/bst", "contracts/stack"})
+    for (const char* form : {"run {} --k 2 -v --witness", "run {} --k 1 --format dot --sets listed",
+                             "run {} --k 1 --format smt2", "diff {} --k 1",
+                             "compare {} --k 1,2 --format csv | cut -d, -f1-10"}) {
+      const std::string line =
+          fmt::format(fmt::runtime(form), fmt::format("examples/{}.javalite", example));
+      const ToolRun small = core(line), full = shell("heapsum " + line);
+      EXPECT_NE(full.out, "") << line;
+      EXPECT_EQ(small.out, full.out) << line;
+      EXPECT_EQ(small.exit_code, full.exit_code) << line;
+    }
+}
+
+TEST(CoreBuild, SaysHowToGetTheRest) {
+  const ToolRun java = core("run examples/java/Waiting.java"), check = core("check a.javalite");
+  EXPECT_EQ(java.exit_code, 2);
+  EXPECT_EQ(check.exit_code, 1);
+  EXPECT_TRUE(says(java, "./dev build") && says(check, "./dev build"));
+}
+
+}  // namespace
+}  // namespace heapsum::testing::core_build_test

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Java gets the engine of Javalite: only the text of a lowered program decides its search.
+#include <regex>
+
+#include <gtest/gtest.h>
+
+#include <heapsum/task/linking.hpp>
+
+#include "tool_run.hpp"
+
+namespace heapsum::testing::front_end_test {
+namespace {
+
+const std::string kTwins = "proofs-tests/java/front_end/Twins.java",
+                  kMixed = "proofs-tests/java/front_end/Mixed.java";
+
+nlohmann::json search_of(const nlohmann::json& run) {
+  nlohmann::json search{run["stats"]["sets"], run["stats"]["queries"], run["stats"]["steps"]};
+  for (const auto& path : run["paths"]) search.push_back(path["outcome"]);
+  return search;
+}
+
+void expect_same_search(const std::string& file, const std::string& entry,
+                        const std::string& text) {
+  const nlohmann::json java = findings(file, {"--entry", entry, "--k", "2"});
+  EXPECT_EQ(java["stats"]["sets"], "deferred") << entry;
+  EXPECT_EQ(search_of(findings(ScratchFile(text).name(), {"--k", "2"})), search_of(java)) << entry;
+}
+
+TEST(FrontEnds, AClassAndItsLoweredTextHaveTheSamePathsAndQueries) {
+  for (const char* entry : {"together", "hasCycle", "reverse", "moveToFront", "removeAll", "merge",
+                            "swapPairs", "insert", "successor", "sameShape"})
+    expect_same_search(kTwins, entry, heapsum({"lower", kTwins, "--entry", entry}).out);
+}
+
+TEST(FrontEnds, ALoweredTextFromBeforeTheAttributeKeepsItsIntrinsics) {
+  const std::string text = heapsum({"lower", kMixed, "--entry", "renamed"}).out,
+                    stored = std::regex_replace(text, std::regex(":intrinsic"), "");
+  EXPECT_NE(stored, text);
+  expect_same_search(kMixed, "renamed", text);
+  expect_same_search(kMixed, "renamed", stored);
+}
+
+TEST(FrontEnds, TheNameOfAClassMakesNoIntrinsic) {
+  const ScratchFile program(
+      "(((class HeapsumIntrinsics () ((static bool both [bool a] [bool b] (not a))"
+      " (static bool m (assert (HeapsumIntrinsics @ both true true)))))) (HeapsumIntrinsics m))");
+  EXPECT_EQ(heapsum({"check", program.name()}).exit_code, 10);
+}
+
+TEST(FrontEnds, StringsBehindAnAliasedWriteAgreeWithLazyInitialization) {
+  const ToolRun run = heapsum({"diff", kMixed, "--entry", "renamed", "--k", "1",
+                               "--max-array-length", "2", "--accept", "unwind,arrays"});
+  EXPECT_EQ(run.exit_code, 0) << run.out;
+}
+
+TEST(FrontEnds, AForEachLoopNamesItsArrayAndKeepsItsFingerprint) {
+  const ToolRun run = heapsum({"check", kMixed, "--entry", "largest", "--format", "sarif"});
+  EXPECT_TRUE(says(run, "heights.length")) << run.out;
+  EXPECT_TRUE(says(run, "a8303da9b6baa77a")) << "of version 0.3";
+}
+
+TEST(FrontEnds, RunLowersOnlyWhatIsNearItsPaths) {
+  programs::Wanted wanted;
+  wanted.program = root() / kMixed;
+  wanted.entry = "rarelyFormats";
+  EXPECT_LT(task::read_for(wanted, {}).value().program.exprs.size() * 2,
+            programs::read(wanted, 0).value().program.exprs.size());
+  EXPECT_TRUE(says(heapsum({"run", kMixed, "--entry", wanted.entry}), "every input is covered"));
+}
+
+TEST(FrontEnds, Z3ReadsTheSummaryOfAJavaMethod) {
+  const auto answer = [](const std::string& claim) {
+    return shell("(heapsum run " + kTwins +
+                 " --entry swapPairs --format smt2; echo '(assert (and (= Twins.swapPairs/outcome "
+                 "returned) (distinct Twins.swapPairs$a null) " +
+                 claim + ")) (check-sat)') | z3 -in")
+        .out;
+  };
+  EXPECT_EQ(answer("(distinct Twins.swapPairs/result Twins.swapPairs$a)"), "sat\n");
+  EXPECT_EQ(answer("(= Twins.swapPairs/result null)"), "unsat\n");
+}
+
+}  // namespace
+}  // namespace heapsum::testing::front_end_test

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "java_front_end.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/jvm/printed.hpp>
+#include <heapsum/programs/deadline.hpp>
+#include <heapsum/programs/omitted_fields.hpp>
+#include <heapsum/report/java_front_end.hpp>
+
+#include "contracts/regions.hpp"
+#include "read.hpp"
+
+namespace heapsum::programs {
+namespace {
+
+std::string dotted(const std::string& internal) {
+  std::string name = classfile::java_name(internal);
+  std::ranges::replace(name, '$', '.');
+  return name;
+}
+
+class JavaTarget final : public report::JavaFrontEnd {
+ public:
+  JavaTarget(const Target& target, const lower::JavaNames& names)
+      : JavaFrontEnd(target.program, names), target_(target), java_(names) {}
+
+  std::string qualified_entry() const override {
+    return fmt::format("{}.{}", dotted(java_.entry_owner),
+                       shown_method(java_.entry_method, java_.entry_owner));
+  }
+
+  std::string qualified_name(const syntax::Class& c) const override {
+    const auto at = java_.classes.find(c.name);
+    return at == java_.classes.end() ? c.name : dotted(at->second);
+  }
+
+  std::string declared_name(const syntax::Class& of, const syntax::Field& f) const override {
+    const auto at = java_.fields.find({of.name, f.name});
+    return at == java_.fields.end() ? std::string() : at->second.name;
+  }
+
+  std::map<std::string, std::vector<std::string>> implementations() const override {
+    std::map<std::string, std::vector<std::string>> all;
+    for (const auto& [type, classes] : java_.implementations)
+      std::ranges::transform(classes, std::back_inserter(all[classfile::java_name(type)]),
+                             [](const std::string& name) { return classfile::java_name(name); });
+    return all;
+  }
+
+  std::vector<std::string> missing_inputs() const override { return unknown_classes(target_); }
+
+  Output output_of(const semantics::Config& ended) const override {
+    auto [out, err] = jvm::printed(view(), ended);
+    return {std::move(out), std::move(err)};
+  }
+
+ private:
+  const Target& target_;
+  const lower::JavaNames& java_;
+};
+
+Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_seconds,
+                                        const Probe& probe) {
+  const Clock::time_point asked = Clock::now();
+  auto opened = JavaSubject::open(wanted);
+  if (!opened) return Failure{opened.error()};
+  Targets one{.file = wanted.program, .java = std::move(opened).value()};
+  const Clock::time_point begin = counted_from(timeout_seconds, asked);
+  lower::Demand demand{deadline_after(timeout_seconds, begin), wanted.cancel};
+  // The classes of an `Object` input are those of the lowered code, so a program of moderate size stays whole.
+  constexpr std::size_t kTimesFirst = 8;
+  if (probe) demand.instructions = kTimesFirst * lower::kFirstInstructions;
+  one.java->end_at(demand.deadline);
+  for (;;) {
+    auto made = one.java->lowered_in_part(wanted.entry, demand);
+    if (!made) return Failure{made.error()};
+    auto [lowered, deferred] = std::move(made).value();
+    Target target = java_target(wanted, std::move(lowered));
+    if (std::string wrong = set_regions(target, one.java->regions()); !wrong.empty())
+      return Failure{std::move(wrong)};
+    if (demand.instructions && !deferred.empty()) {
+      const auto ends = probe(target);
+      if (!ends) demand.instructions.reset();
+      if (!ends || demand.widen(deferred, *ends)) continue;
+    }
+    target.took = Clock::now() - begin;
+    one.methods.push_back(std::move(target));
+    return one;
+  }
+}
+
+}  // namespace
+
+Target java_target(const Wanted& wanted, lower::Lowered lowered) {
+  Target target{.file = wanted.program, .program = std::move(lowered.program)};
+  target.assumed = assumed_of(target.program, wanted);
+  target.java = std::move(lowered.names);
+  target.purpose = wanted.purpose;
+  target.encoding = wanted.encoding;
+  target.printing = std::move(lowered.printing);
+  target.unsupported = std::move(lowered.unsupported);
+  return target;
+}
+
+std::vector<RegionOf> regions_of(const Contracted& source) {
+  std::vector<RegionOf> all;
+  for (const jml::Region& r : source.woven.regions) {
+    const std::string type =
+        dotted(source.woven.package.empty() ? r.type : source.woven.package + "/" + r.type);
+    const std::string of = r.method.empty() ? type : type + "." + r.method;
+    all.push_back({of + "." + r.name, r.objects, r.elements, r.parameters});
+  }
+  return all;
+}
+
+std::shared_ptr<const report::FrontEnd> java_front_end(const Target& target) {
+  return std::make_shared<const JavaTarget>(target, target.java.value());
+}
+
+Result<Target, std::string> read_java(const Wanted& wanted, double timeout_seconds,
+                                      const Probe& probe) {
+  auto one = read_entry(wanted, timeout_seconds, probe);
+  if (!one) return Failure{one.error()};
+  return std::move(std::move(one).value().methods.front());
+}
+
+Result<Targets, std::string> read_with_classes(const Wanted& wanted, double timeout_seconds) {
+  if (is_java(wanted.program)) return read_entry(wanted, timeout_seconds, {});
+  auto target = read_javalite(wanted);
+  if (!target) return Failure{target.error()};
+  return Targets{.file = wanted.program, .methods = {std::move(target).value()}};
+}
+
+}  // namespace heapsum::programs
