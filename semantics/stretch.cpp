@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A stretch: many steps at once, of code that decides nothing new and looks at no heap.
+// A stretch: many steps at once, of code that decides nothing new. Only a summary leaves the heap and calls to single steps.
 //
 // Most steps of a program are such: a literal, a variable, a sum, a comparison, an assignment, a branch whose condition is
 // known, the next round of a loop. Step by step, every operand gets a frame, which the next step takes off again. Here
@@ -10,18 +10,23 @@
 // another meaning here: what an operator makes of its operands is said in ceks/. proofs-tests/theorems/stretch_test.cpp
 // compares both ways on random programs.
 //
-// Nothing has to be known of the code before. Where evaluation comes to what it does not do (calls, fields, a condition
+// Nothing has to be known of the code before. Where evaluation comes to what it does not do (an unread field, a condition
 // that the path leaves open), it stops there: control is what comes next, and each level of the recursion on the way
 // out leaves the frame that the rules would have pushed. The machine goes on from that state as from any other.
 #include "stretch.hpp"
 
+#include <algorithm>
 #include <iterator>
+
+#include <boost/container/small_vector.hpp>
 
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/operators.hpp>
 
 #include "ceks/control/forced.hpp"
 #include "ceks/rules.hpp"
+#include "intrinsics/intrinsics.hpp"
+#include "stretch_heap.hpp"
 
 namespace heapsum::semantics {
 
@@ -38,6 +43,13 @@ constexpr std::uint64_t kStepsInOneGo =
 enum class End : std::uint8_t { value, jump, stop };
 
 bool is_known(const Reference& r) { return r.is_certain() && !r.location().is_symbolic(); }
+
+/// The receiver and the arguments of a call.
+using Operands = boost::container::small_vector<Value, 6>;
+
+ArgumentOf arguments_of(ExprId call, const Operands& values) {
+  return {call, {values.begin(), values.end()}};
+}
 
 class Stretch {
  public:
@@ -108,19 +120,16 @@ class Stretch {
     });
   }
   End of(ExprId at, const syntax::Equal& e) {
-    fired(RuleId::ceks_left_eval);
-    if (const End end = under(e.left, [&] { return LeftOf{at}; }); end != End::value) return end;
-    fired(RuleId::ceks_right_eval);
-    const Value left = std::move(value_);
-    const auto waiting = [&] { return RightOf{at, left}; };
-    if (const End end = under(e.right, waiting); end != End::value) return end;
-    if (const auto* r = std::get_if<Reference>(&left)) {
-      const Reference& other = std::get<Reference>(value_);
-      return is_known(*r) && is_known(other) ? same(at, r->location() == other.location())
-                                             : stop_with_value(waiting());
-    }
-    value_ = ceks::equal(s_.terms, left, value_);
-    return yields(RuleId::ceks_equal_primitive);
+    return operands(at, e.left, e.right, [&](const Value& left) {
+      if (const auto* r = std::get_if<Reference>(&left)) {
+        const Reference a = c_.current(*r), b = c_.current(std::get<Reference>(value_));
+        if (!is_known(a) || !is_known(b)) return stop_with_value(RightOf{at, left});
+        note_compared(s_, c_, a, b);
+        return same(at, a.location() == b.location());
+      }
+      value_ = ceks::equal(s_.terms, left, value_);
+      return yields(RuleId::ceks_equal_primitive);
+    });
   }
   End of(ExprId at, const syntax::Not& e) { return unary(at, e); }
   End of(ExprId at, const syntax::Unary& e) { return unary(at, e); }
@@ -176,13 +185,135 @@ class Stretch {
     return rounds({at, std::vector<std::uint32_t>(e.blocks.size())}, end);
   }
 
-  /// All else: calls, objects, exceptions, assertions.
+  // ---- objects and calls
+  End on_heap(ExprId, const syntax::New& e) {
+    value_ = Reference(c_.heap.add_made(made_object(s_, e.of)));
+    return yields(RuleId::ceks_new);
+  }
+  End on_heap(ExprId at, const syntax::ReadField& e) {
+    fired(e.of_class ? RuleId::ceks_read_static : RuleId::ceks_read_eval);
+    if (e.of_class) {
+      value_ = Reference(statics(s_.program));
+    } else if (const End end = under(e.object, [&] { return ReadOf{at}; }); end != End::value) {
+      return end;
+    }
+    const Value* content = heap_.read(at, heap_.location(value_), e.slot);
+    return content != nullptr ? was_read(*content) : stop_with_value(ReadOf{at});
+  }
+  End on_heap(ExprId at, const syntax::WriteField& e) {
+    fired(RuleId::ceks_write_eval);
+    if (const End end = under(e.value, [&] { return WriteOf{at}; }); end != End::value) return end;
+    const Location l = e.of_class ? statics(s_.program) : heap_.location(c_.env[e.object]);
+    return heap_.write(at, l, e.slot, value_) ? End::value : stop_with_value(WriteOf{at});
+  }
+  End on_heap(ExprId at, const syntax::ReadElement& e) {
+    return operands(at, e.array, e.index, [&](const Value& array) {
+      const Value* content =
+          heap_.read_element(at, heap_.location(array), std::get<NumberTerm>(value_));
+      return content != nullptr ? was_read(*content) : stop_with_value(RightOf{at, array});
+    });
+  }
+  End on_heap(ExprId at, const syntax::WriteElement& e) {
+    return operands(at, e.index, e.value, [&](const Value& index) {
+      const bool is_done = heap_.write_element(at, std::get<NumberTerm>(index), value_);
+      return is_done ? End::value : stop_with_value(RightOf{at, index});
+    });
+  }
+  End on_heap(ExprId at, const syntax::InstanceOf& e) {
+    if (const End end = tested(at, e.object); end != End::value) return end;
+    const std::optional<bool> is = heap_.instance(at, heap_.location(value_), e.of);
+    if (!is) return stop_with_value(ClassTestOf{at});
+    value_ = guard::constant(*is);
+    return End::value;
+  }
+  End on_heap(ExprId at, const syntax::Cast& e) {
+    if (const End end = tested(at, e.object); end != End::value) return end;
+    const Location l = heap_.location(value_);
+    if (!heap_.cast(at, l, e.of)) return stop_with_value(ClassTestOf{at});
+    value_ = Reference(l);
+    return End::value;
+  }
+  // A search must see where the entry's assumptions end, so they and the call after them are left to the rules.
+  End on_heap(ExprId at, const syntax::Assume& e) {
+    if (std::ranges::count(s_.program.assumptions, at) > 0) return stop_before(at);
+    fired(RuleId::ceks_check_eval);
+    const End end = known(e.condition, [&] { return CheckOf{at}; });
+    if (end != End::value) return end;
+    if (!holds_) return stop_with_value(CheckOf{at});
+    decided(at);
+    return yields(RuleId::ceks_check_holds);
+  }
+  End on_heap(ExprId at, const syntax::Invoke& e) {
+    if (at == s_.program.after_assuming) return stop_before(at);
+    if (e.of_class) {
+      value_ = Reference{};
+    } else {
+      fired(RuleId::ceks_receiver_eval);
+      const End end = under(e.object, [&] { return ReceiverOf{at}; });
+      if (end != End::value) return end;
+    }
+    Operands values;
+    for (const ExprId argument : e.arguments) {
+      values.push_back(std::move(value_));
+      fired(RuleId::ceks_argument_eval);
+      const End end = under(argument, [&] { return arguments_of(at, values); });
+      if (end != End::value) return end;
+    }
+    values.push_back(std::move(value_));
+    if (const auto end = call(at, e, {values.data(), values.size()})) return *end;
+    value_ = std::move(values.back());
+    values.pop_back();
+    if (!values.empty()) return stop_with_value(arguments_of(at, values));
+    return e.of_class ? stop_before(at) : stop_with_value(ReceiverOf{at});
+  }
+  /// All else: new arrays, exceptions, assertions.
   template <typename Node>
-  End of(ExprId at, const Node&) {
+  End on_heap(ExprId at, const Node&) {
     return stop_before(at);
+  }
+  template <typename Node>
+  End of(ExprId at, const Node& e) {
+    return has_heap_ ? on_heap(at, e) : stop_before(at);
   }
 
   // ---- parts of these
+  /// Returns nothing if the call is left to the rule.
+  std::optional<End> call(ExprId at, const syntax::Invoke& e, std::span<Value> values) {
+    const std::optional<MethodId> m = heap_.callee(e, values[0], depth_ + 1);
+    if (!m) return std::nullopt;
+    if (const auto* intrinsic = e.of_class ? intrinsics::find(s_.program, *m) : nullptr) {
+      auto result = intrinsics::at_once(*intrinsic, {s_, c_, s_.program[*m], values.subspan(1)});
+      if (!result) return std::nullopt;
+      value_ = *std::move(result);
+      return yields(RuleId::ceks_invoke_static);
+    }
+    PopTo back = heap_.enter(at, *m, values);
+    if (eval(s_.program[*m].body) == End::stop) return holds(std::move(back));
+    heap_.leave(std::move(back));
+    return End::value;
+  }
+  End tested(ExprId at, ExprId object) {
+    fired(RuleId::ceks_class_test_eval);
+    return under(object, [&] { return ClassTestOf{at}; });
+  }
+  End was_read(const Value& content) {
+    if (std::holds_alternative<Reference>(content)) {
+      value_ = Reference(heap_.location(content));
+    } else {
+      copy(content);
+    }
+    return End::value;
+  }
+  /// `apply` gets the first value, and the second is value_.
+  template <typename Apply>
+  End operands(ExprId at, ExprId first, ExprId second, Apply apply) {
+    fired(RuleId::ceks_left_eval);
+    if (const End end = under(first, [&] { return LeftOf{at}; }); end != End::value) return end;
+    fired(RuleId::ceks_right_eval);
+    const Value left = std::move(value_);
+    const End end = under(second, [&] { return RightOf{at, left}; });
+    return end == End::value ? apply(left) : end;
+  }
   template <typename Node, typename Apply>
   End binary(ExprId at, const Node& e, Apply apply) {
     fired(RuleId::ceks_left_eval);
@@ -321,7 +452,7 @@ class Stretch {
   }
   void fired(RuleId rule) {
     ++c_.steps;
-    s_.fired(rule, c_);
+    ++s_.counts[static_cast<std::size_t>(rule)];  // a machine with a hook makes no stretch
   }
   End yields(RuleId rule) {
     fired(rule);
@@ -332,6 +463,8 @@ class Stretch {
   Config& c_;
   std::vector<Frame>& held_;  // innermost first
   std::uint64_t limit_;       // of c_.steps
+  KnownHeap heap_{s_, c_};
+  bool has_heap_ = KnownHeap::applies(s_);
   std::size_t depth_ = 0;
   Value value_{};       // End::value
   Jump jump_{};         // End::jump

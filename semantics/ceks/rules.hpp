@@ -140,6 +140,8 @@ void check_eval(const Step& s, Config& c, ExprId at, ExprId condition);
 void check(const Step& s, Config& c, const CheckOf& k, Formula condition);
 void unsupported(const Step& s, Config& c, ExprId at);
 
+/// Gives the method its body, and the state the static fields that come with it. Requires: the program has a linker.
+void link(const Step& s, Config& c, MethodId m);
 /// lookup(C, m)
 MethodId lookup(const Step& s, ClassId of, MethodId declared);
 

@@ -3,6 +3,7 @@
 #include "ceks/rules.hpp"
 #include "common/rules.hpp"
 #include "functions/functions.hpp"
+#include "functions/identity.hpp"
 #include "policies/policy.hpp"
 
 namespace heapsum::semantics::common {
@@ -30,6 +31,7 @@ void write(const Step& s, Config& c, const WriteOf& k, const Value& v) {
   const Reference base =
       e.of_class ? Reference(statics(s.program)) : std::get<Reference>(c.env[e.object]);
   dereference(s, c, base, k.at, [&](Config& side, bool is_null, const Reference& object) {
+    note_written(s, side, object);
     if (!is_null) return s.policy.write(s, side, object, e.slot, k.at, v);
     ceks::raise(s, side, OutcomeKind::null_dereference, k.at);
     s.fired(RuleId::common_write_null, side);

@@ -3,6 +3,7 @@
 // are certain it is known, where one is not it splits the path.
 #include "common/rules.hpp"
 #include "functions/functions.hpp"
+#include "functions/identity.hpp"
 #include "policies/policy.hpp"
 
 namespace heapsum::semantics::common {
@@ -19,6 +20,7 @@ namespace heapsum::semantics::common {
 void equal(const Step& s, Config& c, syntax::ExprId at, const Reference& left,
            const Reference& right) {
   comparable(s, c, left, right, [&](Config& known, const Reference& r0, const Reference& r1) {
+    note_compared(s, known, r0, r1);
     const Event event{.kind = Event::Kind::equality, .where = at, .left = r0, .right = r1};
     s.decide(known, s.policy.tests->same(s, known, r0, r1), event, [&](Config& side, bool same) {
       side.yields(guard::constant(same));

@@ -3,6 +3,7 @@
 #include <heapsum/semantics/unknown.hpp>
 
 #include "functions/functions.hpp"
+#include "functions/identity.hpp"
 
 namespace heapsum::semantics {
 
@@ -39,6 +40,7 @@ void add_new(const Step& s, Config& c, ClassId of, std::uint32_t chain, std::uin
       if (!is.is_false()) existing.push_back(s.terms.both(known.exists, is));
     }
     room = fewer_than(s.terms, s.bounds.scope_of(of), existing);
+    if (room.is_false()) note_left_out(of);
   }
   if (room.is_false() || (!c.heaps_left_out.is_true() && s.may_hold(c, s.terms.both(when, !room))))
     c.heaps_left_out = guard::yes();

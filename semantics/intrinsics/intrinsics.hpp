@@ -34,6 +34,9 @@ struct Intrinsic;
 /// Returns null for an ordinary method.
 const Intrinsic* find(const syntax::Program& program, MethodId m);
 
+/// Returns the result if it needs neither a fork nor a query.
+Returned at_once(const Intrinsic& intrinsic, const Call& call);
+
 /// Hands each successor of the state to `then`. Only the lazy policies have more than one.
 void apply(const Intrinsic& intrinsic, const Call& call, syntax::ExprId at,
            const std::function<void(Config&, Returned)>& then);

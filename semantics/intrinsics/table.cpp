@@ -7,6 +7,7 @@
 
 #include <heapsum/semantics/intrinsics.hpp>
 
+#include "functions/identity.hpp"
 #include "intrinsics/intrinsics.hpp"
 #include "intrinsics/sequence.hpp"
 #include "policies/policy.hpp"
@@ -42,6 +43,7 @@ Returned between(const Call& call) {
 Returned is_literal(const Call& call) { return guard::constant(call.number(0).is_literal()); }
 Returned is_constant(const Call& call) { return guard::constant(call.truth(0).is_constant()); }
 Returned same(const Call& call) {
+  note_compared(call.s, call.c, call.reference(0), call.reference(1));
   return same_reference(call.s, call.reference(0), call.reference(1));
 }
 
@@ -117,6 +119,14 @@ const Intrinsic* find(const syntax::Program& program, MethodId m) {
     return method.parameters[i].type.resolved == method.result.resolved;
   };
   return name != "select" || (is_result(1) && is_result(2)) ? found : nullptr;
+}
+
+Returned at_once(const Intrinsic& intrinsic, const Call& call) {
+  if (intrinsic.compute == most || intrinsic.types.find('[') != std::string_view::npos) return {};
+  if (intrinsic.compute == select_reference && !call.truth(0).is_constant()) return {};
+  for (std::size_t i = 0; i < call.arguments.size(); ++i)
+    if (intrinsic.types[i] == 'L' && is_symbolic(call.reference(i))) return {};
+  return intrinsic.compute(call);
 }
 
 void apply(const Intrinsic& intrinsic, const Call& call, syntax::ExprId at,

@@ -5,6 +5,7 @@
 #include <new>
 #include <utility>
 
+#include "completions/string_aliases.hpp"
 #include "search.hpp"
 #include "spent.hpp"
 
@@ -22,15 +23,8 @@ std::uint64_t steps_of(const Meetings& meetings) {
   return kStepsOfAttempt * attempts;
 }
 
-}  // namespace
-
-Result explore(semantics::Machine& machine, std::vector<Config> start, const Budget& budget,
-               const Hooks& hooks) {
-  return explore(machine, *depth_first(), std::move(start), budget, hooks);
-}
-
-Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Config> start,
-               const Budget& budget, const Hooks& hooks) {
+Result explore_in_order(semantics::Machine& machine, Frontier& frontier, std::vector<Config> start,
+                        const Budget& budget, const Hooks& hooks) {
   std::uint64_t ended = 0;
   Stop stop = Stop::finished;
   const auto on_path = [&](const Position&, const Config& c) {
@@ -62,6 +56,29 @@ Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Conf
   result.stop = stop;
   result.meetings = frontier.meetings();
   result.unexplored = search.waiting() + lost;
+  return result;
+}
+
+}  // namespace
+
+Result explore(semantics::Machine& machine, std::vector<Config> start, const Budget& budget,
+               const Hooks& hooks) {
+  return explore(machine, *depth_first(), std::move(start), budget, hooks);
+}
+
+Result explore(semantics::Machine& machine, Frontier& frontier, std::vector<Config> start,
+               const Budget& budget, const Hooks& hooks) {
+  // Only the search for an invariant sets `keep`, and its order is depth first.
+  const auto string = hooks.keep ? StringAliases::class_for(machine) : std::nullopt;
+  if (!string) return explore_in_order(machine, frontier, std::move(start), budget, hooks);
+  StringAliases aliases(machine.program(), *string);
+  const semantics::ObservedIdentities observed(aliases);
+  Hooks postponing = hooks;
+  postponing.keep = [&](Config& c, Result& note) {
+    return hooks.keep(c, note) && !aliases.postpones(c);
+  };
+  Result result = explore_in_order(machine, aliases, std::move(start), budget, postponing);
+  result.dropped -= aliases.postponed();
   return result;
 }
 

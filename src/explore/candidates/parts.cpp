@@ -236,7 +236,7 @@ class PartSearch {
 
   void step(Run& r) {
     const std::uint64_t before = r.state.steps;
-    // A call ends what `advance` does in one go, so it comes to that of the entry as `step` does.
+    // `advance` stops before the call of the entry, so it comes to that call as `step` does.
     if (domain_.watched.empty() || !r.begun) {
       machine_.advance(r.state, forks_, domain_.shapes.most_steps - before);
     } else {

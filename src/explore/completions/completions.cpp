@@ -3,14 +3,16 @@
 
 #include <algorithm>
 #include <limits>
+#include <unordered_map>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <heapsum/semantics/input_heap.hpp>
 
 #include "completions/fit.hpp"
 #include "completions/segment_graph.hpp"
-#include "completions/shape.hpp"
+#include "completions/shape_tree.hpp"
 #include "search.hpp"
 #include "spent.hpp"
 
@@ -22,10 +24,11 @@ using semantics::PolicyName;
 
 namespace {
 
-/// A list of more shapes than this is not made.
-constexpr std::size_t kMostShapes = 50'000;
-/// How much more than the questions so far a list may cost.
-constexpr std::uint64_t kEagerness = 8;
+/// The work of a query's first look at the tree, and of its first turn. Each further turn is twice as long.
+constexpr std::uint64_t kFirstLook = 8, kFirstTurn = 64;
+/// The tree's turn lasts so many quarters of the plain search's, depending on which of them has answered lately.
+constexpr std::uint64_t kLeastShare = 1, kEvenShare = 4, kGreatestShare = 128;
+constexpr std::size_t kMostAnswerBytes = 64'000'000, kBytesOfAnswer = 300;
 constexpr std::uint64_t kNoList = std::numeric_limits<std::uint64_t>::max();
 
 /// Of an answer no, what others than the invariant had a part in.
@@ -43,17 +46,114 @@ bool decides_shapes(PolicyName policy) {
          policy == PolicyName::lazier_sharp;
 }
 
+/// The tree measures chains in the invariant's order, not in the path's. So it begins early only if --k is not the tighter bound.
+std::uint64_t first_tree(const semantics::Machine& machine, std::uint64_t first_list) {
+  constexpr std::uint64_t kEarly = 256;
+  if (first_list == kNoList || !decides_shapes(machine.policy_name())) return kNoList;
+  std::uint32_t most_objects = 0;
+  for (const std::uint32_t n : machine.bounds().scope)
+    if (n != semantics::kUnbounded) most_objects = std::max(most_objects, n);
+  const bool is_by_scope = most_objects > 0 && machine.bounds().k > most_objects;
+  return is_by_scope ? std::min(first_list, kEarly) : first_list;
+}
+
 }  // namespace
 
-/// The shapes of all inputs that satisfy the invariant, as far as they are listed.
+/// The shapes that satisfy the invariant, as far as queries have needed them, and the current query.
 struct Completions::List {
-  std::vector<Shape> shapes{};
-  bool is_whole = false;
-  bool is_possible = true;  // so far each input has a model, and they are not too many
-  std::uint64_t candidates = 0, most = 0;
-  std::uint64_t in_error = 0;  // of the candidates, until it is told
-  std::unique_ptr<Frontier> frontier = depth_first();
-  std::optional<Search> search{};  // goes on where it stopped
+  using Stand = ShapeTree::Walk::Stand;
+  /// A leaf that has completed a shape, or the reservations if none agrees with it.
+  using Answer = std::variant<ShapeTree::NodeId, Result>;
+  enum class Wanted : std::uint8_t { verdict, state };
+
+  struct Query {
+    Query(const semantics::Machine& machine, ShapeTree& tree, const Config& c, Wanted what)
+        : shape(machine, c), walk(tree, shape), wanted(what) {}
+    Shape shape;
+    ShapeTree::Walk walk;
+    Wanted wanted;
+    Stand stand = Stand::paused;
+    std::uint64_t most_work = 0;  // of the tree, at the end of this turn
+    bool has_met_leaf = false;
+    std::optional<bool> verdict{};
+    Result reservations{};
+  };
+
+  ReadFields read{};
+  std::optional<ShapeTree> tree{};
+  std::optional<Query> query{};
+  std::unordered_map<std::u32string, Answer> answers{};  // by Shape::key
+  std::size_t bytes = 0;
+  std::uint64_t share = kGreatestShare;
+
+  /// Starts a query, which may get its verdict from an earlier one.
+  void ask(const semantics::Machine& machine, const Config& c, Wanted wanted) {
+    query.reset();
+    if (!tree || !c.path.model()) return;
+    query.emplace(machine, *tree, c, wanted);
+    query->most_work = tree->work() + kFirstLook;
+    const auto at = answers.find(query->shape.key(read));
+    if (wanted == Wanted::state || at == answers.end()) return;
+    if (const auto* reservations = std::get_if<Result>(&at->second)) {
+      query->reservations = *reservations;
+      query->verdict = false;
+    } else if (tree->completes(std::get<ShapeTree::NodeId>(at->second), query->shape)) {
+      query->verdict = true;
+    }
+  }
+
+  void store(Answer answer) {
+    if (!query) return;
+    std::u32string key = query->shape.key(read);
+    if (bytes > kMostAnswerBytes) {
+      answers.clear();
+      bytes = 0;
+    }
+    const std::size_t size = kBytesOfAnswer + key.capacity() * sizeof(char32_t);
+    if (answers.insert_or_assign(std::move(key), std::move(answer)).second) bytes += size;
+  }
+
+  /// Returns the tree's verdict, if it has one, and notes the reservations.
+  std::optional<bool> verdict(Result& note) const {
+    if (!query || !query->verdict) return std::nullopt;
+    note.invariant_in_error += query->walk.reservations().invariant_in_error;
+    if (!*query->verdict) note_reservations(query->reservations, note);
+    return query->verdict;
+  }
+
+  struct Found {
+    bool exists = false;
+    std::optional<Config> state{};
+  };
+
+  /// The tree, the plain search and the segments take turns until one of them has the answer.
+  Found in_turns(Completions& all, const Config& c, Wanted wanted, Result& note) {
+    for (std::uint64_t turn = kFirstTurn;; turn *= 2) {
+      if (query) {
+        query->most_work = tree->work() + turn * share / kEvenShare;
+        std::optional<Config> state = all.of_a_shape(c, query->reservations);
+        if (const auto exists = verdict(note)) {
+          share = std::min(2 * share, kGreatestShare);
+          return {*exists, std::move(state)};
+        }
+      }
+      Result search;
+      std::optional<Config> state;
+      const std::uint64_t most = tree ? all.of_questions() + turn : all.next_list_;
+      if (all.first_below(c, {}, most, search, state) ||
+          spent(all.budget_, 0, 0) != Stop::finished) {
+        if (query) share = std::max(share / 2, kLeastShare);
+        note.invariant_in_error += search.invariant_in_error;
+        if (!state) note_reservations(search, note);
+        return {state.has_value(), std::move(state)};
+      }
+      if (!tree) {
+        all.begin_list();
+        ask(all.machine_, c, wanted);
+      }
+      if (wanted == Wanted::verdict && all.is_refuted_by_element(c, note)) return {};
+    }
+  }
 };
 
 Completions::Completions(semantics::Machine& machine, const syntax::Program& program,
@@ -62,19 +162,24 @@ Completions::Completions(semantics::Machine& machine, const syntax::Program& pro
       given_(semantics::given_inputs(program)),
       terms_(terms),
       budget_(budget),
-      next_list_(decides_shapes(machine.policy_name()) ? first_list : kNoList) {}
+      list_(std::make_unique<List>()),
+      next_list_(first_tree(machine, first_list)) {}
 
 Completions::~Completions() = default;
 
 bool Completions::has_one(Config& c, Result& note) {
   ++searches_.questions;
+  list_->ask(machine_, c, List::Wanted::verdict);
+  go_on_with_list();
+  if (const auto exists = list_->verdict(note)) {
+    ++(*exists ? searches_.remembered : searches_.refused);
+    return *exists;
+  }
   if (is_remembered(c)) return ++searches_.remembered, true;
-  if (is_refuted_by_element(c, note)) return ++searches_.refused, ++searches_.by_element, false;
-  const std::uint64_t before = of_questions();
-  auto found = completed(c, note);
-  if (!found) return ++searches_.refused, false;
-  // Arrays have many shapes: only questions that the segments should have refused lead to a list.
-  if (segments_ && next_list_ != kNoList) next_list_ += of_questions() - before;
+  if (is_refuted_by_element(c, note)) return ++searches_.refused, false;
+  auto [exists, found] = list_->in_turns(*this, c, List::Wanted::verdict, note);
+  if (!exists) return ++searches_.refused, false;
+  if (!found) return true;
   if (found->is_unsure()) c.unsure = guard::yes();
   if (!found->is_unsure() && found->path.model()) remember(*std::move(found));
   return true;
@@ -91,16 +196,24 @@ bool Completions::is_remembered(const Config& c) {
 
 bool Completions::is_refuted_by_element(const Config& c, Result& note) {
   if (!decides_shapes(machine_.policy_name())) return false;
-  // Fields of one class need not be buckets, so they get a graph only once the plain search has cost much.
-  using enum SegmentGraph::Buckets;
-  const bool has_elements = SegmentGraph::is_for(machine_, c, elements);
-  const bool is_costly = segments_ || list_ || of_questions() >= next_list_;
-  if (!has_elements && !(is_costly && SegmentGraph::is_for(machine_, c, fields))) return false;
   if (!segments_) {
-    segments_ = std::make_unique<SegmentGraph>(machine_, budget_, has_elements ? elements : fields);
-    searches_.candidates += segments_->candidates();
+    // Fields of one class need not be buckets, so they get a graph only once the plain search has cost much.
+    using enum SegmentGraph::Buckets;
+    const bool has_elements = SegmentGraph::is_for(machine_, c, elements);
+    if (!has_elements && !(list_->tree && SegmentGraph::is_for(machine_, c, fields))) return false;
+    segments_ = std::make_unique<SegmentGraph>(machine_, budget_, has_elements ? elements : fields,
+                                               list_->read);
   }
-  return segments_->refutes(c, note);
+  const std::uint64_t before = segments_->candidates();
+  segments_->keep_up_with(of_questions() + (list_->tree ? list_->tree->work() : 0));
+  searches_.candidates += segments_->candidates() - before;
+  Result reservations;
+  const SegmentGraph::Refuted refuted = segments_->refutes(c, reservations);
+  if (refuted == SegmentGraph::Refuted::no) return false;
+  ++searches_.by_element;
+  note_reservations(reservations, note);
+  if (refuted == SegmentGraph::Refuted::by_shape) list_->store(std::move(reservations));
+  return true;
 }
 
 void Completions::remember(Config completed) {
@@ -110,38 +223,31 @@ void Completions::remember(Config completed) {
 }
 
 std::optional<Config> Completions::completed(const Config& c, Result& note) {
-  while (!list_ || !list_->is_whole) {
-    Result search;
-    std::optional<Config> found;
-    const bool is_answered = first_below(c, {}, next_list_, search, found);
-    if (!is_answered && of_questions() >= next_list_) {
-      if (!segments_ && is_refuted_by_element(c, note)) {
-        ++searches_.by_element;
-        next_list_ += of_questions();
-        return std::nullopt;
-      }
-      go_on_with_list();
-      continue;
-    }
-    note.invariant_in_error += search.invariant_in_error;
-    if (!found) note_reservations(search, note);
-    return found;
-  }
-  return of_a_shape(c, note);
+  list_->ask(machine_, c, List::Wanted::state);
+  return list_->in_turns(*this, c, List::Wanted::state, note).state;
 }
 
-/// Where the shapes are known, each that agrees with c is tried alone.
+/// The tree's turn. Where a leaf does not settle the query, the invariant runs on c's input with the decisions of that leaf.
 std::optional<Config> Completions::of_a_shape(const Config& c, Result& note) {
-  note.invariant_in_error += std::exchange(list_->in_error, 0);
-  for (const Shape& shape : list_->shapes) {
-    if (!shape.agrees_with(c)) continue;
+  List::Query& query = *list_->query;
+  const Keep has_shape = [&](Config& side, Result& search) {
+    search.heaps_left_out |= !side.heaps_left_out.is_false();
+    return !side.path.model() || list_->tree->match(query.walk.leaf(), Shape(machine_, side));
+  };
+  for (go_on_with_list(); !query.verdict && query.stand == List::Stand::at_leaf;
+       go_on_with_list()) {
     Result search;
     std::optional<Config> found;
-    first_below(
-        c, [&](Config& side, Result&) { return shape.agrees_with(side); }, kNoList, search, found);
-    if (found) return found;
+    if (!first_below(c, has_shape, kNoList, search, found)) break;
+    if (found) {
+      query.verdict = true;
+      return found;
+    }
+    note_reservations(search, note);
+    constexpr std::uint64_t kStepsOfUnit = 64;  // dear, since no other query gains from this run
+    query.most_work -= std::min(query.most_work, 1 + search.steps / kStepsOfUnit);
+    query.stand = List::Stand::paused;
   }
-  note_reservations(list_->search->result(), note);
   return std::nullopt;
 }
 
@@ -157,36 +263,33 @@ bool Completions::first_below(const Config& c, const Keep& keep, std::uint64_t m
   return run(std::move(start), keep, most_candidates, search, on_input) || found;
 }
 
-/// Until it is whole, or has cost so much more than the questions.
+/// Walks on to the next leaf, within the turn.
 void Completions::go_on_with_list() {
-  if (!list_) begin_list();
-  list_->most = of_questions() * kEagerness;
-  const bool has_ended = list_->search->run();
-  list_->is_whole = has_ended && list_->is_possible;
-  next_list_ = list_->is_possible ? 2 * of_questions() : kNoList;
+  if (!list_->query || list_->query->verdict || list_->query->stand != List::Stand::paused) return;
+  List::Query& query = *list_->query;
+  const ShapeTree& tree = *list_->tree;
+  const std::uint64_t before = tree.candidates();
+  query.stand = query.walk.go_on(query.most_work);
+  searches_.candidates += tree.candidates() - before;
+  if (query.stand == List::Stand::at_end) {
+    query.verdict = false;
+    note_reservations(query.walk.reservations(), query.reservations);
+    if (!query.has_met_leaf) list_->store(query.reservations);
+  } else if (query.stand == List::Stand::at_leaf) {
+    query.has_met_leaf = true;
+    if (query.wanted == List::Wanted::state || !tree.completes(query.walk.leaf(), query.shape))
+      return;
+    query.verdict = true;
+    list_->store(query.walk.leaf());
+  }
 }
 
 void Completions::begin_list() {
-  list_ = std::make_unique<List>();
-  List& list = *list_;
-  const auto on_path = [this, &list](const Position&, const Config& ended) {
-    ++list.candidates;
-    ++searches_.candidates;
-    if (semantics::is_error(ended.outcome().kind)) ++list.in_error;
-    if (ended.outcome().kind != OutcomeKind::returned) return;
-    list.is_possible &= ended.path.model() != nullptr && list.shapes.size() < kMostShapes;
-    if (list.is_possible) list.shapes.emplace_back(ended, terms_, given_);
-  };
-  const auto go_on = [this, &list](const Search&) {
-    return list.is_possible && list.candidates < list.most &&
-           spent(budget_, 0, 0) == Stop::finished;
-  };
-  list.search.emplace(machine_, *list.frontier, Track::nothing, SearchHooks{on_path, go_on, {}});
-  list.search->begin(machine_.start());
+  searches_.candidates += list_->tree.emplace(machine_, budget_, list_->read).candidates();
 }
 
 std::uint64_t Completions::of_questions() const {
-  return searches_.candidates - (list_ ? list_->candidates : 0) -
+  return searches_.candidates - (list_->tree ? list_->tree->candidates() : 0) -
          (segments_ ? segments_->candidates() : 0);
 }
 

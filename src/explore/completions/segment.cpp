@@ -123,6 +123,12 @@ bool Segment::matches(const Config& other, const OnSymbol& on_symbol) const {
   });
 }
 
+void Segment::add_fields(ReadFields& read) const {
+  for (const Seen& seen : seen_)
+    if (seen.holder != kParameters)
+      read.add(classes_[seen.holder], static_cast<std::uint32_t>(seen.slot));
+}
+
 bool Segment::has_shape_of(const Config& other) const {
   return matches(other, [](const Seen&, const Value&) {});
 }

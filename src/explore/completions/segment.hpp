@@ -8,6 +8,8 @@
 
 #include <heapsum/semantics/machine.hpp>
 
+#include "completions/shape.hpp"
+
 namespace heapsum::explore {
 
 class Segment {
@@ -19,6 +21,8 @@ class Segment {
   /// What the segment asks of the numbers and bools that the other has read, in the other's symbols; false where the shapes differ.
   [[nodiscard]] guard::Formula condition_on(const semantics::Config& other,
                                             guard::Terms& terms) const;
+  /// Adds the fields on which has_shape_of depends.
+  void add_fields(ReadFields& read) const;
 
  private:
   /// What a field or a parameter holds. Objects are numbered as they are met, so a holder comes before its fields.

@@ -6,6 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include <heapsum/semantics/unbound.hpp>
+
 #include "completions/forget.hpp"
 #include "spent.hpp"
 
@@ -21,6 +23,14 @@ namespace {
 constexpr std::uint64_t kFreeCandidates = 20'000, kCandidatesPerMeeting = 500;
 constexpr std::size_t kMostSegments = 50'000;
 constexpr std::size_t kMostWords = 16'000'000;  // of all likenesses: 128 MB
+
+/// The states that a graph may follow: some at once, and one more for so many units of other work.
+struct GraphPace {
+  std::uint64_t head_start, slowness;
+};
+// Fields of one class need not be buckets, so their graph pays less often.
+constexpr GraphPace kPaceOfElements{.head_start = 20'000, .slowness = 1};
+constexpr GraphPace kPaceOfFields{.head_start = 1000, .slowness = 4};
 
 /// Errors and other cuts count as a yes. The plain search then tells the user of those that an input really has.
 bool says_no(const semantics::Outcome& outcome) {
@@ -82,23 +92,31 @@ bool is_at_new_bucket(const syntax::Program& program, const Config& c) {
 
 class SegmentGraph::Builder {
  public:
-  Builder(SegmentGraph& graph, Buckets buckets)
+  enum class Built : std::uint8_t { partly, wholly, in_vain };
+
+  Builder(SegmentGraph& graph, const Budget& budget, Buckets buckets, ReadFields& read)
       : graph_(graph),
         machine_(graph.machine_),
-        is_at_border_(buckets == Buckets::elements ? is_at_new_element : is_at_new_bucket) {}
+        budget_(budget),
+        read_(read),
+        is_at_border_(buckets == Buckets::elements ? is_at_new_element : is_at_new_bucket),
+        pace_(buckets == Buckets::elements ? kPaceOfElements : kPaceOfFields) {
+    for (Config& c : semantics::start_on_demand(machine_))
+      open_.push_back({std::move(c), kStart, nullptr});
+  }
 
-  /// False where it is given up.
-  bool build(const Budget& budget) {
-    for (Config& c : machine_.start()) open_.push_back({std::move(c), kStart, nullptr});
-    while (!open_.empty()) {
+  Built build(std::uint64_t other_work) {
+    for (; !open_.empty(); ++work_) {
       if (graph_.candidates_ > most_candidates_ || segments_ > kMostSegments || words_ > kMostWords)
-        return false;
-      if (spent(budget, 0, 0) != Stop::finished) return false;
+        return Built::in_vain;
+      if (work_ >= pace_.head_start + other_work / pace_.slowness ||
+          spent(budget_, 0, 0) != Stop::finished)
+        return Built::partly;
       Open next = std::move(open_.back());
       open_.pop_back();
       next.state.ended() ? end(next) : follow(std::move(next));
     }
-    return true;
+    return Built::wholly;
   }
 
  private:
@@ -152,6 +170,7 @@ class SegmentGraph::Builder {
 
   void add_segment(std::size_t from, const Config& input, std::size_t to) {
     graph_.edges_[from].push_back({Segment(machine_, input), to});
+    graph_.edges_[from].back().segment.add_fields(read_);
     ++segments_;
   }
 
@@ -162,8 +181,12 @@ class SegmentGraph::Builder {
 
   SegmentGraph& graph_;
   semantics::Machine& machine_;
+  const Budget& budget_;
+  ReadFields& read_;
   bool (*is_at_border_)(const syntax::Program&, const Config&);  // between two segments
-  std::deque<Open> open_{};                                      // the last is next
+  GraphPace pace_;
+  std::uint64_t work_ = 0;
+  std::deque<Open> open_{};  // the last is next
   std::uint64_t most_candidates_ = kFreeCandidates;
   std::size_t segments_ = 0, words_ = 0;
 };
@@ -182,11 +205,21 @@ bool SegmentGraph::is_for(const semantics::Machine& machine, const Config& c, Bu
 }
 
 /// An object that is forgotten is found again as a new one, and that may be further away than k admits.
-SegmentGraph::SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets)
+SegmentGraph::SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets,
+                           ReadFields& read)
     : machine_(std::move(machine)) {
   machine_.lift_k();
   machine_.remember([](const semantics::Event&) { return false; });
-  if (!Builder(*this, buckets).build(budget)) edges_.clear();
+  builder_ = std::make_unique<Builder>(*this, budget, buckets, read);
+}
+
+SegmentGraph::~SegmentGraph() = default;
+
+void SegmentGraph::keep_up_with(std::uint64_t work) {
+  if (!builder_) return;
+  const Builder::Built built = builder_->build(work);
+  if (built == Builder::Built::in_vain) edges_.clear();
+  if (built != Builder::Built::partly) builder_.reset();
 }
 
 /// Depth first, so that a way is seen after few segments where there is one.
@@ -209,8 +242,8 @@ bool SegmentGraph::has_way(const Agrees& agrees) const {
 }
 
 /// By references alone first: that asks no solver.
-bool SegmentGraph::refutes(const Config& c, Result& note) {
-  if (edges_.empty()) return false;
+SegmentGraph::Refuted SegmentGraph::refutes(const Config& c, Result& note) {
+  if (builder_ || edges_.empty()) return Refuted::no;
   const Config input = machine_.start_again(c);
   std::map<guard::Formula, bool> admitted;
   const auto agrees_in_all = [&](const Segment& s) {
@@ -218,11 +251,11 @@ bool SegmentGraph::refutes(const Config& c, Result& note) {
     if (is_new) at->second = machine_.oracle().ask(c.path, at->first).may_hold();
     return at->second;
   };
-  if (has_way([&](const Segment& s) { return s.has_shape_of(input); }) && has_way(agrees_in_all))
-    return false;
+  const bool has_shape = has_way([&](const Segment& s) { return s.has_shape_of(input); });
+  if (has_shape && has_way(agrees_in_all)) return Refuted::no;
   note.heaps_left_out |= heaps_left_out_;
   note.arrays_left_out |= arrays_left_out_;
-  return true;
+  return has_shape ? Refuted::by_numbers : Refuted::by_shape;
 }
 
 }  // namespace heapsum::explore

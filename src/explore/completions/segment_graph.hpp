@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include <heapsum/explore/engine.hpp>
@@ -29,12 +30,19 @@ class SegmentGraph {
   static bool is_for(const semantics::Machine& machine, const semantics::Config& c,
                      Buckets buckets);
 
-  /// The machine is of a lazy policy; its program assumes the invariant and ends. Where forgetting does not pay, or the budget is
-  /// spent, the graph is given up and refutes nothing.
-  SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets);
+  /// The machine is of a lazy policy; its program assumes the invariant and ends. Where forgetting does not pay, the graph is
+  /// given up. The fields that it looks at are added to `read`.
+  SegmentGraph(semantics::Machine machine, const Budget& budget, Buckets buckets, ReadFields& read);
+  ~SegmentGraph();
+  SegmentGraph(const SegmentGraph&) = delete;
+  SegmentGraph& operator=(const SegmentGraph&) = delete;
 
-  /// No input that c admits satisfies the invariant; then it is noted what the bounds left out. False says nothing.
-  bool refutes(const semantics::Config& c, Result& note);
+  /// Builds on, in proportion to the work that the other searches have done so far. Only a whole graph refutes anything.
+  void keep_up_with(std::uint64_t work);
+
+  enum class Refuted : std::uint8_t { no, by_shape, by_numbers };
+  /// Says whether no input that c admits satisfies the invariant, and then notes what the bounds left out. `no` says nothing.
+  Refuted refutes(const semantics::Config& c, Result& note);
   /// Ways through the invariant that were followed to their end.
   [[nodiscard]] std::uint64_t candidates() const { return candidates_; }
 
@@ -51,6 +59,7 @@ class SegmentGraph {
 
   semantics::Machine machine_;
   std::vector<std::vector<Edge>> edges_{2};  // by node; empty: it was given up
+  std::unique_ptr<Builder> builder_;         // until the graph is whole or given up
   std::uint64_t candidates_ = 0;
   bool heaps_left_out_ = false, arrays_left_out_ = false;
 };

@@ -1,99 +1,196 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "completions/shape.hpp"
 
-#include <set>
-
-#include <heapsum/guard/model.hpp>
+#include <algorithm>
+#include <map>
 
 namespace heapsum::explore {
 
+using semantics::ClassId;
 using semantics::Config;
-using semantics::InputReference;
 using semantics::Location;
 
 namespace {
 
-std::size_t slot_of(const auto& unknown) {
-  return unknown.holder.is_null() ? unknown.parameter.index() : unknown.field.index();
+Holder holder_of(Location l) {
+  return l.is_null() ? kParameterHolder : static_cast<Holder>(l.index() + 1);
 }
 
-/// Tells each bool of the input that the path decides.
-void each_bool(const Config& c, const guard::Terms& terms, const auto& tell) {
-  for (const guard::Formula f : c.path.conjuncts()) {
-    if (f.is_constant() || terms.node(f).kind != guard::FormulaKind::symbol) continue;
-    if (!tell(c.inputs.bools[terms.node(f).a], !f.negated())) return;
-  }
+Decision decision_at(const auto& unknown, Decision::Kind kind) {
+  return {.kind = kind,
+          .holder = holder_of(unknown.holder),
+          .slot = unknown.holder.is_null() ? unknown.parameter.value : unknown.field.value};
 }
-
-/// The path says so: each reference was decided.
-Location decided(const Config& c, const InputReference& r) {
-  return (*r.targets)[c.path.model()->pick(r.choice)];
-}
-
-/// Which object of the shape each object of the other state is; two are never one.
-class Pairs {
- public:
-  explicit Pairs(std::size_t given) {
-    for (std::size_t i = 0; i < given; ++i) add(Location::input(i), Location::input(i));
-  }
-  bool add(Location theirs, Location mine) {
-    return taken_.insert(mine).second && mine_of_.emplace(theirs, mine).second;
-  }
-  [[nodiscard]] std::optional<Location> mine_of(Location theirs) const {
-    if (theirs.is_null()) return theirs;
-    const auto at = mine_of_.find(theirs);
-    return at == mine_of_.end() ? std::nullopt : std::optional(at->second);
-  }
-
- private:
-  std::map<Location, Location> mine_of_{};
-  std::set<Location> taken_{};
-};
 
 }  // namespace
 
-Shape::Shape(const Config& state, const guard::Terms& terms, std::size_t given)
-    : terms_(&terms), given_(given) {
-  for (std::size_t i = 0; i < state.inputs.references.size(); ++i) {
-    const InputReference& r = state.inputs.references[i];
-    const Location target = decided(state, r);
-    Target& known = targets_[{r.holder, slot_of(r)}];
-    known.is_null = target.is_null();
-    if (target.is_object()) known.object = target;
+Decisions decisions_since(const Config& c, const guard::Terms& terms, Decided since) {
+  using enum Decision::Kind;
+  Decisions found;
+  found.all.reserve(c.inputs.references.size() - since.references + 1);
+  for (std::size_t i = since.references; i < c.inputs.references.size(); ++i) {
+    const semantics::InputReference& r = c.inputs.references[i];
+    const Location target = (*r.targets)[c.path.model()->pick(r.choice)];
+    Decision& d = found.all.emplace_back(decision_at(r, target.is_null() ? null : not_null));
+    if (!target.is_object()) continue;
+    d.kind = object;
+    d.object = holder_of(target);
+    d.of = c.heap[target].of;
   }
-  for (std::size_t i = 0; i < state.heap.input_count(); ++i)
-    classes_.push_back(state.heap[Location::input(i)].of);
-  each_bool(state, terms, [&](const semantics::InputSymbol& symbol, bool value) {
-    bools_[{symbol.holder, slot_of(symbol)}] = value;
-    return true;
-  });
-}
-
-bool Shape::agrees_with(const Config& other) const {
-  if (!other.path.model()) return true;
-  Pairs pairs(given_);
-  for (std::size_t i = 0; i < other.inputs.references.size(); ++i) {
-    const InputReference& r = other.inputs.references[i];
-    const auto holder = pairs.mine_of(r.holder);
-    const auto at = holder ? targets_.find({*holder, slot_of(r)}) : targets_.end();
-    if (at == targets_.end()) continue;
-    const Location theirs = decided(other, r);
-    if (theirs.is_null() != at->second.is_null) return false;
-    if (!theirs.is_object() || !at->second.object) continue;
-    const Location mine = *at->second.object;
-    if (const auto known = pairs.mine_of(theirs)) {
-      if (*known != mine) return false;
-    } else if (other.heap[theirs].of != classes_[mine.index()] || !pairs.add(theirs, mine)) {
-      return false;
+  for (const guard::PathNode* at = c.path.newest(); at != nullptr && at->size > since.conjuncts;
+       at = at->before.get()) {
+    if (at->conjunct.is_constant()) continue;
+    const auto& node = terms.node(at->conjunct);
+    if (node.kind == guard::FormulaKind::symbol) {
+      const Decision::Kind value = at->conjunct.negated() ? is_false : is_true;
+      found.all.push_back(decision_at(c.inputs.bools[node.a], value));
+    } else if (node.kind != guard::FormulaKind::pick) {
+      found.has_conditions = true;
     }
   }
-  bool agrees = true;
-  each_bool(other, *terms_, [&](const semantics::InputSymbol& symbol, bool value) {
-    const auto holder = pairs.mine_of(symbol.holder);
-    const auto at = holder ? bools_.find({*holder, slot_of(symbol)}) : bools_.end();
-    return agrees = at == bools_.end() || at->second == value;
-  });
-  return agrees;
+  return found;
+}
+
+void ReadFields::add(ClassId of, std::uint32_t slot) {
+  if (of.index() >= slots_.size()) slots_.resize(of.index() + 1);
+  std::vector<std::uint32_t>& slots = slots_[of.index()];
+  const auto at = std::ranges::lower_bound(slots, slot);
+  if (at == slots.end() || *at != slot) slots.insert(at, slot);
+}
+
+std::span<const std::uint32_t> ReadFields::of(ClassId holder) const {
+  if (holder.index() >= slots_.size()) return {};
+  return slots_[holder.index()];
+}
+
+Shape::Shape(const semantics::Machine& machine, const Config& state)
+    : state_(state),
+      given_(static_cast<Holder>(semantics::given_inputs(machine.program()))),
+      decisions_(decisions_since(state, machine.terms(), {}).all) {
+  std::size_t slots = machine.program()[machine.program().entry].parameters.size() + 1;
+  first_slot_.reserve(state.heap.input_count() + 2);
+  first_slot_.assign({0, static_cast<std::uint32_t>(slots)});
+  for (std::size_t i = 0; i < state.heap.input_count(); ++i) {
+    slots += state.heap[Location::input(i)].fields.size();
+    first_slot_.push_back(static_cast<std::uint32_t>(slots));
+  }
+  newest_.assign(slots, static_cast<std::uint32_t>(decisions_.size()));
+  for (std::uint32_t i = 0; i < decisions_.size(); ++i)
+    newest_[first_slot_[decisions_[i].holder] + decisions_[i].slot] = i;
+  decisions_.emplace_back();  // for all other slots
+}
+
+const Decision& Shape::at(Holder holder, std::uint32_t slot) const {
+  return decisions_[newest_[first_slot_[holder] + slot]];
+}
+
+std::u32string Shape::key(const ReadFields& fields) const {
+  std::u32string words;
+  std::vector<Holder> met, number(holders(), 0);
+  for (Holder h = 0; h <= given_; ++h) met.push_back(number[h] = h);
+  const auto add = [&](const Decision& d) {
+    if (d.kind == Decision::Kind::none) return;
+    words += {static_cast<char32_t>(d.kind), number[d.holder], d.slot};
+    if (d.kind != Decision::Kind::object) return;
+    if (number[d.object] == 0) {
+      number[d.object] = static_cast<Holder>(met.size());
+      met.push_back(d.object);
+    }
+    words += {number[d.object], d.of.value};
+  };
+  for (std::uint32_t slot = 0; slot < first_slot_[1]; ++slot) add(at(kParameterHolder, slot));
+  for (std::size_t i = 1; i < met.size(); ++i)
+    for (const std::uint32_t slot : fields.of(state_.heap[Location::input(met[i] - 1)].of))
+      add(at(met[i], slot));
+  return words;
+}
+
+Match::Match(const Shape& shape) : shape_(shape), is_taken_(shape.holders(), false) {
+  for (Holder h = 0; h <= shape.given(); ++h) {
+    in_shape_.push_back(h);
+    is_taken_[h] = true;
+  }
+}
+
+bool Match::push(const Decision& d) {
+  const std::size_t pairs = paired_.size();
+  const bool is_new = d.object >= in_shape_.size();
+  pushed_.push_back({d, pairs, in_shape_.size()});
+  if (is_new) in_shape_.resize(d.object + 1, kUnpaired);
+  bool holds = agrees(d);
+  // An object that is paired late has decisions that could not be compared until now.
+  for (std::size_t i = pairs; holds && !is_new && i < paired_.size(); ++i)
+    holds = std::ranges::all_of(pushed_, [&](const Pushed& earlier) {
+      return earlier.decision.holder != paired_[i] || agrees(earlier.decision);
+    });
+  if (!holds) pop();
+  return holds;
+}
+
+void Match::pop() {
+  for (; paired_.size() > pushed_.back().pairs; paired_.pop_back())
+    is_taken_[std::exchange(in_shape_[paired_.back()], kUnpaired)] = false;
+  in_shape_.resize(pushed_.back().objects);
+  pushed_.pop_back();
+}
+
+bool Match::agrees(const Decision& d) {
+  using enum Decision::Kind;
+  if (d.kind == none || in_shape_[d.holder] == kUnpaired) return true;
+  const Decision& known = shape_.at(in_shape_[d.holder], d.slot);
+  if (known.kind == none) return true;
+  if (d.kind == not_null || known.kind == not_null) return d.kind != null && known.kind != null;
+  if (d.kind != object || known.kind != object) return d.kind == known.kind;
+  if (in_shape_[d.object] != kUnpaired) return in_shape_[d.object] == known.object;
+  if (is_taken_[known.object] || d.of != known.of) return false;
+  in_shape_[d.object] = known.object;
+  is_taken_[known.object] = true;
+  paired_.push_back(d.object);
+  return true;
+}
+
+bool Match::is_feasible(const semantics::Machine& machine) const {
+  if (!is_within_bounds(machine)) return false;
+  const guard::Formula bools = open_bools(machine.terms());
+  return bools.is_true() ||
+         machine.oracle().ask(shape_.state().path, bools).answer == guard::Answer::sat;
+}
+
+/// Each unpaired object is a new one, and may lengthen the longest chain.
+bool Match::is_within_bounds(const semantics::Machine& machine) const {
+  std::map<ClassId, std::uint32_t> counts;
+  std::uint32_t added = 0, chain = 0;
+  for (const auto& [d, pairs, objects] : pushed_) {
+    if (d.object < objects || in_shape_[d.object] != kUnpaired) continue;
+    ++counts[d.of];
+    ++added;
+  }
+  const semantics::Heap& heap = shape_.state().heap;
+  for (std::size_t i = 0; i < heap.input_count(); ++i) {
+    const semantics::InputObject& known = heap.input(Location::input(i));
+    chain = std::max(chain, known.chain);
+    if (const auto at = counts.find(known.object->of); at != counts.end()) ++at->second;
+  }
+  const semantics::Bounds& bounds = machine.bounds();
+  return chain + added <= bounds.k && std::ranges::all_of(counts, [&](const auto& count) {
+           return count.second <= bounds.scope_of(count.first);
+         });
+}
+
+/// Returns what the decisions ask of the bools that the shape's path has read and not decided.
+guard::Formula Match::open_bools(guard::Terms& terms) const {
+  using enum Decision::Kind;
+  guard::Formula all = guard::yes();
+  const auto& bools = shape_.state().inputs.bools;
+  for (std::size_t i = 0; i < bools.size(); ++i) {
+    const Decision read = decision_at(bools[i], none);
+    if (shape_.at(read.holder, read.slot).kind != none) continue;
+    const guard::Formula symbol = terms.symbol(guard::BoolSymbol(i));
+    for (const auto& [d, pairs, objects] : pushed_)
+      if (d.kind != none && d.slot == read.slot && in_shape_[d.holder] == read.holder)
+        all = terms.both(all, d.kind == is_true ? symbol : !symbol);
+  }
+  return all;
 }
 
 }  // namespace heapsum::explore

@@ -1,38 +1,102 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a state of a lazy policy knows of the shape of its input, to be held against that of another: references, and bools.
+// The shape of an input is what a state of a lazy policy has decided about its references and bools.
+// Two states may find the same objects in different orders, so shapes are matched by where they found each object.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <utility>
+#include <cstdint>
+#include <string>
 #include <vector>
 
-#include <heapsum/semantics/config.hpp>
+#include <heapsum/semantics/machine.hpp>
 
 namespace heapsum::explore {
 
-class Shape {
- public:
-  /// Requires: a state of a policy that decides each reference it reads, whose path has a model. `given`: so many objects are
-  /// there from the start.
-  Shape(const semantics::Config& state, const guard::Terms& terms, std::size_t given);
+/// Numbers the input objects of one state from 1. The parameters are the slots of holder 0.
+using Holder = std::uint32_t;
+inline constexpr Holder kParameterHolder = 0;
 
-  /// Could one input have both? False only where it could not; what is unknown to one of the two is no matter.
-  [[nodiscard]] bool agrees_with(const semantics::Config& other) const;
+/// One decision about a field, an element or a parameter.
+struct Decision {
+  enum class Kind : std::uint8_t { none, null, not_null, object, is_false, is_true };
+  Kind kind = Kind::none;
+  Holder holder = kParameterHolder;
+  std::uint32_t slot = 0;
+  Holder object = 0;
+  semantics::ClassId of{};  // of the object
+};
+
+/// The lengths of a state's lists at some time.
+struct Decided {
+  std::size_t references = 0;
+  std::uint32_t conjuncts = 0;
+};
+
+struct Decisions {
+  std::vector<Decision> all{};  // a holder comes before its fields
+  bool has_conditions = false;  // the path has gained other conjuncts too
+};
+
+/// Requires: the path has a model.
+Decisions decisions_since(const semantics::Config& c, const guard::Terms& terms, Decided since);
+
+/// The fields that an invariant has been seen to read.
+class ReadFields {
+ public:
+  void add(semantics::ClassId of, std::uint32_t slot);
+  [[nodiscard]] std::span<const std::uint32_t> of(semantics::ClassId holder) const;
 
  private:
-  /// A field of an input object, or (holder null) the slot of a parameter.
-  using Key = std::pair<semantics::Location, std::size_t>;
-  struct Target {
-    bool is_null = false;
-    std::optional<semantics::Location> object{};  // if it is known which
+  std::vector<std::vector<std::uint32_t>> slots_{};  // by class, sorted
+};
+
+class Shape {
+ public:
+  /// Requires: the path has a model. The state outlives the shape.
+  Shape(const semantics::Machine& machine, const semantics::Config& state);
+
+  [[nodiscard]] const semantics::Config& state() const { return state_; }
+  /// The holders up to this one are there from the start.
+  [[nodiscard]] Holder given() const { return given_; }
+  [[nodiscard]] std::size_t holders() const { return first_slot_.size() - 1; }
+  [[nodiscard]] const Decision& at(Holder holder, std::uint32_t slot) const;
+  /// Equal keys mean isomorphic shapes, as far as they can be seen through the fields.
+  [[nodiscard]] std::u32string key(const ReadFields& fields) const;
+
+ private:
+  const semantics::Config& state_;
+  Holder given_;
+  std::vector<std::uint32_t> first_slot_{};  // by holder, into `newest_`
+  std::vector<std::uint32_t> newest_{};      // into `decisions_`
+  std::vector<Decision> decisions_;
+};
+
+/// Matches a stack of another state's decisions with a shape. Two objects are paired only if they must be one.
+class Match {
+ public:
+  explicit Match(const Shape& shape);
+
+  /// Returns false, and changes nothing, if no input has both the shape and the decisions.
+  bool push(const Decision& d);
+  void pop();
+  /// Returns true if the shape's path admits the decided bools, and the bounds admit the objects of both. False says nothing.
+  [[nodiscard]] bool is_feasible(const semantics::Machine& machine) const;
+
+ private:
+  static constexpr Holder kUnpaired = ~Holder{0};
+  struct Pushed {
+    Decision decision;
+    std::size_t pairs, objects;  // before it
   };
 
-  const guard::Terms* terms_;
-  std::size_t given_;
-  std::map<Key, Target> targets_{};
-  std::map<Key, bool> bools_{};                // that the path decides
-  std::vector<semantics::ClassId> classes_{};  // of the objects
+  bool agrees(const Decision& d);
+  [[nodiscard]] bool is_within_bounds(const semantics::Machine& machine) const;
+  [[nodiscard]] guard::Formula open_bools(guard::Terms& terms) const;
+
+  const Shape& shape_;
+  std::vector<Pushed> pushed_{};
+  std::vector<Holder> in_shape_{};  // by holder of the decisions
+  std::vector<bool> is_taken_;      // by holder of the shape
+  std::vector<Holder> paired_{};    // holders of the decisions, in order
 };
 
 }  // namespace heapsum::explore
