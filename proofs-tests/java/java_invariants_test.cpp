@@ -179,6 +179,39 @@ TEST(Invariants, AllStrategiesHaveTheSameOutcomesInAHashTable) {
   }
 }
 
+Json of_names(const Compiled& names, const Words& entry_invariant_scope, const Words& strategy) {
+  const Words& words = entry_invariant_scope;
+  return findings(names.path("Names.class"),
+                  joined(joined({"--entry", words[0], "--assume-method", words[1]}, strategy),
+                         bounds({words[2]})));
+}
+
+TEST(Invariants, TheSearchKeepsEachAliasOfStringsThatCanBeObserved) {
+  HS_NEEDS_JDK();
+  const Compiled names("proofs-tests/java/searched/Names.java");
+  for (const Words& subject : std::vector<Words>{{"identities", "named", "String=9"},
+                                                 {"atOnce", "named", "String=9"},
+                                                 {"hashes", "named", "String=9"},
+                                                 {"keys", "named", "String=9"},
+                                                 {"empty", "shared", "String=9"},
+                                                 {"empty", "lastIsLong", "String=2"}}) {
+    const Outcomes expected = outcomes(of_names(names, subject, kStrategies[0]));
+    EXPECT_GT(expected.size(), 1U) << subject[0];
+    for (const std::size_t search : {3U, 4U})
+      EXPECT_EQ(outcomes(of_names(names, subject, kStrategies[search])), expected)
+          << subject[0] << " " << subject[1];
+  }
+}
+
+TEST(Invariants, TheSearchHasOnePathForEachResultOfComparingContents) {
+  HS_NEEDS_JDK();
+  const Compiled names("proofs-tests/java/searched/Names.java");
+  for (const std::size_t search : {3U, 4U}) {
+    const Json found = of_names(names, {"contents", "named", "String=9"}, kStrategies[search]);
+    EXPECT_EQ(found["stats"]["paths"]["complete"], 3);
+  }
+}
+
 struct Fault {
   std::string file, entry;
 };

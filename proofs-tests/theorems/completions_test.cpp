@@ -279,7 +279,28 @@ TEST(Completions, SomeObjectIsNotNull) {
               "");
 }
 
-// A list of shapes that costs too much is none.
+// A summary initializes `item` once for each alias, and the objects of both rounds have different names.
+TEST(Completions, AFieldOfTwoPossibleAliasesKeepsItsInputs) {
+  const Program whole = assuming(R"((((class Box ([Object item] [Box other])
+    ((bool look (begin (if (((this $ other) $ item) = null) 0 else 1) ((this $ item) instanceof (array Box))))
+     (bool holds (((this $ other) != null) and ((this $ item) != null)))))) (Box look)))",
+                                 "Box.holds");
+  semantics::Bounds bounds{.unwind = 2, .scope = {}, .array_length = 0};
+  for (const syntax::Class& c : whole.classes)
+    bounds.scope.push_back(c.name == "Box" || c.name == "(array Box)" ? 2 : 0);
+  Search search(whole, PolicyName::summary, bounds, explore::Completions::kFirstList);
+  EXPECT_EQ(search.paths().ended.size(), 4U);
+  EXPECT_GT(search.searches().remembered, 0U);
+  for (const Config& c : search.paths().ended) {
+    const auto completed = search.completed(c);
+    if (!completed) FAIL() << decisions(c);
+    const semantics::InputHeap heap =
+        explore::witness(search.body(), *search.paths().terms, *completed, completed->path.model());
+    EXPECT_TRUE(satisfies(search.invariant(), heap, bounds.unwind));
+    EXPECT_EQ(differs(c, run_concrete(search.body(), heap, {.unwind = 2, .scope = {}})), "");
+  }
+}
+
 TEST(Completions, AreThoseOfTheSearchWhereShapesAreListed) {
   std::ifstream in(root() / "examples/trees/search-tree.javalite");
   std::ostringstream text;

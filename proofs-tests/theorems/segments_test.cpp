@@ -111,7 +111,8 @@ std::string with_fields(std::string text) {
 
 struct Searched {
   explore::Result result;
-  std::uint64_t refused = 0, wrongly = 0;  // by element
+  std::uint64_t refused = 0;  // by element
+  std::uint64_t wrongly = 0;
 };
 
 constexpr std::uint64_t kNever = std::numeric_limits<std::uint64_t>::max();
@@ -135,8 +136,7 @@ Searched searched(const std::string& text, PolicyName policy,
   Searched s;
   const auto keep = [&](semantics::Config& c, explore::Result& note) {
     if (completions.has_one(c, note)) return true;
-    if (completions.searches().by_element == s.refused) return false;
-    ++s.refused;
+    s.refused = completions.searches().by_element;
     explore::Result unused;
     if (plain.completed(c, unused)) ++s.wrongly;
     return false;
@@ -162,7 +162,7 @@ TEST(Segments, RefuseNoPathThatHasAValidInput) {
 TEST(Segments, OfFieldsRefuseNoPathThatHasAValidInput) {
   std::mt19937 random(22);
   std::uint64_t refused = 0;
-  for (std::size_t i = 0; i < 750; ++i) {
+  for (std::size_t i = 0; i < 1500; ++i) {
     const std::string text = with_fields(random_table(random));
     const Searched s = searched(text, kLazyOnes[i % 3], i % 2 == 0 ? 2 : semantics::kUnbounded, 1);
     ASSERT_EQ(s.wrongly, 0U) << i << text;

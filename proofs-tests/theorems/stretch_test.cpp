@@ -14,6 +14,7 @@
 #include "javalite_text.hpp"
 #include "laws/state_text.hpp"
 #include "samples.hpp"
+#include "theorem.hpp"
 
 namespace heapsum::testing::stretch_test {
 namespace {
@@ -118,6 +119,20 @@ TEST(RandomStretches, EndInTheStateOfAsManySingleSteps) {
   EXPECT_GT(tally.at("steps in stretches"), 10 * tally.at("programs"));
 }
 
+/// Calls near --unwind are left to the rules, so the usual bounds have few in a stretch.
+TEST(RandomStretches, WithDeepCallsEndInTheStateOfAsManySingleSteps) {
+  const auto deeper = [](const syntax::Program& program, semantics::Bounds bounds, Tally& tally) {
+    bounds.unwind = 4;
+    bounds.forced_rounds = 6;
+    bounds.forces_closed_rounds = program.exprs.size() % 2 == 0;
+    auto wrong = BothWays(program, PolicyName::concrete, bounds).difference(tally);
+    return wrong ? wrong : BothWays(program, PolicyName::lazier_sharp, bounds).difference(tally);
+  };
+  const Tally tally =
+      expect_of_random_programs({.count = sampled(1000), .vocabulary = heap_vocabulary()}, deeper);
+  EXPECT_GT(tally.at("steps in stretches"), 10 * tally.at("programs"));
+}
+
 /// Programs that compute more than they look at their heap.
 TEST(RandomStretches, OfNumbersAndJumpsEndInTheStateOfAsManySingleSteps) {
   Vocabulary numbers;
@@ -145,8 +160,9 @@ TEST(Stretch, GoesRoundALoopAndStopsAtItsLongest) {
   EXPECT_LE(steps, 4096U);
 }
 
-TEST(Stretch, StopsBeforeWhatLooksAtTheHeap) {
-  EXPECT_EQ(first_stretch("int", "(1 + (this $ count))"), 3U);
+TEST(Stretch, ReadsAndAllocatesObjects) {
+  EXPECT_EQ(first_stretch("int", "(1 + (this $ count))"), 7U);
+  EXPECT_EQ(first_stretch("int", "((new C) $ count)"), 3U);
   EXPECT_EQ(first_stretch("C", "(new C)"), 1U);
 }
 

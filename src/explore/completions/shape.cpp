@@ -24,7 +24,7 @@ Decision decision_at(const auto& unknown, Decision::Kind kind) {
 
 }  // namespace
 
-Decisions decisions_since(const Config& c, const guard::Terms& terms, Decided since) {
+Decisions decisions_since(const Config& c, const semantics::Machine& machine, Decided since) {
   using enum Decision::Kind;
   Decisions found;
   found.all.reserve(c.inputs.references.size() - since.references + 1);
@@ -37,13 +37,18 @@ Decisions decisions_since(const Config& c, const guard::Terms& terms, Decided si
     d.object = holder_of(target);
     d.of = c.heap[target].of;
   }
+  std::size_t lengths = 0;  // each comes with one fact
+  for (std::size_t i = since.objects; i < c.heap.input_count(); ++i)
+    if (syntax::has_length(machine.program(), c.heap[Location::input(i)].of)) ++lengths;
   for (const guard::PathNode* at = c.path.newest(); at != nullptr && at->size > since.conjuncts;
        at = at->before.get()) {
     if (at->conjunct.is_constant()) continue;
-    const auto& node = terms.node(at->conjunct);
+    const auto& node = machine.terms().node(at->conjunct);
     if (node.kind == guard::FormulaKind::symbol) {
       const Decision::Kind value = at->conjunct.negated() ? is_false : is_true;
       found.all.push_back(decision_at(c.inputs.bools[node.a], value));
+    } else if (at->is_fact && lengths > 0) {
+      --lengths;
     } else if (node.kind != guard::FormulaKind::pick) {
       found.has_conditions = true;
     }
@@ -66,7 +71,7 @@ std::span<const std::uint32_t> ReadFields::of(ClassId holder) const {
 Shape::Shape(const semantics::Machine& machine, const Config& state)
     : state_(state),
       given_(static_cast<Holder>(semantics::given_inputs(machine.program()))),
-      decisions_(decisions_since(state, machine.terms(), {}).all) {
+      decisions_(decisions_since(state, machine, {}).all) {
   std::size_t slots = machine.program()[machine.program().entry].parameters.size() + 1;
   first_slot_.reserve(state.heap.input_count() + 2);
   first_slot_.assign({0, static_cast<std::uint32_t>(slots)});
@@ -84,24 +89,39 @@ const Decision& Shape::at(Holder holder, std::uint32_t slot) const {
   return decisions_[newest_[first_slot_[holder] + slot]];
 }
 
+ClassId Shape::class_of(Holder object) const { return state_.heap[Location::input(object - 1)].of; }
+
+std::vector<Holder> Shape::visible(const ReadFields& fields) const {
+  std::vector<Holder> met;
+  met.reserve(holders());
+  std::vector<bool> is_met(holders(), false);
+  const auto meet = [&](Holder object) {
+    if (object != 0 && !is_met[object]) met.push_back(object);
+    is_met[object] = true;
+  };
+  for (Holder h = 1; h <= given_; ++h) meet(h);
+  for (std::uint32_t slot = 0; slot < first_slot_[1]; ++slot)
+    meet(at(kParameterHolder, slot).object);
+  for (std::size_t next = 0; next < met.size();) {
+    const Holder holder = met[next++];
+    for (const std::uint32_t slot : fields.of(class_of(holder))) meet(at(holder, slot).object);
+  }
+  return met;
+}
+
 std::u32string Shape::key(const ReadFields& fields) const {
+  const std::vector<Holder> objects = visible(fields);
+  std::vector<Holder> number(holders(), 0);
+  for (Holder i = 0; i < objects.size(); ++i) number[objects[i]] = i + 1;
   std::u32string words;
-  std::vector<Holder> met, number(holders(), 0);
-  for (Holder h = 0; h <= given_; ++h) met.push_back(number[h] = h);
   const auto add = [&](const Decision& d) {
-    if (d.kind == Decision::Kind::none) return;
-    words += {static_cast<char32_t>(d.kind), number[d.holder], d.slot};
-    if (d.kind != Decision::Kind::object) return;
-    if (number[d.object] == 0) {
-      number[d.object] = static_cast<Holder>(met.size());
-      met.push_back(d.object);
-    }
-    words += {number[d.object], d.of.value};
+    if (d.kind != Decision::Kind::none)
+      words +=
+          {static_cast<char32_t>(d.kind), number[d.holder], d.slot, number[d.object], d.of.value};
   };
   for (std::uint32_t slot = 0; slot < first_slot_[1]; ++slot) add(at(kParameterHolder, slot));
-  for (std::size_t i = 1; i < met.size(); ++i)
-    for (const std::uint32_t slot : fields.of(state_.heap[Location::input(met[i] - 1)].of))
-      add(at(met[i], slot));
+  for (const Holder holder : objects)
+    for (const std::uint32_t slot : fields.of(class_of(holder))) add(at(holder, slot));
   return words;
 }
 
@@ -113,16 +133,10 @@ Match::Match(const Shape& shape) : shape_(shape), is_taken_(shape.holders(), fal
 }
 
 bool Match::push(const Decision& d) {
-  const std::size_t pairs = paired_.size();
   const bool is_new = d.object >= in_shape_.size();
-  pushed_.push_back({d, pairs, in_shape_.size()});
+  pushed_.push_back({d, paired_.size(), in_shape_.size()});
   if (is_new) in_shape_.resize(d.object + 1, kUnpaired);
-  bool holds = agrees(d);
-  // An object that is paired late has decisions that could not be compared until now.
-  for (std::size_t i = pairs; holds && !is_new && i < paired_.size(); ++i)
-    holds = std::ranges::all_of(pushed_, [&](const Pushed& earlier) {
-      return earlier.decision.holder != paired_[i] || agrees(earlier.decision);
-    });
+  const bool holds = agrees(d) && (is_new || earlier_decisions_agree());
   if (!holds) pop();
   return holds;
 }
@@ -143,10 +157,53 @@ bool Match::agrees(const Decision& d) {
   if (d.kind != object || known.kind != object) return d.kind == known.kind;
   if (in_shape_[d.object] != kUnpaired) return in_shape_[d.object] == known.object;
   if (is_taken_[known.object] || d.of != known.of) return false;
-  in_shape_[d.object] = known.object;
-  is_taken_[known.object] = true;
-  paired_.push_back(d.object);
+  pair(d.object, known.object);
   return true;
+}
+
+void Match::pair(Holder decided, Holder known) {
+  in_shape_[decided] = known;
+  is_taken_[known] = true;
+  paired_.push_back(decided);
+}
+
+/// An object that the last push has paired may have decisions that could not be compared until now.
+bool Match::earlier_decisions_agree() {
+  for (std::size_t i = pushed_.back().pairs; i < paired_.size(); ++i)
+    for (const Pushed& earlier : pushed_)
+      if (earlier.decision.holder == paired_[i] && !agrees(earlier.decision)) return false;
+  return true;
+}
+
+bool Match::may_pair(Holder decided, Holder known) {
+  push({});
+  pair(decided, known);
+  const bool holds = earlier_decisions_agree();
+  pop();
+  return holds;
+}
+
+std::map<ClassId, std::vector<Holder>> Match::unpaired() const {
+  std::map<ClassId, std::vector<Holder>> all;
+  for (const auto& [d, pairs, objects] : pushed_)
+    if (d.object >= objects && in_shape_[d.object] == kUnpaired) all[d.of].push_back(d.object);
+  return all;
+}
+
+bool Match::exceeds_scope(const semantics::Machine& machine, const ReadFields& fields) {
+  const std::vector<Holder> visible = shape_.visible(fields);
+  return std::ranges::any_of(unpaired(), [&](const auto& of_class) {
+    const ClassId of = of_class.first;
+    const std::vector<Holder>& decided = of_class.second;
+    const auto is_another = [&](Holder known) {
+      return shape_.class_of(known) == of &&
+             (is_taken_[known] ||
+              std::ranges::none_of(decided, [&](Holder d) { return may_pair(d, known); }));
+    };
+    const auto others = static_cast<std::size_t>(std::ranges::count_if(visible, is_another));
+    return !machine.program()[of].is_stream &&
+           decided.size() + others > machine.bounds().scope_of(of);
+  });
 }
 
 bool Match::is_feasible(const semantics::Machine& machine) const {
@@ -158,13 +215,10 @@ bool Match::is_feasible(const semantics::Machine& machine) const {
 
 /// Each unpaired object is a new one, and may lengthen the longest chain.
 bool Match::is_within_bounds(const semantics::Machine& machine) const {
-  std::map<ClassId, std::uint32_t> counts;
-  std::uint32_t added = 0, chain = 0;
-  for (const auto& [d, pairs, objects] : pushed_) {
-    if (d.object < objects || in_shape_[d.object] != kUnpaired) continue;
-    ++counts[d.of];
-    ++added;
-  }
+  std::map<ClassId, std::size_t> counts;
+  std::size_t added = 0;
+  for (const auto& [of, objects] : unpaired()) added += counts[of] = objects.size();
+  std::uint32_t chain = 0;
   const semantics::Heap& heap = shape_.state().heap;
   for (std::size_t i = 0; i < heap.input_count(); ++i) {
     const semantics::InputObject& known = heap.input(Location::input(i));

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -27,17 +29,19 @@ struct Decision {
 
 /// The lengths of a state's lists at some time.
 struct Decided {
-  std::size_t references = 0;
+  std::size_t references = 0, objects = 0;
   std::uint32_t conjuncts = 0;
 };
 
 struct Decisions {
   std::vector<Decision> all{};  // a holder comes before its fields
-  bool has_conditions = false;  // the path has gained other conjuncts too
+  bool has_conditions =
+      false;  // the path has gained other conjuncts than these and the bounds of new lengths
 };
 
 /// Requires: the path has a model.
-Decisions decisions_since(const semantics::Config& c, const guard::Terms& terms, Decided since);
+Decisions decisions_since(const semantics::Config& c, const semantics::Machine& machine,
+                          Decided since);
 
 /// The fields that an invariant has been seen to read.
 class ReadFields {
@@ -59,6 +63,9 @@ class Shape {
   [[nodiscard]] Holder given() const { return given_; }
   [[nodiscard]] std::size_t holders() const { return first_slot_.size() - 1; }
   [[nodiscard]] const Decision& at(Holder holder, std::uint32_t slot) const;
+  [[nodiscard]] semantics::ClassId class_of(Holder object) const;
+  /// Returns the objects that can be reached through the fields, breadth first.
+  [[nodiscard]] std::vector<Holder> visible(const ReadFields& fields) const;
   /// Equal keys mean isomorphic shapes, as far as they can be seen through the fields.
   [[nodiscard]] std::u32string key(const ReadFields& fields) const;
 
@@ -78,6 +85,8 @@ class Match {
   /// Returns false, and changes nothing, if no input has both the shape and the decisions.
   bool push(const Decision& d);
   void pop();
+  /// Returns true if the decided objects and the shape's visible ones are too many for the scope, however they are paired. False says nothing.
+  bool exceeds_scope(const semantics::Machine& machine, const ReadFields& fields);
   /// Returns true if the shape's path admits the decided bools, and the bounds admit the objects of both. False says nothing.
   [[nodiscard]] bool is_feasible(const semantics::Machine& machine) const;
 
@@ -89,6 +98,10 @@ class Match {
   };
 
   bool agrees(const Decision& d);
+  void pair(Holder decided, Holder known);
+  bool earlier_decisions_agree();
+  bool may_pair(Holder decided, Holder known);
+  [[nodiscard]] std::map<semantics::ClassId, std::vector<Holder>> unpaired() const;
   [[nodiscard]] bool is_within_bounds(const semantics::Machine& machine) const;
   [[nodiscard]] guard::Formula open_bools(guard::Terms& terms) const;
 

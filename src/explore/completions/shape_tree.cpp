@@ -82,7 +82,7 @@ bool ShapeTree::expand(NodeId id) {
   std::optional<Config> c = take_state(id);
   nodes_[id].kind = Node::Kind::unsure;
   if (!c) return false;
-  const Decided since{c->inputs.references.size(), c->path.size()};
+  const Decided since{c->inputs.references.size(), c->heap.input_count(), c->path.size()};
   std::vector<Config> all = successors(*std::move(c));
   if (std::ranges::any_of(all, is_in_doubt)) return false;
   nodes_[id].kind = Node::Kind::inner;
@@ -99,7 +99,7 @@ void ShapeTree::add_children(NodeId parent, std::vector<Config> states, Decided 
     nodes_[parent].heaps_left_out |= !c.heaps_left_out.is_false();
     nodes_[parent].arrays_left_out |= !c.arrays_left_out.is_false();
     if (is_rejected(c)) continue;
-    Decisions made = decisions_since(c, machine_.terms(), since);
+    Decisions made = decisions_since(c, machine_, since);
     if (made.all.empty()) made.all.emplace_back();
     NodeId last = parent;
     for (const Decision& d : made.all) {
@@ -159,7 +159,7 @@ ShapeTree::Walk::Stand ShapeTree::Walk::go_on(std::uint64_t most_work) {
       if (at_ == kRoot) return Stand::at_end;
       leave();
       continue;
-    } else if (match_.push(nodes[next_].decision)) {
+    } else if (enters(next_)) {
       at_ = next_;
     } else {
       next_ = nodes[next_].sibling;
@@ -170,6 +170,17 @@ ShapeTree::Walk::Stand ShapeTree::Walk::go_on(std::uint64_t most_work) {
     if (nodes[at_].kind == Node::Kind::valid) return Stand::at_leaf;
   }
   return Stand::paused;
+}
+
+/// The test of the scope costs too much for inner nodes.
+bool ShapeTree::Walk::enters(NodeId id) {
+  if (!match_.push(tree_.nodes_[id].decision)) return false;
+  if (tree_.nodes_[id].kind == Node::Kind::inner) return true;
+  tree_.visits_ += kVisitsOfScopeTest;
+  if (!match_.exceeds_scope(tree_.machine_, tree_.read_)) return true;
+  reservations_.heaps_left_out = true;
+  match_.pop();
+  return false;
 }
 
 void ShapeTree::Walk::note(NodeId id) {

@@ -36,7 +36,7 @@ class ShapeTree {
  private:
   static constexpr NodeId kRoot = 0, kNoNode = ~NodeId{0};
   static constexpr std::uint32_t kSameState = ~std::uint32_t{0};
-  static constexpr std::uint64_t kVisitsOfUnit = 512;
+  static constexpr std::uint64_t kVisitsOfUnit = 512, kVisitsOfScopeTest = 32;
 
   struct Node {
     /// open: the invariant has not run on from here. abrupt: it ended without a verdict. unsure: a solver gave no answer.
@@ -88,6 +88,7 @@ class ShapeTree::Walk {
 
  private:
   void note(NodeId id);
+  bool enters(NodeId id);
   void leave();
 
   ShapeTree& tree_;
