@@ -130,6 +130,8 @@ struct Completions::List {
   Found in_turns(Completions& all, const Config& c, Wanted wanted, Result& note) {
     for (std::uint64_t turn = kFirstTurn;; turn *= 2) {
       if (query) {
+        // The plain search prunes by the path's numbers, and the tree does not.
+        if (tree->has_conditions()) share = std::min(share, 2 * kEvenShare);
         query->most_work = tree->work() + turn * share / kEvenShare;
         std::optional<Config> state = all.of_a_shape(c, query->reservations);
         if (const auto exists = verdict(note)) {

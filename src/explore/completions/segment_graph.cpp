@@ -24,13 +24,13 @@ constexpr std::uint64_t kFreeCandidates = 20'000, kCandidatesPerMeeting = 500;
 constexpr std::size_t kMostSegments = 50'000;
 constexpr std::size_t kMostWords = 16'000'000;  // of all likenesses: 128 MB
 
-/// The states that a graph may follow: some at once, and one more for so many units of other work.
+/// The states that a graph may follow: some at once, and a percentage of the other work.
 struct GraphPace {
-  std::uint64_t head_start, slowness;
+  std::uint64_t head_start, percent;
 };
 // Fields of one class need not be buckets, so their graph pays less often.
-constexpr GraphPace kPaceOfElements{.head_start = 20'000, .slowness = 1};
-constexpr GraphPace kPaceOfFields{.head_start = 1000, .slowness = 4};
+constexpr GraphPace kPaceOfElements{.head_start = 20'000, .percent = 400};
+constexpr GraphPace kPaceOfFields{.head_start = 1000, .percent = 25};
 
 /// Errors and other cuts count as a yes. The plain search then tells the user of those that an input really has.
 bool says_no(const semantics::Outcome& outcome) {
@@ -109,7 +109,7 @@ class SegmentGraph::Builder {
     for (; !open_.empty(); ++work_) {
       if (graph_.candidates_ > most_candidates_ || segments_ > kMostSegments || words_ > kMostWords)
         return Built::in_vain;
-      if (work_ >= pace_.head_start + other_work / pace_.slowness ||
+      if (work_ >= pace_.head_start + other_work * pace_.percent / 100 ||
           spent(budget_, 0, 0) != Stop::finished)
         return Built::partly;
       Open next = std::move(open_.back());

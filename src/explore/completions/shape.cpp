@@ -195,6 +195,7 @@ bool Match::exceeds_scope(const semantics::Machine& machine, const ReadFields& f
   return std::ranges::any_of(unpaired(), [&](const auto& of_class) {
     const ClassId of = of_class.first;
     const std::vector<Holder>& decided = of_class.second;
+    if (decided.size() + visible.size() <= machine.bounds().scope_of(of)) return false;
     const auto is_another = [&](Holder known) {
       return shape_.class_of(known) == of &&
              (is_taken_[known] ||

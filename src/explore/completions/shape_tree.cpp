@@ -109,6 +109,7 @@ void ShapeTree::add_children(NodeId parent, std::vector<Config> states, Decided 
     }
     nodes_[last].successor = i;
     nodes_[last].has_conditions = nodes_[parent].has_conditions || made.has_conditions;
+    has_conditions_ |= made.has_conditions;
     end_with(last, std::move(c));
   }
 }

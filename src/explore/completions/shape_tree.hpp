@@ -30,6 +30,8 @@ class ShapeTree {
   [[nodiscard]] bool completes(NodeId leaf, const Shape& shape) const;
   /// The paths through the invariant that were followed to their end.
   [[nodiscard]] std::uint64_t candidates() const { return candidates_; }
+  /// Returns true if the invariant has branched on numbers.
+  [[nodiscard]] bool has_conditions() const { return has_conditions_; }
   /// One unit costs about as much as a candidate.
   [[nodiscard]] std::uint64_t work() const { return expansions_ + visits_ / kVisitsOfUnit; }
 
@@ -70,6 +72,7 @@ class ShapeTree {
   std::unordered_map<NodeId, semantics::Config> states_{};  // of some open nodes
   std::unordered_map<NodeId, AbruptEnd> abrupt_{};
   std::uint64_t candidates_ = 0, expansions_ = 0, visits_ = 0;
+  bool has_conditions_ = false;
 };
 
 /// A depth-first walk that can pause. A new walk of the tree invalidates it.
