@@ -13,7 +13,7 @@ from measuring import ROOT, Bench  # noqa: E402
 from ratios import TIMEOUT, Ratio, totals  # noqa: E402
 from tables import TABLES, code_in, textbook  # noqa: E402
 
-TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "invariants": 20, "plot": 10}  # the default of each table
+TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "plot": 10}  # the default of each table
 PLOTTED = ["examples/lists/contains.javalite", "--k", "1,2,3,4,5,6,7,8,9,10,12,16,20,25,30,35,40"]
 
 

@@ -17,23 +17,6 @@ MODES = ["summary", "lazier#", "lazier", "lazy"]
 OVERLOADED = {"LinkedList.add": f"({OBJECT})Z", "LinkedList.remove": f"({OBJECT})Z", "TreeSet.add": f"({OBJECT})Z",
               "TreeMap.put": f"({OBJECT * 2}){OBJECT}", "HashMap.put": f"({OBJECT * 2}){OBJECT}",
               "TreeMap.remove": f"({OBJECT}){OBJECT}", "HashMap.remove": f"({OBJECT}){OBJECT}"}
-# By class: its source, its invariant, and its scopes for size N. Sources of the JDK's invariants are in examples/patches.
-SUBJECTS = {
-    "DoublyLinked": ("DoublyLinked", "repOK", "Node={n}"),
-    "RedBlack": ("RedBlack", "repOK", "Entry={n}"),
-    "HashTable": ("HashTable", "repOK", "Node={n}"),
-    "Avl": ("Avl", "repOK", "Node={n}"),
-    "NodeHeap": ("NodeHeap", "repOK", "Node={n}"),
-    "Scheduler": ("Scheduler", "repOK", "Queue=3 Job={n}"),
-    "Traffic": ("Traffic", "repOK", "Tree=2 Entry={n}"),
-    "Dictionary": ("Traffic", "repOK", "Tree=2 Entry={twice} Field={n}"),
-    "Filters": ("Filters", "repOK", "Map={more} Entry={n}"),
-    "Form": ("Filters", "repOK", "Map=1 Entry={n} Link={n} Parameter={n}"),
-    "TreeMap": ("Trees", "java.util.Trees.isVisitedTree", "Entry={n} Integer={more}"),
-    "TreeSet": ("Trees", "java.util.Trees.isVisitedSet", "TreeMap=1 Entry={n} Integer={more}"),
-    "HashMap": ("Maps", "java.util.Maps.isVisitedMap", "Node={n} Integer={more}"),
-}
-BUCKETS = {"HashTable": 16, "HashMap": 16, "Filters": 2, "Form": 2}
 
 
 def code_in(cell: str) -> list[str]:
@@ -85,27 +68,6 @@ def scans(bench: Bench, cells: list[str]) -> list[str]:
     public = [method for method in run.report["methods"] if method["public"]]
     ran = sum(method["complete"] for method in public)
     return [count(len(public)), f"{100 * ran // len(public)} %", count(run.report["counts"]["bug"]), str(run.megabytes)]
-
-
-def invariants(bench: Bench, cells: list[str]) -> list[str]:
-    subject, size = code_in(cells[0])[0], int(cells[2])
-    owner, method = subject.split(".")
-    source, invariant, scopes = SUBJECTS[owner]
-    if invariant.startswith("java.util."):
-        file = ROOT / f"examples/patches/java/util/{source}.java"
-        words = [f"java.util.{owner}", "-cp", bench.compiled(file, "--patch-module", "java.base=examples/patches")]
-    else:
-        words = [f"{bench.compiled(ROOT / f'examples/invariants/{source}.java')}/{owner}.class"]
-    words += ["--entry", method + OVERLOADED.get(subject, ""), "--assume-method", invariant]
-    words += ["--mode", "lazier#", "--k", "70", "--unwind", "70", "--max-array-length", str(BUCKETS.get(owner, 3))]
-    for scope in ["*=0", *scopes.format(n=size, more=size + 1, twice=2 * size).split()]:
-        words += ["--scope", scope]
-
-    def cell(strategy: str) -> str:
-        run = bench.explore(*words, "--invariant", strategy)
-        return f"{run.report['stats']['paths']['complete']}, {run.time} s" if run.report["complete"] else f"> {run.time} s"
-
-    return [cell(strategy) if old else "" for strategy, old in zip(["run", "search"], cells[-2:])]
 
 
 def jdk(bench: Bench, cells: list[str]) -> list[str]:
@@ -162,4 +124,4 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
-    table.__name__: table for table in [policies, workers, merging, invariants, jdk, scans, concrete, commands, cache]}
+    table.__name__: table for table in [policies, workers, merging, jdk, scans, concrete, commands, cache]}
