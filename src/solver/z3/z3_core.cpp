@@ -44,6 +44,11 @@ bool needs_own_solver(const guard::Terms& terms, const Question& q) {
   return size.has_floats || size.adders > kLargestInScopes;
 }
 
+bool is_too_large(const CircuitSize& size, unsigned effort) {
+  constexpr std::uint64_t kAddersOfAnyQuery = 40'000, kAddersOfEffort = 10;
+  return effort > 0 && size.adders > kAddersOfAnyQuery + kAddersOfEffort * effort;
+}
+
 void demand(std::uint64_t addresses) {
   if (address_space_left() < addresses) throw std::bad_alloc();
 }
@@ -80,7 +85,7 @@ class Z3Core::Session {
   Found solve_apart(const Question& q, unsigned effort, std::vector<Formula>& core) {
     effort_ = effort;
     const bool is_unnamed = needs_own_solver(terms_, q);
-    z3::solver solver(context_, logic_of(q));
+    z3::solver solver = own_solver(q);
     z3::expr_vector conjuncts(context_), names(context_);
     for (const Formula f : q.sent) conjuncts.push_back(translator_.formula(f));
     for (const z3::expr& definition : translator_.definitions()) solver.add(definition);
@@ -122,14 +127,23 @@ class Z3Core::Session {
   // What Z3 counts for one unit of effort: its way with floats counts smaller steps.
   static constexpr unsigned kStepsOfEffort = 400, kFloatStepsOfEffort = 700;
 
-  [[nodiscard]] const char* logic_of(const Question& q) const {
-    return circuit_size(terms_, q).has_floats ? "QF_FPBV" : "QF_BV";
+  /// A circuit that is too large is only rewritten, which decides it if the path fixes its inputs.
+  z3::solver own_solver(const Question& q) {
+    const CircuitSize size = circuit_size(terms_, q);
+    if (!is_too_large(size, effort_)) return {context_, size.has_floats ? "QF_FPBV" : "QF_BV"};
+    z3::params options(context_);
+    options.set("flat", false);  // nested products would grow exponentially
+    const auto step = [&](const char* name) { return z3::tactic(context_, name); };
+    return z3::with(
+               step("simplify") & step("propagate-values") & step("solve-eqs") & step("simplify"),
+               options)
+        .mk_solver();
   }
 
   /// Z3 has a faster way with floats, which is none of many scopes.
   Found solve_apart(const Question& q, const z3::expr_vector& conjuncts, const z3::expr& goal,
                     std::span<const Bound> bounds) {
-    z3::solver solver(context_, logic_of(q));
+    z3::solver solver = own_solver(q);
     for (const z3::expr& definition : translator_.definitions()) solver.add(definition);
     for (const z3::expr& conjunct : conjuncts) solver.add(conjunct);
     return solve_by(solver, q, goal, bounds);
@@ -283,14 +297,14 @@ unsigned Z3Core::effort(const Question& q) const {
 }
 
 Found Z3Core::asked_afresh(const Question& q, const std::function<Found(Session&)>& ask) {
-  constexpr std::uint64_t kAddersOfAnyQuery = 40'000, kAddersOfEffort = 10, kWorkOfAdder = 5;
-  const std::uint64_t adders = circuit_size(*terms_, q).adders;
-  if (effort(q) > 0 && adders > kAddersOfAnyQuery + kAddersOfEffort * effort(q))
-    return {Answer::unknown, {}, Allowance::kTooMuchWork};
+  constexpr std::uint64_t kWorkOfAdder = 5;
+  const CircuitSize size = circuit_size(*terms_, q);
+  const bool is_built = !is_too_large(size, effort(q));
   const std::unique_ptr<Session> session = new_session();
   Found found = ask(*session);
   if (counted_work_ != nullptr && found.answer != Answer::unknown)
-    *counted_work_ += session->work() + kWorkOfAdder * adders;
+    *counted_work_ += session->work() + (is_built ? kWorkOfAdder * size.adders : 0);
+  if (!is_built && found.answer == Answer::unknown) found.reason = Allowance(limits_).reason();
   return found;
 }
 
