@@ -8,20 +8,12 @@
 #include <vector>
 
 #include <heapsum/classfile/class_file.hpp>
+#include <heapsum/programs/position_samples.hpp>
 
 namespace heapsum::programs {
 
 /// By number, without the receiver.
 using Parameters = std::bitset<64>;
-
-/// Where a position lies if the arguments that it is computed from are inside the array. From `mirrored` on, it may be outside.
-enum class Displacement : std::uint8_t {
-  none,        // an argument, a counter up to one, or row * width + column
-  divided,     // n / 2
-  mirrored,    // length - n
-  multiplied,  // 2 * n
-  shifted      // n + 1
-};
 
 struct ValueOrigin {
   // At most one of these two is set: the value is, on every path, that parameter or the result of that instruction.
@@ -32,7 +24,7 @@ struct ValueOrigin {
   Parameters from{};        // all that it depends on; a counter depends on its limit
   Parameters summands{};    // the numbers among them that reach it by +, -, *, / and shifts alone
   Parameters element_of{};  // the arrays and collections that it is an element of, at any depth
-  Displacement displacement = Displacement::none;
+  PositionSamples samples{};
 
   /// Returns the parameters that the elements of this value are elements of.
   [[nodiscard]] Parameters containers() const {

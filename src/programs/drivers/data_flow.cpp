@@ -45,23 +45,12 @@ bool takes_element(const classfile::ClassFile& c, const Instruction& i) {
          (m.name == "get" || m.name == "iterator" || m.name == "next");
 }
 
-/// The instruction adds, subtracts, multiplies, divides or shifts.
-Displacement displacement_of(Opcode op, const ValueOrigin& left, const ValueOrigin& right) {
-  using enum Displacement;
-  if (left.summands.none() && right.summands.none()) return none;
-  if (is_within(op, Opcode::idiv, Opcode::ddiv) || op >= Opcode::ishr) return divided;
-  if (op >= Opcode::imul) return multiplied;
-  if (op >= Opcode::isub) {
-    // length - 1 - n and length - n - 1 count from the end.
-    if (left.summands.none() && right.displacement == none) return left.is_scaled ? none : mirrored;
-    return left.displacement == mirrored && is_constant(right) ? none : shifted;
-  }
-  // row * width + column and low + (high - low) / 2
-  const auto [less, more] = std::minmax(left.displacement, right.displacement);
-  const bool has_two =
-      left.summands.any() && right.summands.any() && left.summands != right.summands;
-  return has_two && less != mirrored && (more == multiplied || more == divided) ? none : shifted;
+PositionSamples samples_of(const Instruction& i) {
+  const auto* number = std::get_if<classfile::Immediate>(&i.operand);
+  return number != nullptr ? PositionSamples::constant(number->value) : PositionSamples::length();
 }
+
+enum class FlowEdge : std::uint8_t { jump, next };
 
 /// Returns whether `into` has changed.
 bool join_words(FlowWords& into, const FlowWords& other) {
@@ -75,7 +64,7 @@ bool join_words(FlowWords& into, const FlowWords& other) {
       joined.producer = nullptr;
     }
     joined.is_scaled |= o.is_scaled;
-    joined.displacement = std::max(joined.displacement, o.displacement);
+    joined.samples.join(o.samples);
     joined.from |= o.from;
     joined.summands |= o.summands;
     joined.element_of |= o.element_of;
@@ -111,9 +100,10 @@ struct FlowFrame {
       local(std::get<classfile::Local>(i.operand).index) =
           pop(op == Opcode::lstore || op == Opcode::dstore ? 2 : 1)[0];
     } else if (op == Opcode::iinc) {
-      ValueOrigin& counter = local(std::get<classfile::Increment>(i.operand).index).origin;
+      const auto [index, by] = std::get<classfile::Increment>(i.operand);
+      ValueOrigin& counter = local(index).origin;
       counter.is_scaled = true;
-      counter.displacement = Displacement::shifted;
+      counter.samples = counter.samples.combined(Opcode::iadd, PositionSamples::constant(by));
     } else if (is_within(op, Opcode::pop, Opcode::swap)) {
       shuffle(op);
     } else if (op != Opcode::checkcast) {
@@ -134,7 +124,7 @@ struct FlowFrame {
   void compute(const classfile::ClassFile& c, const Instruction& i) {
     const auto [takes, puts] = stack_effect(c, i);
     const FlowWords taken = pop(takes);
-    ValueOrigin result{.producer = &i};
+    ValueOrigin result{.producer = &i, .samples = samples_of(i)};
     Parameters summands;
     for (const FlowWord& word : taken) {
       result.from |= word.origin.from;
@@ -144,7 +134,6 @@ struct FlowFrame {
       if (is_comparison(i.opcode) && word.local && word.origin.is_scaled) {
         local(*word.local).origin.from |= result.from;
         local(*word.local).origin.summands |= summands;
-        local(*word.local).origin.displacement = Displacement::none;
       }
     if (i.opcode == Opcode::invokespecial && puts == 0 && !stack.empty())
       stack.back().origin.from |= result.from;  // the new object
@@ -157,20 +146,41 @@ struct FlowFrame {
       if (is_constant(left) || is_constant(right))
         result = {other.parameter, other.producer, true, result.from};
       result.summands = summands;
-      result.displacement = displacement_of(i.opcode, left, right);
+      result.samples = left.samples.combined(i.opcode, right.samples);
     }
     push(FlowWords(puts, {result}));
   }
 };
 
+/// Narrows the samples of the locals that a branch compares to those that take the edge. `stack` is that before the branch.
+FlowFrame along(FlowEdge edge, Opcode op, const FlowWords& stack, FlowFrame frame) {
+  const bool has_two = op >= Opcode::if_icmplt;
+  if (!is_comparison(op) || op == Opcode::lcmp || stack.size() < (has_two ? 2U : 1U)) return frame;
+  FlowWord lesser = stack[stack.size() - (has_two ? 2 : 1)];
+  FlowWord greater = has_two ? stack.back() : FlowWord{{.samples = PositionSamples::constant(0)}};
+  // The opcodes come in the order <, >=, >, <=, so that each stands beside its negation.
+  const auto relation =
+      static_cast<unsigned>(offset(has_two ? Opcode::if_icmplt : Opcode::iflt, op)) ^
+      (edge == FlowEdge::next ? 1U : 0U);
+  if (relation == 1 || relation == 2) std::swap(lesser, greater);
+  const int gap = relation % 2 == 0 ? 1 : 0;
+  if (lesser.local)
+    frame.local(*lesser.local).origin.samples.keep_below(greater.origin.samples, gap);
+  if (greater.local)
+    frame.local(*greater.local).origin.samples.keep_above(lesser.origin.samples, gap);
+  return frame;
+}
+
 FlowFrame entry_frame(const classfile::Method& m) {
   FlowFrame frame{FlowWords(m.code->max_locals)};
-  std::size_t index = m.flags.is_static() ? 0 : 1;
+  std::size_t index = m.flags.is_static() ? 0 : 1, numbers = 0;
   for (std::size_t n = 0; n < std::min(m.type->parameters.size(), Parameters().size()); ++n) {
     frame.local(index).origin = {
         .parameter = static_cast<std::uint8_t>(n),
         .from = Parameters().set(n),
-        .summands = Parameters().set(n, !m.type->parameters[n].is_reference())};
+        .summands = Parameters().set(n, !m.type->parameters[n].is_reference()),
+        .samples = PositionSamples::argument(numbers)};
+    if (!m.type->parameters[n].is_reference()) ++numbers;
     index += m.type->parameters[n].slots();
   }
   return frame;
@@ -210,9 +220,11 @@ DataFlow::DataFlow(const classfile::ClassFile& c, const classfile::Method& m)
     for (const classfile::ExceptionHandler& h : code_->handlers)
       if (h.start_pc <= i.pc && i.pc < h.end_pc)
         reach(code_->index_of(h.handler_pc), {frame.locals, FlowWords(1)});
+    const FlowWords operands = frame.stack;
     frame.step(c, i);
-    for (const classfile::Pc target : classfile::targets(i)) reach(code_->index_of(target), frame);
-    if (goes_on(i)) reach(n + 1, frame);
+    for (const classfile::Pc target : classfile::targets(i))
+      reach(code_->index_of(target), along(FlowEdge::jump, i.opcode, operands, frame));
+    if (goes_on(i)) reach(n + 1, along(FlowEdge::next, i.opcode, operands, std::move(frame)));
   }
 }
 

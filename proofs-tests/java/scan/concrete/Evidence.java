@@ -46,7 +46,7 @@ public class Evidence {
 
   public static class Ranges {
     private final int[] cells = new int[4];
-    public int cell(int row, int column) { return cells[2 * row + column]; }
+    public int cell(int row, int column) { return cells[2 * row + column]; } // bug
     public int bucket(int key) { return cells[key % 4]; } // bug
     public int guarded(int n) { return n < 1 || n > 5 ? 0 : cells[n - 1]; } // bug
     public static void clear(int[] all, int from, int to) { for (int i = from; i < to; i++) all[i] = 0; }

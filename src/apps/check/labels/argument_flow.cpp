@@ -257,8 +257,7 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
     for (const ValueOrigin& o : values) {
       containers |= o.element_of;
       summands |= o.summands;
-      flow.is_callers_position &=
-          !has_summand(o) || o.displacement < programs::Displacement::mirrored;
+      flow.is_callers_position &= !has_summand(o) || o.samples.are_inside();
       flow.is_element |= is_produced_by(o, Opcode::aaload) && o.from.any();
       if (o.parameter && !o.is_scaled && !at.method->type->parameters[*o.parameter].is_reference())
         flow.is_checked |=
