@@ -14,6 +14,16 @@ TEST_F(WholeTarget, HasLinkedFoldersAndNamesBrokenLinks) {
   expect("cd linked; bounded scan src --format sarif 2>/dev/null", 0, "src/util cannot be read");
 }
 
+TEST_F(WholeTarget, NamesABrokenLinkToAClassFile) {
+  expect(
+      "cd releases; javac -g -d target/classes src/main/java/pool/*; rm -r src/main/java11; "
+      "bounded check .",
+      0);
+  expect("ln -s gone releases/target/classes/pool/Limit.class", 0);
+  for (const std::string target : {".", "target/classes", "pool -cp target/classes"})
+    expect("cd releases; bounded check " + target, 5, "Limit.class cannot be read");
+}
+
 TEST_F(WholeTarget, NamesCodeForOtherReleases) {
   expect("cd releases; javac -g -d target/classes src/main/java/pool/*; bounded check .", 5,
          "java11/pool/Size.java");

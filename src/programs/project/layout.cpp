@@ -58,6 +58,11 @@ void add_once(const std::string& path, std::vector<std::string>& into) {
   if (std::ranges::find(into, path) == into.end()) into.push_back(path);
 }
 
+void add_gaps(const std::vector<Gap>& gaps, Layout& into) {
+  for (const Gap& gap : gaps)
+    if (std::ranges::count(into.gaps, gap.why, &Gap::why) == 0) into.gaps.push_back(gap);
+}
+
 /// Returns "p/C" for "META-INF/versions/11/p/C", and an empty string for all but such classes with code.
 std::string versioned_class(const std::string& name) {
   constexpr std::string_view kVersions = "META-INF/versions/";
@@ -80,7 +85,7 @@ std::string add_archive(const std::string& file, const std::string& prefix, Layo
     if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, file);
   for (const std::string& name : names)
     if (const std::string plain = versioned_class(name);
-        !plain.empty() && !into.classes.contains(plain))
+        !plain.empty() && plain.starts_with(prefix) && !into.classes.contains(plain))
       into.gaps.push_back(
           {plain,
            fmt::format("{} has it only as {}.class; name the class, with the jar in -cp", file,
@@ -123,12 +128,13 @@ void add_sources_near(fs::path classes, Layout& into) {
 std::string add_folder(const std::string& folder, Layout& into) {
   if (is_build_root(folder)) return add_build(folder, into);
   auto [sources, gaps] = listing_of(folder, ".java");
-  std::ranges::move(gaps, std::back_inserter(into.gaps));
+  add_gaps(gaps, into);
   std::erase_if(sources,
                 [](const std::string& f) { return !is_class_with_code(fs::path(f).stem()); });
   into.sources.insert(into.sources.end(), sources.begin(), sources.end());
   if (!sources.empty()) return {};
-  const std::vector<std::string> classes = files_below(folder, ".class");
+  const auto [classes, unread] = listing_of(folder, ".class");
+  add_gaps(unread, into);
   if (classes.empty())
     return fmt::format("{}: error: is a directory without .java or .class files\n", folder);
   for (const std::string& file : classes)
@@ -146,7 +152,9 @@ bool add_from_class_path(const Wanted& wanted, const std::string& prefix, Layout
       add_class_folder(part, prefix, found);
     else
       add_archive(part, prefix, found);
-  if (!prefix.ends_with('/'))
+  if (prefix.ends_with('/'))
+    add_gaps(found.gaps, into);
+  else
     std::erase_if(found.classes, [&](const std::string& name) {
       return name != prefix && !name.starts_with(prefix + "$");
     });
@@ -198,7 +206,11 @@ bool is_project(const Wanted& wanted) {
 
 void add_class_folder(const std::string& folder, const std::string& prefix, Layout& into) {
   const fs::path root = fs::absolute(folder).lexically_normal();
-  for (const std::string& file : files_below(root / fs::path(prefix).parent_path(), ".class")) {
+  const fs::path package = root / fs::path(prefix).parent_path();
+  if (!is_folder(package)) return;
+  const auto [files, unread] = listing_of(package, ".class");
+  add_gaps(unread, into);
+  for (const std::string& file : files) {
     std::string name = fs::path(file).lexically_relative(root).replace_extension().string();
     if (name.starts_with(prefix) && is_class_with_code(name)) into.add_class(name, folder);
     if (const std::string plain = versioned_class(name); !plain.empty())
