@@ -25,7 +25,7 @@ using semantics::OutcomeKind;
 
 constexpr std::uint64_t kMoreSteps = 100'000;  // than the path has
 constexpr std::size_t kPathsKept = 3;          // of those that end in one defect
-constexpr std::chrono::seconds kBeyond{2};     // an interrupt
+constexpr std::chrono::seconds kBeyond{1};     // an interrupt
 
 constexpr bool is_of_contract(OutcomeKind kind) {
   return kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||

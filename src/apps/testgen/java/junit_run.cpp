@@ -159,11 +159,13 @@ class JUnitRunner {
     say("the tests are compiled");
     for (const SourceFile& f : files_) write_file(source_of(f), f.text);
     const cage::RunEnd compiled = jvm::compile(compilation(), patience(kCompile));
-    if (compiled.ending == cage::Ending::ended && compiled.code != 0)
+    // javac has the same exit code when its own JVM cannot start.
+    if (compiled.ending == cage::Ending::ended && compiled.code != 0 &&
+        compiled.output.find(".java:") != std::string::npos)
       return Failure{JUnitTrouble{"they do not compile:\n" + compiled.output, true,
                                   refused_by_javac(files_, compiled.output)}};
     if (!compiled.is_success())
-      return Failure{JUnitTrouble{"javac: " + cage::worded(compiled) + "\n"}};
+      return Failure{JUnitTrouble{"javac: " + cage::worded(compiled) + "\n" + compiled.output}};
     say("the tests are run");
     const cage::RunEnd ended = cage::run_program(tests(), patience(kRun));
     JUnitRun result = read(ended.output);
