@@ -14,28 +14,29 @@ Counter::Counter(Counter&&) noexcept = default;
 Counter& Counter::operator=(Counter&&) noexcept = default;
 
 Count Counter::count(const guard::Terms& terms, const std::vector<guard::Formula>& conjuncts,
-                     const Unknowns& unknowns, Effort limit) {
+                     const Unknowns& unknowns, const Effort& limit) {
   return work_->count(terms, conjuncts, unknowns, limit);
 }
 
 std::optional<Integer> Counter::weight(const guard::Terms& terms,
                                        const std::vector<guard::Formula>& conjuncts,
-                                       const Unknowns& unknowns, Effort limit) {
+                                       const Unknowns& unknowns, const Effort& limit) {
   return work_->weight(terms, conjuncts, unknowns, limit);
 }
 
 std::optional<guard::Model> Counter::draw(const guard::Terms& terms,
                                           const std::vector<guard::Formula>& conjuncts,
-                                          const Unknowns& unknowns, Dice& dice, Effort limit) {
+                                          const Unknowns& unknowns, Dice& dice,
+                                          const Effort& limit) {
   return work_->draw(terms, conjuncts, unknowns, dice, limit);
 }
 
 const Statistics& Counter::statistics() const { return work_->statistics(); }
 
 Count Counter::Work::count(const guard::Terms& terms, const std::vector<guard::Formula>& conjuncts,
-                           const Unknowns& unknowns, Effort limit) {
+                           const Unknowns& unknowns, const Effort& limit) {
   forget_much();
-  meter_ = Meter(limit.steps);
+  meter_ = Meter(limit.steps, limit.is_over);
   const Count result = whole(translated(terms, conjuncts, unknowns), 0);
   ++statistics_.asked;
   if (!result.is_exact()) ++statistics_.not_exact;

@@ -91,7 +91,7 @@ Count Counter::Work::with_reserve(const Part& part, int depth) {
   if (2 * total > meter_.left()) return counted(part, depth);
   const auto trying = static_cast<std::uint64_t>(total);
   Meter all = meter_;
-  meter_ = Meter(std::min(all.left() - trying, kTimes * trying));
+  meter_ = all.part(std::min(all.left() - trying, kTimes * trying));
   const Count count = counted(part, depth);
   all.take(meter_.spent());
   meter_ = all;

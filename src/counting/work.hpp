@@ -20,13 +20,13 @@ class Counter::Work {
  public:
   explicit Work(Parts parts) : parts_(parts) {}
   Count count(const guard::Terms& terms, const std::vector<guard::Formula>& conjuncts,
-              const Unknowns& unknowns, Effort limit);
+              const Unknowns& unknowns, const Effort& limit);
   std::optional<Integer> weight(const guard::Terms& terms,
                                 const std::vector<guard::Formula>& conjuncts,
-                                const Unknowns& unknowns, Effort limit);
+                                const Unknowns& unknowns, const Effort& limit);
   std::optional<guard::Model> draw(const guard::Terms& terms,
                                    const std::vector<guard::Formula>& conjuncts,
-                                   const Unknowns& unknowns, Dice& dice, Effort limit);
+                                   const Unknowns& unknowns, Dice& dice, const Effort& limit);
   [[nodiscard]] const Statistics& statistics() const { return statistics_; }
 
  private:
@@ -56,11 +56,13 @@ class Counter::Work {
   // What is counted by weight, and what is drawn (weighing.cpp).
   std::optional<Integer> weigh(const Part& part, const Stretches& stretches, int depth);
   std::optional<Integer> weigh_component(const Part& part, const Stretches& stretches, int depth);
-  std::optional<Integer> weigh_anew(const Part& part, const Stretches& stretches, Effort limit);
+  std::optional<Integer> weigh_anew(const Part& part, const Stretches& stretches,
+                                    const Effort& limit);
   static Stretches stretches_of(const Unknowns& unknowns);
   void put(guard::Model& model, const guard::Terms& terms, const Unknowns& unknowns,
            Unknown unknown, std::int64_t value);
-  bool draw_into(Part& part, Stretches& stretches, Unknown unknown, Dice& dice, Effort limit);
+  bool draw_into(Part& part, Stretches& stretches, Unknown unknown, Dice& dice,
+                 const Effort& limit);
 
   Parts parts_;
   guard::Terms terms_;

@@ -17,6 +17,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -72,6 +73,7 @@ struct Count {
 /// take some seconds.
 struct Effort {
   std::uint64_t steps = 4'000'000;
+  std::function<bool()> is_over{};  // asked now and then; if true, no steps are left
 };
 
 /// Whether parts that share no unknown are counted apart. Together is slower, and says the same.
@@ -99,16 +101,16 @@ class Counter {
 
   /// How many assignments of the unknowns satisfy all conjuncts. Each unknown of a conjunct is in `unknowns`.
   Count count(const guard::Terms& terms, const std::vector<guard::Formula>& conjuncts,
-              const Unknowns& unknowns, Effort limit = {});
+              const Unknowns& unknowns, const Effort& limit = {});
   /// What these assignments weigh together: each as much as the product of its numbers. None: the effort is not enough.
   std::optional<Integer> weight(const guard::Terms& terms,
                                 const std::vector<guard::Formula>& conjuncts,
-                                const Unknowns& unknowns, Effort limit = {});
+                                const Unknowns& unknowns, const Effort& limit = {});
   /// One of them, each as likely as it weighs. It takes as many counts as the numbers have bits, and each may take the effort.
   /// None: that is not enough, or all together weigh nothing.
   std::optional<guard::Model> draw(const guard::Terms& terms,
                                    const std::vector<guard::Formula>& conjuncts,
-                                   const Unknowns& unknowns, Dice& dice, Effort limit = {});
+                                   const Unknowns& unknowns, Dice& dice, const Effort& limit = {});
 
   [[nodiscard]] const Statistics& statistics() const;
 

@@ -46,6 +46,13 @@ Result<std::optional<syntax::ClassId>, std::string> sized_class(const Program& p
       meant.empty() ? std::string() : fmt::format("  hint: did you mean '{}'?\n", meant))};
 }
 
+explore::Stop limit_reached(const explore::Budget& budget) {
+  if (budget.cancel != nullptr && *budget.cancel) return explore::Stop::interrupted;
+  if (budget.deadline && task::Clock::now() >= *budget.deadline) return explore::Stop::timeout;
+  return budget.memory != nullptr && budget.memory->is_passed() ? explore::Stop::memory
+                                                                : explore::Stop::finished;
+}
+
 }  // namespace
 
 Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const Settings& settings) {
@@ -57,6 +64,9 @@ Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const S
   auto task = task::task_of(target, how.how);
   if (!task) return Failure{task.error()};
   Inquiry made(std::move(how), std::move(task).value());
+  made.settings.effort.is_over = [budget = made.task.budget()] {
+    return limit_reached(budget) != explore::Stop::finished;
+  };
   auto domain = domain_of(made.task, made.settings);
   if (!domain) return Failure{domain.error()};
   made.domain = std::move(domain).value();
@@ -93,7 +103,7 @@ explore::PartCensus Inquiry::search(const explore::PartDomain& within, task::Des
   explore::Budget budget = task.budget();
   if (const auto most = task.settings.budget.work())
     budget.is_out_of_work = [&desk, &tally, most = *most](std::uint64_t steps) {
-      return desk.work(steps + tally.counted().steps) >= most;
+      return desk.work(steps) + tally.counted().steps >= most;
     };
   return explore::each_part(program(), within, desk.machine(), desk.terms(), desk.solver(), budget,
                             hooks);
@@ -101,6 +111,8 @@ explore::PartCensus Inquiry::search(const explore::PartDomain& within, task::Des
 
 std::vector<std::string> Inquiry::reasons(Sums& sums, const explore::PartCensus& census) const {
   sums.ended.stop = census.stop;
+  if (census.stop == explore::Stop::finished && sums.inexact > 0)
+    sums.ended.stop = limit_reached(task.budget());
   sums.ended.unexplored = census.unexplored;
   std::vector<std::string> all = task::reasons(task, sums.ended);
   if (sums.endless > 0)

@@ -90,8 +90,8 @@ std::optional<Integer> Counter::Work::weigh_component(const Part& part, const St
 }
 
 std::optional<Integer> Counter::Work::weigh_anew(const Part& part, const Stretches& stretches,
-                                                 Effort limit) {
-  meter_ = Meter(limit.steps);
+                                                 const Effort& limit) {
+  meter_ = Meter(limit.steps, limit.is_over);
   const auto weight = weigh(part, stretches, 0);
   ++statistics_.asked;
   if (!weight) ++statistics_.not_exact;
@@ -101,7 +101,7 @@ std::optional<Integer> Counter::Work::weigh_anew(const Part& part, const Stretch
 
 std::optional<Integer> Counter::Work::weight(const guard::Terms& terms,
                                              const std::vector<Formula>& conjuncts,
-                                             const Unknowns& unknowns, Effort limit) {
+                                             const Unknowns& unknowns, const Effort& limit) {
   forget_much();
   const Part part = translated(terms, conjuncts, unknowns);
   return weigh_anew(part, stretches_of(unknowns), limit);
@@ -118,7 +118,7 @@ Counter::Work::Stretches Counter::Work::stretches_of(const Unknowns& unknowns) {
 
 /// The range of the unknown becomes a value.
 bool Counter::Work::draw_into(Part& part, Stretches& stretches, Unknown unknown, Dice& dice,
-                              Effort limit) {
+                              const Effort& limit) {
   const auto take = [&](const std::vector<Range>& ranges, const std::vector<Integer>& times) {
     std::vector<Integer> weights;
     Integer sum = 0;
@@ -169,7 +169,7 @@ void Counter::Work::put(guard::Model& model, const guard::Terms& terms, const Un
 std::optional<guard::Model> Counter::Work::draw(const guard::Terms& terms,
                                                 const std::vector<Formula>& conjuncts,
                                                 const Unknowns& unknowns, Dice& dice,
-                                                Effort limit) {
+                                                const Effort& limit) {
   forget_much();
   Stretches stretches = stretches_of(unknowns);
   guard::Model model;

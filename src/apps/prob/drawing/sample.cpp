@@ -62,8 +62,10 @@ class Drawing {
 
   /// None: the effort is not enough for its numbers.
   std::optional<semantics::InputHeap> input(const KeptPart& part, std::size_t size) {
+    if (is_stopped_) return std::nullopt;
     auto numbers =
         counter_.draw(terms_, part.conditions, part.unknowns, dice_, inquiry_.settings.effort);
+    is_stopped_ = !numbers && is_over();
     if (!numbers) return std::nullopt;
     const auto values = std::make_shared<const guard::Model>(*std::move(numbers));
     Draft draft(inquiry_.program(), inquiry_.domain, part.input, part.arguments, evaluator_,
@@ -73,7 +75,15 @@ class Drawing {
     return std::move(draft.heap);
   }
 
+  /// A limit of the run has ended the draws.
+  [[nodiscard]] bool is_stopped() const { return is_stopped_; }
+
  private:
+  [[nodiscard]] bool is_over() const {
+    const auto most = inquiry_.task.settings.budget.work();
+    return inquiry_.settings.effort.is_over() || (most && counter_.statistics().steps >= *most);
+  }
+
   /// A number or bool that nothing is known of.
   semantics::InputValue value_of(const Draft& draft, DraftField at) {
     const syntax::ClassId of = draft.heap.objects[at.object].of;
@@ -101,6 +111,7 @@ class Drawing {
   NumberProfile profile_;
   guard::Evaluator evaluator_;
   counting::Counter counter_{};
+  bool is_stopped_ = false;
 };
 
 /// Sizes of inputs, each as likely as its inputs weigh together, or as the profile says.
@@ -127,8 +138,9 @@ void draw(const std::vector<Integer>& sizes, const Reservoir& reservoir, std::ui
       into.inputs.push_back(*std::move(input));
   }
   if (const std::uint64_t lost = count - into.inputs.size(); lost > 0)
-    into.shown.reasons.push_back(fmt::format(
-        "the numbers of {} draw{} were not found within --effort", lost, lost == 1 ? "" : "s"));
+    into.shown.reasons.push_back(
+        fmt::format("the numbers of {} draw{} were not found within {}", lost, lost == 1 ? "" : "s",
+                    drawing.is_stopped() ? "the limits of the run" : "--effort"));
 }
 
 }  // namespace
