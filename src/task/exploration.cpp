@@ -37,6 +37,14 @@ std::uint64_t peak_memory() {
   return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
 }
 
+/// A small run stops at the same state whether or not its paths are shown.
+constexpr Work kWorkOfAnyOutput = 1'000'000;
+
+Work work_of_showing(const Config& ended) {
+  constexpr Work kWorkOfItem = 4;
+  return kWorkOfItem * (ended.roots->size() + ended.heap.input_count());
+}
+
 class Exploration {
  public:
   Exploration(const Task& task, const Wish& wish, const Hooks& hooks, report::Writer* writer)
@@ -85,7 +93,9 @@ class Exploration {
   explore::Result one_by_one() {
     Desk& desk = *desks_[0];
     explore::Hooks hooks;
+    Work shown = 0;
     hooks.on_path = [&](std::uint64_t number, const Config& c) {
+      if (hooks_.describes_paths || is_wished(number)) shown += work_of_showing(c);
       if (hooks_.on_path) hooks_.on_path(c, desk);
       if (!is_wished(number)) return;
       report::PathFinding path = described(desk, c);
@@ -96,8 +106,15 @@ class Exploration {
     hooks.on_progress = hooks_.on_progress;
     hooks.keep = desk.keep();
     const std::unique_ptr<explore::Frontier> frontier = desk.frontier({}, cases());
+    explore::Budget budget = desk.budget();
+    if (const auto most = task_.settings.budget.work())
+      budget.is_out_of_work = [&shown, most = std::max(*most, kWorkOfAnyOutput),
+                               of_search = budget.is_out_of_work](std::uint64_t steps) {
+        return of_search(steps) || shown >= most;
+      };
     explore::Result result =
-        explore::explore(desk.machine(), *frontier, desk.start(), desk.budget(), hooks);
+        explore::explore(desk.machine(), *frontier, desk.start(), budget, hooks);
+    if (hooks_.on_explored) hooks_.on_explored();
     tail_.stats = costs_of(task_.program(), desk.asked(), desk.fired());
     count_searches(desk.searches());
     return result;
@@ -135,6 +152,7 @@ class Exploration {
     if (budget.deadline && hooks_.job != nullptr) *budget.deadline -= hooks_.job->head_start();
     explore::Result result =
         explore::explore(std::move(workers), budget, hooks_.on_progress, {hooks_.job, on_gathered});
+    if (hooks_.on_explored) hooks_.on_explored();
     if (writer_ != nullptr && !spool.write_to(*writer_))
       throw WriteFailure("TMPDIR", "the paths of several workers need a temporary file");
     return result;

@@ -36,7 +36,9 @@ struct Hooks {
       on_described{};  // before it is written; with `on_path` only
   std::function<void(const explore::Result&)> on_progress{};
   std::function<void(semantics::RuleId, const semantics::Config&)> on_rule{};
-  cluster::Job* job = nullptr;  // other ranks, or a checkpoint
+  cluster::Job* job = nullptr;          // other ranks, or a checkpoint
+  std::function<void()> on_explored{};  // the search has ended; paths may remain to be written
+  bool describes_paths = false;         // `on_path` does, which counts as work
 };
 
 /// What a document about the task begins with.

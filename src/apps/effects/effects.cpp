@@ -48,6 +48,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
   report::DescribedPlaces places(task.program(), task.target.java);
   task::Hooks hooks;
   hooks.on_progress = on_progress;
+  hooks.describes_paths = !settings.only_path;
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {
     if (++number != settings.only_path.value_or(number)) return;
     if (ended.outcome().kind == semantics::OutcomeKind::excluded) return;

@@ -176,7 +176,8 @@ class Candidates {
     if (++since_look_ < kBetweenLooks) return true;
     since_look_ = 0;
     if (hooks_.on_progress) hooks_.on_progress(census_);
-    census_.stop = spent(budget_, census_.structures, census_.steps);
+    // Structures that differ only in unread fields cost no steps.
+    census_.stop = spent(budget_, census_.structures, census_.steps, census_.structures);
     return census_.stop == Stop::finished;
   }
 
