@@ -6,10 +6,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <fstream>
 #include <limits>
 #include <string_view>
 
+#include <fcntl.h>
 #include <malloc.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -91,14 +93,27 @@ std::uint64_t address_space() {
   return limit.rlim_cur;
 }
 
+struct MemoryInUse {
+  std::uint64_t addresses = 0, resident = 0;  // in bytes; 0 where the system does not say
+};
+
+/// Allocates nothing, because watching threads call it when memory may have run out.
+MemoryInUse memory_in_use() {
+  const int file = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+  if (file < 0) return {};
+  std::array<char, 64> text{};
+  const ssize_t size = ::read(file, text.data(), text.size() - 1);
+  close(file);
+  if (size <= 0) return {};
+  const auto page = static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+  char* rest = nullptr;
+  const std::uint64_t addresses = page * std::strtoull(text.data(), &rest, 10);
+  return {addresses, page * std::strtoull(rest, nullptr, 10)};
+}
+
 }  // namespace
 
-std::uint64_t resident_memory() {
-  std::ifstream in("/proc/self/statm");
-  std::uint64_t all = 0, resident = 0;
-  if (!(in >> all >> resident)) return 0;
-  return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
-}
+std::uint64_t resident_memory() { return memory_in_use().resident; }
 
 std::uint64_t available_memory() {
   const std::uint64_t more = std::min(free_memory(), left_in_groups());
@@ -110,10 +125,7 @@ std::uint64_t available_memory() {
 std::uint64_t address_space_left() {
   const std::uint64_t most = address_space();
   if (most == kNoLimit) return kNoLimit;
-  std::ifstream in("/proc/self/statm");
-  std::uint64_t all = 0;
-  if (!(in >> all)) return kNoLimit;
-  return most - std::min(most, all * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)));
+  return most - std::min(most, memory_in_use().addresses);
 }
 
 std::string memory_text(std::uint64_t bytes) {

@@ -30,6 +30,7 @@
 #include "commands/show.hpp"
 #include "commands/testgen.hpp"
 #include "exit_codes.hpp"
+#include "interrupt.hpp"
 #include "job/job.hpp"
 #include "texts.hpp"
 
@@ -37,7 +38,7 @@ namespace heapsum::cli {
 
 namespace {
 
-int run_command(const options::Command& command, cluster::Job* job) {
+int dispatch(const options::Command& command, cluster::Job* job) {
   return std::visit(
       match{[&](const options::Run& o) { return run(o, job); },
             [](const options::Effects& o) { return run_effects(o); },
@@ -59,6 +60,17 @@ int run_command(const options::Command& command, cluster::Job* job) {
             [](const options::Texts& o) { return run_texts(o); },
             [](const options::Ended& end) { return end.is_mistake ? kUsage : kDone; }},
       command);
+}
+
+/// An interrupt also ends javac and lowering, which is no fault of the program.
+int run_command(options::Command command, cluster::Job* job) {
+  std::visit(
+      [](auto& o) {
+        if constexpr (requires { o.what.cancel; }) o.what.cancel = &interrupted();
+      },
+      command);
+  const int code = dispatch(command, job);
+  return code == kBadInput && interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }
 
 }  // namespace

@@ -44,6 +44,13 @@ void note_interrupt(int signal) {
   stop = true;
 }
 
+void cancel_run() { stop = true; }
+
+void withdraw_cancel() {
+  stop = false;
+  if (received != 0) stop = true;  // in this order, a signal in between is not lost
+}
+
 const std::atomic<bool>& interrupted() { return stop; }
 int interrupting_signal() { return received; }
 

@@ -9,7 +9,10 @@ namespace heapsum::cli {
 void catch_interrupts();
 /// Acts as the first signal does, for one that another rank has got.
 void note_interrupt(int signal);
-/// Set by the first signal.
+/// Asks the run to stop without a signal. The request is withdrawn before the next run of --watch.
+void cancel_run();
+void withdraw_cancel();
+/// Set by the first signal, and by cancel_run.
 const std::atomic<bool>& interrupted();
 /// Which it was; 0: none.
 int interrupting_signal();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "page.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <string>
 
@@ -30,7 +32,12 @@ std::vector<report::PageTest> tests_of_defects(const programs::Targets& targets,
   if (targets.java && targets.java->has_contracts()) tests.oracle = testgen::Oracle::contract;
   tests.on_progress = how.on_progress;
   tests.folder = scratch.path();
-  tests.latest = task::deadline_of(how.how.budget.timeout_seconds, task::Clock::now());
+  const task::Clock::time_point now = task::Clock::now();
+  const auto judging = std::chrono::duration_cast<task::Clock::duration>(
+      std::chrono::duration<double>(findings.seconds));
+  if (const auto end =
+          task::deadline_of(how.how.budget.timeout_seconds, now - judging - targets.took))
+    tests.latest = std::max(*end, now) + time_for_tests(how);
   auto methods = testgen::tests_of(targets, tests);
   const auto written = testgen::written(targets, methods, tests);
   if (!written) return {};
@@ -39,6 +46,13 @@ std::vector<report::PageTest> tests_of_defects(const programs::Targets& targets,
     if (auto text = read_file(file); text && count > 0)
       all.push_back({std::filesystem::path(file).filename().string(), std::move(text).value()});
   return all;
+}
+
+task::Clock::duration time_for_tests(const check::Settings& how) {
+  constexpr int kPartOfTimeout = 10;
+  const task::Clock::time_point begin;
+  return (task::deadline_of(how.how.budget.timeout_seconds, begin).value_or(begin) - begin) /
+         kPartOfTimeout;
 }
 
 }  // namespace heapsum::cli

@@ -19,4 +19,7 @@ std::vector<report::PageTest> tests_of_defects(const programs::Targets& targets,
                                                const report::CheckFindings& findings,
                                                const check::Settings& how);
 
+/// Returns the part of --timeout that the verdicts leave for these tests. The caller adds it to Targets::took.
+task::Clock::duration time_for_tests(const check::Settings& how);
+
 }  // namespace heapsum::cli

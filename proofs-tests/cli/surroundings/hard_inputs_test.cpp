@@ -22,6 +22,28 @@ TEST_F(HardInputs, FormulasCountAsWork) {
          "--max-work 1000000 stopped");
 }
 
+TEST_F(HardInputs, DescribedPathsCountAsWork) {
+  const std::string wide = " arguments.javalite --mode lazy --max-work 1500000";
+  expect("heapsum run -q" + wide + " | tr -d ' ,'", 0, "115975completepaths");
+  for (const std::string command : {"heapsum run", "heapsum effects"})
+    expect(command + wide + " | tail", 0, "--max-work 1500000 stopped");
+}
+
+TEST_F(HardInputs, StructuresThatDifferInUnreadFieldsCountAsWork) {
+  expect(
+      "echo 'class Dial { int a, b, c; boolean holds() { return a >= 0 || b < c; } }' >Dial.java; "
+      "heapsum enumerate Dial.java --assume-method holds --scope Dial=1 --range 0..99 --count "
+      "--max-work 10000",
+      5, "--max-work 10000 stopped");
+}
+
+TEST_F(HardInputs, ALargeCircuitIsDecidedIfThePathFixesItsInputs) {
+  expect(
+      R"(echo 'class Digits { static void of(long n) { if (n == 1000000000000000000L) assert Long.toString(n).equals("1000000000000000000"); } }' >Digits.java
+bounded check Digits.java --entry of --unwind 80 --max-array-length 24)",
+      0, "safe");
+}
+
 TEST_F(HardInputs, RepeatedMergingDoesNotDoubleThePathCondition) {
   expect("heapsum check Panel.java --bounds auto --max-work 10000000 -j 1", 0, "safe");
   expect("sed -i 's/if (s5)/if (s4)/' Panel.java; bounded check Panel.java --merge all", 10);
@@ -33,6 +55,17 @@ TEST_F(HardInputs, FloatsFromIntegersDoNotKeepADefectFromItsReplay) {
       "sed -i s/divide/remainder/ Instalment.java; heapsum run Instalment.java --entry of -q "
       "--max-work 1000000 --max-memory 1G",
       0, "--max-work 1000000 stopped");
+}
+
+TEST_F(HardInputs, ARunThatOvershootsItsMemoryIsEndedAndReplacesNoReport) {
+  if (is_sanitized()) GTEST_SKIP() << "a sanitized heapsum has no watchdog";
+  // The parser looks at no limit. Nobody reads the pipe, so the run cannot end before the watchdog has looked.
+  expect(
+      R"sh(echo "(((class A () ($(seq -f '(int m%g ((1 + 2) + (3 + 4)))' 100000)))) (A m1))" >large.javalite
+mkfifo pipe; echo old >paths.json
+heapsum run large.javalite --max-memory 1M --format json -o paths.json --report text=pipe)sh",
+      5, "did not stop at --max-memory");
+  expect("cat paths.json", 0, "old");
 }
 
 }  // namespace

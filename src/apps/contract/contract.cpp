@@ -109,9 +109,11 @@ std::vector<std::string> told_first(const report::Options& options, const report
 
 /// Empty lines: another policy has to be asked.
 Contract found_by(const task::Mode& mode, const programs::Target& target, task::Settings how,
-                  const std::function<void(const explore::Result&)>& on_progress) {
+                  const std::function<void(const explore::Result&)>& on_progress,
+                  task::Deadline end) {
   how.mode = mode;
-  const task::Task task = task::task_of(target, how).value();
+  task::Task task = task::task_of(target, how).value();
+  if (end) task.deadline = end;
   Paths paths(target);
   task::Hooks hooks;
   hooks.on_progress = on_progress;
@@ -143,12 +145,12 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
 }  // namespace
 
 Contract found(programs::Target target, const task::Settings& how,
-               const std::function<void(const explore::Result&)>& on_progress) {
+               const std::function<void(const explore::Result&)>& on_progress, task::Deadline end) {
   java::keep_real_order(target.program);
   target.program.watches_writes = true;
   target.program.unwatched_statics.clear();
-  Contract made = found_by(kLeastDecided, target, how, on_progress);
-  return made.lines.empty() ? found_by(kSameHeaps, target, how, on_progress) : made;
+  Contract made = found_by(kLeastDecided, target, how, on_progress, end);
+  return made.lines.empty() ? found_by(kSameHeaps, target, how, on_progress, end) : made;
 }
 
 void write_text(const std::vector<Contract>& contracts,

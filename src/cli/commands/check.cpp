@@ -16,10 +16,10 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/report/writers.hpp>
 
+#include "../budget/run_budget.hpp"
 #include "../colours.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
-#include "../job/job.hpp"
 #include "../outputs.hpp"
 #include "../page.hpp"
 #include "../progress.hpp"
@@ -95,6 +95,10 @@ std::string unfit_program(const options::Check& options) {
 
 namespace {
 
+std::string announcement(const report::Defect& d) {
+  return fmt::format("found: {}: {} in {}", report::shown(d.where), word(d.kind), d.entry);
+}
+
 /// Shows the progress of a check, and its defects as they come.
 class CheckProgress {
  public:
@@ -105,9 +109,10 @@ class CheckProgress {
       const std::lock_guard lock(mutex_);
       line_.show(so_far);
     };
-    how.on_defect = [this](const report::Defect& d) {
+    how.on_defect = [this, keep = how.on_defect](const report::Defect& d) {
+      if (keep) keep(d);
       const std::lock_guard lock(mutex_);
-      line_.note(fmt::format("found: {}: {} in {}", report::shown(d.where), word(d.kind), d.entry));
+      line_.note(announcement(d));
     };
   }
 
@@ -124,6 +129,14 @@ std::vector<check::Again> assumptions_for(const programs::TargetList& list,
 }
 
 }  // namespace
+
+check::Settings settings_within(RunBudget& budget, const options::Check& options) {
+  check::Settings how = options.how;
+  budget.attach(how.how.budget);
+  how.how.shares_choices = true;
+  how.on_defect = [&budget](const report::Defect& d) { budget.note_finding(announcement(d)); };
+  return how;
+}
 
 CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
                           check::Settings how, const std::string& progress_label,
@@ -155,13 +168,17 @@ int exit_code(Verdict verdict) {
   return verdict == Verdict::violation ? kFound : kInconclusive;
 }
 
+bool has_page(const options::Check& options) {
+  return std::ranges::count(options.reports, options::ReportKind::html,
+                            &options::ReportWish::kind) > 0;
+}
+
 /// Some options are checked against all targets, and a page shows their tests. A project is too large for both.
 bool needs_all_targets(const programs::TargetList& list, const options::Check& options) {
   if (list.is_project()) return false;
   return (!list.java && list.methods.size() <= programs::kFewMethods) ||
          check::has_options_about_targets(options.what, options.how) || options.how.calls ||
-         std::ranges::count(options.reports, options::ReportKind::html,
-                            &options::ReportWish::kind) > 0;
+         has_page(options);
 }
 
 Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& list,
@@ -171,37 +188,33 @@ Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& 
   return check::judged(list, how, assumptions_for(list, options, how), job);
 }
 
-/// An interrupt that ends javac is no fault of the program.
-int unreadable(const std::string& why) {
-  return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
-}
-
 /// Once.
 int checked(const options::Check& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
-  programs::Wanted what = options.what;
-  what.cancel = &interrupted();
+  RunBudget budget(options.how.how.budget, job);
+  const programs::Wanted& what = options.what;
   const double seconds = options.how.how.budget.timeout_seconds;
   const auto list = programs::list_targets(what, options.of_class, seconds);
-  if (!list) return unreadable(list.error());
+  if (!list) return complain(list.error(), kBadInput);
   const bool is_at_once = needs_all_targets(list.value(), options);
-  const auto targets = is_at_once ? programs::all_targets(list.value(), what, seconds)
-                                  : programs::Targets{.java = list.value().java};
-  if (!targets) return unreadable(targets.error());
-  if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
+  auto read = is_at_once ? programs::all_targets(list.value(), what, seconds)
+                         : programs::Targets{.java = list.value().java};
+  if (!read) return complain(read.error(), kBadInput);
+  programs::Targets targets = std::move(read).value();
+  if (has_page(options)) targets.took += time_for_tests(options.how);
+  if (const std::string why = check::complaint(targets, options.how); !why.empty())
     return complain(why, kUsage);
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  check::Settings how = options.how;
-  const MemoryLimit memory(memory_of(how.how.budget, job));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
-  how.how.shares_choices = true;
-  const auto found = is_at_once ? findings_of(targets.value(), options, how, "", job)
+  const check::Settings how = settings_within(budget, options);
+  const auto found = is_at_once ? findings_of(targets, options, how, "", job)
                                 : findings_in_turn(list.value(), options, how, job);
-  if (!found) return unreadable(found.error());
+  if (!found) return complain(found.error(), kBadInput);
   const CheckFindings& findings = found.value();
-  const bool are_written = write_reports(findings, targets.value(), options, outputs.value());
+  budget.end_watch();
+  options::Check limited = options;  // the tests on a page need an exploration
+  budget.attach(limited.how.how.budget);
+  const bool are_written = write_reports(findings, targets, limited, outputs.value());
   const bool are_drawn = draw(findings, options.pictures);
   const bool is_whole = are_written && are_drawn;
   return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;

@@ -11,6 +11,7 @@
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/check.hpp>
 
+#include "../budget/run_budget.hpp"
 #include "../outputs.hpp"
 
 namespace heapsum::cli {
@@ -32,5 +33,8 @@ void write_report(const report::CheckFindings& f, const programs::Targets& targe
 bool draw(const report::CheckFindings& f, const std::string& folder);
 /// Calls `once` and returns its exit code; with --watch, calls it after each change until a signal comes.
 int repeated(const options::Check& options, const std::function<int()>& once);
+
+/// Returns the settings of a check that obeys the budget and tells it each defect.
+check::Settings settings_within(RunBudget& budget, const options::Check& options);
 
 }  // namespace heapsum::cli

@@ -12,6 +12,7 @@
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
 
+#include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
 #include "../job/job.hpp"
@@ -91,6 +92,9 @@ int exit_code(report::Comparisons all) {
 
 int run_compare(const options::Compare& options, cluster::Job* job) {
   catch_interrupts();
+  task::Budget of_all_rows = options.how.how.budget;
+  of_all_rows.timeout_seconds = 0;  // each row has its own
+  RunBudget budget(of_all_rows, job);
   std::vector<programs::Target> targets;
   for (const programs::Wanted& wanted : programs_of(options)) {
     auto target = programs::read(wanted, options.how.how.budget.timeout_seconds);
@@ -104,9 +108,8 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   if (const std::string why = obstacle(options); !why.empty()) return complain(why, kUsage);
 
   compare::Settings how = options.how;
-  const MemoryLimit memory(memory_of(how.how.budget, job));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  budget.attach(how.how.budget);
+  budget.end_watch();  // the rows run in processes of their own
   how.how.shares_choices = true;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
   const std::vector<Comparison> all = compare::measured(targets, how, job);

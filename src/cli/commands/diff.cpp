@@ -7,6 +7,7 @@
 #include <heapsum/apps/diff/diff.hpp>
 #include <heapsum/base/files.hpp>
 
+#include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
 #include "../outputs.hpp"
@@ -32,7 +33,7 @@ int report_diff(const auto& findings, const options::Diff& options,
   return report::is_related(findings.verdict) ? kDone : kInconclusive;
 }
 
-int diff_program(const options::Diff& options, diff::Settings how) {
+int diff_program(const options::Diff& options, diff::Settings how, RunBudget& budget) {
   const auto target = programs::read(options.what, how.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
   if (const auto bounds = task::bounds_of(how.how, target.value().program); !bounds)
@@ -42,6 +43,7 @@ int diff_program(const options::Diff& options, diff::Settings how) {
   Progress progress(options.progress, task::Clock::now(), "");
   if (progress.is_on()) how.on_progress = [&](std::uint64_t pairs) { progress.show_pairs(pairs); };
   const report::DiffFindings findings = diff::compared(target.value(), how);
+  budget.end_watch();
   progress.erase();
   return report_diff(findings, options, opened.value());
 }
@@ -57,13 +59,14 @@ void write_counterexample(const report::RandomDiffFindings::Counterexample& foun
   static_cast<void>(file.value()->finish());
 }
 
-int diff_series(const options::Diff& options, const diff::Settings& how) {
+int diff_series(const options::Diff& options, const diff::Settings& how, RunBudget& budget) {
   const auto opened = open_reports(options, {});
   if (!opened) return complain(opened.error(), kUsage);
   Progress progress(options.progress, task::Clock::now(), "");
   diff::Series series = options.series;
   series.on_progress = [&](const std::string& state) { progress.show_state(state); };
   const report::RandomDiffFindings findings = diff::compared(series, how);
+  budget.end_watch();
   progress.erase();
   if (findings.counterexample) write_counterexample(*findings.counterexample);
   return report_diff(findings, options, opened.value());
@@ -76,11 +79,11 @@ int run_diff(const options::Diff& options) {
   if (const std::string why = diff::complaint(options.how); !why.empty())
     return complain("heapsum: error: " + why, kUsage);
   diff::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  RunBudget budget(how.how.budget);
+  budget.attach(how.how.budget);
   how.how.shares_choices = true;
-  return options.series.count > 0 ? diff_series(options, how) : diff_program(options, how);
+  return options.series.count > 0 ? diff_series(options, how, budget)
+                                  : diff_program(options, how, budget);
 }
 
 }  // namespace heapsum::cli

@@ -21,11 +21,11 @@
 
 #include "lower.hpp"
 
+#include "../budget/run_budget.hpp"
 #include "../colours.hpp"
 #include "../exit_codes.hpp"
 #include "../input.hpp"
 #include "../interrupt.hpp"
-#include "../job/job.hpp"
 #include "../outputs.hpp"
 #include "../progress.hpp"
 
@@ -193,11 +193,14 @@ options::When progress_of(const options::Run& options) {
 }
 
 int explore(const task::Task& task, const options::Run& options,
-            const OpenReports<options::Format>& reports, cluster::Job* job) {
+            const OpenReports<options::Format>& reports, cluster::Job* job, RunBudget& budget) {
   Progress progress(progress_of(options), task::Clock::now(), "");
   task::Hooks hooks{.job = job};
-  if (progress.is_on())
-    hooks.on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
+  hooks.on_progress = [&](const explore::Result& so_far) {
+    budget.note_paths(so_far.complete());
+    if (progress.is_on()) progress.show(so_far);
+  };
+  hooks.on_explored = [&] { budget.end_watch(); };
   if (options.trace) hooks.on_rule = trace;
   hooks.on_described = [&](report::PathFinding&) { progress.erase(); };
   jvm::Printed text;
@@ -232,12 +235,11 @@ bool is_main(const programs::Wanted& what) {
 int run(const options::Run& options, cluster::Job* job) {
   catch_interrupts();
   if (options.list_unsupported) return run_lower({options.what, options.output, true});
+  RunBudget budget(options.how.budget, job);
   const auto target = programs::read(options.what, options.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
   task::Settings how = options.how;
-  const MemoryLimit memory(memory_of(how.budget, job));
-  how.budget.cancel = &interrupted();
-  how.budget.memory = &memory;
+  budget.attach(how.budget);
   how.shares_choices = true;
   if (is_main(options.what)) how.mode = {semantics::PolicyName::concrete, "concrete"};
   auto task = task::task_of(target.value(), how);
@@ -252,7 +254,7 @@ int run(const options::Run& options, cluster::Job* job) {
     return complain(why, kUsage);
   const auto reports = open_reports(options, {options.what.program, options.heap});
   if (!reports) return complain(reports.error(), kUsage);
-  return explore(whole, options, reports.value(), job);
+  return explore(whole, options, reports.value(), job, budget);
 }
 
 }  // namespace heapsum::cli

@@ -13,6 +13,7 @@
 #include <heapsum/apps/testgen/testgen.hpp>
 #include <heapsum/programs/target_list.hpp>
 
+#include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
 #include "../outputs.hpp"
@@ -35,10 +36,6 @@ int without_contracts(const std::string& program) {
                   kBadInput);
 }
 
-int without_targets(const std::string& why) {
-  return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
-}
-
 int tests_of_class(const programs::Targets& all, const options::Testgen& options,
                    const std::string& label) {
   if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
@@ -51,10 +48,7 @@ int tests_of_class(const programs::Targets& all, const options::Testgen& options
   if (const std::string why = obstacle_to_folder(options.how.folder); !why.empty())
     return complain(why, kUsage);
   testgen::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
   how.latest = task::deadline_of(how.how.budget.timeout_seconds, task::Clock::now() - all.took);
-  how.how.budget.memory = &memory;
   Progress progress(options.progress, task::Clock::now(), label);
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
@@ -87,7 +81,7 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
       task::deadline_of(options.how.how.budget.timeout_seconds, task::Clock::now());
   const auto project =
       programs::Project::open(what, options.of_class, options.how.how.budget.timeout_seconds);
-  if (!project) return without_targets(project.error());
+  if (!project) return complain(project.error(), kBadInput);
   std::vector<programs::TargetList> classes;
   for (const std::string& file : project.value()->files()) {
     programs::TargetList list = programs::list_of(project.value(), file);
@@ -142,14 +136,16 @@ int run_weave(const options::Weave& options) {
   return kDone;
 }
 
-int run_testgen(const options::Testgen& options) {
+int run_testgen(const options::Testgen& given) {
   catch_interrupts();
-  programs::Wanted what = options.what;
-  what.cancel = &interrupted();
+  const RunBudget budget(given.how.how.budget);
+  options::Testgen options = given;
+  budget.attach(options.how.how.budget);
+  const programs::Wanted& what = options.what;
   if (programs::is_project(what)) return tests_of_project(what, options);
   const auto targets =
       programs::targets_of(what, options.of_class, options.how.how.budget.timeout_seconds);
-  if (!targets) return without_targets(targets.error());
+  if (!targets) return complain(targets.error(), kBadInput);
   return tests_of_class(targets.value(), options, "");
 }
 

@@ -5,7 +5,7 @@
 
 namespace heapsum::cli {
 
-int run_testgen(const options::Testgen& options);
+int run_testgen(const options::Testgen& given);
 
 /// heapsum weave: the classes that tests of contracts run. The exit code.
 int run_weave(const options::Weave& options);

@@ -107,13 +107,6 @@ void without_automatic_color(options::Invocation& invocation) {
       invocation.command);
 }
 
-std::uint64_t memory_of(const task::Budget& budget, const cluster::Job* job) {
-  const std::uint64_t all = task::memory_of(budget);
-  if (job == nullptr || all == 0) return all;
-  return std::max<std::uint64_t>(
-      all / (budget.max_memory_bytes ? job->ranks() : job->ranks_on_node()), 1);
-}
-
 int run_job(options::Invocation invocation, cluster::Link* link, const RunCommand& run) {
   const options::Job& wish = invocation.job;
   const bool has_checkpoint = !wish.checkpoint.empty();

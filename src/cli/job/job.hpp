@@ -24,9 +24,6 @@ cluster::Job::Settings settings_of(const options::Invocation& invocation);
 /// Turns --color auto off. Paths are coloured where they are found, and mpirun makes every standard output a terminal.
 void without_automatic_color(options::Invocation& invocation);
 
-/// Returns this rank's share, in bytes: of --max-memory among all ranks, or of the default among those on its machine.
-std::uint64_t memory_of(const task::Budget& budget, const cluster::Job* job);
-
 /// A digest of the sources that this program was built from.
 extern const char* const kSourceDigest;
 

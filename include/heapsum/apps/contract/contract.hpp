@@ -13,7 +13,7 @@
 
 #include <heapsum/programs/target.hpp>
 #include <heapsum/task/exploration.hpp>
-#include <heapsum/task/settings.hpp>
+#include <heapsum/task/task.hpp>
 
 namespace heapsum::contract {
 
@@ -24,7 +24,8 @@ struct Contract {
 
 /// The target is Java. Each field is read before it is written over, so that what it held is known.
 Contract found(programs::Target target, const task::Settings& how,
-               const std::function<void(const explore::Result&)>& on_progress = {});
+               const std::function<void(const explore::Result&)>& on_progress = {},
+               task::Deadline end = {});
 
 void write_text(const std::vector<Contract>& contracts,
                 const std::vector<programs::LeftOut>& left_out, std::ostream& out);

@@ -11,10 +11,10 @@
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
-#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
 
@@ -133,13 +133,14 @@ int run_equiv(const options::Equiv& options, cluster::Job* job) {
     return complain(why, kUsage);
   equiv::Sources what = options.what;
   equiv::Settings how = options.how;
-  const MemoryLimit memory(memory_of(how.how.budget, job));
-  what.before.cancel = how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  RunBudget budget(how.how.budget, job);
+  what.before.cancel = &interrupted();
+  budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
   auto compared = equiv::compared(what, how, job);
+  budget.end_watch();
   progress.erase();
   if (!compared)
     return complain(compared.error().message, compared.error().is_usage ? kUsage : kBadInput);

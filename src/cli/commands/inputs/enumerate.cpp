@@ -13,6 +13,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/task/task.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
@@ -47,9 +48,8 @@ report::EnumerationTail enumerated_of(const programs::Targets& targets,
                                       const options::Enumerate& options, enumerate::Hooks hooks,
                                       report::StructureWriter& writer) {
   enumerate::Settings how = options.how;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  const RunBudget budget(how.how.budget);
+  budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   hooks.on_progress = [&](const explore::Census& so_far) { progress.show(so_far); };
   report::EnumerationTail tail = enumerate::enumerated(targets.methods[0], how, hooks, writer);

@@ -9,6 +9,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/task/task.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../input.hpp"
 #include "../../interrupt.hpp"
@@ -65,6 +66,7 @@ void say_why(const report::Probabilities& found) {
 
 int run_prob(const options::Prob& options) {
   catch_interrupts();
+  RunBudget budget(options.how.how.budget);
   prob::Settings how = options.how;
   if (std::string why = add_profile(options.profile, options.what.encoding, how); !why.empty())
     return complain(why, kBadInput);
@@ -75,12 +77,11 @@ int run_prob(const options::Prob& options) {
   const auto opened = open_reports(options, {options.what.program, options.profile});
   if (!opened) return complain(opened.error(), kUsage);
 
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   const auto found = prob::probabilities(
       target, how, [&](const explore::Result& so_far) { progress.show(so_far); });
+  budget.end_watch();
   progress.erase();
   if (!found) return complain(found.error(), kUsage);
   for (const auto& to : opened.value()) write(found.value(), target, options, to);

@@ -8,6 +8,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/task/task.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../input.hpp"
 #include "../../interrupt.hpp"
@@ -26,9 +27,8 @@ DrawnOrWhy drawn_of(const programs::Targets& targets, const options::Sample& opt
                     prob::SampleSettings how) {
   const programs::Target& target = targets.methods.front();
   how.inputs.omitted = programs::omitted_fields(targets);
-  const MemoryLimit memory(task::memory_of(how.inputs.how.budget));
-  how.inputs.how.budget.cancel = &interrupted();
-  how.inputs.how.budget.memory = &memory;
+  const RunBudget budget(how.inputs.how.budget);
+  budget.attach(how.inputs.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   auto found =
       prob::drawn(target, how, [&](const explore::Result& so_far) { progress.show(so_far); });

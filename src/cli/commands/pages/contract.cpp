@@ -7,7 +7,9 @@
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/apps/contract/contract.hpp>
 #include <heapsum/base/text_file.hpp>
+#include <heapsum/task/scheduler.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
@@ -35,14 +37,31 @@ int run_invariants(const options::Contract& options) {
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   check::Settings how{.how = options.how, .trust = jvm::Trust::off};
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  RunBudget budget(how.how.budget);
+  budget.attach(how.how.budget);
   const auto found = check::invariants_of(options.what, options.of_class, how);
+  budget.end_watch();
   if (!found) return complain(found.error(), kBadInput);
   check::write_text(found.value(), out.stream());
   if (!out.finish()) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
+}
+
+/// The methods share the time. One that lacks time is tried again with what the others have left.
+std::vector<contract::Contract> contracts_of(
+    const programs::Targets& all, const task::Settings& how,
+    const std::function<void(const explore::Result&)>& on_progress) {
+  std::vector<contract::Contract> contracts(all.methods.size());
+  const task::Deadline end =
+      task::deadline_of(how.budget.timeout_seconds, task::Clock::now() - all.took);
+  task::Scheduler(how.budget, end, 1)
+      .in_shares(task::all_tasks(contracts.size()), [&](const task::Turn& turn) {
+        contracts[turn.task] =
+            contract::found(all.methods[turn.task], how, on_progress, turn.deadline);
+        const bool is_late = turn.deadline && task::Clock::now() >= *turn.deadline;
+        return task::Usage{.lack = is_late ? task::Lack::time : task::Lack::nothing};
+      });
+  return contracts;
 }
 
 }  // namespace
@@ -53,9 +72,11 @@ int run_contract(const options::Contract& options) {
     return complain(not_java(options.what.program), kBadInput);
   if (options.invariants) return run_invariants(options);
   task::Settings how = options.how;
-  auto targets = programs::targets_of(options.what, options.of_class, how.budget.timeout_seconds);
+  RunBudget budget(how.budget);
+  const auto targets =
+      programs::targets_of(options.what, options.of_class, how.budget.timeout_seconds);
   if (!targets) return complain(targets.error(), kBadInput);
-  programs::Targets all = std::move(targets).value();
+  const programs::Targets& all = targets.value();
   if (all.methods.empty())
     return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
   for (const programs::Target& target : all.methods)
@@ -64,16 +85,13 @@ int run_contract(const options::Contract& options) {
   const auto opened = open_output(options.output, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
-  const MemoryLimit memory(task::memory_of(how.budget));
-  how.budget.cancel = &interrupted();
-  how.budget.memory = &memory;
+  budget.attach(how.budget);
   how.budget.divide_work(all.methods.size());
   Progress progress(options.progress, task::Clock::now(), "");
   std::function<void(const explore::Result&)> on_progress;
   if (progress.is_on()) on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
-  std::vector<contract::Contract> contracts;
-  for (programs::Target& target : all.methods)
-    contracts.push_back(contract::found(std::move(target), how, on_progress));
+  const std::vector<contract::Contract> contracts = contracts_of(all, how, on_progress);
+  budget.end_watch();
   progress.erase();
   contract::write_text(contracts, all.left_out, out.stream());
   if (!out.finish()) return kUsage;

@@ -4,6 +4,7 @@
 #include <heapsum/apps/effects/effects.hpp>
 #include <heapsum/base/files.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
@@ -25,6 +26,7 @@ void write(const report::EffectsFindings& findings, options::Format format, std:
 
 int run_effects(const options::Effects& options) {
   catch_interrupts();
+  RunBudget budget(options.how.how.budget);
   effects::Settings how = options.how;
   auto target = programs::read(options.what, how.how.budget.timeout_seconds);
   if (!target) return complain(target.error(), kBadInput);
@@ -33,14 +35,13 @@ int run_effects(const options::Effects& options) {
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
   for (const auto& to : opened.value()) how.with_whole_paths |= to.kind == options::Format::json;
-  const MemoryLimit memory(task::memory_of(how.how.budget));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
+  budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   std::function<void(const explore::Result&)> on_progress;
   if (progress.is_on()) on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
   const report::EffectsFindings findings =
       effects::found(std::move(target).value(), how, on_progress);
+  budget.end_watch();
   progress.erase();
   for (const auto& to : opened.value())
     if (!options.quiet || !to.is_printed_text()) write(findings, to.kind, to.out->stream());

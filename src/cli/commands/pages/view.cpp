@@ -2,7 +2,6 @@
 // heapsum view: the paths of methods and the verdicts about them, on one page.
 #include "view.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -15,9 +14,9 @@
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/page.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
-#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../page.hpp"
 #include "../../progress.hpp"
@@ -44,24 +43,29 @@ Result<programs::Targets, std::string> targets_of(const options::View& options) 
   return targets;
 }
 
-/// Each method has an equal part of the time and of the work.
+/// The methods share the work, and half of the time that is left.
 void add_paths(const programs::Targets& targets, task::Settings how, options::When progress,
                report::Page& page) {
   how.budget.divide_work(targets.methods.size());
-  how.budget.timeout_seconds /=
-      static_cast<double>(std::max<std::size_t>(targets.methods.size(), 1));
-  for (const programs::Target& target : targets.methods) {
-    const task::Task task = task::task_of(target, how).value();
-    Progress line(progress, task::Clock::now(), syntax::entry_name(target.program) + ": ");
-    task::Hooks hooks;
-    if (line.is_on()) hooks.on_progress = [&](const explore::Result& so_far) { line.show(so_far); };
-    const auto paths = page.paths();
-    paths->end(view::explored(task, {}, hooks, *paths));
-  }
+  task::Deadline end =
+      task::deadline_of(how.budget.timeout_seconds, task::Clock::now() - targets.took);
+  if (end) *end -= (*end - task::Clock::now()) / 2;
+  task::each_in_its_share(
+      targets.methods.size(), 1, end, [&](std::size_t at, task::Deadline share) {
+        const programs::Target& target = targets.methods[at];
+        task::Task task = task::task_of(target, how).value();
+        task.deadline = share;
+        Progress line(progress, task::Clock::now(), syntax::entry_name(target.program) + ": ");
+        task::Hooks hooks;
+        if (line.is_on())
+          hooks.on_progress = [&](const explore::Result& so_far) { line.show(so_far); };
+        const auto paths = page.paths();
+        paths->end(view::explored(task, {}, hooks, *paths));
+      });
 }
 
 /// A page gets its paths before the verdicts are computed, so that an interrupted run has some.
-bool write_views(const programs::Targets& targets, const options::View& options,
+bool write_views(programs::Targets targets, const options::View& options,
                  const check::Settings& how, const std::vector<OutputPtr>& outputs,
                  cluster::Job* job) {
   std::optional<report::CheckFindings> found;
@@ -75,7 +79,9 @@ bool write_views(const programs::Targets& targets, const options::View& options,
       report::Page page(out.stream(), options.what.program, sources_of(targets));
       task::Settings of_paths = how.how;
       of_paths.sets = task::Sets::deferred;
+      const task::Clock::time_point begin = task::Clock::now();
       add_paths(targets, of_paths, options.progress, page);
+      targets.took += task::Clock::now() - begin + time_for_tests(how);
       if (!out.stream()) return out.finish();  // nobody would see the rest
       page.add(findings(), tests_of_defects(targets, findings(), how));
       page.end();
@@ -89,20 +95,17 @@ bool write_views(const programs::Targets& targets, const options::View& options,
 
 int viewed(const options::View& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
-  const auto targets = targets_of(options);
+  RunBudget budget(options.how.how.budget, job);
+  auto targets = targets_of(options);
   if (!targets) return complain(targets.error(), kBadInput);
   if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
     return complain(why, kUsage);
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  check::Settings how = options.how;
-  const MemoryLimit memory(memory_of(how.how.budget, job));
-  how.how.budget.cancel = &interrupted();
-  how.how.budget.memory = &memory;
-  how.how.shares_choices = true;
+  const check::Settings how = settings_within(budget, options);
   // Rank 0 explores the paths of the page by itself.
   if (job != nullptr && job->is_helper()) findings_of(targets.value(), options, how, "", job);
-  if (!write_views(targets.value(), options, how, outputs.value(), job)) return kUsage;
+  if (!write_views(std::move(targets).value(), options, how, outputs.value(), job)) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

@@ -9,10 +9,10 @@
 #include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/base/read_files.hpp>
 
+#include "../../budget/run_budget.hpp"
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
-#include "../../job/job.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
 
@@ -24,17 +24,17 @@ using options::ScanFormat;
 
 report::ScanFindings scan_with_progress(const programs::Project& project, scan::Settings how,
                                         options::When when, task::Clock::time_point begin,
-                                        cluster::Job* job) {
-  const MemoryLimit memory(memory_of(how.budget, job));
-  how.budget.cancel = &interrupted();
-  how.budget.memory = &memory;
+                                        cluster::Job* job, RunBudget& budget) {
+  budget.attach(how.budget);
   Progress progress(when, begin, "");
-  if (progress.is_on()) {
+  if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-    how.on_bug = [&](const report::Defect& d) {
-      progress.note(fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry));
-    };
-  }
+  how.on_bug = [&](const report::Defect& d) {
+    const std::string found =
+        fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry);
+    budget.note_finding(found);
+    if (progress.is_on()) progress.note(found);
+  };
   return scan::scanned(project, how, begin, job);
 }
 
@@ -90,6 +90,7 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
 int run_scan(const options::Scan& options, cluster::Job* job) {
   const task::Clock::time_point begin = task::Clock::now();
   catch_interrupts();
+  RunBudget budget(options.how.budget, job);
   if (!programs::is_java(options.what.program) && !programs::is_project(options.what))
     return complain(
         fmt::format("{}: error: there is no Java file, folder, jar, class or package of this "
@@ -102,8 +103,7 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
     if (!known) return complain(known.error(), kBadInput);
     how.baseline = std::move(known).value();
   }
-  programs::Wanted what = options.what;
-  what.cancel = &interrupted();
+  const programs::Wanted& what = options.what;
   const auto project = programs::Project::open(what, "", how.budget.timeout_seconds);
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (!project) return complain(project.error(), kBadInput);
@@ -121,7 +121,8 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   for (const programs::LeftOut& c : project.value()->unreadable())
     fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
   report::ScanFindings found =
-      scan_with_progress(*project.value(), how, options.progress, begin, job);
+      scan_with_progress(*project.value(), how, options.progress, begin, job, budget);
+  budget.end_watch();
   int code = scan_exit_code(found, options);
   if (std::string why = class_beyond_jdk(*project.value()); !why.empty()) {
     found.trouble = std::move(why);
