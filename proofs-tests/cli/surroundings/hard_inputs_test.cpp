@@ -18,7 +18,7 @@ TEST_F(HardInputs, InitialStatesAreBuiltOnDemand) {
 
 TEST_F(HardInputs, FormulasCountAsWork) {
   if (is_sanitized()) GTEST_SKIP() << "the address sanitizer needs more memory";
-  expect("heapsum run mesh.javalite -q --max-work 1000000 --max-memory 200M", 0,
+  expect("heapsum run mesh.javalite --sets listed -q --max-work 1000000 --max-memory 200M", 0,
          "--max-work 1000000 stopped");
 }
 
