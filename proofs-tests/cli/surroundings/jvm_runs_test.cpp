@@ -49,7 +49,8 @@ TEST_F(JvmRuns, ThatCannotStartMakeAScanInconclusive) {
   if (is_sanitized()) GTEST_SKIP() << "the address sanitizer itself needs terabytes of addresses";
   expect("javac -g -d stamp Stamp.java && bounded scan stamp", 10);
   expect("ulimit -v 1300000; bounded scan stamp --format sarif", 5, "java does not start");
-  expect("ulimit -v 1300000; bounded testgen stamp -o tests", 5, "not run");
+  expect("javac -g -d total sources/Total.java; ulimit -v 1300000; bounded testgen total -o tests",
+         5, "not run: javac");
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // Positions that are computed from arguments. A line has a bug if an argument that is inside the array fails there.
 public class Positions {
   private static final int[] DAYS = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+  private static final int[] TERMS = {120, 123, 122};
 
   public static int next(int month) { return DAYS[month + 1]; } // bug
   public static int previous(int month) { return DAYS[month - 1]; } // bug
@@ -12,7 +13,7 @@ public class Positions {
   public static int grid(int row, int column) { return DAYS[row * 4 + column]; } // bug
   public static int stretched(int month) { return DAYS[month * 3 / 2]; } // bug
   public static int beforeLast(int month) { return DAYS[DAYS.length - 2 - month]; } // bug
-  public static int twice(int n) { int s = 0; for (int i = 0; i < 2 * n; i++) s += DAYS[i]; return s; } // bug
+  public static int twice(int n) { int s = 0; for (int i = 0; i < 2 * n; i++) s += TERMS[i]; return s; } // bug
   public static int viaHelper(int month) { return at(month + 1); }
   private static int at(int month) { return DAYS[month]; } // bug
 
