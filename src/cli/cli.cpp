@@ -32,6 +32,7 @@
 #include "commands/show.hpp"
 #include "commands/testgen.hpp"
 #include "exit_codes.hpp"
+#include "interrupt.hpp"
 #include "job/job.hpp"
 #include "texts.hpp"
 
@@ -50,7 +51,7 @@ namespace {
   print("for symbolic inputs", counts.whole);
 }
 
-int run_command(const options::Command& command, cluster::Job* job) {
+int dispatch(const options::Command& command, cluster::Job* job) {
   const auto core =
       match{[&](const options::Run& o) { return run(o, job); },
             [](const options::Diff& o) { return run_diff(o); },
@@ -76,6 +77,17 @@ int run_command(const options::Command& command, cluster::Job* job) {
                             [](const options::Sample& o) { return run_sample(o); }};
 #endif
   return std::visit(match{core, others}, command);
+}
+
+/// An interrupt also ends javac and lowering, which is no fault of the program.
+int run_command(options::Command command, cluster::Job* job) {
+  std::visit(
+      [](auto& o) {
+        if constexpr (requires { o.what.cancel; }) o.what.cancel = &interrupted();
+      },
+      command);
+  const int code = dispatch(command, job);
+  return code == kBadInput && interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }
 
 }  // namespace
