@@ -31,12 +31,13 @@ class Heapsum:
         self._options = ["--replay", "off", "-j", "1", "--report", "json"]
         # The first release cannot count work, so its results on a program that reaches the limit depend on the clock.
         counts_work = "--max-work" in subprocess.run([binary, "check", "--help"], capture_output=True, text=True).stdout
-        self._options += ["--max-work", str(WORK)] if counts_work else ["--timeout", str(SECONDS_WITHOUT_COUNTED_WORK)]
+        self._limit = ["--max-work", str(WORK)] if counts_work else ["--timeout", str(SECONDS_WITHOUT_COUNTED_WORK)]
 
     def run(self, arguments: Sequence[str], folder: Path) -> Answer:
+        limit = [] if "--max-work" in arguments else self._limit
         try:
-            done = subprocess.run([self._binary, *arguments, *self._options], cwd=folder, capture_output=True, text=True,
-                                  timeout=SECONDS_OF_A_HANG)
+            done = subprocess.run([self._binary, *arguments, *self._options, *limit], cwd=folder, capture_output=True,
+                                  text=True, timeout=SECONDS_OF_A_HANG)
         except subprocess.TimeoutExpired:
             return Answer(crash=f"heapsum did not end in {SECONDS_OF_A_HANG} seconds")
         if done.returncode in (0, 5, 10):

@@ -121,7 +121,7 @@ class Jvm:
         return ""
 
     def draw(self, seed: int, count: int) -> list[list[str]]:
-        """Returns experiments on the JDK, as driver/JdkCalls.java describes them."""
+        """Returns experiments on the JDK, as driver/JdkExperiments.java describes them."""
         return self._ask("draw", seed, count)
 
     def load(self, program: Program) -> None:

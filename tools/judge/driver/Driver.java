@@ -32,7 +32,7 @@ import javax.tools.ToolProvider;
  * confirm  CLASSES                         threw CLASS, if p.Replay.main does
  * compare  CLASSES NEW SEED SEQUENCES      difference SEQUENCE CALLS IS-LONG OLD NEW STATEMENT...
  * contrast CLASSES NEW SEQUENCE            the same, for a known sequence
- * draw     CLASSES SEED COUNT              the fields of JdkCalls.experiment
+ * draw     CLASSES SEED COUNT              the fields of JdkExperiments.next
  * forget   CLASSES                         nothing; the numbers of sequences start again
  * </pre>
  */
@@ -81,8 +81,8 @@ public final class Driver {
 
   private void draw(long seed, int count) throws IOException, ClassNotFoundException {
     if (jdk == null) jdk = new JdkApi();
-    JdkCalls calls = new JdkCalls(jdk, seed);
-    for (int i = 0; i < count; i++) REPLIES.println(String.join("\t", calls.experiment()));
+    JdkExperiments experiments = new JdkExperiments(jdk, seed);
+    for (int i = 0; i < count; i++) REPLIES.println(String.join("\t", experiments.next()));
   }
 
   private static List<Fact> facts(List<String> fields, int from) {

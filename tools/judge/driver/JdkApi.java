@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The public classes and methods of the JDK's core packages, without those that reach the system or do not end. */
 final class JdkApi {
-  private static final List<String> PACKAGES = List.of("java.lang", "java.util", "java.util.function", "java.util.stream",
+  static final List<String> PACKAGES = List.of("java.lang", "java.util", "java.util.function", "java.util.stream",
       "java.util.concurrent.atomic", "java.math", "java.time");
   /** Most of java.lang reaches the system, so its other classes are listed. */
   private static final Pattern OF_LANGUAGE = Pattern.compile(

@@ -4,25 +4,26 @@ package driver;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws an experiment on the JDK: calls that build a state, a call that may change it, and calls that observe it. */
+/** Draws calls of the JDK with their arguments. A method throws if a class has no fitting member. */
 final class JdkCalls {
   /** An expression with raw types, which can be evaluated again. `member` is null unless it is a call. */
-  private record Term(Class<?> type, String java, Callable<Object> value, Executable member, List<Term> parts) {
+  record Term(Class<?> type, String java, Callable<Object> value, Executable member, List<Term> parts) {
     Term(Class<?> type, String java, Callable<Object> value) {
       this(type, java, value, null, List.of());
     }
@@ -50,65 +51,50 @@ final class JdkCalls {
   private final Random random;
   /** Most arguments of type Object in one experiment are this one, so that lookups and comparisons succeed. */
   private Term favourite;
+  private AtomicReference<Callable<Object>> valueOfFavourite;
+  private final Map<Class<?>, List<Term>> known = new HashMap<>();
 
-  JdkCalls(JdkApi api, long seed) {
+  JdkCalls(JdkApi api, Random random) {
     this.api = api;
-    this.random = new Random(new Random(seed).nextLong());
+    this.random = random;
   }
 
-  /**
-   * Returns the state's type, its expression, a method reference that gives it or "", the changing call, the observing
-   * expression, a condition on its `result` or "" if it throws, and the JDK methods. The calls name the state `state`.
-   */
-  List<String> experiment() {
-    while (true) {
-      Class<?> of = pick(api.classes);
-      for (int attempt = 0; attempt < 20; attempt++)
-        try {
-          return experimentOn(of);
-        } catch (Exception unfit) {
-          continue;  // The class has no fitting member, or a call refuses its arguments.
-        }
-    }
+  void drawFavourite() {
+    Class<?> of = pick(api.classes);
+    Term drawn = pick(known(known(of).isEmpty() ? Object.class : of));
+    AtomicReference<Callable<Object>> value = valueOfFavourite = new AtomicReference<>(drawn.value);
+    favourite = new Term(drawn.type, drawn.java, () -> value.get().call());
   }
 
-  private List<String> experimentOn(Class<?> of) throws Exception {
-    favourite = pick(literals(Object.class));
-    Term built = call(pick(api.factories(of)), null, 1);
-    if (random.nextInt(4) == 0) built = callOn(built);
-    Object held = built.value.call();
-    Term state = new Term(built.type, "state", () -> held);
-    Term change = api.methods(state.type).isEmpty() ? null : callOn(state), look = change == null ? state : callOn(state);
-    while (!api.methods(look.type).isEmpty() && random.nextInt(3) > 0) look = callOn(look);
-    if (look.type == void.class) throw new IllegalStateException("nothing to observe");
-    if (change != null && random.nextBoolean()) change.value.call();
-    else change = null;
-    String condition;
-    try {
-      condition = conditionOn(look.type, look.value.call());
-    } catch (InvocationTargetException thrown) {
-      if (!(thrown.getCause() instanceof RuntimeException)) throw thrown;
-      condition = "";
-    }
-    String reference = !built.parts.isEmpty() || built.type.isPrimitive() ? ""
-        : name(built.member.getDeclaringClass()) + "::" + (built.member instanceof Method ? built.member.getName() : "new");
-    return Stream.concat(Stream.of(name(built.type), built.java, reference, change == null ? "" : change.java, look.java, condition),
-        Stream.of(built, change, look).flatMap(Stream::ofNullable).flatMap(Term::members).map(Executable::toString)).toList();
+  /** Changes the value of the favourite in the terms that have it, but not its text. */
+  void evaluateFavouriteAs(Callable<Object> value) {
+    valueOfFavourite.set(value);
   }
 
-  private String conditionOn(Class<?> type, Object result) throws Exception {
-    if (result == null) return "result == null";
-    if (result instanceof Boolean) return "result == " + (type.isPrimitive() ? result : "Boolean.valueOf(" + result + ")");
-    if (type.isPrimitive()) return "(long) result == " + (result instanceof Character c ? (long) c : ((Number) result).longValue()) + "L";
-    for (Term constant : Stream.concat(literals(Object.class).stream(), constants(type).stream()).toList())
-      if (constant.value.call() == result) return "(Object) result == " + constant.java;
-    if (result instanceof String text && text.matches("[\\w ,.:=+-]{0,12}"))
-      return "\"" + text + "\".equals(result) && result != \"\"";
-    return "result != null";
+  /** Returns a constant of the class, or a call of one of its constructors and static methods, or a call on that. */
+  Term creation(Class<?> of) {
+    List<Term> known = known(of);
+    if (!known.isEmpty() && random.nextInt(3) == 0) return pick(known);
+    Executable one = pick(api.factories(of)), other = pick(api.factories(of));
+    Term built = call(other.getParameterCount() == 0 ? other : one, null, 1);  // A method reference can stand for such a call.
+    return random.nextInt(4) == 0 ? callOn(built) : built;
+  }
+
+  /** Returns the literals and public constants of the type. */
+  List<Term> known(Class<?> type) {
+    return known.computeIfAbsent(type, key -> Stream.concat(literals(type).stream(), constants(type).stream()).toList());
+  }
+
+  /** The operator is a call into the JDK too, but reflection does not list it. */
+  private Term concatenation(Term left) {
+    Term right = argument(random.nextBoolean() ? String.class : Object.class, 0);
+    return new Term(String.class, "(" + cast(String.class, left) + " + " + cast(right.type, right) + ")",
+        () -> (String) left.value.call() + right.value.call(), null, List.of(left, right));
   }
 
   /** Prefers methods that take references, since null, aliases and constants are their special cases. */
-  private Term callOn(Term receiver) {
+  Term callOn(Term receiver) {
+    if (receiver.type == String.class && random.nextInt(3) == 0) return concatenation(receiver);
     List<Executable> all = api.methods(receiver.type);
     Executable one = pick(all), other = pick(all);
     return call(references(other) > references(one) ? other : one, receiver, 1);
@@ -137,7 +123,7 @@ final class JdkCalls {
     if (!type.isPrimitive() && random.nextInt(5) == 0) return new Term(type, "null", () -> null);
     if (type == Object.class && random.nextInt(4) > 0) return favourite;
     if (type.isAnnotationPresent(FunctionalInterface.class)) return constantFunction(type);
-    List<Term> known = Stream.concat(literals(type).stream(), constants(type).stream()).toList();
+    List<Term> known = known(type);
     if (depth == 0 || type.isPrimitive() || type.isArray() || !known.isEmpty() && random.nextInt(4) > 0) return pick(known);
     Class<?> subtype = pick(api.classes.stream().filter(type::isAssignableFrom).toList());
     return call(pick(api.factories(subtype).stream().filter(one -> type.isAssignableFrom(JdkApi.resultOf(one))).toList()), null, depth - 1);
@@ -166,12 +152,12 @@ final class JdkCalls {
     return "((" + name(type) + ") " + term.java + ")";
   }
 
-  private static String name(Class<?> type) {
+  static String name(Class<?> type) {
     return type.getCanonicalName();
   }
 
   /** Throws if the list is empty. */
-  private <T> T pick(List<T> all) {
+  <T> T pick(List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 }
