@@ -45,6 +45,7 @@ final class Replay {
     String[] is;
     boolean isFunction;
     boolean isBegun;
+    boolean isVisited;
     Object object;
 
     Made(Class<?> of) {
@@ -174,7 +175,7 @@ final class Replay {
         default: break;
       }
     for (Made m : made.values())
-      if (!m.of.isRecord() && m.object == null) m.object = object(m);
+      if ((!m.of.isRecord() || m.is != null) && m.object == null) m.object = object(m);
     // What is shared is looked for by its value, so that its value comes first.
     for (Made m : made.values())
       if (m.of.isArray() && m.of.getComponentType().isPrimitive()) fill(m);
@@ -183,8 +184,7 @@ final class Replay {
         fill(m);
         m.object = shared(m.object);
       }
-    for (Made m : made.values())
-      if (!isShared(m) && !(m.of.isArray() && m.of.getComponentType().isPrimitive())) fill(m);
+    for (Made m : made.values()) fillAfterParts(m);
     if (has(lines, "built"))
       for (Made m : made.values()) keys.place(m.object);
     for (String[] field : statics) set(null, field);
@@ -252,6 +252,17 @@ final class Replay {
       return held;
     }
     return isEnum(m.of) ? constant(m) : m.of == String.class ? new String() : Reflection.make(m.of);
+  }
+
+  /** The constructor of a record may check or copy its components, so they must be complete before it runs. */
+  private void fillAfterParts(Made m) throws ReflectiveOperationException {
+    if (m.isVisited) return;
+    m.isVisited = true;
+    for (String[] field : m.fields) {
+      String value = field[field.length - 1];
+      if (value.startsWith("#")) fillAfterParts(made.get(Integer.valueOf(value.substring(1))));
+    }
+    if (!isShared(m) && !(m.of.isArray() && m.of.getComponentType().isPrimitive())) fill(m);
   }
 
   private void fill(Made m) throws ReflectiveOperationException {
