@@ -287,7 +287,7 @@ void Constraints::lambda(const OwnLambda& lambda) {
                     captured = at.operands().size();
   for (std::size_t n = 0; n < captured; ++n) {
     graph.flow(node_of(at, n), graph[id].contents);
-    if (!callees.library.empty() || callees.is_unknown) let_out(at, n);
+    if ((!callees.library.empty() || callees.is_unknown) && !is_lookup(lambda)) let_out(at, n);
   }
   const Node results = lambda_results_[id] = graph.node();
   graph.flow(results, escaped);
@@ -308,10 +308,29 @@ void Constraints::lambda(const OwnLambda& lambda) {
     method_reference(lambda, results);
 }
 
-/// A reference to a method outside the program has the effects of an unknown call of that method.
+/// The lambda is like `set::contains` or `map::get`: it only reads its container, and hands out no view of it.
+bool Constraints::is_lookup(const OwnLambda& lambda) {
+  const classfile::MethodRef& target = *lambda.target;
+  const Callees& callees = code_.callees(target, lambda.call);
+  const auto is_element = [](const classfile::FieldType& type) {
+    return !type.is_reference() || name_of(type) == kObject;
+  };
+  return lambda.at.operands().size() == 1 && !callees.is_unknown && !callees.library.empty() &&
+         use_of(code_.hierarchy(), callees.library, target) == Use::reads &&
+         target.name != "clone" && target.type->returns && is_element(*target.type->returns) &&
+         std::ranges::all_of(target.type->parameters, is_element);
+}
+
+/// Unless it is a lookup, a reference to a method outside the program has the effects of an unknown call of that method.
 void Constraints::method_reference(const OwnLambda& lambda, Node results) {
   const classfile::MethodRef& target = *lambda.target;
-  if (!lambda.at.operands().empty()) {
+  if (is_lookup(lambda)) {
+    const Node container = node_of(lambda.at, 0), elements = graph.node();
+    graph.flow(container, seen_);
+    each(container, &Site::contents, elements);
+    comparisons.push_back({lambda.at, elements, caller_, true});
+    if (target.type->returns->is_reference()) graph.flow(elements, results);
+  } else if (!lambda.at.operands().empty()) {
     if (is_known_writer(target))
       write(lambda.at, 0, nullptr);
     else

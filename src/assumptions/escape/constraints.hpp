@@ -57,6 +57,7 @@ class Constraints {
   void field(const At& at);
   void give_back(const At& at);
   void lambda(const OwnLambda& lambda);
+  bool is_lookup(const OwnLambda& lambda);
   void method_reference(const OwnLambda& lambda, Node results);
 
   // calls.cpp
