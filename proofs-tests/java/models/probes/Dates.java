@@ -33,6 +33,29 @@ public class Dates {
   // judges java/time/LocalDateTime: now
   public static boolean clock() { return LocalDateTime.now().getYear() >= 1970 && !Instant.now().isBefore(Instant.EPOCH); }
 
+  // with: 125L, 1
+  // with: 12L, 0
+  // with: 13L, 0
+  // with: -12500L, 3
+  // with: -12501L, 3
+  // with: 9223372036854775807L, 17
+  // with: 9223372036854775807L, 18
+  // with: -9223372036854775808L, 17
+  // with: 1L, -2147483648
+  // with: 1L, 2147483647
+  public static int ordered(long digits, int scale) {
+    BigDecimal given = BigDecimal.valueOf(digits, scale);
+    return 3 * given.compareTo(BigDecimal.valueOf(1250, 2)) + BigDecimal.valueOf(-1250, 2).compareTo(given);
+  }
+
+  // with: 25
+  // with: 26
+  // with: 27
+  // with: 60
+  public static int orderedWide(int scale) {
+    return new BigDecimal(new java.math.BigInteger("1000000000000000000000000000"), scale).compareTo(BigDecimal.TEN);
+  }
+
   // judges java/math/BigDecimal:
   // with: "19.99", 3
   // with: "-123456789012345678901.5", 7
