@@ -78,6 +78,8 @@ struct FieldFacts {
   std::vector<Fact> facts{};
   std::set<std::string> classes{};  // of the objects that the program itself stores there
   bool is_unmodelled = false;       // it may hold a JDK object that no input can be
+  bool is_confined = false;  // it is private, and no method returns the containers that it holds
+  bool may_contain_itself = false;  // the program may put its container into that container
   std::string
       view_factory{};  // each such object is a view of a usual collection, from this method of Collections
 };

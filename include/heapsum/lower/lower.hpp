@@ -107,6 +107,8 @@ struct JavaNames {
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
   bool are_shared = false;  // with other programs, so a qualified name shows no ambiguity here
+  /// Fields with FieldFacts::is_confined, and with FieldFacts::may_contain_itself.
+  std::set<Member> confined{}, self_containing{};
 };
 
 struct Lowered {

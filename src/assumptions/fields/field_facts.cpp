@@ -82,6 +82,7 @@ class Finder {
   FieldFacts all() {
     const classfile::Field& f = *field_.field;
     if (f.type.is_reference()) find_classes();
+    if (f.type.is_reference()) find_nesting();
     if (f.flags.is_static() || !is_closed(f)) return std::move(all_);
     if (f.flags.is_synthetic() && f.name.starts_with("this$")) {
       all_.facts.push_back({{field_.owner->name, &f}, NotNull{}, Ground::language, {}});
@@ -129,6 +130,21 @@ class Finder {
     }
     all_.is_unmodelled = !unmodelled_.empty();
     if (field_.field->flags.is_final() && !field_.field->flags.is_static()) find_views(type);
+  }
+
+  void find_nesting() {
+    const auto is_own_container = [&](SiteId id) {
+      const Site& site = escape_.site(id);
+      return site.kind == Site::Kind::allocated && is_container(code_.hierarchy(), site.type);
+    };
+    const Sites& held = escape_.held_by(field_.field);
+    all_.is_confined = std::ranges::all_of(held, [&](SiteId id) {
+      return is_own_container(id) && !escape_.is_returned(id) && field_.field->flags.is_private();
+    });
+    all_.may_contain_itself = std::ranges::any_of(held, [&](SiteId id) {
+      return is_own_container(id) &&
+             escape_.with_contents(escape_.sites(escape_.site(id).contents)).contains(id);
+    });
   }
 
   /// An input can have an unmodifiable view if it can have the collection behind the view.

@@ -72,6 +72,7 @@ bool call_instruction(Body& b, const Instruction& i) {
   const bool of_class = i.opcode == Opcode::invokestatic;
   note_stores(b, i, ref);
   note_default_locale(b, ref);
+  note_default_charset(b, ref);
   make_message(b, ref);
   if (replace_call(b, i, ref)) return true;
   of_class ? b.refs.start(ref) : assume_comparable(b, ref);

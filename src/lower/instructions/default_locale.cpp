@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The calls by which a program uses the default locale. A verdict names the fact that it is English.
+// The calls by which a program uses the default locale or character set. A verdict names what it assumes of them.
 #include <algorithm>
 #include <array>
 
@@ -27,7 +27,25 @@ constexpr auto kLocaleUses = std::to_array<LocaleUse>({
     {"java/time/format/DateTimeFormatter", "ofPattern", "pattern"},
 });
 
+/// Each has overloads that take the character set or its name.
+bool uses_default_charset(const MethodRef& ref) {
+  const std::string_view owner = ref.owner.name, type = ref.descriptor;
+  if (owner == kString)
+    return ref.name == "<init>" ? type == "([B)V" || type == "([BII)V" : type == "()[B";
+  if (owner == "java/io/ByteArrayOutputStream") return type == "()Ljava/lang/String;";
+  return (owner == "java/io/InputStreamReader" || owner == "java/io/OutputStreamWriter" ||
+          owner == "java/io/PrintWriter" || owner == "java/io/PrintStream") &&
+         ref.name == "<init>" && (type.ends_with("Stream;)V") || type.ends_with("Stream;Z)V"));
+}
+
 }  // namespace
+
+void note_default_charset(Body& b, const MethodRef& ref) {
+  if (!uses_default_charset(ref) || classfile::is_of_the_runtime(b.method.owner().name)) return;
+  b.symbols.note("default charset", [](World& w) {
+    w.remarks.trust(assumptions::Trust::jdk_models, "the default character set extends ASCII");
+  });
+}
 
 void note_default_locale(Body& b, const MethodRef& ref) {
   const auto* const use = std::ranges::find_if(kLocaleUses, [&](const LocaleUse& one) {

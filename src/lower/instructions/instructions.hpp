@@ -98,6 +98,7 @@ bool access_by_model(Body& b, const Instruction& i);
 
 // library_calls.cpp
 void note_stores(Body& b, const Instruction& i, const MethodRef& ref);
+void note_default_charset(Body& b, const MethodRef& ref);
 void note_default_locale(Body& b, const MethodRef& ref);
 void make_message(Body& b, const MethodRef& ref);
 void assume_comparable(Body& b, const MethodRef& ref);

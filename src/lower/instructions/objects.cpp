@@ -154,10 +154,27 @@ Value promised(Body& b, const Value& v, const Type& type) {
   return any;
 }
 
+/// An input may have the type that the user's code tests for.
+void note_tested(Body& b, const Instruction& i, const std::string& type) {
+  b.symbols.may_be_given(type);
+  if (type.starts_with('[') || !classfile::is_of_the_runtime(type) ||
+      !b.hierarchy.find(type).is_abstract() || b.method.owner().is_made() ||
+      b.stack.below_top(0).type.kind == Type::Kind::null ||
+      b.method.owner().name.starts_with("heapsum/Jml"))
+    return;
+  // The flow analysis has no operand for a cast.
+  b.symbols.note(
+      fmt::format("tested {} {}", i.pc, type),
+      [type, pc = i.pc, is_cast = i.opcode == Opcode::checkcast](World& w, const MethodPlace& in) {
+        if (!w.part.is_stored_ && (is_cast || w.assumed.may_be_input(*in.method, pc, 0)))
+          w.stubs.is_tested(type);
+      });
+}
+
 void class_test(Body& b, const Instruction& i) {
   const Type type = object(std::string(b.method.named<classfile::ClassConstant>(i).name));
   if (b.refs.is_missing(type.of)) return;
-  if (!classfile::is_of_the_runtime(b.method.owner().name)) b.symbols.may_be_given(type.of);
+  if (!classfile::is_of_the_runtime(b.method.owner().name)) note_tested(b, i, type.of);
   Value v = b.stack.pop();
   if (is_above_arrays(type.of) && may_be_array(v.type)) v = b.refs.no_array(v, type.of);
   if (i.opcode == Opcode::checkcast) {

@@ -133,6 +133,17 @@ void Stubs::may_be_given(const std::string& type) {
     asked_types_.emplace(t.class_name);
 }
 
+std::set<std::string> Stubs::doubts() {
+  std::set<std::string> all;
+  for (const std::string& type : tested_types_)
+    if (is_on_ && std::ranges::none_of(classes_.order(), [&](const std::string& c) {
+          return !hierarchy_.find(c).is_abstract() && hierarchy_.is_below(c, type);
+        }))
+      all.insert(fmt::format("no subtype of {} is known: no input had that type",
+                             classfile::java_name(type)));
+  return all;
+}
+
 std::set<std::string> Stubs::types_without_stub() {
   std::set<std::string> all = asked_types_;
   for (const std::string& type : fields_.types())

@@ -22,6 +22,10 @@ class Stubs : Part {
   std::string with_objects(const std::string& name);
   /// An unknown may be of this type, a class or an array.
   void may_be_given(const std::string& type);
+  /// The program casts an input to the type, or tests it with `instanceof`.
+  void is_tested(const std::string& type) { tested_types_.insert(type); }
+  /// Returns a sentence for each such type that no class of the program has, since no input passes that test.
+  std::set<std::string> doubts();
   /// Objects of this type are stubs; what the runtime has below it does not count.
   [[nodiscard]] bool is_stubbed(const Klass& k) { return is_on_ && is_answering(k); }
   /// The program is lowered for a verdict.
@@ -48,6 +52,7 @@ class Stubs : Part {
 
   SharedObjects& shared_;
   bool is_on_;
+  std::set<std::string> tested_types_{};
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names
   std::vector<JavaNames::Stub> stubs_{};
 };

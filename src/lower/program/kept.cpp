@@ -97,6 +97,9 @@ void Kept::note_held(const FieldPlace& field) {
                                      : field.owner->file->flags.is_enum())
     return;
   for (const std::string& of : known.classes) classes_.type_name(object(of));
+  const JavaNames::Member member{name.owner, std::string(field.field->name)};
+  if (known.is_confined) confined_.insert(member);
+  if (known.may_contain_itself) self_containing_.insert(member);
   if (known.is_unmodelled && !has_view(field))
     remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
 }

@@ -38,6 +38,10 @@ class Kept : Part {
   /// The methods that texts call as {late name D}, with their descriptors: generics/key_types.hpp makes them.
   [[nodiscard]] const std::map<std::string, std::string>& late() const { return late_; }
   [[nodiscard]] const std::vector<JavaNames::Lambda>& lambdas() const { return lambdas_; }
+  [[nodiscard]] const std::set<JavaNames::Member>& confined() const { return confined_; }
+  [[nodiscard]] const std::set<JavaNames::Member>& self_containing() const {
+    return self_containing_;
+  }
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
   std::string begun(const Klass& of);
   /// Returns Javalite code after which the class's facts are assumed of the object `it`, as if it were of the input.
@@ -69,6 +73,7 @@ class Kept : Part {
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};
+  std::set<JavaNames::Member> confined_{}, self_containing_{};
   std::set<std::uint32_t> lengths_{};
   std::set<const classfile::Field*> captured_{};
 };

@@ -119,6 +119,8 @@ JavaNames World::java_names() {
   names.fields = fields.java_names();
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
   names.lambdas = kept.lambdas();
+  names.confined = kept.confined();
+  names.self_containing = kept.self_containing();
   names.are_collections_built = kept.are_collections_built();
   names.lambda_classes = lambda_inputs.classes();
   names.reached = reached_;
@@ -134,7 +136,9 @@ JavaNames World::java_names() {
     if (fields.has_added(std::string(of), std::string(kIsShared)))
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
-  if (entry.has_input()) names.assumed.assign(remarks.doubts.begin(), remarks.doubts.end());
+  std::set<std::string> doubts = stubs.doubts();
+  doubts.insert(remarks.doubts.begin(), remarks.doubts.end());
+  if (entry.has_input()) names.assumed.assign(doubts.begin(), doubts.end());
   return names;
 }
 
