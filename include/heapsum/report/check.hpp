@@ -105,6 +105,12 @@ struct Induction {
 };
 
 /// One entry method.
+/// Lines of the user's Java code that no explored path reached, in ascending order.
+struct UnreachedLines {
+  std::string file;
+  std::vector<std::uint32_t> lines;
+};
+
 struct MethodCheck {
   std::string entry;
   Verdict verdict = Verdict::safe;
@@ -113,6 +119,12 @@ struct MethodCheck {
   Options options;                       // without a mode: nobody looked at it
   std::optional<Induction> induction{};  // none: nobody asked it
   std::uint64_t complete = 0, cut = 0, excluded = 0;
+  std::vector<UnreachedLines> unreached{};
+
+  /// Only a verdict that claims safety lists its unreached lines.
+  [[nodiscard]] bool lists_unreached() const {
+    return !unreached.empty() && verdict != Verdict::violation && verdict != Verdict::inconclusive;
+  }
 };
 
 /// Of a class, what its constructors establish and each of its methods keeps, though nobody wrote it.

@@ -39,6 +39,14 @@ TEST(JdkBorder, AVerdictThatUsesTheDefaultLocaleSaysSo) {
   EXPECT_FALSE(says(checked(R"(void m() { "I".toLowerCase(Locale.ROOT); })"), "English"));
 }
 
+TEST(JdkBorder, AVerdictThatUsesTheDefaultCharacterSetSaysSo) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(says(checked(R"(void m() { "a".getBytes(); })"), "ASCII"));
+  const ToolRun named =
+      checked(R"(void m() { "a".getBytes(java.nio.charset.StandardCharsets.UTF_8); })");
+  EXPECT_FALSE(says(named, "extends ASCII")) << named.out;
+}
+
 TEST(JdkBorder, NoAcceptedBoundFixesThePlaceOfANewKey) {
   HS_NEEDS_JDK();
   for (const std::string of : {"HashMap", "Hashtable", "java.util.concurrent.ConcurrentHashMap"})
@@ -85,6 +93,87 @@ TEST(JdkBorder, AMapHoldsNeitherItselfNorAValueOfAnotherType) {
     const ToolRun run = checked(members);
     EXPECT_TRUE(run.exit_code == 0 || run.exit_code == 5) << run.out << run.err;
   }
+}
+
+TEST(JdkBorder, ACollectionThatTheProgramPutsIntoItselfOverflowsTheStack) {
+  HS_NEEDS_JDK();
+  const std::string field = "private final List<Object> l = new ArrayList<>(); ";
+  for (const std::string& members : std::vector<std::string>{
+           "static void m(ArrayList<Object> l) { if (l != null) { l.add(l); l.hashCode(); } }",
+           field + "int m() { l.add(l); return l.hashCode(); }",
+           field + "void link() { l.add(l); } int m() { return l.hashCode(); }"}) {
+    const ToolRun run = checked(members);
+    EXPECT_EQ(run.exit_code, 10) << members << run.out;
+    EXPECT_TRUE(says(run, "StackOverflowError")) << members << run.out;
+  }
+  const ToolRun given = checked(field + "int m(Object o) { l.add(o); return l.hashCode(); }");
+  EXPECT_TRUE(given.exit_code == 0 || given.exit_code == 5) << given.out;
+}
+
+TEST(JdkBorder, AReferenceToALookupLeavesAConstantTableUnchanged) {
+  HS_NEEDS_JDK();
+  const std::string set = R"(private static final Set<String> S = new HashSet<>(Set.of("a"));
+    static void m() { assert test().test("a"); }
+    static java.util.function.Predicate<String> test() { return S::)";
+  EXPECT_EQ(checked(set + "contains; }").exit_code, 0);
+  EXPECT_PRED1(is_not_safe, set + "remove; }");
+  EXPECT_PRED1(is_not_safe, R"(private static final List<int[]> ROWS = List.of(new int[1]);
+    static void m() { java.util.function.IntFunction<int[]> row = ROWS::get; assert row.apply(0)[0]++ == 0; })");
+}
+
+TEST(JdkBorder, ARecordOfTheInputMayBeAConstantAndGetsCompleteComponents) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(checked("record P(int x) {} static final P ONE = new P(1); "
+                    "static void m(P p) { assert p != ONE; }")
+                .exit_code,
+            10);
+  EXPECT_EQ(checked("record R(Object[] a) { R { a = a.clone(); } } R r; void m() { "
+                    "assert r == null || r.a == null || r.a.length == 0 || r.a[0] == null; }")
+                .exit_code,
+            10);
+}
+
+TEST(JdkBorder, DecimalsOfAnyScaleAreCompared) {
+  HS_NEEDS_JDK();
+  const std::string positive =
+      "static void m(java.math.BigDecimal a) { if (a != null && "
+      "a.compareTo(java.math.BigDecimal.TEN) == 0) assert ";
+  EXPECT_EQ(checked(positive + "a.signum() > 0; }").exit_code, 0);
+  EXPECT_EQ(checked(positive + "a.scale() != 7; }").exit_code, 10);
+}
+
+TEST(JdkBorder, ASafeVerdictListsUnreachedLinesButNoExcludedFailure) {
+  HS_NEEDS_JDK();
+  const ToolRun run = checked(R"(private final int[] a = new int[2];
+    int m(int n) {
+      if (a == null)
+        return 0;
+      if (a.length != 2)
+        throw new IllegalStateException();
+      try {
+        n = 6 / n;
+      } catch (ArithmeticException e) {
+        n = 1;
+      }
+      switch (a.length) {
+        case 2: return n;
+        default: return -n;
+      }
+    })");
+  EXPECT_EQ(run.exit_code, 0);
+  EXPECT_TRUE(says(run, "no explored path reached Use.java:4, 14\n")) << run.out;
+}
+
+TEST(JdkBorder, ATestForAJdkTypeThatNoInputHasLeavesTheVerdictOpen) {
+  HS_NEEDS_JDK();
+  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert !(o instanceof java.time.ZoneId); }");
+  EXPECT_PRED1(is_not_safe,
+               "private final Object held = java.util.stream.IntStream.of(2); "
+               "void m() { assert !(held instanceof java.util.stream.IntStream); }");
+  EXPECT_EQ(
+      checked("void m(int n) { Object o = new int[0]; assert !(o instanceof java.time.ZoneId); }")
+          .exit_code,
+      0);
 }
 
 TEST(JdkBorder, AResourceThatTheSecondOpinionLacksIsNotADefect) {

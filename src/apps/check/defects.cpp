@@ -17,6 +17,7 @@
 #include <heapsum/task/clauses.hpp>
 
 #include "java/failures.hpp"
+#include "java/forged_cycle.hpp"
 #include "java/other_numbers.hpp"
 #include "java/parting.hpp"
 #include "labels/cause.hpp"
@@ -280,6 +281,7 @@ class Confirmer {
     for (const semantics::InputHeap& one : variants_of(path, kVariantsInHunt)) {
       if (has_hung_) return false;  // the next would as well
       if (task::Clock::now() >= java_.patience.latest) return false;
+      if (has_forged_cycle(*explored_.places.java(), path, one)) continue;
       const auto call = is_hunt
                             ? std::nullopt
                             : explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
@@ -323,12 +325,22 @@ class Confirmer {
     return !task_.target.java || site.kind == semantics::OutcomeKind::frame;
   }
 
+  /// A model may leave known values to the JDK's own code, which no symbolic path has asked for.
+  void note_deferred(const semantics::InputHeap& input, std::uint64_t most_steps) {
+    if (task_.target.deferred.empty()) return;
+    explore::run_concretely(program_, input, most_steps, [&](const Config& end) {
+      if (task_.target.deferred.contains(end.outcome().where))
+        all_.deferred.insert(end.outcome().where);
+    });
+  }
+
   /// Callees that were run by their contract run by their code then.
   void replay(report::Defect& d, const Site& site, const semantics::InputHeap& input,
               std::uint64_t most_steps) {
     d.replayed_on = "the concrete machine";
     if (!task_.target.code) {
       d.unconfirmed = contradiction(program_, input, site, most_steps);
+      if (!d.unconfirmed.empty()) note_deferred(input, most_steps);
       if (has_values(site)) d.values = values_at(explored_.places, input, site, most_steps);
       return;
     }

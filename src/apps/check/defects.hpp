@@ -18,6 +18,8 @@ struct Defects {
   Failing failing{};                  // of the confirmed ones, and where they are shown
   std::set<Site> overflows{};         // of these; the stack may be full at any call
   std::vector<std::string> doubts{};  // about what failed only on inputs that no calls make
+  std::set<syntax::ExprId>
+      deferred{};  // the bodies that a replay needed, and that are not lowered yet
 };
 
 /// Whether recursions that were cut are tried on a virtual machine for a StackOverflowError.

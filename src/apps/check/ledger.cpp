@@ -3,38 +3,22 @@
 
 #include <algorithm>
 
+#include <heapsum/explore/witness.hpp>
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
 
+#include "java/forged_cycle.hpp"
 #include "labels/cause.hpp"
 
 namespace heapsum::check {
 
 using semantics::OutcomeKind;
 
-namespace {
-
-/// Only the JDK recurses, on an input with a collection. A well-formed collection does not contain itself.
-bool is_in_cyclic_collection(const report::JavaView* java, const semantics::Config& cut) {
-  if (java == nullptr) return false;
-  std::set<syntax::MethodId> active;
-  for (const explore::Active& call : active_methods(java->program(), cut, cut.outcome().where))
-    if (java->is_users(java->program()[call.in].body) && !active.insert(call.in).second)
-      return false;
-  for (std::size_t n = 0; n < cut.heap.input_count(); ++n)
-    for (const syntax::ClassId of : cut.heap.classes(semantics::Location::input(n)))
-      if (java->extends(of, "java/util/AbstractMap") ||
-          java->extends(of, "java/util/AbstractCollection"))
-        return true;
-  return false;
-}
-
-}  // namespace
-
 void Ledger::look_at(const semantics::History& history) {
   const std::size_t seen = history.shared_with(last_looked_at_);
   last_looked_at_ = history;
   for (const semantics::Event& event : history.events_after(seen)) {
+    if (java_ != nullptr) taken_.note(event);
     for (const Site& site : check::looked_at(program_, event)) looked_at_.insert(site);
     if (event.kind == semantics::Event::Kind::branch)
       for (const Site& site : assertions_.tested_by(event.where)) looked_at_.insert(site);
@@ -59,6 +43,12 @@ bool Ledger::needs_null(const semantics::Config& failed) const {
   return java_ != nullptr && !null_arguments(program_, failed).empty();
 }
 
+/// Such paths must leave room for a recursion that the program causes.
+bool Ledger::seems_forged(const semantics::Config& cut) const {
+  return java_ != nullptr && cut.path.model() &&
+         has_forged_cycle(*java_, cut, explore::witness(program_, terms_, cut, cut.path.model()));
+}
+
 void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
   const auto nulls = std::ranges::find_if(kept, [&](const auto& c) { return needs_null(c); });
   const bool is_null = needs_null(failed);
@@ -74,7 +64,7 @@ void Ledger::see(const semantics::Config& ended) {
   if (outcome.kind == OutcomeKind::unsupported) unsupported_.insert(outcome.where);
   if (outcome.bound == semantics::Bound::calls || outcome.bound == semantics::Bound::stack) {
     std::vector<semantics::Config>& kept = deep_[outcome.where];
-    if (kept.size() < kPathsKept && !is_in_cyclic_collection(java_, ended)) kept.push_back(ended);
+    if (kept.size() < kPathsKept && !seems_forged(ended)) kept.push_back(ended);
   }
   if (outcome.bound == semantics::Bound::iterations && java_ != nullptr &&
       java_->is_users(outcome.where)) {

@@ -13,6 +13,7 @@
 #include <heapsum/apps/check/sites.hpp>
 #include <heapsum/report/java_view.hpp>
 
+#include "grounds/unreached.hpp"
 #include "java/assertions.hpp"
 
 namespace heapsum::check {
@@ -36,6 +37,7 @@ class Ledger {
 
   [[nodiscard]] const std::set<Site>& looked_at() const { return looked_at_; }
   [[nodiscard]] const Assertions& assertions() const { return assertions_; }
+  [[nodiscard]] const TakenBranches& taken() const { return taken_; }
   [[nodiscard]] const std::map<Origin, std::vector<semantics::Config>>& failures() const {
     return failures_;
   }
@@ -61,12 +63,14 @@ class Ledger {
   std::optional<Origin> origin_of(const Site& site, const semantics::Config& failed);
 
   [[nodiscard]] bool needs_null(const semantics::Config& failed) const;
+  [[nodiscard]] bool seems_forged(const semantics::Config& cut) const;
   void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
 
   const syntax::Program& program_;
   const guard::Terms& terms_;
   const report::JavaView* java_;
   Assertions assertions_;
+  TakenBranches taken_{program_};
   /// Counts paths by their site, their last event in the user's code, the number of events after that, and a null argument.
   std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t, bool>, std::size_t> alike_;
   std::set<Site> looked_at_;

@@ -130,6 +130,9 @@ class MethodRun {
     m.vacuous =
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
     if (m.vacuous) m.reasons.emplace_back("no input satisfies what it assumes");
+    if (places_->java() != nullptr && java_.hunt == nullptr && m.complete > 0 &&
+        result.stop == explore::Stop::finished)
+      m.unreached = ledger_.taken().unreached(task_.target, *places_->java());
     checked_.left_out_by = task::left_out_by(result);
     checked_.work = task::kWorkOfSetup + desk_.work(result.steps);
     is_only_longer_left_ =
@@ -150,6 +153,7 @@ class MethodRun {
     checked_.defects = std::move(found.confirmed);
     checked_.unconfirmed = std::move(found.unconfirmed);
     confirmed_ = std::move(found.failing);
+    checked_.unsupported.merge(found.deferred);
     overflows_ = std::move(found.overflows);
     is_accepted_ &= found.doubts.empty();
     std::ranges::move(found.doubts, std::back_inserter(checked_.method.reasons));

@@ -74,6 +74,9 @@ json json_of(const MethodCheck& m) {
                  {"options", to_json(m.options)},
                  {"paths", {{"complete", m.complete}, {"cut", m.cut}, {"excluded", m.excluded}}}};
   if (m.induction) result["induction"] = json_of(*m.induction);
+  if (m.lists_unreached())
+    for (const UnreachedLines& in : m.unreached)
+      result["unreached"].push_back({{"file", in.file}, {"lines", in.lines}});
   return result;
 }
 

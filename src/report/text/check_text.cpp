@@ -192,6 +192,17 @@ class CheckText {
         }
       }
       if (m.induction) induction(*m.induction, m.verdict);
+      if (m.lists_unreached()) unreached(m.unreached);
+    }
+  }
+
+  void unreached(const std::vector<UnreachedLines>& files) {
+    for (const UnreachedLines& in : files) {
+      const char* margin = "  ? ";
+      for (const std::string& part : wrapped(
+               fmt::format("no explored path reached {}:{}", in.file, fmt::join(in.lines, ", ")),
+               kLineWidth - 4))
+        out_ << std::exchange(margin, "    ") << part << '\n';
     }
   }
 

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "unreached.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include <heapsum/syntax/children.hpp>
+#include <heapsum/task/clauses.hpp>
+
+namespace heapsum::check {
+
+namespace {
+
+using syntax::ExprId;
+
+std::size_t side_index(ExprId branch, bool side) { return 2 * branch.index() + (side ? 1 : 0); }
+
+/// Returns the expressions to which `next` leads from `root`, in any number of steps.
+std::set<ExprId> closure_of(ExprId root, const auto& next) {
+  std::set<ExprId> all;
+  for (std::vector<ExprId> waiting{root}; !waiting.empty();) {
+    const ExprId at = waiting.back();
+    waiting.pop_back();
+    if (all.insert(at).second) std::ranges::copy(next(at), std::back_inserter(waiting));
+  }
+  return all;
+}
+
+/// Returns the parts of the expression, without the blocks from which each way leads to a throw.
+std::vector<ExprId> returning_parts(const syntax::Program& program, ExprId at) {
+  const auto parts = [&](ExprId of) { return syntax::children(program[of].node); };
+  const auto* method = std::get_if<syntax::Blocks>(&program[at].node);
+  if (method == nullptr) return parts(at);
+  std::vector<ExprId> all;
+  std::vector<bool> fails(method->blocks.size());
+  for (std::size_t n = fails.size(); n-- > 0;) {
+    bool throws = false, jumps = false, goes_on = false;
+    for (const ExprId part : closure_of(method->blocks[n].body, parts)) {
+      throws |= std::holds_alternative<syntax::Throw>(program[part].node);
+      const auto* jump = std::get_if<syntax::Goto>(&program[part].node);
+      if (jump == nullptr || jump->blocks != at) continue;
+      jumps = true;
+      goes_on |= !fails[jump->target];
+    }
+    fails[n] = throws || (jumps && !goes_on);
+    if (!fails[n]) all.push_back(method->blocks[n].body);
+  }
+  return all;
+}
+
+bool is_run_time_error(const syntax::Node& at, const semantics::Event& event) {
+  using Kind = semantics::Event::Kind;
+  if (event.result) return event.kind == Kind::null_check || event.kind == Kind::zero_check;
+  return event.kind == Kind::bounds ||
+         (event.kind == Kind::class_test && !std::holds_alternative<syntax::InstanceOf>(at)) ||
+         (event.kind == Kind::branch && std::holds_alternative<syntax::Assert>(at));
+}
+
+}  // namespace
+
+void TakenBranches::note(const semantics::Event& event) {
+  has_run_time_error_ |= is_run_time_error(program_[event.where].node, event);
+  if (event.kind == semantics::Event::Kind::handler && event.result)
+    handlers_.emplace(event.where, event.target);
+  if (event.kind != semantics::Event::Kind::branch) return;
+  const std::size_t index = side_index(event.where, event.result);
+  if (index >= sides_.size()) sides_.resize(2 * program_.exprs.size());  // a linked program grows
+  sides_[index] = true;
+}
+
+bool TakenBranches::is_taken(ExprId branch, bool side) const {
+  const std::size_t index = side_index(branch, side);
+  return index < sides_.size() && sides_[index];
+}
+
+std::vector<ExprId> TakenBranches::entered_from(ExprId at) const {
+  const syntax::Node& node = program_[at].node;
+  if (const auto* method = std::get_if<syntax::Blocks>(&node)) return {method->blocks[0].body};
+  if (const auto* jump = std::get_if<syntax::Goto>(&node))
+    return {std::get<syntax::Blocks>(program_[jump->blocks].node).blocks[jump->target].body};
+  std::vector<ExprId> parts = syntax::children(node);
+  if (const auto* branch = std::get_if<syntax::If>(&node)) {
+    if (!is_taken(at, true)) std::erase(parts, branch->then_branch);
+    if (!is_taken(at, false)) std::erase(parts, branch->else_branch);
+  } else if (const auto* attempt = std::get_if<syntax::Try>(&node)) {
+    for (std::uint32_t n = 0; n < attempt->handlers.size() && !has_run_time_error_; ++n)
+      if (!handlers_.contains({at, n})) std::erase(parts, attempt->handlers[n].body);
+  } else if (std::holds_alternative<syntax::Begin>(node)) {
+    // A switch is a sequence of conditional jumps, and its default comes after them.
+    const auto last = std::ranges::find_if(parts, [&](ExprId part) {
+      const auto* test = std::get_if<syntax::If>(&program_[part].node);
+      return test != nullptr && !is_taken(part, false) &&
+             std::holds_alternative<syntax::Goto>(program_[test->then_branch].node);
+    });
+    if (last != parts.end()) parts.erase(last + 1, parts.end());
+  }
+  return parts;
+}
+
+std::vector<report::UnreachedLines> TakenBranches::unreached(const programs::Target& target,
+                                                             const java::JavaView& view) const {
+  std::map<std::string, std::map<std::uint32_t, bool>> is_reached;  // by file and line
+  for (const syntax::Method& method : program_.methods) {
+    if (method.kind == syntax::Method::Kind::abstract || !view.is_users(method.body)) continue;
+    ExprId code =
+        method.body;  // Its declarations and its list of blocks have no line of their own.
+    while (const auto* local = std::get_if<syntax::Let>(&program_[code].node)) code = local->body;
+    const auto reached = closure_of(code, [&](ExprId at) { return entered_from(at); });
+    const auto has_branched = [&](ExprId at) { return is_taken(at, true) || is_taken(at, false); };
+    if (&method != &program_[program_.entry] && std::ranges::none_of(reached, has_branched))
+      continue;
+    auto all = closure_of(code, [&](ExprId at) { return returning_parts(program_, at); });
+    all.insert(reached.begin(), reached.end());
+    for (const ExprId at : all) {
+      if (std::holds_alternative<syntax::Blocks>(program_[at].node)) continue;
+      const std::uint32_t offset = program_[at].where.begin;
+      is_reached[program_.source.file_at(offset)][program_.source.place(offset).line] |=
+          reached.contains(at);
+    }
+  }
+  std::vector<report::UnreachedLines> files;
+  for (const auto& [file, lines] : is_reached) {
+    report::UnreachedLines found{file, {}};
+    for (const auto& [line, is] : lines)
+      if (!is && task::as_written(target, {line, 0, {}, file}).text.empty())
+        found.lines.push_back(line);
+    if (!found.lines.empty()) files.push_back(std::move(found));
+  }
+  return files;
+}
+
+}  // namespace heapsum::check

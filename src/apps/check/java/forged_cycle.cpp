@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "forged_cycle.hpp"
+
+#include <algorithm>
+
+#include <heapsum/java/resolve.hpp>
+#include <heapsum/lower/lower.hpp>
+
+#include "labels/cause.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using Values = std::vector<java::Value>;
+
+bool recurses_in_users_code(const java::JavaView& view, const semantics::Config& cut) {
+  std::set<syntax::MethodId> active;
+  return std::ranges::any_of(
+      active_methods(view.program(), cut, cut.outcome().where), [&](const explore::Active& call) {
+        return view.is_users(view.program()[call.in].body) && !active.insert(call.in).second;
+      });
+}
+
+/// Returns what a collection, an array or another object of java.util holds, at any depth.
+Values contents_of(const java::Heap& heap, const java::Object& outer) {
+  Values all;
+  const auto add = [&](const java::Value& v) {
+    if (heap.find(v) != nullptr && std::ranges::count(all, v) == 0) all.push_back(v);
+  };
+  const auto open = [&](const java::Object& object) {
+    if (const auto* collection = object.as<java::Collection>()) {
+      std::ranges::for_each(collection->elements, add);
+      std::ranges::for_each(collection->values, add);
+    } else if (const auto* array = object.as<java::Array>()) {
+      std::ranges::for_each(array->elements, add);
+    } else if (object.of.starts_with("java/util/")) {
+      for (const java::Field& field : object.fields) add(field.value);
+    }
+  };
+  open(outer);
+  for (std::size_t n = 0; n < all.size(); ++n) open(*heap.find(all[n]));
+  return all;
+}
+
+}  // namespace
+
+bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
+                      const semantics::InputHeap& input) {
+  if (recurses_in_users_code(view, cut)) return false;
+  const java::Scenario scenario = java::scenario_of(view, input);
+  const java::Heap& heap = scenario.input;
+  Values nested_by_program, confined, shared;
+  for (const java::Argument& argument : scenario.call.arguments) shared.push_back(argument.value);
+  for (const java::Object& object : heap.objects) {
+    if (object.as<java::Collection>() != nullptr)
+      std::ranges::copy(contents_of(heap, object), std::back_inserter(shared));
+    for (const auto& [member, type, value] : object.fields) {
+      if (heap.find(value) == nullptr || member.owner.empty() ||
+          classfile::is_of_the_runtime(member.owner))
+        continue;
+      const lower::JavaNames::Member name{member.owner, member.name};
+      if (view.names().self_containing.contains(name))
+        nested_by_program.push_back(value);
+      else
+        (view.names().confined.contains(name) ? confined : shared).push_back(value);
+    }
+  }
+  Values cyclic, roots = shared;
+  roots.insert(roots.end(), confined.begin(), confined.end());
+  for (const java::Value& value : roots) {
+    if (heap.find(value) == nullptr) continue;
+    for (const java::Value& part : contents_of(heap, *heap.find(value))) {
+      shared.push_back(part);
+      if (std::ranges::count(contents_of(heap, *heap.find(part)), part) > 0) cyclic.push_back(part);
+    }
+  }
+  const auto meet = [](const Values& a, const Values& b) {
+    return std::ranges::find_first_of(a, b) != a.end();
+  };
+  return cyclic.empty() ? meet(confined, shared) : !meet(cyclic, nested_by_program);
+}
+
+}  // namespace heapsum::check
