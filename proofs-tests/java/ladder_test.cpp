@@ -67,7 +67,7 @@ TEST(Shares, AMethodThatRanOutGoesOnToTheResultWithoutALimitForEveryNumberOfJobs
     folder.write(side + "/Coin.java", text + "}");
   }
   for (const std::string command :
-       {"check old/Coin.java", "testgen old/Coin.java --no-run", "equiv old new"}) {
+       {"check old/Coin.java --merge none", "testgen old/Coin.java --no-run", "equiv old new"}) {
     const std::string line = "heapsum " + command + " --bounds fixed ";
     ASSERT_TRUE(says(folder.run(line + "--entry Coin.big --max-work 80000"), "stopped")) << line;
     const std::string whole = folder.run(line + "--timeout 0").out;

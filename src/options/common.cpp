@@ -242,10 +242,10 @@ task::BoundKinds bounds_not_given(const CLI::App& command) {
 void add_sets(CLI::App& command, task::Settings& into) {
   static const std::map<std::string, task::Sets> kSets{{"deferred", task::Sets::deferred},
                                                        {"listed", task::Sets::listed}};
-  into.sets = task::Sets::deferred;
+  into.sets = task::Sets::automatic;
   add_choice(command, "--sets", into.sets, kSets,
              "Choose when a summary lists the aliases of a reference; the paths are the same "
-             "(default deferred)\n"
+             "(default deferred, but listed for Java on arrays or strings)\n"
              "deferred: when a decision depends on them\nlisted: at each access, as in the paper");
 }
 

@@ -62,6 +62,43 @@ class JavaTarget final : public report::JavaFrontEnd {
   const lower::JavaNames& java_;
 };
 
+/// An input of a library's type, such as `Object`, may have any class of the lowered code. With less code it would lose paths.
+bool has_closed_inputs(const Target& target) {
+  const syntax::Program& program = target.program;
+  const java::JavaView view(program, target.java.value());
+  std::vector<syntax::ClassId> types;
+  const auto add = [&](syntax::ClassId of) {
+    if (std::ranges::count(types, of) == 0) types.push_back(of);
+  };
+  const auto add_type = [&](syntax::Type type) {
+    if (type.is_reference()) add(type.of);
+  };
+  if (program.has_this()) add(program.entry_owner);
+  for (const syntax::Parameter& p : program[program.entry].parameters) add_type(p.type.resolved);
+  for (syntax::FieldSlot f; program.statics && f.index() < program[*program.statics].fields.size();
+       ++f.value)
+    if (view.field(*program.statics, f).role == java::JavaField::Role::initial_value)
+      add_type(syntax::field(program, *program.statics, f).type.resolved);
+  for (std::size_t next = 0; next < types.size();) {
+    const syntax::ClassId of = types[next++];
+    if (syntax::is_array(program, of)) {
+      add_type(syntax::element_type(program, of));
+      continue;
+    }
+    const std::string_view name = view.internal_name(of);
+    if (name.empty() || classfile::is_of_the_runtime(name) ||
+        program[of].kind != syntax::Class::Kind::concrete)
+      return false;
+    std::ranges::for_each(program[of].concrete, add);
+    for (const syntax::Field& f : program[of].fields)
+      if (!f.is_gap()) add_type(f.type.resolved);
+  }
+  // The user's deferred methods may name further subclasses.
+  return std::ranges::all_of(target.deferred, [](const auto& method) {
+    return classfile::is_of_the_runtime(method.second);
+  });
+}
+
 Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_seconds,
                                         const Probe& probe) {
   const Clock::time_point asked = Clock::now();
@@ -70,9 +107,7 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
   Targets one{.file = wanted.program, .java = std::move(opened).value()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
   lower::Demand demand{deadline_after(timeout_seconds, begin), wanted.cancel};
-  // The classes of an `Object` input are those of the lowered code, so a program of moderate size stays whole.
-  constexpr std::size_t kTimesFirst = 8;
-  if (probe) demand.instructions = kTimesFirst * lower::kFirstInstructions;
+  if (probe && wanted.assumed.empty()) demand.instructions = lower::kFirstInstructions;
   one.java->end_at(demand.deadline);
   for (;;) {
     auto made = one.java->lowered_in_part(wanted.entry, demand);
@@ -82,7 +117,7 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
     if (std::string wrong = set_regions(target, one.java->regions()); !wrong.empty())
       return Failure{std::move(wrong)};
     if (demand.instructions && !deferred.empty()) {
-      const auto ends = probe(target);
+      const auto ends = has_closed_inputs(target) ? probe(target) : std::nullopt;
       if (!ends) demand.instructions.reset();
       if (!ends || demand.widen(deferred, *ends)) continue;
     }

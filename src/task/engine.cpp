@@ -4,6 +4,7 @@
 #include <heapsum/semantics/deferred.hpp>
 #include <heapsum/solver/traces.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/children.hpp>
 
 namespace heapsum::task {
 namespace {
@@ -26,14 +27,49 @@ bool is_plain_summary(const syntax::Program& program, const Settings& settings) 
          other_strategy(program, settings).empty();
 }
 
+/// Lowering sets both attributes, so a class and its lowered text get the same search.
+bool is_lowered(const syntax::Program& program) {
+  return program.independent_iterations > 0 && program.stack != syntax::Program{}.stack;
+}
+
+/// True for a lowered program that has operations on strings, or whose own methods index arrays. Its queries are on numbers, and
+/// both deferred sets and the case table would repeat them for each case of aliases.
+bool computes_on_arrays(const syntax::Program& program) {
+  if (!is_lowered(program)) return false;
+  const auto is_array = [&](const syntax::Parameter& p) {
+    return p.type.resolved.is_reference() && syntax::is_array(program, p.type.resolved.of);
+  };
+  std::vector<syntax::ExprId> pending;
+  for (const syntax::Method& m : program.methods) {
+    if (m.is_intrinsic && std::ranges::any_of(m.parameters, is_array)) return true;
+    if (!m.is_library && m.kind != syntax::Method::Kind::abstract) pending.push_back(m.body);
+  }
+  while (!pending.empty()) {
+    const auto& node = program[pending.back()].node;
+    pending.pop_back();
+    if (std::holds_alternative<syntax::ReadElement>(node)) return true;
+    for (const syntax::ExprId part : syntax::children(node)) pending.push_back(part);
+  }
+  return false;
+}
+
+std::string_view need_of_listed(const syntax::Program& program, const Settings& settings,
+                                const semantics::Bounds& bounds) {
+  for (const std::string_view need :
+       {other_strategy(program, settings), semantics::deferred::obstacle(program, bounds)})
+    if (!need.empty()) return need;
+  return settings.sets == Sets::automatic && computes_on_arrays(program) ? "arrays and strings"
+                                                                         : "";
+}
+
 std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const Settings& settings,
                                            const semantics::Bounds& bounds, guard::Terms& terms,
                                            solver::ChainOptions options) {
   constexpr std::size_t kTableRows = 131072;
   if (!is_plain_summary(program, settings)) return solver::make_chain(terms, options);
-  if (settings.sets == Sets::deferred && semantics::deferred::obstacle(program, bounds).empty())
+  if (settings.sets != Sets::listed && need_of_listed(program, settings, bounds).empty())
     return solver::make_trace_solver(terms, options);
-  if (options.table_rows == 0) options.table_rows = kTableRows;
+  if (options.table_rows == 0 && !is_lowered(program)) options.table_rows = kTableRows;
   return solver::make_chain(terms, options);
 }
 
@@ -41,8 +77,8 @@ semantics::Bounds with_sharing(const syntax::Program& program, const Settings& s
                                semantics::Bounds bounds) {
   constexpr std::uint32_t kSharesFrom = 4;
   // The names of a Java input need one field for each choice.
-  if (is_plain_summary(program, settings) && settings.shares_choices &&
-      !program.is_from_class_files() && !bounds.has_published_rule)
+  if (is_plain_summary(program, settings) && settings.shares_choices && !is_lowered(program) &&
+      !bounds.has_published_rule)
     bounds.shares_from = std::min(bounds.shares_from, kSharesFrom);
   return bounds;
 }
@@ -53,8 +89,7 @@ std::string sets_in_use(const syntax::Program& program, const Settings& settings
                         const semantics::Bounds& bounds) {
   if (settings.mode.policy != semantics::PolicyName::summary) return {};
   if (settings.sets == Sets::listed) return "listed";
-  std::string_view need = other_strategy(program, settings);
-  if (need.empty()) need = semantics::deferred::obstacle(program, bounds);
+  const std::string_view need = need_of_listed(program, settings, bounds);
   return need.empty() ? "deferred" : "listed, for " + std::string(need);
 }
 

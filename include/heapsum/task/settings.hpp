@@ -85,7 +85,8 @@ constexpr std::string_view word(Invariant how) {
 }
 
 /// How a summary keeps its location sets (docs/deferred-sets.md). Both have the same paths.
-enum class Sets : std::uint8_t { listed, deferred };
+/// automatic: deferred, except for the kind of program on which listed sets are usually faster.
+enum class Sets : std::uint8_t { listed, deferred, automatic };
 
 struct Settings {
   Mode mode{};

@@ -17,9 +17,9 @@ TEST(RandomDiff, FindsNoDisagreementAndCountsTheRulesOfBothPolicies) {
   const json found = json::parse(run.out);
   EXPECT_EQ(found.at("related"), 60);
   const json& rules = found.at("rules");
-  for (const char* rule : {"summary/write", "lazy/initialise-alias", "ceks/catch"})
+  for (const char* rule : {"deferred/write", "lazy/initialise-alias", "ceks/catch"})
     EXPECT_GT(rules.at(rule), 0) << rule;
-  EXPECT_EQ(rules.at("ceks/call-by-contract"), 0);
+  EXPECT_FALSE(rules.contains("ceks/call-by-contract"));
   EXPECT_FALSE(rules.contains("lazier/read"));
 }
 

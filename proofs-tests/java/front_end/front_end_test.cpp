@@ -23,7 +23,8 @@ nlohmann::json search_of(const nlohmann::json& run) {
 void expect_same_search(const std::string& file, const std::string& entry,
                         const std::string& text) {
   const nlohmann::json java = findings(file, {"--entry", entry, "--k", "2"});
-  EXPECT_EQ(java["stats"]["sets"], "deferred") << entry;
+  EXPECT_EQ(java["stats"]["sets"], file == kTwins ? "deferred" : "listed, for arrays and strings")
+      << entry;
   EXPECT_EQ(search_of(findings(ScratchFile(text).name(), {"--k", "2"})), search_of(java)) << entry;
 }
 
@@ -49,9 +50,23 @@ TEST(FrontEnds, TheNameOfAClassMakesNoIntrinsic) {
 }
 
 TEST(FrontEnds, StringsBehindAnAliasedWriteAgreeWithLazyInitialization) {
-  const ToolRun run = heapsum({"diff", kMixed, "--entry", "renamed", "--k", "1",
+  const ToolRun run = heapsum({"diff", kMixed, "--sets=deferred", "--entry", "renamed", "--k", "1",
                                "--max-array-length", "2", "--accept", "unwind,arrays"});
   EXPECT_EQ(run.exit_code, 0) << run.out;
+}
+
+TEST(FrontEnds, OperationsOnStringsHaveTheSameWitnessesWithBothSets) {
+  const auto witnesses = [](const char* sets) {
+    const nlohmann::json run =
+        findings(kMixed, {"--entry", "renamed", "--witness", "--sets", sets});
+    std::vector<std::string> all;
+    for (const auto& path : run["paths"])
+      if (path["outcome"] == "returned")
+        all.push_back(path["value"].dump() + path["witness_in_java"].dump());
+    return all;
+  };
+  EXPECT_EQ(witnesses("deferred").size(), 3U);
+  EXPECT_EQ(witnesses("deferred"), witnesses("listed"));
 }
 
 TEST(FrontEnds, AForEachLoopNamesItsArrayAndKeepsItsFingerprint) {
@@ -64,7 +79,7 @@ TEST(FrontEnds, RunLowersOnlyWhatIsNearItsPaths) {
   programs::Wanted wanted;
   wanted.program = root() / kMixed;
   wanted.entry = "rarelyFormats";
-  EXPECT_LT(task::read_for(wanted, {}).value().program.exprs.size() * 2,
+  EXPECT_LT(task::read_for(wanted, {}).value().program.exprs.size() * 5,
             programs::read(wanted, 0).value().program.exprs.size());
   EXPECT_TRUE(says(heapsum({"run", kMixed, "--entry", wanted.entry}), "every input is covered"));
 }

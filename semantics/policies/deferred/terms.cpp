@@ -64,6 +64,14 @@ Formula Store::same(Location a, Location b) {
     return guard::constant(a == b);
   if (oracle_.are_apart(c_.trace, term(a), term(b))) return guard::no();
   const TermId x = representative(a), y = representative(b);
+  // A choice among objects, such as the constants of an enum, is one of them where that one's guard holds.
+  const auto is_object = [&](const auto& one) {
+    return view_.terms[one.value].form == guard::Term::Form::object;
+  };
+  if (const auto cases = view_.terms[std::max(x, y)].cases;
+      cases && std::min(x, y) != guard::kNullTerm && std::ranges::all_of(*cases, is_object))
+    for (const auto& [when, t] : *cases)
+      if (t == std::min(x, y)) return when;
   return x == y ? guard::yes() : atom({Fact::Form::same, std::max(x, y), std::min(x, y)});
 }
 

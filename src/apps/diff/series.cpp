@@ -35,7 +35,7 @@ bool is_rule_of(const Settings& settings, std::string_view rule) {
                                                       "ceks/element-beyond", "ceks/element-cut"};
   if (std::ranges::count(kNeverRun, rule) > 0) return false;
   const std::string_view folder = rule.substr(0, rule.find('/'));
-  const bool defers = settings.how.sets == task::Sets::deferred && !settings.has_published_rule;
+  const bool defers = settings.how.sets != task::Sets::listed && !settings.has_published_rule;
   if (folder == "deferred" || folder == "summary")
     return settings.right == semantics::PolicyName::summary && defers == (folder == "deferred");
   const auto policy = semantics::policy_named(folder);
