@@ -204,7 +204,8 @@ Value Interpreter::at_entry(Location l, FieldSlot f) {
 
 Location Interpreter::target_at(const Key& key) {
   std::erase(unread_, key);
-  for (auto choice = choices().rbegin(); choice != choices().rend(); ++choice) {
+  for (std::size_t i = choices().size(); i-- > 0;) {
+    const semantics::Event* choice = &choices()[i];
     if (choice->kind != semantics::Event::Kind::choice) continue;
     const semantics::InputReference& r = left_->inputs.references[choice->reference];
     if (field_or_parameter(r) == key) return (*r.targets)[choice->target];

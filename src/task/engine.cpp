@@ -29,7 +29,7 @@ bool is_plain_summary(const syntax::Program& program, const Settings& settings) 
 
 /// Lowering sets both attributes, so a class and its lowered text get the same search.
 bool is_lowered(const syntax::Program& program) {
-  return program.independent_iterations > 0 && program.stack != syntax::Program{}.stack;
+  return program.independent_iterations > 0 && program.stack.has_value();
 }
 
 /// True for a lowered program that has operations on strings, or whose own methods index arrays. Its queries are on numbers, and

@@ -23,7 +23,8 @@ class Reader {
 
   /// Returns the field after so many printed writes.
   Value read(const Value& holder, const std::string& name, std::size_t after) {
-    for (auto write = log_.writes.rbegin(); write != log_.writes.rend(); ++write) {
+    for (std::size_t i = log_.writes.size(); i-- > 0;) {
+      const auto* write = &log_.writes[i];
       if (write->number > after) continue;
       if (!places_.contains(write->number))
         places_.emplace(write->number,
@@ -158,9 +159,9 @@ class Reader {
   }
 
   Value term() {
-    static constexpr std::string_view kPrefixes[] = {"int",       "long",   "byte", "short", "char",
-                                                     "float",     "double", "-",    "~",     "bits",
-                                                     "from-bits", "sqrt",   "abs"};
+    static constexpr auto kPrefixes =
+        std::to_array<std::string_view>({"int", "long", "byte", "short", "char", "float", "double",
+                                         "-", "~", "bits", "from-bits", "sqrt", "abs"});
     const std::string_view first = rest_.substr(0, rest_.find(' '));
     for (const std::string_view prefix : kPrefixes)
       if (first == prefix && eat(prefix) && eat(" ")) return unary(std::string(prefix), operand());

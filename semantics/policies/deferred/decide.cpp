@@ -24,6 +24,7 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
     contradicts(c, event.where);
     return {};
   }
+  guard::TraceOracle::Branch& side = event.result ? holds : fails;
   Decided decided{event.result};
   if (!event.forced) {
     Event other = event;
@@ -31,7 +32,6 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
     other.added = !f;
     go_on_as(*this, decided.other.emplace(c), std::move(fails), std::move(other));
   }
-  guard::TraceOracle::Branch& side = event.result ? holds : fails;
   // A test that perhaps only the bounds force is shown, so that the printed path holds of larger inputs too.
   if (!event.forced || (side.trace.newest != before.newest && !c.heaps_left_out.is_false()))
     event.added = event.result ? f : !f;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/classfile/call_sites/lambdas.hpp>
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>

@@ -71,7 +71,10 @@ bool Ways::take(const Debt& debt, Way way, Why level) {
   ws_.work += 2;
   switch (debt.form) {
     case Debt::Form::read: return meet(debt, way, level);
-    case Debt::Form::select: return c_.choose(debt.term, way, level);
+    case Debt::Form::select: {
+      const Way one = way;
+      return c_.choose(debt.term, one, level);
+    }
     case Debt::Form::identity:
     case Debt::Form::deep: return c_.assume({Fact::Form::is, debt.term, way}, level);
     case Debt::Form::fact:

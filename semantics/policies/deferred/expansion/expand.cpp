@@ -162,8 +162,9 @@ class Expander {
     if (type.is_reference()) return reference_in(sources, type);
     Value value = sources.is_decided() ? value_of(view_, sources.all.back().value)
                                        : primitive_at_entry(l, sources, type);
-    for (auto write = sources.all.rbegin(); write != sources.all.rend(); ++write)
-      value = if_then_else(terms_, write->hits, value_of(view_, write->value), value);
+    for (std::size_t i = sources.all.size(); i-- > 0;)
+      value =
+          if_then_else(terms_, sources.all[i].hits, value_of(view_, sources.all[i].value), value);
     return value;
   }
 

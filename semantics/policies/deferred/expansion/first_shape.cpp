@@ -44,7 +44,8 @@ class FirstShape {
   bool decide_case(TermId t) {
     const auto cases = view_.terms[t].cases;
     if (!cases) return true;
-    for (auto one = cases->rbegin(); one != cases->rend(); ++one) {
+    for (std::size_t i = cases->size(); i-- > 0;) {
+      const auto* one = &(*cases)[i];
       auto side = oracle_.decide(c_.trace, c_.path, one->guard)[0];
       if (side.answer == guard::Answer::unsat) continue;
       c_.trace = std::move(side.trace);

@@ -39,7 +39,7 @@ Values contents_of(const java::Heap& heap, const java::Object& outer) {
     }
   };
   open(outer);
-  for (std::size_t n = 0; n < all.size(); ++n) open(*heap.find(all[n]));
+  for (std::size_t n = 0; n < all.size();) open(*heap.find(all[n++]));  // it grows
   return all;
 }
 
