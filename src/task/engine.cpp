@@ -47,7 +47,9 @@ bool computes_on_arrays(const syntax::Program& program) {
   while (!pending.empty()) {
     const auto& node = program[pending.back()].node;
     pending.pop_back();
-    if (std::holds_alternative<syntax::ReadElement>(node)) return true;
+    if (std::holds_alternative<syntax::ReadElement>(node) ||
+        std::holds_alternative<syntax::WriteElement>(node))
+      return true;
     for (const syntax::ExprId part : syntax::children(node)) pending.push_back(part);
   }
   return false;

@@ -49,9 +49,11 @@ TEST(FrontEnds, TheNameOfAClassMakesNoIntrinsic) {
   EXPECT_EQ(heapsum({"check", program.name()}).exit_code, 10);
 }
 
+// The bound admits "nulls". Below that, only lazy knows the length of this string, and is not cut.
 TEST(FrontEnds, StringsBehindAnAliasedWriteAgreeWithLazyInitialization) {
-  const ToolRun run = heapsum({"diff", kMixed, "--sets=deferred", "--entry", "renamed", "--k", "1",
-                               "--max-array-length", "2", "--accept", "unwind,arrays"});
+  const ToolRun run =
+      heapsum({"diff", kMixed, "--sets=deferred", "--entry", "renamed", "--k", "1",
+               "--max-array-length", "5", "--unwind", "7", "--accept", "unwind,arrays"});
   EXPECT_EQ(run.exit_code, 0) << run.out;
 }
 

@@ -44,6 +44,10 @@ std::string joined(const FrontEnd& source, const Event& e, std::span<const Event
 std::string in_names(const syntax::Program& program, const Naming& naming, const Event& e,
                      std::span<const Event> events) {
   if (e.kind == Event::Kind::join) return joined(naming.source(), e, events);
+  // A comparison of a choice among objects has become the guard of one of them.
+  if (e.kind == Event::Kind::equality && naming.is_deferred() &&
+      naming.terms().node(e.added).kind != guard::FormulaKind::symbol)
+    return {};
   if (e.kind == Event::Kind::choice) return naming.pick(e.reference, e.target, true);
   const std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
