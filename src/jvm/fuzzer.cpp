@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "answer.hpp"
 #include "session.hpp"
 
 namespace heapsum::jvm {
@@ -23,16 +24,53 @@ std::string word_of(const std::vector<char16_t>& units) {
   return word;
 }
 
+Draw read_draw(std::istream& words) {
+  Draw draw;
+  std::string units;
+  words >> draw.bits >> units;
+  for (std::size_t at = 1; at + 4 <= units.size(); at += 4) {
+    std::uint16_t unit = 0;
+    std::from_chars(&units[at], &units[at + 4], unit, 16);
+    draw.units.push_back(unit);
+  }
+  return draw;
+}
+
 Draws read_draws(std::istream& words) {
   Draws all;
   std::size_t count = 0, slot = 0;
-  std::string units;
-  for (words >> count; count > 0 && words >> slot && words >> all[slot].bits >> units; --count)
-    for (std::size_t at = 1; at + 4 <= units.size(); at += 4) {
-      std::uint16_t unit = 0;
-      std::from_chars(&units[at], &units[at + 4], unit, 16);
-      all[slot].units.push_back(unit);
-    }
+  for (words >> count; count > 0 && words >> slot; --count) all[slot] = read_draw(words);
+  return all;
+}
+
+TestRun read_test(std::istream& words) {
+  std::string word;
+  words >> word;
+  TestRun run{word == "-" ? "" : word, read_draws(words)};
+  std::size_t count = 0;
+  for (words >> count; count > 0 && words >> word; --count) run.goals.insert(url_decoded(word));
+  for (words >> count; count > 0 && words >> word; --count)
+    run.seen.push_back({word[0], read_draw(words)});
+  return run;
+}
+
+std::string value_lines(const Draws& draws) {
+  std::string lines;
+  for (const auto& [slot, draw] : draws)
+    lines += fmt::format("value {} {} {}\n", slot, draw.bits, word_of(draw.units));
+  return lines;
+}
+
+/// A small heap is soon exhausted. A driver runs too seldom for reflection to generate a class for it. Real identity hash codes
+/// depend on what the JVM did before.
+std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
+  std::vector<std::string> all{"-Xmx192m", "-Dsun.reflect.inflationThreshold=2000"};
+  if (surroundings == Fuzzer::Surroundings::fixed)
+    all.insert(all.end(), {"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"});
+  else
+    all.insert(all.end(), {"-Duser.language=de", "-Duser.timezone=Pacific/Marquesas",
+                           "-Dfile.encoding=ISO-8859-1"});
+  all.emplace_back("Fuzzer");
   return all;
 }
 
@@ -48,6 +86,8 @@ Fuzzed read_fuzzed(const std::string& reply) {
   words >> all.is_built >> all.is_called >> all.is_saturated >> all.unreached;
   all.witness = read_draws(words);
   for (auto& [number, draw] : read_draws(words)) all.strings.push_back(std::move(draw.units));
+  std::size_t tests = 0;
+  for (words >> tests; tests > 0 && words; --tests) all.tests.push_back(read_test(words));
   while (words >> word) {
     FailedRun run{word == "-" ? "" : word, read_draws(words)};
     std::size_t count = 0;
@@ -71,24 +111,21 @@ Fuzzed without_reply(const Ending& end) {
 
 }  // namespace
 
-// A small heap is soon exhausted. All identity hash codes are equal, since they would depend on what the JVM did before.
-// A driver runs too seldom for reflection to generate a class for it.
-Fuzzer::Fuzzer(std::string home, Trust trust)
-    : session_(std::make_unique<HelperSession>(
-          std::move(home), trust,
-          std::vector<std::string>{"-Xmx192m", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2",
-                                   "-Dsun.reflect.inflationThreshold=2000", "Fuzzer"})) {}
+Fuzzer::Fuzzer(std::string home, Trust trust, Surroundings surroundings)
+    : session_(
+          std::make_unique<HelperSession>(std::move(home), trust, fuzzer_options(surroundings))) {}
 
 Fuzzer::~Fuzzer() = default;
 
-void Fuzzer::reset(const std::string& class_path) {
+void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
+  measured_ = measured;
   session_->use(class_path);
   is_reset_ = true;
 }
 
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
-  std::string lines;
+  std::string lines = fmt::format("spare {}\n", campaign.spare);
   for (const std::vector<char16_t>& text : campaign.strings)
     lines += "string " + word_of(text) + "\n";
   return ask(driver,
@@ -101,19 +138,53 @@ Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
 std::optional<FailedRun> Fuzzer::shrink(const DriverClasses& driver, const Draws& draws,
                                         const std::vector<std::size_t>& positive,
                                         const cage::Patience& patience) {
-  std::string lines;
-  for (const auto& [slot, draw] : draws)
-    lines += fmt::format("value {} {} {}\n", slot, draw.bits, word_of(draw.units));
-  lines += "shrink " + driver.begin()->first;
+  std::string lines = value_lines(draws) + "shrink " + driver.begin()->first;
   for (const std::size_t slot : positive) lines += fmt::format(" {}", slot);
   Fuzzed result = ask(driver, lines, patience);
   if (result.failures.empty()) return {};
   return std::move(result.failures[0]);
 }
 
+Fuzzed Fuzzer::offer(const DriverClasses& driver, const std::string& method, const Draws& draws,
+                     const cage::Patience& patience) {
+  return ask(driver,
+             fmt::format("{}offer {} {}", value_lines(draws), driver.begin()->first,
+                         hexadecimal(method, "%")),
+             patience);
+}
+
+std::optional<TestRun> Fuzzer::repeat(const DriverClasses& driver, const std::string& method,
+                                      const cage::Patience& patience) {
+  Fuzzed result =
+      ask(driver, fmt::format("repeat {} {}", driver.begin()->first, hexadecimal(method, "%")),
+          patience);
+  if (result.tests.empty() || result.end != Fuzzed::End::done || result.is_refused) return {};
+  return std::move(result.tests[0]);
+}
+
+std::optional<std::set<std::string>> goals_of(Machine& java, const std::string& call,
+                                              const classfile::ClassFile& measured,
+                                              const cage::Patience& patience) {
+  constexpr std::chrono::seconds kForCall{2};
+  const Ending end =
+      java.run(fmt::format("measure {}\n{}", measured.name, call), kForCall, patience);
+  if (end.kind != Ending::Kind::returned && end.kind != Ending::Kind::threw) return {};
+  std::set<std::string> goals;
+  for (const auto& [branch, nothing] : end.state) {
+    goals.insert(branch);
+    if (end.kind == Ending::Kind::returned) goals.insert("returns " + branch);
+  }
+  const auto frame =
+      std::ranges::find(end.frames, measured.source_file.value_or(""), &SourceFrame::file);
+  if (frame != end.frames.end())
+    goals.insert(fmt::format("throws {} {}", end.exception, frame->line));
+  return goals;
+}
+
 Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
                    const cage::Patience& patience) {
   std::string lines = std::exchange(is_reset_, false) ? "reset\n" : "";
+  if (!measured_.empty()) lines += "measure " + hexadecimal(measured_, "%") + "\n";
   for (const auto& [name, bytes] : driver)
     lines += fmt::format("class {} {}\n", name, hexadecimal(bytes, ""));
   const auto left =
@@ -121,6 +192,7 @@ Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
   const auto reply =
       session_->ask(lines + request, std::min(left - kForLateReply, kLongestCampaign), patience);
   Fuzzed result = reply ? read_fuzzed(reply.value().text) : without_reply(reply.error());
+  result.is_refused = reply && !reply.value().refused.empty();
   if (result.end == Fuzzed::End::stuck) session_->end();
   return result;
 }

@@ -59,6 +59,12 @@ constexpr std::string_view kProbingByAsm =
 constexpr std::string_view kProbingByClassfile =
 #include <embedded/jvm/helper/classfile/Probing.java.inc>
     ;
+constexpr std::string_view kBranchingByAsm =
+#include <embedded/jvm/helper/asm/Branching.java.inc>
+    ;
+constexpr std::string_view kBranchingByClassfile =
+#include <embedded/jvm/helper/classfile/Branching.java.inc>
+    ;
 constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
     {
         "Campaign.java",
@@ -71,6 +77,18 @@ constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
     {
         "Generator.java",
 #include <embedded/jvm/helper/fuzzing/Generator.java.inc>
+    },
+    {
+        "Branches.java",
+#include <embedded/jvm/helper/Branches.java.inc>
+    },
+    {
+        "Observation.java",
+#include <embedded/jvm/helper/fuzzing/Observation.java.inc>
+    },
+    {
+        "Pool.java",
+#include <embedded/jvm/helper/fuzzing/Pool.java.inc>
     },
     {
         "Probes.java",
@@ -91,7 +109,8 @@ struct Variant {
   Bundle sources;
   std::vector<std::string> options;  // for javac and for the JVM
 
-  Variant(std::string_view changes, std::string_view probing, std::vector<std::string> needed)
+  Variant(std::string_view changes, std::string_view probing, std::string_view branching,
+          std::vector<std::string> needed)
       : options(std::move(needed)) {
     sources.emplace("Replay.java", kReplay);
     sources.emplace("Reflection.java", kReflection);
@@ -103,6 +122,7 @@ struct Variant {
     sources.emplace("WorkFolder.java", kWorkFolder);
     sources.emplace("Changes.java", changes);
     sources.emplace("Probing.java", probing);
+    sources.emplace("Branching.java", branching);
     sources.insert(kFuzzing.begin(), kFuzzing.end());
   }
 
@@ -167,9 +187,9 @@ Result<Helper, std::string> helper_for(const std::string& home, const cage::Pati
   // With a cold cache, the first of several JVMs compiles for all.
   static std::mutex one_at_a_time;
   const std::lock_guard lock(one_at_a_time);
-  const Variant by_asm(kByAsm, kProbingByAsm,
+  const Variant by_asm(kByAsm, kProbingByAsm, kBranchingByAsm,
                        {"--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"});
-  const Variant by_classfile(kByClassfile, kProbingByClassfile, {});
+  const Variant by_classfile(kByClassfile, kProbingByClassfile, kBranchingByClassfile, {});
   const std::string archive = jdk_key(home, kJavacArchive);
   const std::optional<Cache> cache = archive.empty() ? std::nullopt : Cache::open();
   if (cache && cache->has(archive))

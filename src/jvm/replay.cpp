@@ -32,23 +32,27 @@ std::vector<SourceLine> lines_of(const std::string& text) {
 
 /// Paths and values alternate. Each ends with a comma, and has %XX for the bytes that are not plain.
 std::vector<std::pair<std::string, std::string>> state_of(const std::string& word) {
-  std::vector<std::string> texts(1);
-  for (std::size_t i = 0; i < word.size(); ++i) {
-    if (word[i] == ',') {
-      texts.emplace_back();
-    } else if (word[i] == '%') {
-      texts.back() += static_cast<char>(std::strtol(word.substr(i + 1, 2).c_str(), nullptr, 16));
-      i += 2;
-    } else {
-      texts.back() += word[i] == '+' ? ' ' : word[i];
-    }
-  }
   std::vector<std::pair<std::string, std::string>> all;
-  for (std::size_t i = 0; i + 1 < texts.size(); i += 2) all.emplace_back(texts[i], texts[i + 1]);
+  std::istringstream texts(word);
+  for (std::string path, value; std::getline(texts, path, ',') && std::getline(texts, value, ',');)
+    all.emplace_back(url_decoded(path), url_decoded(value));
   return all;
 }
 
 }  // namespace
+
+std::string url_decoded(const std::string& word) {
+  std::string text;
+  for (std::size_t i = 0; i < word.size(); ++i) {
+    if (word[i] == '%') {
+      text += static_cast<char>(std::strtol(word.substr(i + 1, 2).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      text += word[i] == '+' ? ' ' : word[i];
+    }
+  }
+  return text;
+}
 
 std::string observing_lines(const Observed& observed) {
   std::string lines = fmt::format("observe {} {}\n", observed.is_result_only ? "result" : "all",

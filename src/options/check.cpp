@@ -9,6 +9,7 @@
 
 #include "inputs/contracts.hpp"
 #include "inputs/project.hpp"
+#include "labels.hpp"
 #include "limits.hpp"
 #include "reports.hpp"
 
@@ -74,8 +75,18 @@ bool leaves_merging_open(const CLI::App& check, const task::Settings& how) {
 bool says_nothing_of_bounds(const CLI::App& check) {
   return std::ranges::none_of(
       std::array{"--bounds", "--k", "--scope", "--unwind", "--max-array-length",
-                 "--max-string-length", "--accept", "--find-invariants"},
+                 "--max-string-length", "--find-invariants"},
       [&](const char* name) { return check.count(name) > 0; });
+}
+
+constexpr std::array kLabelOptions{"--show", "--fail-on", "--baseline", "--write-baseline"};
+
+void settle_labels(const CLI::App& check, Check& into) {
+  Labels& labels = into.labels;
+  if (check.count("--fail-on") > 0)
+    labels.shown.insert(labels.failing.begin(), labels.failing.end());
+  if (std::ranges::any_of(kLabelOptions, [&](const char* name) { return check.count(name) > 0; }))
+    into.how.failing = labels.failing;
 }
 
 void read_rounds(const std::string& given, check::Settings& into) {
@@ -145,8 +156,7 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
             into.calls = static_cast<std::size_t>(read_whole("--calls", given, kCalls));
           },
           "For each defect in a Java instance method, search for a constructor followed by up to N "
-          "calls that reach it. A defect that no call sequence reaches may need an object that "
-          "cannot be constructed")
+          "calls that reach it. This replaces the brief search by the passes of scan")
       ->type_name("N");
   add_accept(check, into.accepted,
              "Report a method as safe within bounds, with exit code 0, if only these bounds cut "
@@ -204,6 +214,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
     into.how.may_merge_strings = leaves_merging_open(check, into.how.how);
     into.how.may_merge = flags.are_raised && into.how.may_merge_strings;
+    into.how.admits_all_calls = admits_all_calls(check);
+    if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
     into.reports = wishes(check, flags);
     if (into.watch && into.what.program == "-")
       throw CLI::ValidationError("--watch: standard input cannot be watched");
@@ -213,6 +225,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
 void add_check(CLI::App& check, Check& into, CheckFlags& flags) {
   check.footer(kCheckExamples);
   add_checking(check, into, flags);
+  add_label_options(check, into.labels, "all");
+  for (const char* name : kLabelOptions) only_for_java(check.get_option(name), into.what);
 }
 
 }  // namespace heapsum::options

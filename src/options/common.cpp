@@ -286,6 +286,19 @@ void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& pro
   only_for_java(replay, program);
 }
 
+bool admits_all_calls(const CLI::App& command) {
+  const auto is_given = [&](const char* name) {
+    const CLI::Option* option = command.get_option_no_throw(name);
+    return option != nullptr && !option->empty();
+  };
+  return std::ranges::none_of(
+      std::array{"--assume-method", "--region", "--unknown", "--implementation",
+                 "--no-symbolic-null", "--no-symbolic-alias", "--by-contract", "--modular", "--k",
+                 "--scope", "--unwind", "--max-array-length", "--max-string-length", "--bounds",
+                 "--call-depth", "--branch-bound", "--max-pc", "--profile"},
+      is_given);
+}
+
 void add_second_opinion(CLI::App& command, bool& into) {
   static const std::map<std::string, bool> kOpinion{{"on", true}, {"off", false}};
   const char* preset = std::getenv("HEAPSUM_SECOND_OPINION");

@@ -85,6 +85,8 @@ CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& 
 /// Which of many are written: none, all, or the first N.
 void add_first(CLI::App& command, const char* name, std::optional<std::uint64_t>& into,
                const char* text);
+/// No given option bounds the inputs or assumes something about them.
+bool admits_all_calls(const CLI::App& command);
 void add_output(CLI::App& command, std::string& into);
 void add_mode(CLI::App& command, task::Mode& into, Modes modes);
 /// --invariant. check_invariant refuses what does not go with it, and makes of guard what it stands for.

@@ -26,6 +26,7 @@ const std::map<std::string, EquivFormat> kEquivFormats{
     {"dot", EquivFormat::dot},     {"html", EquivFormat::html}};
 const std::map<std::string, equiv::Compared> kCompared{{"all", equiv::Compared::all},
                                                        {"result", equiv::Compared::result}};
+const std::map<std::string, bool> kFailingDifferences{{"all", false}, {"bug", true}};
 const std::map<std::string, bool> kRaising{{"auto", true}, {"fixed", false}};
 const std::map<std::string, testgen::JUnit> kJUnitOfEquiv{{"4", testgen::JUnit::four},
                                                           {"5", testgen::JUnit::five}};
@@ -120,7 +121,7 @@ void settle_raising(const CLI::App& command, Equiv& into) {
   const auto is_given = [&](const char* name) { return command.count(name) > 0; };
   into.how.is_raising_brief =
       std::ranges::none_of(std::array{"--bounds", "--k", "--scope", "--unwind",
-                                      "--max-array-length", "--max-string-length", "--accept"},
+                                      "--max-array-length", "--max-string-length"},
                            is_given);
   if (into.are_raised || into.how.is_raising_brief) into.how.raised = bounds_not_given(command);
 }
@@ -132,6 +133,11 @@ void add_equiv(CLI::App& command, Equiv& into) {
   add_versions(command, into.what);
   add_comparing(command, into);
   add_replay(command, into.how.trust, into.what.before, "differences");
+  only_for_java(
+      add_choice(command, "--fail-on", into.how.needs_calls, kFailingDifferences,
+                 "Choose the differences that give exit code 10 (default all)\nbug: those that "
+                 "calls reach without a null argument; the others are inconclusive"),
+      into.what.before);
   add_second_opinion(command, into.how.has_second_opinion);
   only_for_java(add_text(command, "--tests", into.tests,
                          "Write a JUnit test for each difference into DIR. It passes on the old "
@@ -148,6 +154,7 @@ void add_equiv(CLI::App& command, Equiv& into) {
   command.final_callback([&command, &into] {
     settle_versions(into.what);
     settle_raising(command, into);
+    into.how.admits_all_calls = admits_all_calls(command);
   });
 }
 

@@ -5,13 +5,12 @@
 #include <set>
 
 #include "inputs/project.hpp"
+#include "labels.hpp"
 #include "reports.hpp"
 
 namespace heapsum::options {
 
 namespace {
-
-using report::Label;
 
 constexpr const char* kScanExamples = R"(Examples:
   heapsum scan .                                     scan the built Maven or Gradle project in this folder
@@ -33,30 +32,6 @@ const std::map<std::string, scan::JUnit> kScanJUnits{{"4", scan::JUnit::four},
 const std::map<std::string, scan::Passes> kScanPasses{{"both", scan::Passes::both},
                                                       {"concrete", scan::Passes::concrete},
                                                       {"symbolic", scan::Passes::symbolic}};
-const std::map<std::string, std::set<Label>> kLabels{
-    {"all", {Label::bug, Label::rejected_argument, Label::null_argument, Label::unreached_state}},
-    {"bug", {Label::bug}},
-    {"none", {}},
-    {"null", {Label::null_argument}},
-    {"rejected", {Label::rejected_argument}},
-    {"state", {Label::unreached_state}}};
-
-void add_labels(CLI::App& command, const char* name, std::set<Label>& into, const char* text) {
-  const auto read = [&into, name](const std::vector<std::string>& words) {
-    into.clear();
-    for (const std::string& word : words) {
-      const auto at = kLabels.find(word);
-      if (at == kLabels.end())
-        throw CLI::ValidationError(
-            fmt::format("{}: '{}' is not one of {}", name, word, words_of(kLabels, ", ")));
-      into.insert(at->second.begin(), at->second.end());
-    }
-  };
-  command.add_option_function<std::vector<std::string>>(name, read, text)
-      ->type_name("LABEL,...")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-}
 
 void add_scan_reports(CLI::App& command, Scan& into) {
   const CLI::Option* format = add_choice(command, "--format", into.format, kScanFormats,
@@ -83,15 +58,7 @@ void add_scan(CLI::App& command, Scan& into) {
   // These describe symbolic inputs, and a scan builds its inputs.
   for (const char* name : {"--unknown", "--implementation", "--raw-library"})
     command.remove_option(command.get_option(name));
-  add_labels(command, "--show", into.shown,
-             "List the findings with these labels: bug, rejected, null, state, all or none "
-             "(default bug), and those of --fail-on");
-  add_labels(command, "--fail-on", into.failing,
-             "Exit with 10 if a new finding has one of these labels (default bug)");
-  add_text(command, "--baseline", into.baseline, "Leave out the findings that FILE records",
-           "FILE");
-  add_text(command, "--write-baseline", into.new_baseline,
-           "Record the listed findings in FILE, and do not fail on them", "FILE");
+  add_label_options(command, into.labels, "bug");
   add_text(command, "-o,--output", into.tests, "Write a JUnit test for each bug into DIR", "DIR");
   add_choice(command, "--junit", into.junit, kScanJUnits,
              "Write tests for this JUnit version (default 4)");
@@ -108,8 +75,8 @@ void add_scan(CLI::App& command, Scan& into) {
                    "List the methods that were not covered, with the reason");
   add_progress(command, into.progress);
   command.final_callback([&into] {
-    into.shown.insert(into.failing.begin(), into.failing.end());
-    into.how.shown = into.shown;
+    into.labels.shown.insert(into.labels.failing.begin(), into.labels.failing.end());
+    into.how.shown = into.labels.shown;
     if (into.how.passes == scan::Passes::concrete && into.how.trust == jvm::Trust::off)
       throw CLI::ValidationError("--search concrete runs the program, which --replay off forbids");
   });

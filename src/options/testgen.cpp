@@ -51,7 +51,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
              "--max-array-length, unless they are given, until each branch is taken or a limit is "
              "reached\nfixed: raise none");
   add_choice(testgen, "--cover", into.how.cover, kCovers,
-             "Write a test for each path, the fewest tests that take each branch, or a test for "
+             "Write a test for each path, a few tests that take each branch, or a test for "
              "each defect "
              "(default branches)");
   ignored_unless_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
@@ -70,7 +70,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
            "Write the tests into DIR (default heapsum-tests)", "DIR");
   testgen.add_flag_callback(
       "--no-run", [&into] { into.how.running = testgen::Running::no; },
-      "Write the tests but do not run them");
+      "Write the tests but do not run them with JUnit");
   add_replay(testgen, into.how.trust, into.what, "tests");
   testgen.add_flag("-q,--quiet", into.quiet, "Print nothing but errors");
   add_progress(testgen, into.progress);

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,12 +30,24 @@ struct FailedRun {
   std::vector<Frame> stack{};  // the innermost first, without the driver
 };
 
+/// A run of a test's driver. Its goals are the reasons to keep it: each method and branch that the tested calls take in the
+/// measured class, the same after "returns" if nothing is thrown and after "called" if it is the tested method's own,
+/// "tells METHOD" for a result that is not a default, and "throws EXCEPTION LINE".
+struct TestRun {
+  std::string exception{};  // "p.C"; empty: it returns
+  Draws draws{};
+  std::set<std::string> goals{};
+  std::vector<Seen>
+      seen{};  // if the driver's values are given: one for each call and observer that ended
+};
+
 struct Campaign {
   std::string method;  // that the driver is to call: "p/C.m(I)V"
   std::uint32_t seed = 0;
   std::uint64_t work = 0;  // about as many microseconds
   bool is_tame = false;    // no number is large
   Strings strings{};       // to start from, the most promising last
+  std::size_t spare = 0;   // so many runs of a test are returned although they meet no new goal
 };
 
 struct Fuzzed {
@@ -57,19 +70,31 @@ struct Fuzzed {
   Draws witness{};            // of the call that covered the most
   Strings strings{};          // of the runs that took a new branch, in their order
   std::vector<FailedRun> failures{};
+  std::vector<TestRun> tests{};  // that met a goal for the first time since reset()
+  bool is_refused = false;       // the sandbox refused something, so a run would do more without it
 };
 
 class HelperSession;
 
 class Fuzzer {
  public:
-  Fuzzer(std::string home, Trust trust);
+  /// varied: identity hash codes are real, and the locale and the time zone are not the user's.
+  enum class Surroundings : std::uint8_t { fixed, varied };
+
+  Fuzzer(std::string home, Trust trust, Surroundings surroundings = Surroundings::fixed);
   Fuzzer(const Fuzzer&) = delete;
   Fuzzer& operator=(const Fuzzer&) = delete;
   ~Fuzzer();
 
   /// Later runs load their classes anew, from this class path.
-  void reset(const std::string& class_path);
+  /// The drivers of tests need the internal name of a class whose branches are measured.
+  void reset(const std::string& class_path, const std::string& measured = {});
+  /// Runs the driver of a test on these values, as search() does on its own.
+  Fuzzed offer(const DriverClasses& driver, const std::string& method, const Draws& draws,
+               const cage::Patience& patience);
+  /// Runs a test whose values are given. Returns nothing unless it returns, or throws what a test can expect.
+  std::optional<TestRun> repeat(const DriverClasses& driver, const std::string& method,
+                                const cage::Patience& patience);
   Fuzzed search(const DriverClasses& driver, const Campaign& campaign,
                 const cage::Patience& patience);
   /// Returns the same failure with the most ordinary values that it finds; nothing if it does not fail again.
@@ -83,7 +108,13 @@ class Fuzzer {
              const cage::Patience& patience);
 
   std::unique_ptr<HelperSession> session_;
+  std::string measured_{};
   bool is_reset_ = false;
 };
+
+/// Replays a scenario, and returns its methods, branches and exception as the goals of a TestRun; nothing if it cannot run.
+std::optional<std::set<std::string>> goals_of(Machine& java, const std::string& call,
+                                              const classfile::ClassFile& measured,
+                                              const cage::Patience& patience);
 
 }  // namespace heapsum::jvm

@@ -98,6 +98,12 @@ enum class ReportKind : std::uint8_t { text, json, sarif, junit_xml, html };
 
 using ReportWish = Report<ReportKind>;
 
+/// The findings that are listed, and those that fail a build.
+struct Labels {
+  std::set<report::Label> shown{report::Label::bug}, failing{report::Label::bug};
+  std::string baseline{}, new_baseline{};  // files; empty: none
+};
+
 struct Check {
   programs::Wanted what{};
   check::Settings how{};
@@ -108,6 +114,7 @@ struct Check {
   bool verbose = false;
   bool watch = false;            // and again whenever the program changes
   bool find_invariants = false;  // of the classes of the source, which methods then assume
+  Labels labels{};
   When progress = When::automatic, color = When::automatic;
 };
 
@@ -116,9 +123,8 @@ enum class ScanFormat : std::uint8_t { text, json, sarif };
 struct Scan {
   programs::Wanted what{};
   scan::Settings how{};
-  std::set<report::Label> shown{report::Label::bug}, failing{report::Label::bug};
-  std::string baseline{}, new_baseline{};  // files; empty: none
-  std::string tests{};                     // a folder; empty: none
+  Labels labels{};
+  std::string tests{};  // a folder; empty: none
   scan::JUnit junit = scan::JUnit::four;
   ScanFormat format = ScanFormat::text;
   std::string output{};  // always standard output: -o names the folder of tests

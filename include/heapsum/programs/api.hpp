@@ -56,6 +56,8 @@ class Api {
   /// Returns the methods of the class and of its supertypes outside the JDK, each with the class that declares it.
   std::vector<std::pair<const classfile::ClassFile*, const classfile::Method*>> methods(
       const classfile::ClassFile& c);
+  /// Returns the class and the classes inside it, anonymous ones too.
+  std::vector<const classfile::ClassFile*> nest(const std::string& name);
 
  private:
   void find_inner_methods();

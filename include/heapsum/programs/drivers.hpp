@@ -40,12 +40,29 @@ struct DriverWish {
   std::uint32_t seed = 0;
   Values values = Values::symbolic;
   jvm::Draws given{};
+  /// The driver of a test also passes unfit arguments, and ends with observers. Unless its values are symbolic, it
+  /// reports to a jvm::Fuzzer. The observers run only if they are given.
+  bool is_test = false;
+  bool has_null = false;  // also for parameters without an annotation
+};
+
+/// The part that a statement has in a test.
+enum class Role : std::uint8_t { setup, tested, observer };
+
+struct JavaStatement {
+  std::string text{};  // without its semicolon
+  Role role = Role::setup;
+  std::string expression{}, descriptor{};  // of the value that it computes
+  std::string variable{};                  // that it declares
 };
 
 enum class Notation : std::uint8_t {
   statements,  // "Stack stack = new Stack(1);", "stack.pop();"
   calls        // "new Stack(1)", "pop()"
 };
+
+/// Returns "Integer" for 'I'.
+std::string box_name(char letter);
 
 struct Script;
 
@@ -72,6 +89,7 @@ struct Driver {
   [[nodiscard]] jvm::Draws draws_in(const java::Scenario& scenario) const;
   /// Returns the Java that the driver executes with these values. It is written for the package of the method's class.
   [[nodiscard]] std::vector<std::string> java(const jvm::Draws& draws, Notation notation) const;
+  [[nodiscard]] std::vector<JavaStatement> statements(const jvm::Draws& draws) const;
   /// Some of the values belong to the prefix, and the last calls have values of their own.
   [[nodiscard]] bool has_prefix(const jvm::Draws& draws) const;
   [[nodiscard]] Oddity oddity(const jvm::Draws& draws) const;

@@ -67,10 +67,11 @@ struct Defect {
   std::optional<Label> label{};
   std::string label_reason{};  // "a deliberate throw"
   java::Scenario scenario{};
-  std::string fingerprint{};  // of a finding of `scan`
+  std::string fingerprint{};  // for baselines
   // Only if `condition` is shortened: the condition with Formulas::whole, and its graph as JSON text.
   std::vector<std::string> whole_condition{};
   std::string graph{};
+  bool is_known = false;  // the baseline has it
 
   /// Only `scan` reports these.
   [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }

@@ -10,10 +10,12 @@
 #include <fmt/format.h>
 
 #include <heapsum/programs/java_subject.hpp>
+#include <heapsum/task/scheduler.hpp>
 
 #include "grounds/grounds.hpp"
 #include "grounds/verdict.hpp"
 #include "java/origins.hpp"
+#include "java/reached.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 
@@ -47,7 +49,8 @@ report::Standing worse(report::Standing a, report::Standing b) {
 
 /// What several methods found at one place is one finding.
 CheckFindings together(std::vector<CheckedMethod> checked,
-                       const std::vector<programs::LeftOut>& left_out) {
+                       const std::vector<programs::LeftOut>& left_out,
+                       std::vector<report::Defect> excused) {
   for (const programs::LeftOut& part : left_out)
     checked.push_back(open_obligation(part.entry, part.why));
   CheckFindings f;
@@ -60,11 +63,16 @@ CheckFindings together(std::vector<CheckedMethod> checked,
       const auto [at, added] = properties.try_emplace(key(p), p);
       if (!added) at->second.standing = worse(at->second.standing, p.standing);
     }
-    for (report::Defect& d : one.defects) defects.try_emplace(key(d), std::move(d));
+    for (report::Defect& d : one.defects) {
+      const auto [at, added] = defects.try_emplace(key(d), d);
+      if (!added && d.label == report::Label::bug && at->second.label != d.label)
+        at->second = std::move(d);
+    }
     for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
     f.work += one.work;
     f.is_stopped |= one.is_cut_short;
   }
+  for (report::Defect& d : excused) defects.try_emplace(key(d), std::move(d));
   for (auto& [at, p] : properties) f.properties.push_back(std::move(p));
   for (auto& [at, d] : unconfirmed)
     if (!defects.contains(at)) f.unconfirmed.push_back(std::move(d));
@@ -154,28 +162,39 @@ void finish(CheckFindings& f, const programs::TargetList& targets, const Setting
   f.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
 }
 
+/// Labels the defects of these methods.
+void label_defects(const std::vector<std::size_t>& methods, std::vector<CheckedMethod>& checked,
+                   const std::function<void(CheckFindings&)>& label) {
+  CheckFindings found;
+  for (const std::size_t at : methods)
+    std::ranges::move(checked[at].defects, std::back_inserter(found.defects));
+  label(found);
+  auto told = found.defects.begin();
+  for (const std::size_t at : methods)
+    for (report::Defect& d : checked[at].defects) d = std::move(*told++);
+}
+
 /// Tells the defects of each class which calls lead to them, and then gives all source locations the project's paths.
 void finish_classes(Supply& supply, const Settings& settings, Clock::time_point begin,
                     jvm::Machine* java, std::vector<CheckedMethod>& checked) {
   const programs::TargetList& list = supply.list();
+  const programs::Project* project = list.is_project() ? list.project.get() : nullptr;
   std::map<std::string, std::vector<std::size_t>> failing;
   for (std::size_t at = 0; at < checked.size(); ++at)
-    if (!checked[at].defects.empty()) failing[list.methods[at].owner].push_back(at);
+    if (!checked[at].defects.empty())
+      failing[project != nullptr ? list.methods[at].owner : ""].push_back(at);
   const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, begin);
   for (const auto& [owner, methods] : failing) {
     programs::Targets targets = supply.targets(methods, end);
     if (targets.methods.empty()) continue;
-    targets.java = list.project->subject(owner);
-    CheckFindings found;
-    for (const std::size_t at : methods)
-      std::ranges::move(checked[at].defects, std::back_inserter(found.defects));
-    tell_what_makes(targets, settings, begin, java, found, list.project.get());
-    auto told = found.defects.begin();
-    for (const std::size_t at : methods)
-      for (report::Defect& d : checked[at].defects) d = std::move(*told++);
+    if (project != nullptr) targets.java = project->subject(owner);
+    label_defects(methods, checked, [&](CheckFindings& found) {
+      tell_what_makes(targets, settings, begin, java, found, project);
+    });
   }
-  for (std::size_t at = 0; at < checked.size(); ++at)
-    relocate(*list.project, supply.outlines().methods[at], checked[at]);
+  add_reached(supply, settings, checked);
+  for (std::size_t at = 0; project != nullptr && at < checked.size(); ++at)
+    relocate(*project, supply.outlines().methods[at], checked[at]);
 }
 
 }  // namespace
@@ -203,11 +222,15 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
+  label_defects(task::all_tasks(checked.size()), checked, [&](CheckFindings& found) {
+    tell_what_makes(targets, settings, begin - targets.took, java.get(), found);
+  });
+  add_reached(supply, settings, checked);
+  std::vector<report::Defect> excused = take_excused(settings, checked);
   include_subclasses(targets, checked);
-  CheckFindings f = together(std::move(checked), targets.left_out);
+  CheckFindings f = together(std::move(checked), targets.left_out, std::move(excused));
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(targets, nullptr, f.methods);
-  tell_what_makes(targets, settings, begin - targets.took, java.get(), f);
   f.sources = source_files(targets, f);
   finish(f, list, settings, begin);
   return f;
@@ -225,21 +248,14 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
-  if (targets.is_project()) finish_classes(supply, settings, start, java.get(), checked);
-  std::vector<std::size_t> failing;
-  for (std::size_t at = 0; targets.java && at < checked.size(); ++at)
-    if (!checked[at].defects.empty()) failing.push_back(at);
+  if (targets.java) finish_classes(supply, settings, start, java.get(), checked);
+  std::vector<report::Defect> excused = take_excused(settings, checked);
   include_subclasses(supply.outlines(), checked);
-  CheckFindings f = together(std::move(checked), targets.left_out);
+  CheckFindings f = together(std::move(checked), targets.left_out, std::move(excused));
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
-  if (targets.is_project()) {
-    f.sources = source_files(*targets.project, f);
-  } else {
-    const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, start);
-    tell_what_makes(supply.targets(failing, end), settings, start, java.get(), f);
-    f.sources = source_files(supply.outlines(), f);
-  }
+  f.sources =
+      targets.is_project() ? source_files(*targets.project, f) : source_files(supply.outlines(), f);
   finish(f, targets, settings, begin);
   return f;
 }

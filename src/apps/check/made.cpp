@@ -62,7 +62,7 @@ void label_all(const programs::Targets& targets, const programs::Project* projec
     if (d.cause->is_plain && entry != nullptr && !entry->flags.is_private())
       d.label = Label::bug;
     else
-      d.label_reason = "--calls and scan search for calls that build it";
+      d.label_reason = "no calls were found that build it";
   }
 }
 

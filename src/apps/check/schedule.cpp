@@ -12,6 +12,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "grounds/verdict.hpp"
+#include "java/reached.hpp"
 #include "java/second_opinion.hpp"
 #include "targets/shared_attempts.hpp"
 
@@ -46,8 +47,10 @@ class Checker {
         carried_(targets.size()) {}
 
   std::vector<CheckedMethod> all() && {
-    const task::TaskNumbers slow =
-        scheduler_.in_slices(task::all_tasks(targets_.size()), turns(&Checker::try_briefly));
+    if (are_calls_an_opinion(settings_)) settings_.callers->sample();
+    task::TaskNumbers open = task::all_tasks(targets_.size());
+    std::erase_if(open, [&](std::size_t at) { return is_decided_by_calls(at); });
+    const task::TaskNumbers slow = scheduler_.in_slices(open, turns(&Checker::try_briefly));
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
     if (is_java() && settings_.raised.arrays && !settings_.how.limits.max_string_length)
       cover_literals();
@@ -82,6 +85,25 @@ class Checker {
       release(turn.task);
       return used;
     };
+  }
+
+  /// Calls make every property of the method fail that a brief attempt leaves open, so the solver need not go on.
+  bool is_decided_by_calls(std::size_t at) {
+    const std::vector<report::Defect> bugs = failures_by_calls(targets_, at, settings_);
+    if (bugs.empty()) return false;
+    CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
+    const auto is_decided = [&](const report::Property& p) {
+      return p.standing != report::Standing::open ||
+             std::ranges::any_of(bugs, [&](const report::Defect& d) {
+               return d.kind == p.kind && d.where.line == p.where.line;
+             });
+    };
+    if (!m.is_stopped || m.properties.empty() || !std::ranges::all_of(m.properties, is_decided))
+      return false;
+    m.method.reasons = {"seeded calls make it fail, so it was explored only briefly"};
+    checked_[at] = std::move(m);
+    reporter_.ended();
+    return true;
   }
 
   /// The opinion counts only at the end, because a defect that a path leads to has a condition and a smaller input.
@@ -187,6 +209,7 @@ class Checker {
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
     if (m.is_stopped || !m.left_out_by.any()) return false;
+    if (verdict_of(m) == Verdict::within_bounds && settings_.raised.any()) return true;
     return is_patient() || (verdict_of(m) == Verdict::inconclusive && m.unconfirmed.empty());
   }
 
@@ -206,7 +229,7 @@ class Checker {
       CheckedMethod far = climbed(turn.task, std::move(given), until);
       if (until == Until::end)
         add_new_defects(m, std::move(far));
-      else if (is_patient() || verdict_of(far) != Verdict::inconclusive)
+      else if (is_patient() || is_better(far, m))
         m = std::move(far);
       release(turn.task);
       // Only the rung that is kept counts, so that work remains for looking beyond defects.
@@ -237,7 +260,7 @@ class Checker {
         spent += ladder.spent();
         rung.how.budget.spend(ladder.spent());
         *rung.most -= far.is_stopped ? *rung.most : std::min(*rung.most, ladder.spent());
-        if (verdict_of(far) != Verdict::inconclusive) checked_[turn.task] = std::move(far);
+        if (is_better(far, checked_[turn.task])) checked_[turn.task] = std::move(far);
       }
       release(turn.task);
       return Usage{spent};
@@ -284,6 +307,13 @@ class Checker {
   }
 
   static bool has_defect(const CheckedMethod& m) { return verdict_of(m) == Verdict::violation; }
+
+  /// Only a defect replaces a verdict within the bounds that the user has accepted.
+  [[nodiscard]] bool is_better(const CheckedMethod& far, const CheckedMethod& near) const {
+    return verdict_of(near) == Verdict::within_bounds && !is_patient()
+               ? has_defect(far)
+               : verdict_of(far) != Verdict::inconclusive;
+  }
 
   /// The counterexamples that `to` has are the smaller ones, so it keeps them, and its bounds.
   static void add_new_defects(CheckedMethod& to, CheckedMethod found) {

@@ -9,8 +9,10 @@
 #include <fmt/format.h>
 
 #include <heapsum/assumptions/ground.hpp>
+#include <heapsum/cluster/job.hpp>
 
 #include "edits/outward.hpp"
+#include "java/pooled.hpp"
 #include "ledger/ledger.hpp"
 #include "revision.hpp"
 
@@ -93,10 +95,17 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
       return Failure{Error{
           fmt::format("heapsum: error: --ignore-field: neither version has a field {}\n", field),
           true}};
-  auto [rows, counterexamples] = rows_of(*all.versions, settings, job);
+  const auto before_calls = task::Clock::now();
+  const std::vector<Row> by_calls = job != nullptr && job->is_helper()
+                                        ? std::vector<Row>()
+                                        : pooled_differences(*all.versions, sources, settings);
+  Settings rest = settings;
+  rest.spent = task::Clock::now() - before_calls;
+  auto [rows, counterexamples] = rows_of(*all.versions, rest, job);
   all.counterexamples = std::move(counterexamples);
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
+  add_pooled(by_calls, settings, rows);
   for (const programs::LeftOut& code : all.versions->unread) {
     report::MethodEquivalence& open = rows.emplace_back().method;
     open.entry = code.entry;

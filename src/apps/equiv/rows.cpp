@@ -28,7 +28,8 @@ class Comparer : public Comparisons {
       : versions_(versions),
         settings_(settings),
         job_(job),
-        deadline_(task::deadline_of(settings.how.budget.timeout_seconds, task::Clock::now())),
+        deadline_(task::deadline_of(settings.how.budget.timeout_seconds,
+                                    task::Clock::now() - settings.spent)),
         jvms_(versions.java_before && settings.trust != jvm::Trust::off
                   ? std::make_unique<Jvms>(*versions.java_before, *versions.java_after, settings)
                   : nullptr),

@@ -146,6 +146,7 @@ void Collection::add_unconfirmed(Defect defect) {
 }
 
 std::string Collection::method_key(const Defect& d) const {
+  if (!d.cause || own_frame(d) == nullptr) return fmt::format("{}|{}", title(d), d.entry);
   const report::Cause::Frame& frame = *own_frame(d);
   const classfile::Method* m = labeller_.method_of(frame);
   return fmt::format("{}|{}|{}{}", title(d), without_numbers(frame.owner),
@@ -176,25 +177,26 @@ void Collection::join_duplicates() {
 
 /// A fingerprint has neither lines nor the entry, which depends on the order of the search. One that no finding has any more
 /// serves a finding that has got another label, or its expression.
-void Collection::mark_known(const std::set<std::string>& baseline) {
+void Collection::mark_known(const std::vector<Defect*>& defects,
+                            const std::set<std::string>& baseline) const {
   const auto fingerprint = [&](const Defect& d, Label label, const std::string& text, int number) {
     return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), method_key(d), text, number));
   };
   std::set<std::string> unused = baseline;
   std::map<std::string, int> seen;
-  for (auto& [at, one] : findings_) {
-    Defect& d = one.defect;
+  for (Defect* one : defects) {
+    Defect& d = *one;
     d.fingerprint =
         fingerprint(d, *d.label, d.where.text, seen[fingerprint(d, *d.label, d.where.text, 0)]++);
-    one.is_known = unused.erase(d.fingerprint) > 0;
+    d.is_known = unused.erase(d.fingerprint) > 0;
   }
   constexpr int kMostAlike = 4;
-  for (auto& [at, one] : findings_)
+  for (Defect* d : defects)
     for (const Label label :
          {Label::bug, Label::rejected_argument, Label::unreached_state, Label::null_argument})
-      for (int n = 0; n < kMostAlike && !one.is_known && !unused.empty(); ++n)
-        one.is_known = unused.erase(fingerprint(one.defect, label, one.defect.where.text, n)) > 0 ||
-                       unused.erase(fingerprint(one.defect, label, "", n)) > 0;
+      for (int n = 0; n < kMostAlike && !d->is_known && !unused.empty(); ++n)
+        d->is_known = unused.erase(fingerprint(*d, label, d->where.text, n)) > 0 ||
+                      unused.erase(fingerprint(*d, label, "", n)) > 0;
 }
 
 void Collection::move_into(report::ScanFindings& found, const std::set<std::string>& baseline) && {
@@ -205,8 +207,12 @@ void Collection::move_into(report::ScanFindings& found, const std::set<std::stri
   found.suppressed = without_bug(suppressed_);
   found.unconfirmed = without_bug(unconfirmed_);
   join_duplicates();
-  mark_known(baseline);
+  std::vector<Defect*> defects;
+  defects.reserve(findings_.size());
+  for (auto& [at, one] : findings_) defects.push_back(&one.defect);
+  mark_known(defects, baseline);
   for (auto& [at, one] : findings_) {
+    one.is_known = one.defect.is_known;
     one.group = group_of(one.defect);
     found.findings.push_back(std::move(one));
   }

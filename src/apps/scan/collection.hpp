@@ -38,6 +38,9 @@ class Collection {
   [[nodiscard]] std::optional<Location> suspect(report::Defect defect) const;
 
   void move_into(report::ScanFindings& found, const std::set<std::string>& baseline) &&;
+  /// Sets `fingerprint` and `is_known` of labelled defects, which are in the order of their source locations.
+  void mark_known(const std::vector<report::Defect*>& defects,
+                  const std::set<std::string>& baseline) const;
 
   /// Labels the defect and gives it the project's path.
   [[nodiscard]] std::optional<Location> place(report::Defect& defect) const;
@@ -50,7 +53,6 @@ class Collection {
   /// Labels it by its input too.
   [[nodiscard]] std::optional<Location> place(Failed& failed) const;
   void join_duplicates();
-  void mark_known(const std::set<std::string>& baseline);
   [[nodiscard]] std::string method_key(const report::Defect& defect) const;
   [[nodiscard]] std::string group_of(const report::Defect& defect) const;
 

@@ -77,15 +77,25 @@ void add_inherited(const programs::Selection& selection, const classfile::ClassF
   }
 }
 
+auto entries_by_class(const programs::Project& project, const std::set<programs::Entry>& chosen) {
+  std::vector<std::pair<std::string, std::vector<programs::Entry>>> all;
+  if (chosen.empty())
+    for (const std::string& file : project.files())
+      all.emplace_back(file, project.declared(file).methods);
+  for (const programs::Entry& entry : chosen) all.emplace_back(entry.owner, std::vector{entry});
+  return all;
+}
+
 }  // namespace
 
-std::deque<Group> groups_of(const programs::Project& project) {
+std::deque<Group> groups_of(const programs::Project& project,
+                            const std::set<programs::Entry>& chosen) {
   const programs::Access access = access_to(project);
   std::deque<Group> groups;
   std::map<std::string, Group*> heirs;
-  for (const std::string& file : project.files()) {
+  for (auto& [file, entries] : entries_by_class(project, chosen)) {
     Group& group = group_for(project, file, access, groups);
-    for (programs::Entry& entry : project.declared(file).methods) {
+    for (programs::Entry& entry : entries) {
       const classfile::ClassFile* c = group.api->find(entry.owner);
       const classfile::Method* m = c ? programs::declared_method(*c, entry.method) : nullptr;
       if (m == nullptr) continue;
@@ -98,6 +108,7 @@ std::deque<Group> groups_of(const programs::Project& project) {
             {std::move(entry), m->flags.is_public() && programs::is_public(*c)});
     }
   }
+  if (!chosen.empty()) return groups;
   const programs::Selection selection(project.wanted());
   for (const auto& [name, group] : heirs) add_inherited(selection, *group->api->find(name), *group);
   return groups;

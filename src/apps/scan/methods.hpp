@@ -28,7 +28,8 @@ struct Group {
 };
 
 /// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it
-/// inherits, since only they lead there.
-std::deque<Group> groups_of(const programs::Project& project);
+/// inherits, since only they lead there. Chosen methods replace those that the project declares.
+std::deque<Group> groups_of(const programs::Project& project,
+                            const std::set<programs::Entry>& chosen);
 
 }  // namespace heapsum::scan

@@ -70,7 +70,7 @@ class Scan {
        cluster::Job* job)
       : settings_(settings),
         collection_(project),
-        groups_(groups_of(project)),
+        groups_(groups_of(project, settings.methods)),
         hunter_(project, settings, groups_, collection_, ends),
         search_(job, threads_for(settings, job),
                 [this](const Search& search, task::Deadline deadline) {

@@ -58,6 +58,9 @@ class MethodTestRun {
         desk_.search(desk_.budget(), hooks, {.is_needed = [&] { return kept() > kept_before; }});
     const task::Work work = desk_.work(result.steps);
     made_.reasons = task::reasons(task_, result);
+    made_.stop = result.stop;
+    // A JUnit test that throws asserts nothing else, so the branches get returning tests first.
+    if (cover_ == Cover::branches && task_.target.java) cover();
     for (const auto& [site, paths] : defects_) try_one_of(paths);
     if (cover_ == Cover::paths) all_paths();
     if (cover_ == Cover::branches) all_branches();

@@ -5,11 +5,14 @@
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "calls/call_tests.hpp"
 #include "method.hpp"
 
 namespace heapsum::testgen {
 
 namespace {
+
+constexpr task::Work kWorkOfDefects = 200'000;
 
 /// A third of the time, at most half a minute, is for compiling and running the tests.
 task::Deadline end_of_exploration(const Settings& settings) {
@@ -17,7 +20,10 @@ task::Deadline end_of_exploration(const Settings& settings) {
   constexpr int kPart = 3;
   constexpr std::chrono::seconds kMost{30};
   const task::Clock::duration left = *settings.latest - task::Clock::now();
-  return *settings.latest - std::min<task::Clock::duration>(left / kPart, kMost);
+  const auto whole = std::chrono::duration_cast<task::Clock::duration>(
+      std::chrono::duration<double>(settings.how.budget.timeout_seconds));
+  return *settings.latest - std::min<task::Clock::duration>(
+                                whole / kPart, std::min<task::Clock::duration>(kMost, left));
 }
 
 bool takes_more(const TestAttempt& a, const TestAttempt& b) {
@@ -27,20 +33,23 @@ bool takes_more(const TestAttempt& a, const TestAttempt& b) {
 
 class TestSchedule {
  public:
-  TestSchedule(const programs::Targets& targets, const Settings& settings)
+  TestSchedule(const programs::Targets& targets, const Settings& settings, const CallTests* calls)
       : targets_(targets),
+        calls_(calls),
         settings_(settings),
         best_(targets.methods.size()),
         bookmarks_(best_.size()),
         reporter_(settings.on_progress, best_.size()) {}
 
   std::vector<MethodTests> all() && {
-    task::Scheduler scheduler(settings_.how.budget, end_of_exploration(settings_),
-                              settings_.how.jobs);
+    task::Budget budget = settings_.how.budget;
+    if (calls_ != nullptr) budget.spend(calls_->work);
+    task::Scheduler scheduler(budget, end_of_exploration(settings_), settings_.how.jobs);
     task::TaskNumbers open = task::all_tasks(best_.size());
     scheduler.in_shares(open, [this](const task::Turn& turn) { return within_given(turn); });
     std::erase_if(open, [&](std::size_t at) {
-      return !task::rung_above({settings_.how}, best_[at].foothold, {settings_.raised});
+      return is_done(at) ||
+             !task::rung_above({settings_.how}, best_[at].foothold, {settings_.raised});
     });
     scheduler.round(open, [this](const task::Turn& turn) { return climb(turn); });
     std::vector<MethodTests> tests;
@@ -50,11 +59,27 @@ class TestSchedule {
   }
 
  private:
+  [[nodiscard]] bool is_done(std::size_t at) const {
+    return calls_ != nullptr && calls_->done.contains(entry_of(targets_.methods[at]));
+  }
+
+  /// Calls take all branches of the method, so its paths can only add defects.
+  task::Usage for_defects(const task::Turn& turn) {
+    task::Rung brief{turn.applied_to(settings_.how), turn.deadline};
+    brief.how.budget.work_share = std::min(turn.work.value_or(kWorkOfDefects), kWorkOfDefects);
+    task::Task task = brief.task_on(targets_.methods[turn.task]);
+    task.effort = task::kBriefEffort;
+    best_[turn.task] = tests_of(task, Cover::defects, reporter_);
+    reporter_.ended();
+    return {best_[turn.task].work};
+  }
+
   TestAttempt attempt(std::size_t at, const task::Rung& rung) {
     return tests_of(rung.task_on(targets_.methods[at]), settings_.cover, reporter_);
   }
 
   task::Usage within_given(const task::Turn& turn) {
+    if (is_done(turn.task)) return for_defects(turn);
     task::Rung given{turn.applied_to(settings_.how), turn.deadline};
     given.how.budget.bookmark = &bookmarks_[turn.task];
     TestAttempt now = attempt(turn.task, given);
@@ -90,6 +115,7 @@ class TestSchedule {
   }
 
   const programs::Targets& targets_;
+  const CallTests* calls_;
   const Settings& settings_;
   std::vector<TestAttempt> best_;
   std::vector<task::Bookmark> bookmarks_;
@@ -98,12 +124,13 @@ class TestSchedule {
 
 }  // namespace
 
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings) {
+std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings,
+                                  const CallTests* calls) {
   if (std::ranges::none_of(targets.methods, java::has_open_order, &programs::Target::program))
-    return TestSchedule(targets, settings).all();
+    return TestSchedule(targets, settings, calls).all();
   programs::Targets as_on_jvm = targets;
   for (programs::Target& target : as_on_jvm.methods) java::keep_real_order(target.program);
-  return TestSchedule(as_on_jvm, settings).all();
+  return TestSchedule(as_on_jvm, settings, calls).all();
 }
 
 }  // namespace heapsum::testgen

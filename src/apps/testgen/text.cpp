@@ -9,6 +9,8 @@
 
 #include <heapsum/report/describe.hpp>
 
+#include "calls/call_tests.hpp"
+
 namespace heapsum::testgen {
 
 namespace {
@@ -77,11 +79,102 @@ void write_run(const WrittenTests& w, const Settings& settings, std::ostream& ou
   }
 }
 
+/// Says what kept the search from the other branches.
+const char* not_reached(const std::set<explore::Stop>& stops) {
+  if (stops.contains(explore::Stop::interrupted)) return "not reached before the interrupt";
+  if (stops.contains(explore::Stop::timeout)) return "not reached before --timeout";
+  if (stops.contains(explore::Stop::max_work)) return "not reached within --max-work";
+  return "not reached within the bounds";
+}
+
+/// The summary where a JVM has measured the tests. It counts the branches of the bytecode.
+class MeasuredText {
+ public:
+  MeasuredText(const programs::Targets& targets, const std::vector<MethodTests>& methods,
+               const CallTests& calls)
+      : targets_(targets), methods_(methods), calls_(calls), plain_(calls.goals()), met_(plain_) {
+    for (const MethodTests& m : methods)
+      for (const Test& t : m.tests) {
+        met_.insert(t.goals.begin(), t.goals.end());
+        if (!t.is_forged) plain_.insert(t.goals.begin(), t.goals.end());
+      }
+  }
+
+  void write_methods(std::ostream& out) const {
+    for (const programs::Entry& entry : calls_.entries) {
+      std::vector<bool> throws;  // by test
+      for (const CallTest& t : calls_.tests)
+        if (t.entry == entry) throws.push_back(t.is_defect);
+      const MethodTests* paths = paths_of(entry);
+      if (paths == nullptr && throws.empty()) continue;
+      if (paths != nullptr)
+        for (const Test& t : paths->tests) throws.push_back(t.is_defect());
+      fmt::print(out, "{}: {}", entry.shown(), counted(throws.size(), "test"));
+      if (const auto n = std::count(throws.begin(), throws.end(), true); n > 0)
+        fmt::print(out, ", {} of them of defects", n);
+      const std::vector<calls::Branch> all = calls_.branches.behind({calls::goal_of(entry)});
+      if (!all.empty())
+        fmt::print(out, "; {} of {} taken", taken(all, met_), counted(all.size(), "branch"));
+      fmt::print(out, "\n");
+      if (paths == nullptr || (taken(all, met_) == all.size() && !throws.empty())) continue;
+      for (const auto* lines : {&paths->reasons, &paths->unconfirmed})
+        for (const std::string& line : *lines) fmt::print(out, "  - {}\n", line);
+    }
+  }
+
+  void write_branches(std::ostream& out) const {
+    calls::Goals roots = met_;
+    std::set<explore::Stop> stops{calls_.stop};
+    for (const programs::Entry& entry : calls_.entries) {
+      roots.insert(calls::goal_of(entry));
+      if (const MethodTests* paths = paths_of(entry);
+          paths != nullptr && !calls_.done.contains(entry))
+        stops.insert(paths->stop);
+    }
+    const std::vector<calls::Branch> all =
+        calls_.is_whole_class ? calls_.branches.all() : calls_.branches.behind(roots);
+    const std::size_t by_test = taken(all, met_);
+    fmt::print(out, "{} of {} taken by a test", by_test, counted(all.size(), "branch"));
+    if (by_test > taken(all, plain_))
+      fmt::print(out, ", {} of them only with reflection", by_test - taken(all, plain_));
+    if (by_test < all.size()) fmt::print(out, "; {} {}", all.size() - by_test, not_reached(stops));
+    fmt::print(out, "\n");
+    std::map<std::uint32_t, std::vector<calls::Branch>> by_line;
+    for (const calls::Branch& b : all) by_line[b.line].push_back(b);
+    const classfile::ClassFile& c = *targets_.java->classes().find(targets_.java->name()).value();
+    for (const auto& [line, there] : by_line)
+      if (const std::size_t open = there.size() - taken(there, met_); open > 0)
+        fmt::print(out, "  {}:{}: {} of {} {} in no test\n", c.source_file.value_or(c.name), line,
+                   open, counted(there.size(), "branch"), open == 1 ? "is" : "are");
+  }
+
+ private:
+  static std::size_t taken(const std::vector<calls::Branch>& all, const calls::Goals& goals) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(all, [&](const calls::Branch& b) { return b.is_among(goals); }));
+  }
+
+  [[nodiscard]] const MethodTests* paths_of(const programs::Entry& entry) const {
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      if (entry_of(targets_.methods[m]) == entry) return &methods_[m];
+    return nullptr;
+  }
+
+  const programs::Targets& targets_;
+  const std::vector<MethodTests>& methods_;
+  const CallTests& calls_;
+  calls::Goals plain_, met_;  // of the tests without reflection, and of all
+};
+
 }  // namespace
 
 void write_text(const programs::Targets& targets, const std::vector<MethodTests>& methods,
-                const WrittenTests& written, const Settings& settings, std::ostream& out) {
-  for (const MethodTests& m : methods) write_method(m, settings.cover, out);
+                const WrittenTests& written, const Settings& settings, std::ostream& out,
+                const CallTests* calls) {
+  if (calls != nullptr)
+    MeasuredText(targets, methods, *calls).write_methods(out);
+  else
+    for (const MethodTests& m : methods) write_method(m, settings.cover, out);
   for (const programs::LeftOut& m : targets.left_out)
     fmt::print(out, "{}: no test\n  - {}\n", m.entry, m.why);
   fmt::print(out, "\n");
@@ -91,6 +184,9 @@ void write_text(const programs::Targets& targets, const std::vector<MethodTests>
   for (const std::string& test : written.left_out) fmt::print(out, "left out: {}\n", test);
   write_run(written, settings, out);
   if (settings.cover == Cover::defects) return;
+  if (calls != nullptr) return MeasuredText(targets, methods, *calls).write_branches(out);
+  std::set<explore::Stop> stops;
+  for (const MethodTests& m : methods) stops.insert(m.stop);
   const std::map<Place, Reached> all = table(targets, methods);
   const std::size_t by_test = count(all, Reached::by_a_test);
   const std::size_t feasible = by_test + count(all, Reached::possible);
@@ -99,7 +195,7 @@ void write_text(const programs::Targets& targets, const std::vector<MethodTests>
       std::ranges::all_of(methods, [](const MethodTests& m) { return m.reasons.empty(); });
   fmt::print(out, "{} of {} taken by a test; {} {}\n", by_test,
              counted(feasible, "feasible branch"), all.size() - feasible,
-             is_complete ? "infeasible" : "not reached within the bounds");
+             is_complete ? "infeasible" : not_reached(stops));
   for (const auto& [branch, how] : all)
     if (how != Reached::by_a_test)
       fmt::print(out, "  {}: {} is {}{}\n", branch.where, branch.text,

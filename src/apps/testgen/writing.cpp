@@ -36,8 +36,8 @@ void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::st
 
 Result<WrittenTests, std::string> written(const programs::Targets& targets,
                                           std::vector<MethodTests>& methods,
-                                          const Settings& settings) {
-  return targets.java ? write_java_tests(targets, methods, settings)
+                                          const Settings& settings, CallTests* calls) {
+  return targets.java ? write_java_tests(targets, methods, settings, calls)
                       : write_javalite_tests(targets, methods, settings);
 }
 

@@ -12,7 +12,7 @@ namespace heapsum::testgen {
 
 Result<WrittenTests, std::string> write_java_tests(const programs::Targets& targets,
                                                    std::vector<MethodTests>& methods,
-                                                   const Settings& settings);
+                                                   const Settings& settings, CallTests* calls);
 Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& targets,
                                                        std::vector<MethodTests>& methods,
                                                        const Settings& settings);

@@ -13,6 +13,7 @@
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/read_files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/report/writers.hpp>
 
@@ -55,7 +56,7 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options) {
   std::vector<OutputPtr> all;
   std::vector<std::string> inputs = options.what.more;
-  inputs.push_back(options.what.program);
+  inputs.insert(inputs.end(), {options.what.program, options.labels.baseline});
   for (const options::ReportWish& wish : options.reports) {
     auto output = open_output(wish.file, inputs);
     if (!output) return Failure{output.error()};
@@ -176,9 +177,30 @@ int unreadable(const std::string& why) {
   return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
 }
 
+/// An interrupted check leaves the old baseline. Returns the exit code.
+int record_defects(const CheckFindings& findings, const options::Labels& labels, Output& out) {
+  if (interrupting_signal() != 0) return kSignal + interrupting_signal();
+  report::ScanFindings all;
+  for (const report::Defect& d : findings.defects)
+    all.findings.push_back({.defect = d, .is_known = d.is_known});
+  report::write_baseline(all, {labels.shown}, out.stream());
+  return out.finish() ? kDone : kUsage;
+}
+
+CheckFindings listed(CheckFindings findings, const options::Labels& labels) {
+  std::erase_if(findings.defects, [&](const report::Defect& d) {
+    return d.is_known || (d.label && !labels.shown.contains(*d.label));
+  });
+  return findings;
+}
+
 /// Once.
 int checked(const options::Check& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
+  const options::Labels& labels = options.labels;
+  const auto known =
+      labels.baseline.empty() ? std::set<std::string>() : report::read_baseline(labels.baseline);
+  if (!known) return complain(known.error(), kBadInput);
   programs::Wanted what = options.what;
   what.cancel = &interrupted();
   const double seconds = options.how.how.budget.timeout_seconds;
@@ -192,18 +214,28 @@ int checked(const options::Check& options, cluster::Job* job) {
     return complain(why, kUsage);
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
+  allow_update(labels.baseline);
+  const auto baseline = open_output(labels.new_baseline, {what.program});
+  if (!baseline) return complain(baseline.error(), kUsage);
   check::Settings how = options.how;
   const MemoryLimit memory(memory_of(how.how.budget, job));
   how.how.budget.cancel = &interrupted();
   how.how.budget.memory = &memory;
   how.how.shares_choices = true;
+  const auto callers =
+      list.value().project
+          ? scan::callers_of(list.value(), {how.how.budget, how.how.jobs, how.trust, known.value()})
+          : nullptr;
+  how.callers = callers.get();
   const auto found = is_at_once ? findings_of(targets.value(), options, how, "", job)
                                 : findings_in_turn(list.value(), options, how, job);
   if (!found) return unreadable(found.error());
-  const CheckFindings& findings = found.value();
+  const CheckFindings findings = listed(found.value(), labels);
   const bool are_written = write_reports(findings, targets.value(), options, outputs.value());
   const bool are_drawn = draw(findings, options.pictures);
   const bool is_whole = are_written && are_drawn;
+  if (is_whole && !labels.new_baseline.empty())
+    return record_defects(found.value(), labels, *baseline.value());
   return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;
 }
 

@@ -39,8 +39,8 @@ int without_targets(const std::string& why) {
   return interrupting_signal() != 0 ? kSignal + interrupting_signal() : complain(why, kBadInput);
 }
 
-int tests_of_class(const programs::Targets& all, const options::Testgen& options,
-                   const std::string& label) {
+int tests_of_class(const programs::TargetList& list, const programs::Targets& all,
+                   const options::Testgen& options, const std::string& label) {
   if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
     return without_contracts(all.file);
   if (all.methods.empty())
@@ -58,13 +58,15 @@ int tests_of_class(const programs::Targets& all, const options::Testgen& options
   Progress progress(options.progress, task::Clock::now(), label);
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-  std::vector<testgen::MethodTests> methods = testgen::tests_of(all, how);
+  const auto calls = testgen::tests_by_calls(list, all, how);
+  std::vector<testgen::MethodTests> methods = testgen::tests_of(all, how, calls.get());
   if (interrupting_signal() != 0) how.running = testgen::Running::no;
-  const auto written = testgen::written(all, methods, how);
+  const auto written = testgen::written(all, methods, how, calls.get());
   progress.erase();
   if (!written) return complain(written.error(), kUsage);
   Output out("");
-  if (!options.quiet) testgen::write_text(all, methods, written.value(), how, out.stream());
+  if (!options.quiet)
+    testgen::write_text(all, methods, written.value(), how, out.stream(), calls.get());
   return out.finish() ? exit_code(written.value()) : kUsage;
 }
 
@@ -122,7 +124,7 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
     }
     if (!options.quiet) fmt::print("{}class {}\n", n == 0 ? "" : "\n", name);
     std::fflush(stdout);
-    const int one = tests_of_class(all.value(), share, name + ": ");
+    const int one = tests_of_class(classes[n], all.value(), share, name + ": ");
     if (one == kUsage) return one;
     code = std::max(code, one);
   }
@@ -147,10 +149,13 @@ int run_testgen(const options::Testgen& options) {
   programs::Wanted what = options.what;
   what.cancel = &interrupted();
   if (programs::is_project(what)) return tests_of_project(what, options);
+  const double seconds = options.how.how.budget.timeout_seconds;
+  const auto list = programs::list_targets(what, options.of_class, seconds);
+  if (!list) return without_targets(list.error());
   const auto targets =
-      programs::targets_of(what, options.of_class, options.how.how.budget.timeout_seconds);
+      programs::all_targets(list.value(), what, list.value().java ? seconds / 2 : 0);
   if (!targets) return without_targets(targets.error());
-  return tests_of_class(targets.value(), options, "");
+  return tests_of_class(list.value(), targets.value(), options, "");
 }
 
 }  // namespace heapsum::cli

@@ -63,19 +63,20 @@ void adapt_to_helper(options::Command& command, const cluster::Job& job) {
     for (auto& report : o.reports) report.file.clear();
     o.progress = options::When::never;
   };
-  std::visit(match{[&](options::Run& o) { mute(o), move(o.what); },
-                   [&](options::Compare& o) { mute(o), move(o.what), o.plot.clear(); },
-                   [&](options::Check& o) { mute(o), move(o.what), o.pictures.clear(); },
-                   [&](options::View& o) { mute(o), move(o.what), o.pictures.clear(); },
-                   [&](options::Scan& o) {
-                     mute(o), move(o.what), o.baseline = o.new_baseline = o.tests = "";
-                   },
-                   [&](options::Equiv& o) {
-                     mute(o), move(o.what.before), o.tests.clear();
-                     o.what.after = programs::in_copy(o.what.after, job.root());
-                   },
-                   [](auto&) {}},
-             command);
+  std::visit(
+      match{[&](options::Run& o) { mute(o), move(o.what); },
+            [&](options::Compare& o) { mute(o), move(o.what), o.plot.clear(); },
+            [&](options::Check& o) { mute(o), move(o.what), o.pictures.clear(), o.labels = {}; },
+            [&](options::View& o) { mute(o), move(o.what), o.pictures.clear(); },
+            [&](options::Scan& o) {
+              mute(o), move(o.what), o.labels.baseline = o.labels.new_baseline = o.tests = "";
+            },
+            [&](options::Equiv& o) {
+              mute(o), move(o.what.before), o.tests.clear();
+              o.what.after = programs::in_copy(o.what.after, job.root());
+            },
+            [](auto&) {}},
+      command);
 }
 
 }  // namespace

@@ -39,7 +39,8 @@ final class Reflection {
 
   private static Object base(java.lang.reflect.Field field, Object object) {
     boolean isStatic = java.lang.reflect.Modifier.isStatic(field.getModifiers());
-    return isStatic ? ask("staticFieldBase", FIELD, field) : object;
+    // Unsafe checks nothing, and a wrong object would end the JVM.
+    return isStatic ? ask("staticFieldBase", FIELD, field) : field.getDeclaringClass().cast(java.util.Objects.requireNonNull(object));
   }
 
   private static long offset(java.lang.reflect.Field field) {

@@ -67,11 +67,12 @@ final class Replay {
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       if (name.equals(Lines.Seen.class.getName())) return Lines.Seen.class;
       if (name.equals(Unknown.Answers.class.getName())) return Unknown.Answers.class;
+      if (name.equals(Branches.class.getName())) return Branches.class;
       byte[] code = stubs.get(name.replace('.', '/'));
       if (code != null) return define(name, code, null);
       URL file = fileOf(name);
       try (InputStream in = file.openStream()) {
-        code = Lines.marked(in.readAllBytes(), unknown.in(name.replace('.', '/')));
+        code = Lines.marked(Branches.marked(name, in.readAllBytes()), unknown.in(name.replace('.', '/')));
       } catch (IOException e) {
         throw new ClassNotFoundException(name, e);
       }
@@ -139,6 +140,7 @@ final class Replay {
     System.setErr(System.out);
     Lines.clear();
     String[] last = lines.get(lines.size() - 1);
+    Branches.measured = lines.get(0)[0].equals("measure") ? lines.get(0)[1] : null;
     String[] said = new String[1];
     Thread thread = new Thread(null, () -> {
       // Loaded anew, but for what the runtime has: static fields are as at the start.
@@ -194,8 +196,14 @@ final class Replay {
     Lines.clear();
     String[] call = lines.get(lines.size() - 1);
     State state = has(lines, "observe") ? observing(lines) : null;
+    Branches.begin();
     String end = ended(call, method(named(call[1]), call[2], call[3]));
     if (keys.haveMoved) end = "moved " + end;
+    if (Branches.measured != null) {
+      StringBuilder taken = new StringBuilder("state:");
+      for (String branch : Branches.end()) taken.append(java.net.URLEncoder.encode(branch, StandardCharsets.UTF_8)).append(",,");
+      return taken + " " + end;
+    }
     return state == null ? end : "state:" + state.after(result, exception) + " " + end;
   }
 

@@ -243,4 +243,15 @@ std::vector<std::pair<const ClassFile*, const Method*>> Api::methods(const Class
   return all;
 }
 
+std::vector<const ClassFile*> Api::nest(const std::string& name) {
+  std::vector<const ClassFile*> all;
+  if (const ClassFile* c = find(name)) all.push_back(c);
+  for (std::size_t n = 0; n < all.size(); ++n)
+    for (const classfile::InnerClass& nested : all[n]->inner_classes)
+      if (const ClassFile* c = nested.inner.starts_with(name + "$") ? find(nested.inner) : nullptr;
+          c != nullptr && std::ranges::count(all, c) == 0)
+        all.push_back(c);
+  return all;
+}
+
 }  // namespace heapsum::programs

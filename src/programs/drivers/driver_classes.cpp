@@ -144,6 +144,7 @@ class DriverAssembler {
     const classfile::Pc begin = main_.next_pc();
     add(script_.setup);
     const classfile::Pc end = main_.next_pc();
+    if (is_reporting()) main_.call(Opcode::invokestatic, kDrawing, "begin", "()V");
     add(script_.last);
     push(1);
     main_.op(Opcode::ireturn);
@@ -163,8 +164,12 @@ class DriverAssembler {
         case Statement::Kind::assignment:
           evaluate(s.value);
           main_.op(Opcode::astore, classfile::Local{locals_.at(s.slot)});
+          if (s.role == Role::tested && is_reporting()) {
+            load(s.slot);
+            report(s.value.descriptor);
+          }
           break;
-        case Statement::Kind::action: perform(s.value); break;
+        case Statement::Kind::action: act(s); break;
         case Statement::Kind::condition:
           evaluate(s.value);
           refusals_.push_back(
@@ -181,6 +186,47 @@ class DriverAssembler {
         case Statement::Kind::repetition: loop(kMostRepeats, [&] { return repeat(s); }); break;
         case Statement::Kind::iteration: loop(kMostIterated, [&] { return iterate(s.value); });
       }
+  }
+
+  [[nodiscard]] bool is_reporting() const {
+    return wish_.is_test && (wish_.values == Values::drawn || wish_.values == Values::given);
+  }
+
+  void act(const Statement& s) {
+    if (s.role == Role::observer) return observe(s.value);
+    if (s.role == Role::setup || !wish_.is_test) return perform(s.value);
+    evaluate(s.value);
+    if (is_reporting()) return report(s.value.descriptor);
+    if (s.value.descriptor != "Z")
+      return main_.drop(classfile::parse_field_descriptor(s.value.descriptor));
+    // Lowering turns `return a < b` into a value, so the paths have to fork here.
+    main_.land(main_.jump(Opcode::ifeq));
+  }
+
+  /// An observer that throws shows nothing.
+  void observe(const Expression& observer) {
+    if (wish_.values != Values::given) return;
+    main_.call(Opcode::invokestatic, kDrawing, "end", "()V");
+    const classfile::Pc begin = main_.next_pc();
+    evaluate(observer);
+    const classfile::Pc end = main_.next_pc();
+    report(observer.descriptor);
+    const std::size_t past_handler = main_.jump(Opcode::goto_);
+    main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
+    main_.op(Opcode::pop);
+    report("V");
+    main_.land(past_handler);
+  }
+
+  /// Hands the value on the stack to the fuzzer.
+  void report(const std::string& descriptor) {
+    if (descriptor == "V") return main_.call(Opcode::invokestatic, kDrawing, "seeNothing", "()V");
+    if (descriptor.size() == 1) {
+      const std::string box = "java/lang/" + box_name(descriptor[0]);
+      main_.call(Opcode::invokestatic, box, "valueOf", fmt::format("({})L{};", descriptor, box));
+    }
+    main_.call(Opcode::invokestatic, kDrawing, wish_.values == Values::given ? "see" : "note",
+               "(Ljava/lang/Object;)V");
   }
 
   void choose(const Statement& s) {
@@ -339,6 +385,14 @@ class DriverAssembler {
 };
 
 }  // namespace
+
+std::string box_name(char letter) {
+  if (letter == 'I') return "Integer";
+  if (letter == 'C') return "Character";
+  std::string name = java_name(type_in({&letter, 1}));
+  name[0] = static_cast<char>(name[0] - 'a' + 'A');
+  return name;
+}
 
 std::optional<jvm::DriverClasses> driver_classes(const Script& script, const DriverWish& wish,
                                                  const std::string& name) {

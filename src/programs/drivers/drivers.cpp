@@ -32,6 +32,7 @@ struct LinkedTarget {
 std::string driver_class(const DriverWish& wish) {
   std::string all = fmt::format("{}.{} {} {} {} {}", wish.owner, wish.method, wish.calls,
                                 wish.is_repeated, wish.seed, static_cast<int>(wish.values));
+  if (wish.is_test) all += fmt::format(" test {}", wish.has_null);
   for (const auto& [slot, draw] : wish.given) {
     all += fmt::format(" {}={}", slot, draw.bits);
     for (const char16_t unit : draw.units) all += fmt::format(",{}", unsigned{unit});

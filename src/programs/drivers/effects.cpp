@@ -61,6 +61,7 @@ std::vector<const classfile::MethodRef*> add_own_use(const Callee& place, FieldU
     }
     changes_container |= classfile::is_within(i.opcode, Opcode::iastore, Opcode::sastore);
   }
+  use.changes_container |= changes_container;
   if (changes_container) written.merge(containers);
   if (m->name != "<init>") use.writes.merge(written);
   return calls;

@@ -15,6 +15,7 @@ struct FieldUse {
   std::set<std::string_view> reads{}, writes{};  // by name
   bool calls_abstract = false;                   // so it may read any field
   bool expects_cycles = false;                   // it keeps track of what it has visited
+  bool changes_container = false;                // an array or an object of the JDK
 };
 
 class FieldUses {

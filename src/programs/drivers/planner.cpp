@@ -100,28 +100,10 @@ Result<Script, std::string> Planner::script() && {
   if (!last) return Failure{"no accessible calls build its argument of type " + lacking_};
   if (wish_.calls > 0 && !has_steps_ && (!is_sampled() || wish_.is_repeated))
     return Failure{std::string("no call changes its input")};
-  // An iterator may fail in any way once it is exhausted.
-  if (receiver && entry_.method->type->parameters.empty())
-    for (const auto& [name, test] : {std::pair("next", "hasNext"),
-                                     {"previous", "hasPrevious"},
-                                     {"nextElement", "hasMoreElements"}})
-      if (const auto place = api_.hierarchy().method(wish_.owner, test, "()Z");
-          entry_.method->name == name && place && !place->method->flags.is_private())
-        builder_.add(Statement::Kind::condition,
-                     invocation({wish_.owner, test, "()Z"}, on.value, {}));
+  if (receiver) require_element(on, *entry_.method);
   builder_.end_setup();
-  add_last_call(*last);
+  add_last_call(*last, on);
   return builder_.take(receiver);
-}
-
-/// The class of a returned iterator is seldom accessible, so this is where its methods run.
-void Planner::add_last_call(const Expression& call) {
-  const ValueType iterator{"java/util/Iterator"};
-  const bool is_wanted =
-      is_sampled() || (api_.access() == Access::outermost && entry_.method->name == "iterator");
-  if (!is_wanted || call.descriptor != iterator.descriptor())
-    return builder_.add(Statement::Kind::action, call);
-  builder_.add(Statement::Kind::iteration, named(iterator, call));
 }
 
 Planner::Value Planner::call(const Member& callee, const Object& on, Effort effort) {
@@ -135,7 +117,8 @@ Planner::Value Planner::call(const Member& callee, const Object& on, Effort effo
     }
     arguments.push_back(*std::move(given));
   }
-  require_lengths(callee, arguments);
+  if (!is_tested(effort)) require_lengths(callee, arguments);
+  if (is_tested(effort) && !arguments.empty()) key_ = arguments[0];
   const Method& m = with_contract(*callee.owner, *callee.method);
   // The class that declares an inherited method need not be accessible.
   const std::string owner =
@@ -149,34 +132,58 @@ Planner::Value Planner::argument(const Member& callee, std::size_t n, const Valu
   const Method& m = *callee.method;
   if (type.is_primitive && type.dimensions == 0) {
     Expression number = parameter(type.name);
-    if (type.name == "I" && !is_in_loop_ && api_.access() != Access::package &&
-        (sizes_.of(*callee.owner, m) >> n)[0])
+    if (type.name == "I" && !is_in_loop_ && !is_tested(effort) &&
+        api_.access() != Access::package && (sizes_.of(*callee.owner, m) >> n)[0])
       builder_.add(Statement::Kind::size, number);
     return number;
   }
   if (!type.is_primitive && !api_.is_named(type.name, package_)) return {};
-  Alternatives alternatives{[&] {
-    return type.dimensions == 2 ? array(type, effort, assumed_lengths(callee, n))
-                                : value(type, effort);
-  }};
-  if (&m == entry_.method && type.name == classfile::kObject && type.dimensions == 0) {
-    if (m.name == "equals") alternatives.emplace_back([&] { return value({wish_.owner}, effort); });
-    if (is_sampled() && !type.is_variable && !callee.owner->signature.value_or("").starts_with('<'))
-      for (const ValueType& other :
-           {ValueType{"java/lang/String"}, {"java/lang/Long"}, {"java/util/List"}, {"I", 1, true}})
-        alternatives.emplace_back([&, other] { return value(other, effort); });
-  }
-  if (is_nullable(m, n))
-    alternatives.emplace_back([&] {
-      return Expression{"null", type.descriptor(), {{Operation::Kind::plain, Opcode::aconst_null}}};
-    });
+  Alternatives alternatives = other_arguments(callee, n, type, effort);
+  alternatives.emplace(alternatives.begin(),
+                       [&] { return fitting_value(callee, n, type, effort); });
   Value given = one_of(type, alternatives);
+  if (given && is_tested(effort)) given = watched(type, *given);
   const bool is_exact =
       alternatives.size() == 1 && (type.dimensions > 0 || type.name == classfile::kString);
   const bool may_be_spread = m.flags.is_varargs() && n + 1 == m.type->parameters.size();
   if (given && !is_exact && (may_be_spread || is_overloaded(api_.hierarchy(), *callee.owner, m)))
     return cast(type, *given);
   return given;
+}
+
+Planner::Alternatives Planner::other_arguments(const Member& callee, std::size_t n,
+                                               const ValueType& type, Effort effort) {
+  const Method& m = *callee.method;
+  std::vector<ValueType> types;
+  if (&m == entry_.method && type.name == classfile::kObject && type.dimensions == 0) {
+    const ParameterUse& use = parameter_use(callee, n);
+    if (m.name == "equals") types.push_back({wish_.owner});
+    if (is_sampled() && !type.is_variable &&
+        !callee.owner->signature.value_or("").starts_with('<') &&
+        (use.casts.empty() || !use.tests.empty() || m.name == "equals"))
+      types.insert(types.end(),
+                   {{"java/lang/String"}, {"java/lang/Long"}, {"java/util/List"}, {"I", 1, true}});
+  }
+  if (wish_.is_test && effort.depth < 2 && type.dimensions == 0 && !type.is_variable) {
+    for (const ValueType& tested : parameter_use(callee, n).tests)
+      if (type.name == classfile::kObject ||
+          (tested.dimensions == 0 && api_.hierarchy().is_below(tested.name, type.name)))
+        types.push_back(tested);
+    if (type.name == "java/lang/Number")
+      types.insert(types.end(), {{"java/lang/Long"},
+                                 {"java/lang/Double"},
+                                 {"java/math/BigInteger"},
+                                 {"java/math/BigDecimal"}});
+  }
+  Alternatives all;
+  for (const ValueType& other : types)
+    all.emplace_back([this, other, effort] { return value(other, effort); });
+  const bool is_tried = wish_.has_null && !is_in_loop_ && effort.depth < 2;
+  if (is_tried || is_nullable(m, n))
+    all.emplace_back([type] {
+      return Expression{"null", type.descriptor(), {{Operation::Kind::plain, Opcode::aconst_null}}};
+    });
+  return all;
 }
 
 Expression Planner::invocation(const classfile::MemberName& m, const Expression& receiver,
@@ -218,6 +225,13 @@ Expression Planner::cast(const ValueType& type, Expression value) {
   if (const std::string prefix = "(" + written(type) + ") "; !value.text.starts_with(prefix))
     value.text.insert(0, prefix);
   return value;
+}
+
+Expression Planner::unambiguous(const Member& callee, const Expression& argument) {
+  const classfile::FieldType& type = callee.method->type->parameters[0];
+  return type.is_reference() && is_overloaded(api_.hierarchy(), *callee.owner, *callee.method)
+             ? cast(erased_type(type), argument)
+             : argument;
 }
 
 std::size_t Planner::variable(Slot::Kind kind, const ValueType& type) {

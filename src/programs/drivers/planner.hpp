@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program,
-// planner_values.cpp the values of the language and of the JDK, and planner_fitting.cpp what has to fit among them.
+// planner_values.cpp the values of the language and of the JDK, planner_fitting.cpp what has to fit among them, and
+// planner_results.cpp the calls after the method.
 #pragma once
 
 #include <optional>
@@ -10,6 +11,7 @@
 
 #include "array_shapes.hpp"
 #include "effects.hpp"
+#include "parameter_use.hpp"
 #include "script_builder.hpp"
 #include "sizes.hpp"
 #include "value_type.hpp"
@@ -45,6 +47,8 @@ class Planner {
   };
 
   [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
+  /// The arguments at this depth are those of a tested call.
+  [[nodiscard]] bool is_tested(Effort effort) const { return wish_.is_test && effort.depth == 0; }
   /// The first sample keeps the order. Unlike std::shuffle, this is the same with every C++ library.
   template <typename T>
   void shuffle(std::vector<T>& all, std::size_t kept) {
@@ -54,14 +58,18 @@ class Planner {
 
   // planner.cpp
   std::string obstacle_to_entry();
-  void add_last_call(const Expression& call);
   Value call(const Member& callee, const Object& on, Effort effort);
   Value argument(const Member& callee, std::size_t n, const ValueType& type, Effort effort);
+  /// Returns the arguments beside those of the declared type.
+  Alternatives other_arguments(const Member& callee, std::size_t n, const ValueType& type,
+                               Effort effort);
   /// A method without a receiver is static.
   Expression invocation(const classfile::MemberName& m, const Expression& receiver,
                         const std::vector<Expression>& arguments);
   Expression static_field(const classfile::ClassFile& c, const classfile::Field& f);
   Expression cast(const ValueType& type, Expression value);
+  /// Casts the only argument of a method if that has overloads.
+  Expression unambiguous(const Member& callee, const Expression& argument);
   std::size_t variable(Slot::Kind kind, const ValueType& type);
   Expression named(const ValueType& type, Expression value);
   std::string written(const std::string& internal_name);
@@ -103,7 +111,24 @@ class Planner {
   Value by_recipe(const ValueType& type, const classfile::MemberName& recipe, Effort effort);
   static bool is_collection(const ValueType& type);
 
+  // planner_results.cpp
+  void add_last_call(const Expression& call, const Object& on);
+  Expression add_result(const ValueType& type, Expression call);
+  /// Returns the methods of the type by which a caller runs the code of classes that are nested in the method's class.
+  std::vector<Member> hidden_methods(const ValueType& type);
+  void follow(const ValueType& type, const Expression& result, unsigned depth);
+  bool follow_by(const Member& method, const ValueType& type, const Expression& result,
+                 unsigned depth);
+  void require_element(const Object& iterator, const classfile::Method& m);
+  /// Gives a variable to an argument that the tested method may change.
+  Expression watched(const ValueType& type, Expression argument);
+  std::vector<Member> observers_of(const std::string& type);
+  void observe(const Object& object);
+
   // planner_fitting.cpp
+  const ParameterUse& parameter_use(const Member& callee, std::size_t n);
+  /// Returns an argument of the class that the method casts it to, or of the length that it fills or assumes.
+  Value fitting_value(const Member& callee, std::size_t n, ValueType type, Effort effort);
   /// Returns the sizes of a matrix argument whose rows are as long as the method assumes; none if it assumes nothing.
   std::vector<Lengths> assumed_lengths(const Member& callee, std::size_t n);
   /// The driver gives up if an array is shorter than the method assumes from another argument.
@@ -121,6 +146,9 @@ class Planner {
   std::string package_;
   std::mt19937 random_;
   ArrayShapes shapes_{api_};
+  std::map<std::pair<const classfile::Method*, std::size_t>, ParameterUse> parameter_uses_{};
+  std::vector<Expression> watched_{};
+  Value key_{};  // the first argument of the tested call
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first

@@ -10,6 +10,39 @@ namespace heapsum::programs {
 using classfile::FieldType;
 using classfile::Opcode;
 
+const ParameterUse& Planner::parameter_use(const Member& callee, std::size_t n) {
+  const auto [at, is_new] = parameter_uses_.try_emplace({callee.method, n});
+  if (is_new) at->second = use_of(*callee.owner, *callee.method, n);
+  return at->second;
+}
+
+Planner::Value Planner::fitting_value(const Member& callee, std::size_t n, ValueType type,
+                                      Effort effort) {
+  if (type.dimensions == 2) return array(type, effort, assumed_lengths(callee, n));
+  const bool is_raw = type.dimensions == 0 && type.name == classfile::kObject && !type.is_variable;
+  const bool has_raw_elements = is_collection(type) && type.arguments.empty();
+  const bool is_buffer = type.name.starts_with("java/nio/") && type.name.ends_with("Buffer");
+  if (api_.access() == Access::package ||
+      !(is_raw || has_raw_elements || is_buffer || type.dimensions == 1))
+    return value(type, effort);
+  const ParameterUse& use = parameter_use(callee, n);
+  if (use.filled > 0) {
+    Expression length{std::to_string(use.filled),
+                      "I",
+                      {{.kind = Operation::Kind::integer, .number = use.filled}}};
+    if (type.dimensions == 0)
+      return invocation({type.name, "allocate", "(I)" + type.descriptor()}, {}, {length});
+    --type.dimensions;
+    length.code.push_back({Operation::Kind::new_array, Opcode::nop, {{}, {}, type.descriptor()}});
+    return Expression{"new " + written(type) + "[" + length.text + "]", "[" + type.descriptor(),
+                      length.code};
+  }
+  if (has_raw_elements && !use.element_casts.empty()) type.arguments = {use.element_casts[0]};
+  if (is_raw && !use.casts.empty() && use.tests.empty() && callee.method->name != "equals")
+    if (Value expected = value(use.casts[0], effort)) return expected;
+  return value(type, effort);
+}
+
 std::vector<Planner::Lengths> Planner::assumed_lengths(const Member& callee, std::size_t n) {
   if (api_.access() == Access::package) return {};
   const ArrayShape& shape = shapes_.of(*callee.owner, *callee.method)[n];

@@ -39,10 +39,10 @@ std::size_t within(const jvm::Draw& draw, std::size_t least, std::size_t most) {
 
 class ChosenJava {
  public:
-  ChosenJava(const Script& script, const jvm::Draws& draws, Notation notation)
-      : script_(script), draws_(draws), notation_(notation) {}
+  ChosenJava(const Script& script, const jvm::Draws& draws, Notation notation, java::Style style)
+      : script_(script), draws_(draws), notation_(notation), style_(style) {}
 
-  std::vector<std::string> lines() && {
+  std::vector<JavaStatement> lines() && {
     add(script_.setup);
     add(script_.last);
     return std::move(lines_);
@@ -52,7 +52,9 @@ class ChosenJava {
   void add(const Block& block) {
     for (const Statement& s : block) switch (s.kind) {
         case Statement::Kind::assignment: assign(s); break;
-        case Statement::Kind::action: line(call(s.value.text)); break;
+        case Statement::Kind::action:
+          lines_.push_back({call(s.value.text), s.role, filled(s.value.text), s.value.descriptor});
+          break;
         case Statement::Kind::condition:
         case Statement::Kind::size: break;
         case Statement::Kind::choice: add(chosen_option(s, draws_)); break;
@@ -70,9 +72,8 @@ class ChosenJava {
   [[nodiscard]] std::string literal(std::size_t slot) const {
     const jvm::Draw draw = draw_of(draws_, slot);
     const auto type = *classfile::parse_field_descriptor(script_.slots[slot].descriptor);
-    if (!type.is_reference())
-      return java::literal(java::Primitive{type.kind, draw.bits}, java::Style::statement);
-    const std::string text = java::literal(draw.units, java::Style::statement);
+    if (!type.is_reference()) return java::literal(java::Primitive{type.kind, draw.bits}, style_);
+    const std::string text = java::literal(draw.units, style_);
     return draw.is_new_string ? "new String(" + text + ")" : text;
   }
 
@@ -86,7 +87,8 @@ class ChosenJava {
       line(value);
     } else {
       texts_[s.slot] = new_name(slot.type);
-      line(fmt::format("{} {} = {}", slot.type, texts_[s.slot], value));
+      lines_.push_back({fmt::format("{} {} = {}", slot.type, texts_[s.slot], value), s.role, value,
+                        slot.descriptor, texts_[s.slot]});
     }
   }
 
@@ -117,6 +119,7 @@ class ChosenJava {
         "short static super switch synchronized this throw throws transient true try void "
         "volatile while a b c d i java com org net ";
     std::string stem = type.substr(type.rfind('.') + 1);
+    if (stem.ends_with(']')) stem = stem.substr(0, stem.find('[')) + "s";
     for (std::size_t i = 0; i < stem.size() && stem[i] >= 'A' && stem[i] <= 'Z'; ++i)
       stem[i] = static_cast<char>(stem[i] - 'A' + 'a');
     const bool is_taken = kTaken.find(" " + stem + " ") != std::string_view::npos || stem == type ||
@@ -128,16 +131,15 @@ class ChosenJava {
     return name;
   }
 
-  void line(const std::string& text) {
-    lines_.push_back(notation_ == Notation::statements ? text + ";" : text);
-  }
+  void line(const std::string& text) { lines_.push_back({text}); }
 
   const Script& script_;
   const jvm::Draws& draws_;
   Notation notation_;
+  java::Style style_;
   std::map<std::size_t, std::string> texts_{};  // by slot: a variable's name, or an expression
   std::set<std::string> names_{};
-  std::vector<std::string> lines_{};
+  std::vector<JavaStatement> lines_{};
 };
 
 }  // namespace
@@ -170,7 +172,15 @@ jvm::Draws Driver::draws_in(const java::Scenario& scenario) const {
 }
 
 std::vector<std::string> Driver::java(const jvm::Draws& draws, Notation notation) const {
-  return ChosenJava(*script, draws, notation).lines();
+  std::vector<std::string> all;
+  for (const JavaStatement& s :
+       ChosenJava(*script, draws, notation, java::Style::statement).lines())
+    all.push_back(notation == Notation::statements ? s.text + ";" : s.text);
+  return all;
+}
+
+std::vector<JavaStatement> Driver::statements(const jvm::Draws& draws) const {
+  return ChosenJava(*script, draws, Notation::statements, java::Style::test).lines();
 }
 
 bool Driver::has_prefix(const jvm::Draws& draws) const {

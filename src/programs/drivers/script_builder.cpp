@@ -43,8 +43,8 @@ Expression ScriptBuilder::use(std::size_t slot) const {
           {{.kind = Operation::Kind::slot, .number = slot}}};
 }
 
-void ScriptBuilder::add(Statement::Kind kind, Expression value, std::size_t slot) {
-  block_.push_back({kind, std::move(value), slot});
+void ScriptBuilder::add(Statement::Kind kind, Expression value, std::size_t slot, Role role) {
+  block_.push_back({kind, std::move(value), slot, {}, role});
   ++statements_;
 }
 
@@ -86,7 +86,10 @@ bool ScriptBuilder::choose(const std::vector<Option>& options, std::size_t most)
   return true;
 }
 
-void ScriptBuilder::end_setup() { script_.setup = std::exchange(block_, {}); }
+void ScriptBuilder::end_setup() {
+  script_.setup = std::exchange(block_, {});
+  statements_ = 0;
+}
 
 Script ScriptBuilder::take(std::optional<std::size_t> receiver) {
   script_.last = std::move(block_);

@@ -20,7 +20,7 @@ class ScriptBuilder {
   Expression parameter(const std::string& descriptor);
   std::size_t add_slot(Slot slot);
   [[nodiscard]] Expression use(std::size_t slot) const;
-  void add(Statement::Kind kind, Expression value, std::size_t slot = 0);
+  void add(Statement::Kind kind, Expression value, std::size_t slot = 0, Role role = Role::setup);
   void repeat(Expression call);
   /// Runs the option. Its parameters belong to the prefix.
   bool in_prefix(const Option& option);

@@ -34,11 +34,7 @@ class CheckText {
       : f_(f), style_(style), ink_(style.color), out_(out) {}
 
   void write() {
-    for (const auto* all : {&f_.defects, &f_.unconfirmed})
-      for (const Defect& d : *all) {
-        defect(d);
-        out_ << '\n';
-      }
+    defects();
     if (style_.verbose) write_proved(f_.grounds, out_);
     for (const FoundInvariants& i : f_.invariants) found(i);
     methods();
@@ -73,6 +69,28 @@ class CheckText {
   }
 
  private:
+  /// Bugs come first. Where the defects with other labels are many, each takes one line.
+  void defects() {
+    constexpr std::size_t kFewOthers = 5;
+    std::vector<const Defect*> in_full, others;
+    for (const Defect& d : f_.defects)
+      (d.label.value_or(Label::bug) == Label::bug ? in_full : others).push_back(&d);
+    if (others.size() <= kFewOthers || style_.verbose || style_.trace) {
+      in_full.insert(in_full.end(), others.begin(), others.end());
+      others.clear();
+    }
+    for (const Defect& d : f_.unconfirmed) in_full.push_back(&d);
+    for (const Defect* d : in_full) {
+      defect(*d);
+      out_ << '\n';
+    }
+    for (const Defect* d : others)
+      fmt::print(out_, "{}: {}: {}: {} [{}]\n", ink_.bold(place(d->where)), ink_.bad("error"),
+                 title(*d), d->where.text, word(*d->label));
+    if (!others.empty())
+      fmt::print(out_, "-v shows the counterexamples of these {} defects.\n\n", others.size());
+  }
+
   std::string in_color(Verdict v) const {
     const std::string text = word(v);
     if (v == Verdict::safe || v == Verdict::within_bounds) return ink_.good(text);
@@ -265,7 +283,9 @@ class CheckText {
       return static_cast<std::size_t>(std::ranges::count_if(f_.defects, is));
     };
     const std::size_t by_calls = count([](const Defect& d) { return !d.made_by.empty(); });
-    const std::size_t asked = by_calls + count([](const Defect& d) { return !d.not_made.empty(); });
+    const std::size_t asked = by_calls + count([](const Defect& d) {
+                                return !d.not_made.empty() || d.label == Label::unreached_state;
+                              });
     if (asked == 0) return;
     fmt::print(out_, "{}: {} reached by calls\n",
                counted(asked, "defect that needs an object", "defects that need objects"),

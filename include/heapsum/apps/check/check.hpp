@@ -30,6 +30,8 @@ class Job;
 
 namespace heapsum::check {
 
+class Callers;
+
 struct Settings {
   task::Settings how{};
   /// They are raised where they leave something out, until nothing is left out or the time is over, and briefly after a defect.
@@ -51,6 +53,11 @@ struct Settings {
   /// Gets each defect once, as soon as it is confirmed. One call at a time.
   std::function<void(const report::Defect&)> on_defect{};
   bool has_second_opinion = false;  // of a JVM in the sandbox, on each method without a defect
+  Callers* callers = nullptr;       // null: only `calls` searches for calls
+  bool admits_all_calls =
+      false;  // no option restricts the inputs, so a failure of any calls is a counterexample
+  /// Only a new defect with one of these labels is a violation; unset: any defect is.
+  std::optional<std::set<report::Label>> failing{};
 };
 
 /// What is wrong with the settings for one of the targets, ready to print; empty: nothing.

@@ -10,12 +10,15 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
+#include <heapsum/apps/check/callers.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/project.hpp>
+#include <heapsum/programs/target_list.hpp>
 #include <heapsum/report/scan.hpp>
 #include <heapsum/task/methods.hpp>
 
@@ -38,11 +41,15 @@ struct Settings {
   // One call at a time each.
   task::OnProgress on_progress{};
   std::function<void(const report::Defect&)> on_bug{};
+  std::set<programs::Entry> methods{};  // to start in, if callers can; empty: all of the project
 };
 
 /// The timeout counts from `begin`.
 report::ScanFindings scanned(const programs::Project& project, const Settings& settings,
                              task::Clock::time_point begin, cluster::Job* job = nullptr);
+
+/// Returns brief scans of the methods of a Java list, for `check`. They take a part of the budget, whose timeout counts from now.
+std::unique_ptr<check::Callers> callers_of(const programs::TargetList& list, Settings settings);
 
 enum class JUnit : std::uint8_t { four, five };
 

@@ -56,6 +56,9 @@ struct Test {
   Ran ran;
   Collections collections = Collections::by_fields;
   std::optional<java::Sequence> sequence{};  // the test makes these calls in place of the entry
+  /// Only beside tests by calls: what a JVM saw it take, as in jvm::TestRun, and whether it goes into the class with reflection.
+  std::set<std::string> goals{};
+  bool is_forged = false;
   [[nodiscard]] bool is_defect() const { return ran.kind != semantics::OutcomeKind::returned; }
 };
 

@@ -9,6 +9,7 @@
 // Read next: src/apps/testgen/method.cpp (choice), java/junit.cpp and javalite.cpp (writing).
 #pragma once
 
+#include <memory>
 #include <ostream>
 #include <string>
 #include <utility>
@@ -17,7 +18,7 @@
 #include <heapsum/apps/testgen/test.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/target.hpp>
+#include <heapsum/programs/target_list.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 #include <heapsum/task/task.hpp>
@@ -59,10 +60,21 @@ struct MethodTests {
   std::set<Branch> feasible;             // what some path takes
   std::vector<std::string> reasons;      // why not every path was seen
   std::vector<std::string> unconfirmed;  // of which paths there is no test, and why
+  explore::Stop stop = explore::Stop::finished;
 };
 
+/// The tests that build their inputs by calls. The tests of paths then only add what these do not reach.
+struct CallTests;
+
+/// Searches within a part of the time and the work. Returns null for Javalite, where the settings or assumptions speak of paths, and
+/// where the program may not or cannot run.
+std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
+                                          const programs::Targets& targets,
+                                          const Settings& settings);
+
 /// The tests of each target, in order. The bounds fit each target (task::bounds_of).
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings);
+std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings,
+                                  const CallTests* calls = nullptr);
 
 /// A test of each input that somebody else has found, of a target with these. Where the entry makes so many steps there is none.
 MethodTests tests_of_inputs(const programs::Target& target,
@@ -81,10 +93,11 @@ struct WrittenTests {
 /// from `methods`. Errors are ready to print.
 Result<WrittenTests, std::string> written(const programs::Targets& targets,
                                           std::vector<MethodTests>& methods,
-                                          const Settings& settings);
+                                          const Settings& settings, CallTests* calls = nullptr);
 
 /// What was done, for people.
 void write_text(const programs::Targets& targets, const std::vector<MethodTests>& methods,
-                const WrittenTests& written, const Settings& settings, std::ostream& out);
+                const WrittenTests& written, const Settings& settings, std::ostream& out,
+                const CallTests* calls = nullptr);
 
 }  // namespace heapsum::testgen

@@ -10,6 +10,7 @@
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
 
+#include "calls/call_tests.hpp"
 #include "java_test.hpp"
 
 namespace heapsum::testgen {
@@ -51,20 +52,33 @@ std::set<std::string> with_statics(const JavaMethod& m, JavaView& view) {
 
 class ClassWriter {
  public:
-  ClassWriter(classfile::ClassPath& classes, const std::string& subject, const Settings& settings)
-      : view_(classes, package_of(subject)), subject_(subject), settings_(settings) {
+  ClassWriter(classfile::ClassPath& classes, const std::string& subject, const Settings& settings,
+              const CallTests* calls)
+      : view_(classes, package_of(subject)), subject_(subject), settings_(settings), calls_(calls) {
     is_test_imported_ = view_.file(folder() + "Test") == nullptr;
   }
 
   JavaTests all(const std::vector<JavaMethod>& methods) {
     JavaTests tests;
-    for (const bool defects : {false, true}) file(methods, defects, tests);
+    if (calls_ != nullptr)
+      for (const CallTest& t : calls_->tests)
+        files_[t.is_defect ? Kind::defects : Kind::returning].tests.push_back(t.source);
+    for (const JavaMethod& m : methods)
+      for (const Test& t : m.tests) add(m, t, tests);
+    for (const auto& [kind, content] : files_) tests.files.push_back(file(methods, kind, content));
     if (uses_reflection_)
       tests.files.push_back({folder() + view_.helper() + ".java", helper(), {}});
     return tests;
   }
 
  private:
+  enum class Kind : std::uint8_t { returning, defects, forged };
+  using Stubs = std::map<std::string, Stub>;  // by their name in the file
+  struct Content {
+    std::vector<java::TestMethod> tests{};
+    Stubs stubs{};
+  };
+
   [[nodiscard]] std::string folder() const {
     const std::string package = package_of(subject_);
     return package.empty() ? "" : package + "/";
@@ -74,42 +88,45 @@ class ClassWriter {
     return "// Made by heapsum testgen.\n" + java::package_lines(subject_) + source;
   }
 
-  void file(const std::vector<JavaMethod>& methods, bool defects, JavaTests& into) {
-    java::TestClass source = head(defects);
-    stubs_.clear();
-    for (const JavaMethod& m : methods)
-      for (const Test& t : m.tests)
-        if (t.is_defect() == defects) add(m, t, source, into);
-    if (source.tests.empty()) return;
-    source.before = fmt::format("\n{}{}", with_assertions(), before(methods));
-    for (const auto& [stub_name, stub] : stubs_) source.after += stub_class(stub, view_);
+  SourceFile file(const std::vector<JavaMethod>& methods, Kind kind, const Content& content) {
+    java::TestClass source = head(kind);
+    source.tests = content.tests;
+    source.before = fmt::format("\n{}{}", with_assertions(),
+                                calls_ == nullptr || kind == Kind::forged ? before(methods) : "");
+    for (const auto& [stub_name, stub] : content.stubs) source.after += stub_class(stub, view_);
     SourceFile file{source.name + ".java", java::source_of(source), {}};
     for (const java::TestMethod& test : source.tests) file.tests.push_back(test.name);
-    into.files.push_back(std::move(file));
+    return file;
   }
 
-  void add(const JavaMethod& m, const Test& t, java::TestClass& source, JavaTests& into) {
+  void add(const JavaMethod& m, const Test& t, JavaTests& into) {
     JavaScene scene(*m.names, view_);
     scene.collections = t.collections;
     scene.is_defect = t.is_defect();
     const std::string name = method_name(m, t);
     const auto lines = test_lines(scene, *m.target, t, settings_);
-    const std::string wrong = lines ? with_stubs(scene) : lines.error();
+    Kind kind = t.is_defect() ? Kind::defects : Kind::returning;
+    // Only reflection restores static fields.
+    if (calls_ != nullptr && (scene.uses_reflection || !with_statics(m, view_).empty()))
+      kind = Kind::forged;
+    const std::string wrong = lines ? with_stubs(scene, files_[kind].stubs) : lines.error();
     if (!wrong.empty()) {
       into.wrong.emplace(name, wrong);
       return;
     }
     uses_reflection_ = uses_reflection_ || scene.uses_reflection;
-    source.tests.push_back({name, comment(t), lines.value()});
+    if (kind == Kind::forged) into.forged.insert(name);
+    files_[kind].tests.push_back(
+        {name, calls_ == nullptr ? comment(t) : std::vector<std::string>(), lines.value()});
   }
 
   /// The file has the stubs of the scene too; or why it cannot.
-  std::string with_stubs(const JavaScene& scene) {
+  static std::string with_stubs(const JavaScene& scene, Stubs& stubs) {
     for (const auto& [name, stub] : scene.stubs)
-      if (const auto at = stubs_.find(name); at != stubs_.end() && at->second.of != stub.of)
+      if (const auto at = stubs.find(name); at != stubs.end() && at->second.of != stub.of)
         return fmt::format("two types have {}s", name);
     for (const auto& [name, stub] : scene.stubs) {
-      const auto [at, added] = stubs_.try_emplace(name, stub);
+      const auto [at, added] = stubs.try_emplace(name, stub);
       if (!added) at->second = both(at->second, stub);
     }
     return {};
@@ -131,7 +148,10 @@ class ClassWriter {
     return lines;
   }
 
-  [[nodiscard]] const char* what_there_are() const {
+  [[nodiscard]] const char* what_there_are(Kind kind) const {
+    if (kind == Kind::forged)
+      return "no calls were found for these inputs, so they may be impossible";
+    if (calls_ != nullptr) return "the tests record what the class does today";
     switch (settings_.inputs) {
       case Inputs::of_paths: break;
       case Inputs::drawn: return "one test for each input that was drawn";
@@ -140,19 +160,24 @@ class ClassWriter {
     return "one test for each path through a method";
   }
 
-  [[nodiscard]] java::TestClass head(bool defects) const {
+  [[nodiscard]] java::TestClass head(Kind kind) const {
+    const bool defects = kind == Kind::defects;
     const bool is_four = settings_.junit == JUnit::four;
-    const std::string what = !defects ? what_there_are()
+    const std::string what = !defects ? what_there_are(kind)
                              : settings_.defects == Expected::exception
                                  ? "each test shows a defect, and passes while it is there"
                                  : "each test shows a defect, and fails while it is there";
     using Imports = java::TestClass::Imports;
-    return {.name = folder() + simple_name(subject_) + (defects ? "DefectTest" : "Test"),
+    return {.name = folder() + simple_name(subject_) + (kind == Kind::forged ? "Reflection" : "") +
+                    (defects ? "DefectTest" : "Test"),
             .comment = fmt::format("Made by heapsum testgen for {}: {}.",
                                    classfile::java_name(subject_), what),
             .version = is_four ? java::JUnit::four : java::JUnit::five,
             .imports = is_test_imported_ ? Imports::assertions_and_test : Imports::assertions,
-            .is_public = is_four};
+            .is_public = is_four,
+            .annotation = calls_ == nullptr
+                              ? ""
+                              : R"(@SuppressWarnings({"rawtypes", "unchecked", "deprecation"}))"};
   }
 
   /// Without them no test of a contract could fail.
@@ -175,17 +200,19 @@ class ClassWriter {
     for (const std::string& c : classes) literals.push_back(scene.class_literal(c));
     const bool is_four = settings_.junit == JUnit::four;
     return fmt::format(
-        "  @org.junit.{}\n  {}void restoreStaticFields() {{\n    {}.restore({});\n  }}\n",
-        is_four ? "Before" : "jupiter.api.BeforeEach", is_four ? "public " : "", view_.helper(),
-        fmt::join(literals, ", "));
+        "  @org.junit.{}\n  @org.junit.{}\n  {}void restoreStaticFields() {{\n    "
+        "{}.restore({});\n  }}\n",
+        is_four ? "Before" : "jupiter.api.BeforeEach", is_four ? "After" : "jupiter.api.AfterEach",
+        is_four ? "public " : "", view_.helper(), fmt::join(literals, ", "));
   }
 
   JavaView view_;
   std::string subject_;
   const Settings& settings_;
+  const CallTests* calls_;
   bool uses_reflection_ = false;
-  bool is_test_imported_ = true;         // the import would hide a class Test of the package
-  std::map<std::string, Stub> stubs_{};  // of one file, by their name there
+  bool is_test_imported_ = true;  // the import would hide a class Test of the package
+  std::map<Kind, Content> files_{};
 };
 
 }  // namespace
@@ -197,8 +224,9 @@ std::string method_name(const JavaMethod& method, const Test& test) {
 }
 
 JavaTests write_junit(classfile::ClassPath& classes, const std::string& subject,
-                      const std::vector<JavaMethod>& methods, const Settings& settings) {
-  return ClassWriter(classes, subject, settings).all(methods);
+                      const std::vector<JavaMethod>& methods, const Settings& settings,
+                      const CallTests* calls) {
+  return ClassWriter(classes, subject, settings, calls).all(methods);
 }
 
 }  // namespace heapsum::testgen

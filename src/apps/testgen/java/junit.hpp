@@ -28,14 +28,16 @@ struct SourceFile {
 struct JavaTests {
   std::vector<SourceFile> files;             // the helper's last, if there is one
   std::map<std::string, std::string> wrong;  // tests that cannot be written, and why
+  std::set<std::string> forged{};            // tests that use reflection
 };
 
 /// The name of the method that a test becomes.
 std::string method_name(const JavaMethod& method, const Test& test);
 
 /// Tests of methods of one class, by internal name. Of the settings it uses the version, what defects should do, and the source
-/// of the inputs.
+/// of the inputs. Beside tests by calls, those with reflection get a class of their own.
 JavaTests write_junit(classfile::ClassPath& classes, const std::string& subject,
-                      const std::vector<JavaMethod>& methods, const Settings& settings);
+                      const std::vector<JavaMethod>& methods, const Settings& settings,
+                      const CallTests* calls);
 
 }  // namespace heapsum::testgen

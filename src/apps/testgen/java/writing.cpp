@@ -10,6 +10,7 @@
 
 #include <heapsum/base/files.hpp>
 
+#include "calls/call_tests.hpp"
 #include "junit.hpp"
 #include "junit_run.hpp"
 
@@ -22,8 +23,8 @@ namespace fs = std::filesystem;
 class JavaWriting {
  public:
   JavaWriting(const programs::Targets& targets, std::vector<MethodTests>& methods,
-              const Settings& settings)
-      : targets_(targets), methods_(methods), settings_(settings) {}
+              const Settings& settings, CallTests* calls)
+      : targets_(targets), methods_(methods), settings_(settings), calls_(calls) {}
 
   Result<WrittenTests, std::string> run() {
     name_all();
@@ -36,6 +37,7 @@ class JavaWriting {
       fall_back(tests.wrong, [](std::size_t) { return Collections::by_fields; });
       tests = write();
     }
+    if (calls_ != nullptr) tests = beside_calls(tests);
     leave_out(tests.wrong);
     for (const SourceFile& f : tests.files) written_.generated += f.tests.size();
     if (settings_.running == Running::yes && !tests.files.empty())
@@ -55,6 +57,22 @@ class JavaWriting {
     return {&targets_.methods[m].program, &*targets_.methods[m].java, {}, &targets_.methods[m]};
   }
 
+  JavaTests beside_calls(const JavaTests& all) {
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      for (Test& t : methods_[m].tests)
+        t.is_forged = all.forged.contains(name(m, t)) || all.wrong.contains(name(m, t));
+    keep_additions(targets_, *calls_, settings_, methods_);
+    std::map<std::string, int> seen;
+    const auto number = [&](const std::string& name) {
+      const int n = ++seen[name];
+      return n == 1 ? "" : fmt::format("_{}", n);
+    };
+    for (CallTest& t : calls_->tests) t.source.name += number(t.source.name);
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      for (Test& t : methods_[m].tests) t.name += number(name(m, t));
+    return write();
+  }
+
   /// Overloaded methods have one name: their tests are told apart as well.
   void name_all() {
     std::map<std::string, int> seen;
@@ -69,11 +87,14 @@ class JavaWriting {
       all.push_back(view(m));
       all.back().tests = methods_[m].tests;
     }
-    return write_junit(targets_.java->classes(), targets_.java->name(), all, settings_);
+    return write_junit(targets_.java->classes(), targets_.java->name(), all, settings_, calls_);
   }
 
   void leave_out(const std::map<std::string, std::string>& tests) {
     for (const auto& [test, why] : tests) written_.left_out.push_back(test + ": " + why);
+    if (calls_ != nullptr)
+      std::erase_if(calls_->tests,
+                    [&](const CallTest& t) { return tests.contains(t.source.name); });
     drop(methods_, tests, [this](std::size_t m, const Test& t) { return name(m, t); });
   }
 
@@ -96,6 +117,10 @@ class JavaWriting {
       for (const Test& t : methods_[m].tests)
         if (t.is_defect() && all.erase(name(m, t)) == 0)
           all.emplace(name(m, t), "it does not fail");
+    if (calls_ == nullptr) return all;
+    for (const CallTest& t : calls_->tests)
+      if (t.is_defect && all.erase(t.source.name) == 0)
+        all.emplace(t.source.name, "it does not fail");
     return all;
   }
 
@@ -145,6 +170,7 @@ class JavaWriting {
   const programs::Targets& targets_;
   std::vector<MethodTests>& methods_;
   const Settings& settings_;
+  CallTests* calls_;
   WrittenTests written_{};
 };
 
@@ -152,8 +178,8 @@ class JavaWriting {
 
 Result<WrittenTests, std::string> write_java_tests(const programs::Targets& targets,
                                                    std::vector<MethodTests>& methods,
-                                                   const Settings& settings) {
-  return JavaWriting(targets, methods, settings).run();
+                                                   const Settings& settings, CallTests* calls) {
+  return JavaWriting(targets, methods, settings, calls).run();
 }
 
 }  // namespace heapsum::testgen

@@ -40,7 +40,8 @@ report::ScanFindings scan_with_progress(const programs::Project& project, scan::
 
 void write_scan_report(const report::ScanFindings& found, const options::Scan& options,
                        const OpenReport<ScanFormat>& to) {
-  const report::ScanStyle style{options.shown, in_color(options.color, to.file), options.verbose};
+  const report::ScanStyle style{options.labels.shown, in_color(options.color, to.file),
+                                options.verbose};
   if (options.quiet && to.is_printed_text()) return;
   switch (to.kind) {
     case ScanFormat::text: return report::write_text(found, style, to.out->stream());
@@ -70,16 +71,17 @@ int finish_baseline(const report::ScanFindings& found, const options::Scan& opti
                     int code) {
   if (code != kDone)
     return complain(fmt::format("heapsum: warning: the scan is incomplete, so {} is not written\n",
-                                options.new_baseline),
+                                options.labels.new_baseline),
                     code);
-  report::write_baseline(found, {options.shown}, out.stream());
+  report::write_baseline(found, {options.labels.shown}, out.stream());
   return out.finish() ? kDone : kUsage;
 }
 
 int scan_exit_code(const report::ScanFindings& found, const options::Scan& options) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   const auto is_found = [&](report::Label label) { return found.count(label) > 0; };
-  if (options.new_baseline.empty() && std::ranges::any_of(options.failing, is_found)) return kFound;
+  if (options.labels.new_baseline.empty() && std::ranges::any_of(options.labels.failing, is_found))
+    return kFound;
   if (found.has_jvm_failed) return kInconclusive;
   return std::ranges::any_of(found.methods, &report::ScannedMethod::is_called) ? kDone
                                                                                : kInconclusive;
@@ -97,8 +99,8 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
                     options.what.program),
         kBadInput);
   scan::Settings how = options.how;
-  if (!options.baseline.empty()) {
-    auto known = report::read_baseline(options.baseline);
+  if (!options.labels.baseline.empty()) {
+    auto known = report::read_baseline(options.labels.baseline);
     if (!known) return complain(known.error(), kBadInput);
     how.baseline = std::move(known).value();
   }
@@ -108,15 +110,15 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (!project) return complain(project.error(), kBadInput);
   std::vector<std::string> inputs = what.more;
-  inputs.insert(inputs.end(), {what.program, options.baseline});
+  inputs.insert(inputs.end(), {what.program, options.labels.baseline});
   const auto reports = open_reports(options, inputs);
   if (!reports) return complain(reports.error(), kUsage);
   if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
       !why.empty())
     return complain(why, kUsage);
   inputs.pop_back();
-  allow_update(options.baseline);
-  const auto baseline = open_output(options.new_baseline, inputs);
+  allow_update(options.labels.baseline);
+  const auto baseline = open_output(options.labels.new_baseline, inputs);
   if (!baseline) return complain(baseline.error(), kUsage);
   for (const programs::LeftOut& c : project.value()->unreadable())
     fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
@@ -134,8 +136,9 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   };
   const bool has_tests = options.tests.empty() || try_writing(write_tests);
   if (code != kFound && !(has_reports && has_tests)) code = kUsage;
-  return options.new_baseline.empty() ? code
-                                      : finish_baseline(found, options, *baseline.value(), code);
+  return options.labels.new_baseline.empty()
+             ? code
+             : finish_baseline(found, options, *baseline.value(), code);
 }
 
 }  // namespace heapsum::cli

@@ -7,13 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The runs of one driver. An input that takes a new edge joins the corpus, from which later inputs are mutated. */
 final class Campaign {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
-  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, THOROUGH = 200_000;
+  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
   private final Method main;
   private final List<Trial> corpus = new ArrayList<>();
@@ -22,6 +23,9 @@ final class Campaign {
   private final Map<String, Trial> failures = new LinkedHashMap<>();
   /** The parameters whose ordinary values are positive. */
   private final Set<Integer> positive = new HashSet<>();
+  private final List<String> pooled = new ArrayList<>();
+  /** So many runs may still join the pool without a new goal. */
+  private int spare;
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
@@ -30,7 +34,8 @@ final class Campaign {
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
 
-  Campaign(Method main) {
+  Campaign(Method main, int spare) {
+    this.spare = spare;
     this.main = main;
   }
 
@@ -66,11 +71,41 @@ final class Campaign {
       // A loop over a large number is mostly just long, so only a thorough search has it examined.
       boolean isExplained = isCostly && last.hasLargeValue() && (most < THOROUGH || !Trial.ENDLESS.equals(last.failure));
       if (last.isBuilt && !isStopped && !isExplained) record(last);
+      if (Branches.measured != null && last.isBuilt && !isStopped) pool(last, method, n % 8 == 0);
       isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
     }
     if (witness != null)
       for (Value v : witness.drawn.values())
         if (v.text.length() > 1 && accepted.size() < MOST_ACCEPTED && !accepted.contains(v.text)) accepted.add(v.text);
+  }
+
+  /** Adds the latest run to the pool if it meets a new goal, with the most ordinary values that still do. */
+  private void pool(Trial trial, String method, boolean mayBeSpare) throws IllegalAccessException {
+    if (mayBeSpare && trial.isRepeatable() && spare-- > 0) addToPool(trial, Set.of());
+    if (Pool.isRepeated(trial, method)) return;
+    Set<String> fresh = Pool.goalsOf(trial, method);
+    fresh.removeAll(Pool.MET);
+    if (fresh.isEmpty()) return;
+    long before = work;
+    work = WORK_OF_SHRINKING - WORK_OF_POOLING;
+    Trial least = run(least(trial, other -> Pool.goalsOf(other, method).containsAll(fresh)).drawn, null, Trial.FUEL);
+    work = before;
+    Set<String> goals = Pool.goalsOf(least, method);
+    if (Pool.MET.addAll(goals)) addToPool(least, goals);
+  }
+
+  private synchronized void addToPool(Trial trial, Set<String> goals) {
+    pooled.add(Pool.written(trial, goals));
+  }
+
+  void offer(String method, Map<Integer, Value> given) throws IllegalAccessException {
+    pool(run(given, null, Trial.FUEL), method, false);
+  }
+
+  /** The observers need fuel too. */
+  void repeat(String method, Map<Integer, Value> given) throws IllegalAccessException {
+    Trial trial = run(given, null, 10 * Trial.FUEL);
+    if (trial.isRepeatable()) addToPool(trial, Pool.goalsOf(trial, method));
   }
 
   private synchronized void keep(Trial trial) {
@@ -120,16 +155,23 @@ final class Campaign {
     for (String slot : positiveSlots) positive.add(Integer.valueOf(slot));
     Trial best = run(given, null, Trial.FUEL);
     if (best.key() == null) return;
-    for (Trial before = null; before != best; ) {
-      before = best;
-      for (Integer slot : before.drawn.keySet())
-        for (Trial next = best; next != null; next = simplified(best, slot)) best = next;
-    }
+    String key = best.key();
+    best = least(best, other -> key.equals(other.key()));
     if (best.isWithoutEnd()) best = run(best.drawn, null, LONG_FUEL);
     if (best.isBuilt) record(best);
   }
 
+  private Trial least(Trial best, Predicate<Trial> isAlike) throws IllegalAccessException {
+    for (Trial before = null; before != best; ) {
+      before = best;
+      for (Integer slot : before.drawn.keySet())
+        for (Trial next = best; next != null; next = simplified(best, slot, isAlike)) best = next;
+    }
+    return best;
+  }
+
   private double oddity(Integer slot, Value v) {
+    if (Branches.measured != null) return v.oddityInTest();
     return v.oddity() + (positive.contains(slot) && !(v.number() > 0) ? ODDITY_OF_ZERO : 0);
   }
 
@@ -139,7 +181,7 @@ final class Campaign {
     return all;
   }
 
-  private Trial simplified(Trial trial, Integer slot) throws IllegalAccessException {
+  private Trial simplified(Trial trial, Integer slot, Predicate<Trial> isAlike) throws IllegalAccessException {
     Value old = trial.drawn.get(slot);
     for (Value simpler : old == null ? List.<Value>of() : old.simpler()) {
       if (oddity(slot, simpler) >= oddity(slot, old)) continue;
@@ -155,7 +197,7 @@ final class Campaign {
       for (Map<Integer, Value> values : alone.equals(together) ? List.of(alone) : List.of(alone, together)) {
         if (work > WORK_OF_SHRINKING || isStopped) return null;
         Trial other = run(values, null, Trial.FUEL);
-        if (trial.key().equals(other.key()) && oddity(other) < oddity(trial)) return other;
+        if (isAlike.test(other) && oddity(other) < oddity(trial)) return other;
       }
     }
     return null;
@@ -177,6 +219,7 @@ final class Campaign {
     all.append(' ').append(strings.size());
     int number = 0;
     for (String text : strings) all.append(' ').append(number++).append(' ').append(Value.of(text));
+    all.append(' ').append(pooled.size()).append(String.join("", pooled));
     for (Trial failure : failures.values()) failure.writeFailure(all);
     return all.toString();
   }

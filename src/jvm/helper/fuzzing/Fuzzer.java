@@ -36,6 +36,7 @@ final class Fuzzer implements Runnable {
   private final Map<Integer, Value> given = new HashMap<>();
   private final List<String> strings = new ArrayList<>();
   private String[] request;
+  private int spare;
   private volatile Campaign campaign;
   private volatile String refusal;
 
@@ -52,9 +53,10 @@ final class Fuzzer implements Runnable {
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       if (name.equals(Probes.Hit.class.getName())) return Probes.Hit.class;
       if (name.equals(Trial.Draw.class.getName())) return Trial.Draw.class;
+      if (name.equals(Branches.class.getName())) return Branches.class;
       if (driver.containsKey(name)) return define(name, driver.get(name), null);
       URL file = fileOf(name);
-      return define(name, probed(name, file), file);
+      return define(name, Branches.marked(name, probed(name, file)), file);
     }
 
     private byte[] probed(String name, URL file) throws ClassNotFoundException {
@@ -94,7 +96,9 @@ final class Fuzzer implements Runnable {
         case "class" -> driver.put(request[1].replace('/', '.'), HexFormat.of().parseHex(request[2]));
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
         case "string" -> strings.add(Value.parse("0", request[1]).text);
+        case "spare" -> spare = Integer.parseInt(request[1]);
         case "reset" -> reset();
+        case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
         default -> {
           String number = request[request.length - 1];
           request[request.length - 1] = "";
@@ -110,6 +114,7 @@ final class Fuzzer implements Runnable {
     if (classes != null) classes.close();
     classes = null;
     Probes.forgetProbes();
+    Pool.clear();
     System.setProperties((Properties) PROPERTIES.clone());
     Locale.setDefault(LOCALE);
     TimeZone.setDefault(null);
@@ -150,8 +155,10 @@ final class Fuzzer implements Runnable {
     try {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
-      campaign = new Campaign(main);
+      campaign = new Campaign(main, spare);
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
+      else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
+      else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
           Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);
     } catch (Throwable e) {

@@ -25,6 +25,12 @@ final class Trial {
   boolean isBuilt = true;
   /** The class of the exception, ENDLESS, or null. */
   String failure;
+  /** The results of the tested calls and of the observers, if the driver has these. */
+  final List<Value> seen = new ArrayList<>();
+  /** The first tested call has a result that is not the default of its type. */
+  boolean isTelling;
+  private boolean isFatal;
+  private int results;
   /** The innermost frame comes first. */
   private List<StackTraceElement> stack = List.of();
 
@@ -50,6 +56,16 @@ final class Trial {
     public static float nextF(int slot) { return (float) current.draw(slot, 'F').number(); }
     public static double nextD(int slot) { return current.draw(slot, 'D').number(); }
     public static String nextL(int slot) { return current.draw(slot, 'L').text.intern(); }
+
+    public static void begin() { Branches.begin(); }
+    public static void end() { Branches.end(); }
+    public static void note(Object result) { current.isTelling |= current.results++ == 0 && Observation.isTelling(result); }
+    public static void seeNothing() { current.seen.add(Observation.NOTHING); }
+
+    public static void see(Object result) {
+      note(result);
+      current.seen.add(Observation.of(result));
+    }
   }
 
   /** Runs the driver. A value that is not given comes from the generator, and is 0 or empty without one. */
@@ -90,6 +106,7 @@ final class Trial {
     isBuilt = !thrown.getClass().getName().startsWith("heapsum.");
     if (!isBuilt) return;
     failure = thrown.getClass().getName();
+    isFatal = thrown instanceof VirtualMachineError || thrown instanceof LinkageError;
     stack = Arrays.asList(thrown.getStackTrace());
     if (thrown instanceof StackOverflowError) findRecursion();
   }
@@ -137,6 +154,18 @@ final class Trial {
     if (inner == null) return null;
     return failure + inner.getClassName() + inner.getMethodName()
         + (isWithoutEnd() ? "" : inner.getLineNumber() + " " + outer.getLineNumber());
+  }
+
+  /** The run returns soon, or the program throws something that a test can expect. */
+  boolean isRepeatable() {
+    return isBuilt && !isFatal && !isWithoutEnd() && (failure == null || key() != null);
+  }
+
+  /** Returns the innermost frame of the failure in the measured class, or null. */
+  StackTraceElement measuredFrame() {
+    for (StackTraceElement frame : stack)
+      if (Branches.isMeasured(frame.getClassName())) return frame;
+    return null;
   }
 
   boolean hasLargeValue() {

@@ -57,6 +57,13 @@ final class Value {
     return all + (bits < 0 ? 3 : 0) + (number() == Math.rint(number()) ? 0 : 4);
   }
 
+  /** 0, 1 and equal values hide faults from a test, so it keeps any other small number, and any short word. */
+  double oddityInTest() {
+    if (kind == CHOICE || kind == 'Z' || kind == 'C') return oddity();
+    if (kind == 'L') return text.length() <= 4 && oddity() <= 1.5 * text.length() ? 0 : oddity();
+    return number() >= 2 && number() <= 16 ? 0 : 1 + oddity();
+  }
+
   private static double oddity(char c) {
     return c == 'a' ? 0 : c == '1' ? 0.1 : c >= ' ' && c < 127 ? 0.5 : 2;
   }

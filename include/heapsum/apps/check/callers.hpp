@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The knowledge that `check` takes from `scan`: the bugs that call sequences reach, and the defects that a baseline has.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include <heapsum/programs/project.hpp>
+#include <heapsum/report/check.hpp>
+
+namespace heapsum::check {
+
+struct ReachedBug {
+  programs::Entry entry;  // the method of the call that fails
+  report::Defect defect;  // with its calls, and the name of its file without a folder
+};
+
+class Callers {
+ public:
+  virtual ~Callers() = default;
+
+  /// Runs seeded calls of all methods in the sandbox, unless it has done so.
+  virtual void sample() = 0;
+  /// Searches these methods for longer, and with the solver.
+  virtual void search(const std::set<programs::Entry>& methods) = 0;
+  [[nodiscard]] virtual const std::vector<ReachedBug>& bugs() const = 0;
+  /// Sets `fingerprint` and `is_known`.
+  virtual void mark_known(const std::vector<report::Defect*>& defects) const = 0;
+};
+
+}  // namespace heapsum::check

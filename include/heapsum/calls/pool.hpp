@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// A pool of call sequences for one class. The planner of programs/drivers writes them, chance and the solver choose their values,
+// and a JVM says which goals they meet. A sequence joins the pool if it meets a new goal.
+//
+// A deterministic program gets the same pool for the same requests. One thread at a time may use it.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <heapsum/calls/branches.hpp>
+#include <heapsum/jvm/fuzzer.hpp>
+#include <heapsum/programs/drivers.hpp>
+#include <heapsum/programs/project.hpp>
+#include <heapsum/task/task.hpp>
+
+namespace heapsum::calls {
+
+struct Sequence {
+  programs::Entry entry{};
+  jvm::DriverClasses driver{};  // its values are given
+  std::vector<programs::JavaStatement> statements{};
+};
+
+/// The effort for one method.
+struct Round {
+  enum class By : std::uint8_t {
+    chance,
+    solver,               // all values are symbolic
+    solver_after_chance,  // the last calls of the best drawn run are symbolic
+  };
+  By by = By::chance;
+  task::Work work = 0;
+  std::size_t calls = 0;  // as in programs::DriverWish, and so are the next two
+  bool is_repeated = false, has_null = false;
+  std::size_t spare = 0;  // as in jvm::Campaign
+};
+
+/// By sequence. One that cannot run, or that ends differently from run to run, has none.
+using Runs = std::vector<std::optional<jvm::TestRun>>;
+
+class Pool {
+ public:
+  /// `trust` is not off.
+  Pool(programs::Api& api, const programs::JavaPlace& place, jvm::Trust trust);
+
+  /// Empties the pool, and measures this class and its nested classes from now on.
+  void turn_to(const std::string& of_class);
+  /// Searches for sequences that end in the method. Returns the work.
+  task::Work extend(const programs::Entry& entry, const Round& round,
+                    const cage::Patience& patience);
+
+  [[nodiscard]] const std::vector<Sequence>& sequences() const { return sequences_; }
+  [[nodiscard]] const Goals& goals() const { return goals_; }
+  [[nodiscard]] const Branches& branches() const { return branches_; }
+  /// The method has not returned yet, or may lead to a branch that no sequence takes.
+  [[nodiscard]] bool is_open(const programs::Entry& entry) const;
+  /// Says why no JVM can run; empty if one can.
+  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+
+  /// Runs each sequence once, on a class path that may have another version of the classes.
+  Runs run(const std::vector<Sequence>& all, const std::string& class_path,
+           const cage::Patience& patience);
+  /// Runs them several times, in other orders and on another JVM. Returns what all runs have in common.
+  Runs stable_runs(const std::vector<Sequence>& all, const std::string& class_path,
+                   const cage::Patience& patience);
+
+ private:
+  struct Method {
+    std::uint32_t samples = 0;
+    bool is_tame = false, is_given_up = false;
+    std::optional<programs::DriverWish> prefix{};
+    Goals goals{};
+  };
+
+  task::Work draw(const programs::Entry& entry, const Round& round, const cage::Patience& patience);
+  task::Work solve(programs::DriverWish wish, task::Work work, const cage::Patience& patience);
+  void add(programs::DriverWish wish, const jvm::Fuzzed& fuzzed);
+
+  programs::Api& api_;
+  programs::JavaPlace place_;
+  cage::Scratch folder_;
+  programs::Drivers drivers_;
+  jvm::Fuzzer fuzzer_, other_;
+  std::string class_{}, trouble_{};
+  Branches branches_{};
+  std::map<programs::Entry, Method> methods_{};
+  jvm::Strings strings_{};
+  std::vector<Sequence> sequences_{};
+  Goals goals_{};
+};
+
+/// Returns "p/C.m(I)V".
+std::string goal_of(const programs::Entry& entry);
+/// Returns the constructors and methods that callers can use in the class and its nested classes, inherited ones too.
+std::vector<programs::Entry> entries_of(programs::Api& api, const std::string& of_class);
+/// Returns a number, a string or null as a Java literal; nothing if only its existence is known.
+std::optional<std::string> literal_of(const jvm::Seen& seen);
+
+}  // namespace heapsum::calls

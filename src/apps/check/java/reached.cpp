@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "reached.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/jml/weave.hpp>
+
+#include "grounds/verdict.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using report::Defect;
+using report::Label;
+
+programs::Entry entry_at(const Supply& supply, std::size_t method) {
+  const auto& names = supply.outlines().methods[method].java;
+  if (!names) return supply.list().methods[method];
+  const std::string& name = names->entry_method;
+  return {names->entry_owner,
+          (name == jml::kNewContract ? "<init>" : name.substr(0, name.find(jml::kContract))) +
+              names->entry_descriptor};
+}
+
+std::string failing_class(const report::Cause& cause) {
+  const auto at = std::ranges::find_if(cause.stack, &report::Cause::Frame::is_users);
+  return at == cause.stack.end() ? "" : at->owner;
+}
+
+/// A failure that only a JVM has run has no expression.
+bool is_reached_by(const Defect& d, const Defect& bug) {
+  if (title(d) != title(bug) || d.where.file != bug.where.file || d.where.line != bug.where.line)
+    return false;
+  return !d.cause || !bug.cause ||
+         (failing_class(*d.cause) == failing_class(*bug.cause) &&
+          (bug.where.text.empty() || bug.where.text == d.where.text));
+}
+
+bool is_unreached(const Defect& d) {
+  return d.label.value_or(Label::unreached_state) == Label::unreached_state;
+}
+
+void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked) {
+  for (CheckedMethod& m : checked)
+    for (Defect& d : m.defects)
+      for (const ReachedBug& bug : callers.bugs())
+        if (d.label != Label::bug && is_reached_by(d, bug.defect)) {
+          d.label = Label::bug;
+          d.label_reason = d.not_made = "";
+          d.made_by = bug.defect.made_by;
+        }
+}
+
+void add_failure(CheckedMethod& to, Defect bug) {
+  if (std::ranges::any_of(to.defects, [&](const Defect& d) { return is_reached_by(d, bug); }))
+    return;
+  if (verdict_of(to) == report::Verdict::safe) {
+    to.method.reasons.emplace_back(task::kRefutedProof);
+    for (report::Property& p : to.properties) p.standing = report::Standing::open;
+    to.method.induction.reset();
+  }
+  bug.entry = to.method.entry;
+  if (bug.where.text.empty()) bug.where.text = "this line";
+  to.coverage = Coverage::open;
+  to.properties.push_back({bug.kind, bug.where, report::Standing::fail});
+  to.defects.push_back(std::move(bug));
+}
+
+/// Induction leaves out the source locations of defects, so beyond the bounds one may fail without a null argument.
+void excuse(const Defect& d, CheckedMethod& m) {
+  const bool is_open =
+      !d.is_known &&
+      (is_unreached(d) || (d.label == Label::null_argument && m.method.induction &&
+                           m.method.induction->shows == report::Induction::Shows::all));
+  const auto is_its = [&](const report::Property& p) {
+    return p.kind == d.kind && shown(p.where) == shown(d.where) && p.where.text == d.where.text;
+  };
+  std::erase_if(m.properties, is_its);
+  std::string reason =
+      fmt::format("not counted: {}",
+                  d.is_known ? "defects in the baseline" : "defects that --fail-on leaves out");
+  if (is_open) {
+    m.coverage = Coverage::open;
+    m.properties.push_back({d.kind, d.where, report::Standing::open});
+    reason = fmt::format("{} {}", shown(d.where),
+                         is_unreached(d) ? "fails in a state for which no calls were found"
+                                         : "may fail without a null argument beyond the bounds");
+  }
+  if (std::ranges::count(m.method.reasons, reason) == 0)
+    m.method.reasons.push_back(std::move(reason));
+}
+
+}  // namespace
+
+bool are_calls_an_opinion(const Settings& settings) {
+  return settings.callers != nullptr && settings.has_second_opinion && settings.admits_all_calls;
+}
+
+std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
+                                      const Settings& settings) {
+  std::vector<Defect> all;
+  if (!are_calls_an_opinion(settings)) return all;
+  const programs::Entry entry = entry_at(supply, method);
+  for (const ReachedBug& bug : settings.callers->bugs())
+    if (bug.entry == entry && bug.defect.is_on_jvm && !settings.ignored.contains(bug.defect.kind))
+      all.push_back(bug.defect);
+  return all;
+}
+
+void add_reached(const Supply& supply, const Settings& settings,
+                 std::vector<CheckedMethod>& checked) {
+  if (settings.callers == nullptr) return;
+  const auto suspects = [&] {
+    label_reached(*settings.callers, checked);
+    std::set<programs::Entry> all;
+    for (std::size_t at = 0; at < checked.size(); ++at)
+      if (std::ranges::any_of(checked[at].defects, is_unreached)) all.insert(entry_at(supply, at));
+    return all;
+  };
+  if (!settings.calls && !suspects().empty()) {
+    settings.callers->sample();
+    settings.callers->search(suspects());
+    label_reached(*settings.callers, checked);
+  }
+  for (std::size_t at = 0; at < checked.size(); ++at)
+    for (Defect& bug : failures_by_calls(supply, at, settings))
+      add_failure(checked[at], std::move(bug));
+}
+
+std::vector<Defect> take_excused(const Settings& settings, std::vector<CheckedMethod>& checked) {
+  std::vector<Defect> excused;
+  if (!settings.failing || settings.callers == nullptr) return excused;
+  std::vector<Defect*> all;
+  for (CheckedMethod& m : checked)
+    for (Defect& d : m.defects) all.push_back(&d);
+  settings.callers->mark_known(all);
+  for (CheckedMethod& m : checked)
+    for (Defect& d : std::exchange(m.defects, {})) {
+      const bool fails =
+          !d.is_known && settings.failing->contains(d.label.value_or(Label::unreached_state));
+      if (!fails) excuse(d, m);
+      (fails ? m.defects : excused).push_back(std::move(d));
+    }
+  return excused;
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Joins the defects of paths with the bugs that calls reach, and applies --fail-on and the baseline.
+#pragma once
+
+#include <heapsum/apps/check/callers.hpp>
+#include <heapsum/apps/check/check.hpp>
+
+#include "method.hpp"
+#include "targets/supply.hpp"
+
+namespace heapsum::check {
+
+/// Seeded calls are a second opinion.
+bool are_calls_an_opinion(const Settings& settings);
+/// Returns the bugs that count as counterexamples of the method.
+std::vector<report::Defect> failures_by_calls(const Supply& supply, std::size_t method,
+                                              const Settings& settings);
+
+/// Labels the defects that calls reach as bugs, and adds the bugs that no path has found. The defects have their labels.
+void add_reached(const Supply& supply, const Settings& settings,
+                 std::vector<CheckedMethod>& checked);
+
+/// Takes out the defects that are not to fail the check, and returns them. A method stays open if calls may reach one.
+std::vector<report::Defect> take_excused(const Settings& settings,
+                                         std::vector<CheckedMethod>& checked);
+
+}  // namespace heapsum::check

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// Brief scans in the service of `check`.
+#include <heapsum/apps/scan/scan.hpp>
+
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "collection.hpp"
+
+namespace heapsum::scan {
+
+namespace {
+
+// For each method. A scan has at most kMostWorkOfScan, and one of kSharesOfCheck shares of the time and the work.
+constexpr task::Work kWorkOfSample = 150'000, kWorkOfSuspect = 600'000, kMostWorkOfScan = 4'000'000;
+constexpr int kSharesOfCheck = 5;
+
+class BriefScans final : public check::Callers {
+ public:
+  BriefScans(const programs::TargetList& list, Settings settings)
+      : list_(list),
+        settings_(std::move(settings)),
+        collection_(*list.project),
+        end_(task::deadline_of(settings_.budget.timeout_seconds, task::Clock::now() - list.took)) {}
+
+  void sample() override {
+    if (std::exchange(is_sampled_, true) || settings_.trust != jvm::Trust::caged) return;
+    std::set<programs::Entry> all;
+    for (std::size_t at = 0; at < list_.methods.size(); ++at) all.insert(resolved(at));
+    run(all, Passes::concrete, kWorkOfSample);
+  }
+
+  /// Only the sandbox gets seeded calls.
+  void search(const std::set<programs::Entry>& methods) override {
+    run(methods, settings_.trust == jvm::Trust::caged ? Passes::both : Passes::symbolic,
+        kWorkOfSuspect);
+  }
+
+  [[nodiscard]] const std::vector<check::ReachedBug>& bugs() const override { return bugs_; }
+
+  /// Several methods may have one defect.
+  void mark_known(const std::vector<report::Defect*>& defects) const override {
+    const auto location = [](const report::Defect& d) {
+      return Location(d.where.file, d.where.line, title(d), d.where.text);
+    };
+    std::map<Location, report::Defect*> first;
+    for (report::Defect* d : defects) {
+      d->label = d->label.value_or(report::Label::unreached_state);
+      first.emplace(location(*d), d);
+    }
+    std::vector<report::Defect*> distinct;
+    distinct.reserve(first.size());
+    for (const auto& [at, d] : first) distinct.push_back(d);
+    collection_.mark_known(distinct, settings_.baseline);
+    for (report::Defect* d : defects) {
+      d->fingerprint = first.at(location(*d))->fingerprint;
+      d->is_known = first.at(location(*d))->is_known;
+    }
+  }
+
+ private:
+  /// Lowering resolves the name that --entry gives.
+  [[nodiscard]] programs::Entry resolved(std::size_t at) const {
+    if (list_.project->wanted().entry.empty()) return list_.methods[at];
+    const auto target = list_.target(at, {.deadline = end_,
+                                          .cancel = settings_.budget.cancel,
+                                          .instructions = lower::kFirstInstructions});
+    if (!target) return list_.methods[at];
+    const lower::JavaNames& names = *target.value()->java;
+    return {names.entry_owner, names.entry_method + names.entry_descriptor};
+  }
+
+  void run(const std::set<programs::Entry>& methods, Passes passes, task::Work for_each) {
+    const task::Clock::time_point now = task::Clock::now();
+    if (methods.empty() || (end_ && now >= *end_) || list_.java->is_symbolic_main()) return;
+    Settings brief = settings_;
+    brief.methods = methods;
+    brief.passes = passes;
+    brief.budget.divide_work(kSharesOfCheck);
+    brief.budget.max_work = std::min({for_each * methods.size(), kMostWorkOfScan,
+                                      brief.budget.work().value_or(kMostWorkOfScan)});
+    brief.budget.work_share.reset();
+    if (end_)
+      brief.budget.timeout_seconds = std::min(brief.budget.timeout_seconds / kSharesOfCheck,
+                                              std::chrono::duration<double>(*end_ - now).count());
+    for (report::ScanFinding& found : scanned(*list_.project, brief, now).findings)
+      if (found.defect.label == report::Label::bug && !found.defect.is_endless_loop())
+        add(std::move(found));
+  }
+
+  void add(report::ScanFinding found) {
+    report::Defect& d = found.defect;
+    if (!d.cause || d.scenario.statements.empty()) return;
+    // The last call may be one on a returned object, and may go through a bridge.
+    const auto& stack = d.cause->stack;
+    programs::Entry entry;
+    for (auto frame = stack.rbegin(); frame != stack.rend() && entry.method.empty(); ++frame)
+      if (const classfile::Method* m = collection_.labeller().method_of(*frame);
+          m != nullptr && !m->flags.is_bridge())
+        entry = {frame->owner, fmt::format("{}{}", m->name, m->descriptor)};
+    for (const std::string& statement : d.scenario.statements)
+      d.made_by.push_back(statement.substr(0, statement.size() - 1));
+    d.call = d.made_by.back();
+    d.condition = {"the input is this counterexample"};
+    d.where.file = std::filesystem::path(d.where.file).filename();
+    d.fingerprint.clear();
+    d.decisions.clear();
+    bugs_.push_back({std::move(entry), std::move(d)});
+  }
+
+  const programs::TargetList& list_;
+  const Settings settings_;
+  const Collection collection_;
+  const task::Deadline end_;
+  std::vector<check::ReachedBug> bugs_{};
+  bool is_sampled_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<check::Callers> callers_of(const programs::TargetList& list, Settings settings) {
+  return std::make_unique<BriefScans>(list, std::move(settings));
+}
+
+}  // namespace heapsum::scan

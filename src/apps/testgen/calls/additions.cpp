@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chooses the tests of paths that join the tests by calls. A JVM measures both kinds in the same way.
+#include <algorithm>
+
+#include <heapsum/java/resolve.hpp>
+
+#include "call_tests.hpp"
+
+namespace heapsum::testgen {
+
+namespace {
+
+class Additions {
+ public:
+  Additions(const programs::Targets& targets, const CallTests& calls, const Settings& settings)
+      : calls_(calls),
+        class_(*targets.java->classes().find(targets.java->name()).value()),
+        java_(targets.java->place().home, targets.java->place().class_path, settings.trust),
+        patience_{settings.latest.value_or(task::Clock::time_point::max()),
+                  settings.how.budget.cancel} {}
+
+  /// A test that cannot be measured is kept for a method with open branches.
+  bool admit(const programs::Target& target, Test& test) {
+    const bool is_done = calls_.done.contains(entry_of(target));
+    if (is_done && (test.is_forged || !test.is_defect())) return false;
+    const auto call = jvm::call_lines(
+        java::scenario_of(java::JavaView(target.program, *target.java), test.input), *target.java);
+    const auto goals = call && task::Clock::now() < patience_.latest
+                           ? jvm::goals_of(java_, call.value(), class_, patience_)
+                           : std::nullopt;
+    if (!goals) return !is_done;
+    const bool adds = std::ranges::any_of(*goals, [&](const std::string& goal) {
+      return !met_.contains(goal) &&
+             (!test.is_forged || !(goal.starts_with("returns ") || goal.starts_with("throws ")));
+    });
+    if (adds) met_.insert(goals->begin(), goals->end());
+    test.goals = *goals;
+    return adds;
+  }
+
+ private:
+  const CallTests& calls_;
+  const classfile::ClassFile& class_;
+  jvm::Machine java_;
+  cage::Patience patience_;
+  calls::Goals met_ = calls_.goals();
+};
+
+}  // namespace
+
+void keep_additions(const programs::Targets& targets, const CallTests& calls,
+                    const Settings& settings, std::vector<MethodTests>& methods) {
+  Additions additions(targets, calls, settings);
+  std::vector<std::pair<std::size_t, Test>> candidates;
+  for (std::size_t m = 0; m < methods.size(); ++m)
+    for (Test& test : std::exchange(methods[m].tests, {}))
+      candidates.emplace_back(m, std::move(test));
+  std::ranges::stable_sort(candidates, {}, [](const auto& one) {
+    return std::pair(one.second.is_forged, one.second.is_defect());
+  });
+  for (auto& [m, test] : candidates) {
+    if (!additions.admit(targets.methods[m], test)) continue;
+    test.name.resize(std::min(test.name.find('_'), test.name.size()));
+    methods[m].tests.push_back(std::move(test));
+  }
+}
+
+}  // namespace heapsum::testgen

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Writes a call sequence and its results as the body of a JUnit test.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+#include "call_tests.hpp"
+
+namespace heapsum::testgen {
+
+namespace {
+
+using jvm::Seen;
+using programs::Role;
+
+std::string array_assertion(const std::string& text, const std::string& actual,
+                            const std::string& descriptor) {
+  if (!descriptor.starts_with('[')) return fmt::format("assertNotNull({});", actual);
+  return fmt::format("assertEquals({}, java.util.Arrays.{}({}));", text,
+                     descriptor.size() == 2 ? "toString" : "deepToString", actual);
+}
+
+/// Returns an empty string if nothing can be asserted.
+std::string assertion_of(const Seen& seen, const std::string& actual,
+                         const std::string& descriptor) {
+  const std::string expected = calls::literal_of(seen).value_or("");
+  switch (seen.kind) {
+    case Seen::kNothing: return {};
+    case Seen::kNull: return fmt::format("assertNull({});", actual);
+    case Seen::kObject: return fmt::format("assertNotNull({});", actual);
+    case Seen::kString: return fmt::format("assertEquals({}, {});", expected, actual);
+    case Seen::kText: return fmt::format("assertEquals({}, {}.toString());", expected, actual);
+    case Seen::kArray: return array_assertion(expected, actual, descriptor);
+    default: break;
+  }
+  if (descriptor.size() > 1)
+    return fmt::format("assertEquals({}.valueOf({}), {});", programs::box_name(seen.kind), expected,
+                       actual);
+  if (seen.kind == 'Z')
+    return fmt::format("assert{}({});", seen.value.bits != 0 ? "True" : "False", actual);
+  return fmt::format("assertEquals({}, {}{});", expected, actual,
+                     seen.kind == 'F' || seen.kind == 'D' ? ", 0" : "");
+}
+
+/// Returns the exception's class, or its nearest superclass that the test can name.
+std::string nameable_exception(std::string name, programs::Api& api, const std::string& package) {
+  std::ranges::replace(name, '.', '/');
+  while (name != classfile::kThrowable && !api.is_named(name, package)) {
+    const classfile::ClassFile* c = api.find(name);
+    name = c != nullptr && c->super_name ? *c->super_name : classfile::kThrowable;
+  }
+  if (const std::string in = programs::package_of(name); in == package || in == "java/lang")
+    name.erase(0, name.rfind('/') + 1);
+  std::ranges::replace_if(
+      name, [](char c) { return c == '/' || c == '$'; }, '.');
+  return name;
+}
+
+/// Returns the lines of a statement that has ended with this result.
+std::vector<std::string> asserted_lines(const programs::JavaStatement& s, const Seen& seen) {
+  const bool is_call = s.expression.ends_with(')');
+  // The calls that follow show an object in a variable, and the test knows which arguments are null.
+  const bool is_known = s.variable.empty()
+                            ? !is_call && (seen.kind == Seen::kObject || seen.kind == Seen::kNull)
+                            : seen.kind == Seen::kText || s.expression.starts_with("new ");
+  const std::string assertion =
+      is_known ? ""
+               : assertion_of(seen, s.variable.empty() ? s.expression : s.variable, s.descriptor);
+  std::vector<std::string> lines;
+  if (!s.variable.empty() || (assertion.empty() && s.role == Role::tested))
+    lines.push_back(s.text + ";");
+  if (!assertion.empty()) lines.push_back(assertion);
+  return lines;
+}
+
+}  // namespace
+
+java::TestMethod asserting(const calls::Sequence& sequence, const jvm::TestRun& run,
+                           programs::Api& api, Expected defects) {
+  const programs::Entry& entry = sequence.entry;
+  java::TestMethod test{entry.method.starts_with('<')
+                            ? "constructor"
+                            : entry.method.substr(0, entry.method.find('('))};
+  std::vector<std::string>& lines = test.statements;
+  auto seen = run.seen.begin();
+  for (const programs::JavaStatement& s : sequence.statements) {
+    if (s.role == Role::setup) {
+      lines.push_back(s.text + ";");
+    } else if (seen != run.seen.end()) {
+      std::ranges::move(asserted_lines(s, *seen++), std::back_inserter(lines));
+    } else {
+      const std::string thrown =
+          nameable_exception(run.exception, api, programs::package_of(entry.owner));
+      // A cast is not a statement.
+      const std::string call = s.expression.starts_with('(')
+                                   ? s.expression.substr(s.expression.find(' ') + 1)
+                                   : s.expression;
+      lines.push_back(defects == Expected::success
+                          ? call + ";"
+                          : fmt::format("assertThrows({}.class, () -> {});", thrown, call));
+      test.name += "_throws" + thrown.substr(thrown.rfind('.') + 1);
+      return test;
+    }
+  }
+  test.name += "_returns";
+  if (run.seen.empty()) return test;
+  if (run.seen[0].kind == 'Z') test.name += run.seen[0].value.bits != 0 ? "True" : "False";
+  if (run.seen[0].kind == Seen::kNull) test.name += "Null";
+  return test;
+}
+
+}  // namespace heapsum::testgen

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+// Fills a pool for the class, the cheap rounds first, and turns its sequences into tests.
+#include <algorithm>
+#include <array>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/selection.hpp>
+
+#include "call_tests.hpp"
+
+namespace heapsum::testgen {
+
+namespace {
+
+using By = calls::Round::By;
+using programs::Entry;
+
+/// Every method gets these.
+constexpr auto kFirstRounds = std::to_array<calls::Round>({
+    {.work = 4'000},
+    {.work = 6'000, .calls = 2},
+    {.work = 8'000, .calls = 4},
+    {.work = 6'000, .calls = 1, .has_null = true},
+});
+/// A method with open branches gets these, again and again while they meet new goals.
+constexpr auto kChanceRounds = std::to_array<calls::Round>({
+    {.work = 20'000, .calls = 3, .is_repeated = true},
+    {.work = 30'000, .calls = 2, .has_null = true},
+    {.work = 60'000, .calls = 8},
+    {.work = 60'000, .calls = 4},
+});
+constexpr auto kSolverRounds = std::to_array<calls::Round>({
+    {.by = By::solver, .work = 100'000},
+    {.by = By::solver_after_chance, .work = 100'000},
+    {.by = By::solver, .work = 150'000, .calls = 1},
+    {.by = By::solver, .work = 150'000, .calls = 2},
+});
+// In percent of the time: the search ends here, and then the runs with observers.
+constexpr int kEndOfSearch = 45, kEndOfRuns = 70;
+
+/// Calls know nothing of what the user assumes about symbolic inputs.
+bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
+  if (!list.project || settings.cover != Cover::branches || settings.oracle != Oracle::outcome ||
+      settings.trust == jvm::Trust::off)
+    return false;
+  if (settings.trust == jvm::Trust::trusted && settings.running == Running::no) return false;
+  const programs::Wanted& wanted = list.project->wanted();
+  return wanted.assumed.empty() && wanted.unknown.empty() && wanted.regions.empty() &&
+         wanted.implementations.empty() && !wanted.is_library_raw &&
+         settings.how.limits.symbolic_null && settings.how.limits.symbolic_alias &&
+         !classfile::is_of_the_runtime(list.java->name()) && !list.java->is_symbolic_main();
+}
+
+/// Drops each test whose goals the others meet too, those that throw and the long ones first.
+void drop_redundant(std::vector<CallTest>& tests) {
+  std::map<std::string, int> holders;
+  std::vector<CallTest*> order;
+  for (CallTest& test : tests) {
+    order.push_back(&test);
+    for (const std::string& goal : test.goals) ++holders[goal];
+  }
+  std::ranges::stable_sort(order, std::greater(), [](const CallTest* t) {
+    return std::pair(t->is_defect, t->source.statements.size());
+  });
+  for (CallTest* test : order)
+    if (std::ranges::all_of(test->goals,
+                            [&](const std::string& goal) { return holders[goal] > 1; }))
+      for (const std::string& goal : std::exchange(test->goals, {})) --holders[goal];
+  std::erase_if(tests, [](const CallTest& test) { return test.goals.empty(); });
+}
+
+class CallSearch {
+ public:
+  CallSearch(const programs::TargetList& list, const Settings& settings)
+      : list_(list),
+        settings_(settings),
+        api_(list.project->class_path(), list.project->classes(), programs::Access::outermost,
+             list.project->all_classes()),
+        pool_(api_, list.java->place(), settings.trust),
+        budget_(settings.how.budget) {
+    budget_.divide_work(2);
+  }
+
+  std::shared_ptr<CallTests> tests(const programs::Targets& targets) && {
+    choose_entries(targets);
+    pool_.turn_to(list_.java->name());
+    for (const calls::Round& round : kFirstRounds) run(round, found_.entries);
+    by_chance();
+    for (const calls::Round& round : kSolverRounds) run(round, open_entries());
+    by_chance();
+    if (!pool_.trouble().empty()) return nullptr;
+    write_tests();
+    return std::make_shared<CallTests>(std::move(found_));
+  }
+
+ private:
+  [[nodiscard]] cage::Patience until(int percent) const {
+    return {settings_.latest ? begin_ + (*settings_.latest - begin_) / 100 * percent
+                             : task::Clock::time_point::max(),
+            budget_.cancel};
+  }
+
+  void choose_entries(const programs::Targets& targets) {
+    const programs::Wanted& wanted = list_.project->wanted();
+    const programs::Selection selection(wanted);
+    if (wanted.entry.empty()) found_.entries = calls::entries_of(api_, list_.java->name());
+    const auto is_left_out = [&](const Entry& e) { return !selection.has(e.owner, e.method); };
+    found_.is_whole_class = wanted.entry.empty() && std::erase_if(found_.entries, is_left_out) == 0;
+    // Such a constructor only calls that of its superclass.
+    std::erase_if(found_.entries, [&](const Entry& e) {
+      const classfile::Method* m = programs::declared_method(*api_.find(e.owner), e.method);
+      return m != nullptr && m->name == "<init>" && m->code && m->code->instructions.size() == 3;
+    });
+    for (const programs::Target& target : targets.methods)
+      if (std::ranges::count(found_.entries, entry_of(target)) == 0)
+        found_.entries.push_back(entry_of(target));
+  }
+
+  [[nodiscard]] std::vector<Entry> open_entries() const {
+    std::vector<Entry> all = found_.entries;
+    std::erase_if(all, [&](const Entry& entry) { return !pool_.is_open(entry); });
+    return all;
+  }
+
+  void by_chance() {
+    std::size_t known = 0;
+    do {
+      known = pool_.goals().size();
+      for (const calls::Round& round : kChanceRounds) run(round, open_entries());
+    } while (pool_.goals().size() > known);
+  }
+
+  void run(calls::Round round, const std::vector<Entry>& entries) {
+    constexpr std::chrono::seconds kLongestSolving{1};
+    if (const auto left = budget_.work(); left && !entries.empty())
+      round.work = std::min(round.work, *left / entries.size() + 1);
+    for (const Entry& entry : entries) {
+      cage::Patience patience = until(kEndOfSearch);
+      if (budget_.work() == 0) found_.stop = explore::Stop::max_work;
+      if (task::Clock::now() >= patience.latest) found_.stop = explore::Stop::timeout;
+      if (budget_.cancel != nullptr && *budget_.cancel) found_.stop = explore::Stop::interrupted;
+      if (found_.stop != explore::Stop::finished) return;
+      if (round.by != By::chance && !pool_.is_open(entry)) continue;
+      if (settings_.on_progress) settings_.on_progress({.doing = "calls of " + entry.shown()});
+      // Some queries take far longer than the work that they count.
+      if (settings_.latest && round.by != By::chance)
+        patience.latest =
+            std::min(patience.latest,
+                     task::Clock::now() + std::max<task::Clock::duration>(
+                                              kLongestSolving, (patience.latest - begin_) / 8));
+      const task::Work work = pool_.extend(entry, round, patience);
+      budget_.spend(work);
+      found_.work += work;
+    }
+  }
+
+  void write_tests() {
+    constexpr std::chrono::seconds kAfterInterrupt{2};
+    const std::vector<calls::Sequence>& all = pool_.sequences();
+    const calls::Runs runs =
+        pool_.stable_runs(all, list_.java->place().class_path,
+                          found_.stop == explore::Stop::interrupted
+                              ? cage::Patience{task::Clock::now() + kAfterInterrupt}
+                              : until(kEndOfRuns));
+    for (const Entry& entry : found_.entries)
+      for (std::size_t n = 0; n < all.size(); ++n)
+        if (const auto& run = runs[n]; run && all[n].entry == entry)
+          found_.tests.push_back({entry, asserting(all[n], *run, api_, settings_.defects),
+                                  run->goals, !run->exception.empty()});
+    drop_redundant(found_.tests);
+    found_.branches = pool_.branches();
+    const calls::Goals met = found_.goals();
+    for (const Entry& entry : found_.entries)
+      if (met.contains("returns " + calls::goal_of(entry)) &&
+          std::ranges::all_of(found_.branches.behind({calls::goal_of(entry)}),
+                              [&](const calls::Branch& b) { return b.is_among(met); }))
+        found_.done.insert(entry);
+  }
+
+  const programs::TargetList& list_;
+  const Settings& settings_;
+  const task::Clock::time_point begin_ = task::Clock::now();
+  programs::Api api_;
+  calls::Pool pool_;
+  task::Budget budget_;
+  CallTests found_{};
+};
+
+}  // namespace
+
+calls::Goals CallTests::goals() const {
+  calls::Goals all;
+  for (const CallTest& test : tests) all.insert(test.goals.begin(), test.goals.end());
+  return all;
+}
+
+Entry entry_of(const programs::Target& target) {
+  return {target.java->entry_owner, target.java->entry_method + target.java->entry_descriptor};
+}
+
+std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
+                                          const programs::Targets& targets,
+                                          const Settings& settings) {
+  return are_calls_wanted(list, settings) ? CallSearch(list, settings).tests(targets) : nullptr;
+}
+
+}  // namespace heapsum::testgen

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/calls/pool.hpp>
+
+#include <algorithm>
+
+#include <heapsum/cage/temporary_folder.hpp>
+
+#include "solved.hpp"
+
+namespace heapsum::calls {
+
+using programs::DriverWish;
+using programs::Entry;
+using programs::Values;
+
+std::string goal_of(const Entry& entry) { return entry.owner + "." + entry.method; }
+
+std::vector<Entry> entries_of(programs::Api& api, const std::string& of_class) {
+  std::vector<Entry> all;
+  const std::string package = programs::package_of(of_class);
+  for (const classfile::ClassFile* c : api.nest(of_class)) {
+    std::set<std::string> seen;
+    for (const auto& [owner, m] : api.methods(*c)) {
+      const std::string method = std::string(m->name).append(m->descriptor);
+      const bool is_member = owner == c || (!m->flags.is_static() && m->name != "<init>");
+      if (seen.insert(method).second && is_member && m->code && api.is_named(c->name, package) &&
+          api.is_open(*owner, *m, package))
+        all.push_back({std::string(c->name), method});
+    }
+  }
+  return all;
+}
+
+Pool::Pool(programs::Api& api, const programs::JavaPlace& place, jvm::Trust trust)
+    : api_(api),
+      place_(place),
+      folder_(cage::temporary_folder()),
+      drivers_(api, place, {}, folder_.path()),
+      fuzzer_(place.home, trust),
+      other_(place.home, trust, jvm::Fuzzer::Surroundings::varied) {}
+
+void Pool::turn_to(const std::string& of_class) {
+  class_ = of_class;
+  branches_ = Branches(api_, class_);
+  methods_.clear();
+  sequences_.clear();
+  goals_.clear();
+  fuzzer_.reset(place_.class_path, class_);
+}
+
+bool Pool::is_open(const Entry& entry) const {
+  const auto at = methods_.find(entry);
+  if (at == methods_.end()) return true;
+  Goals roots = at->second.goals;
+  roots.insert(goal_of(entry));
+  const bool is_inherited =
+      programs::declared_method(*api_.find(entry.owner), entry.method) == nullptr;
+  return (!is_inherited && !goals_.contains("called returns " + goal_of(entry))) ||
+         !std::ranges::all_of(branches_.behind(roots),
+                              [&](const Branch& b) { return b.is_among(goals_); });
+}
+
+task::Work Pool::extend(const Entry& entry, const Round& round, const cage::Patience& patience) {
+  const Method& m = methods_[entry];
+  if (m.is_given_up || !trouble_.empty()) return 0;
+  switch (round.by) {
+    case Round::By::chance: return draw(entry, round, patience);
+    case Round::By::solver:
+      return solve(
+          {.owner = entry.owner, .method = entry.method, .calls = round.calls, .is_test = true},
+          round.work, patience);
+    case Round::By::solver_after_chance:
+      return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
+  }
+  return 0;
+}
+
+task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patience& patience) {
+  using End = jvm::Fuzzed::End;
+  constexpr std::ptrdiff_t kMostStrings = 60;
+  Method& m = methods_[entry];
+  DriverWish wish{.owner = entry.owner,
+                  .method = entry.method,
+                  .calls = round.calls,
+                  .is_repeated = round.is_repeated,
+                  .seed = ++m.samples,
+                  .values = Values::drawn,
+                  .is_test = true,
+                  .has_null = round.has_null};
+  const auto driver = drivers_.make(wish);
+  if (!driver) return 0;
+  const jvm::Fuzzed fuzzed = fuzzer_.search(
+      driver.value().classes,
+      {goal_of(entry), wish.seed, round.work, m.is_tame, strings_, round.spare}, patience);
+  if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
+  m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
+                  (fuzzed.end == End::stuck && m.is_tame);
+  m.is_tame |= fuzzed.end == End::stuck;
+  strings_.insert(strings_.end(), fuzzed.strings.begin(), fuzzed.strings.end());
+  strings_.erase(strings_.begin(), strings_.end() - std::min(std::ssize(strings_), kMostStrings));
+  add(wish, fuzzed);
+  wish.values = Values::after_prefix;
+  wish.given = fuzzed.witness;
+  if (driver.value().has_prefix(fuzzed.witness) && !round.is_repeated) m.prefix = wish;
+  return round.work;
+}
+
+task::Work Pool::solve(DriverWish wish, task::Work work, const cage::Patience& patience) {
+  const auto symbolic = drivers_.make(wish);
+  wish.values = Values::drawn;
+  wish.given.clear();
+  const auto drawn = drivers_.make(wish);
+  if (!symbolic || !drawn) return 0;
+  const Solved found =
+      solved(drivers_, symbolic.value(),
+             {std::string(api_.find(class_)->source_file.value_or("")), work, patience});
+  for (const jvm::Draws& draws : found.inputs)
+    add(wish,
+        fuzzer_.offer(drawn.value().classes, goal_of({wish.owner, wish.method}), draws, patience));
+  return found.work;
+}
+
+void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {
+  const Entry entry{wish.owner, wish.method};
+  wish.values = Values::given;
+  for (const jvm::TestRun& run : fuzzed.tests) {
+    wish.given = run.draws;
+    const auto driver = drivers_.make(wish);
+    if (!driver) continue;
+    sequences_.push_back({entry, driver.value().classes, driver.value().statements(run.draws)});
+    goals_.insert(run.goals.begin(), run.goals.end());
+    methods_[entry].goals.insert(run.goals.begin(), run.goals.end());
+  }
+}
+
+}  // namespace heapsum::calls

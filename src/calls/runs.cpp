@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs the sequences of a pool with their observers, and finds what does not depend on chance, the order or the machine.
+#include <algorithm>
+#include <numeric>
+#include <random>
+
+#include <heapsum/calls/pool.hpp>
+#include <heapsum/java/literal.hpp>
+
+namespace heapsum::calls {
+
+namespace {
+
+using jvm::Seen;
+
+// A result with two equally likely values passes so many further runs once in a thousand times.
+constexpr int kFurtherRuns = 10;
+
+bool is_over(const cage::Patience& patience) {
+  return cage::Clock::now() >= patience.latest || (patience.cancel != nullptr && *patience.cancel);
+}
+
+bool is_object(const Seen& seen) {
+  return seen.kind == Seen::kObject || seen.kind == Seen::kText || seen.kind == Seen::kString ||
+         seen.kind == Seen::kArray;
+}
+
+std::optional<jvm::TestRun> in_common(jvm::TestRun run, const std::optional<jvm::TestRun>& other) {
+  if (!other || other->exception != run.exception || other->seen.size() != run.seen.size())
+    return {};
+  std::erase_if(run.goals, [&](const std::string& goal) { return !other->goals.contains(goal); });
+  for (std::size_t n = 0; n < run.seen.size(); ++n)
+    if (run.seen[n] != other->seen[n])
+      run.seen[n] = {is_object(run.seen[n]) && is_object(other->seen[n]) ? Seen::kObject
+                                                                         : Seen::kNothing};
+  return run;
+}
+
+}  // namespace
+
+std::optional<std::string> literal_of(const Seen& seen) {
+  if (seen.kind == Seen::kNothing || seen.kind == Seen::kObject) return {};
+  if (seen.kind == Seen::kNull) return "null";
+  if (is_object(seen)) return java::literal(seen.value.units, java::Style::test);
+  const auto type = classfile::parse_field_descriptor({&seen.kind, 1});
+  if (!type) return {};
+  return java::literal(java::Primitive{type->kind, seen.value.bits}, java::Style::test);
+}
+
+Runs Pool::run(const std::vector<Sequence>& all, const std::string& class_path,
+               const cage::Patience& patience) {
+  fuzzer_.reset(class_path, class_);
+  Runs runs(all.size());
+  for (std::size_t n = 0; n < all.size() && !is_over(patience); ++n)
+    runs[n] = fuzzer_.repeat(all[n].driver, goal_of(all[n].entry), patience);
+  return runs;
+}
+
+Runs Pool::stable_runs(const std::vector<Sequence>& all, const std::string& class_path,
+                       const cage::Patience& patience) {
+  Runs runs = run(all, class_path, patience);
+  std::vector<std::size_t> order(all.size());
+  std::iota(order.rbegin(), order.rend(), 0);
+  std::mt19937 random(static_cast<std::uint32_t>(all.size()));
+  for (int pass = 0; pass < kFurtherRuns; ++pass) {
+    if (pass < 2) other_.reset(class_path, class_);
+    for (const std::size_t n : order) {
+      std::optional<jvm::TestRun>& run = runs[n];
+      if (!run) continue;
+      const auto again = is_over(patience)
+                             ? std::nullopt
+                             : other_.repeat(all[n].driver, goal_of(all[n].entry), patience);
+      // When the time is short, two runs have to do.
+      if (pass > 0 && !again &&
+          is_over({patience.latest - std::chrono::seconds(1), patience.cancel}))
+        return runs;
+      run = in_common(*std::move(run), again);
+    }
+    for (std::size_t n = 1; n < order.size(); ++n) std::swap(order[n], order[random() % (n + 1)]);
+  }
+  return runs;
+}
+
+}  // namespace heapsum::calls

@@ -1,0 +1,66 @@
+import jdk.internal.org.objectweb.asm.*;
+
+/** Adds the calls of Branches to a class, with the library that Java has inside up to 24. */
+final class Branching extends MethodVisitor {
+  private final String method;
+  private int sites;
+
+  private Branching(MethodVisitor next, String method) {
+    super(Opcodes.ASM8, next);
+    this.method = method;
+  }
+
+  static byte[] marked(byte[] code) {
+    ClassReader reader = new ClassReader(code);
+    ClassWriter writer = new ClassWriter(reader, 0);
+    reader.accept(new ClassVisitor(Opcodes.ASM8, writer) {
+      @Override
+      public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+        MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
+        return new Branching(next, reader.getClassName() + "." + name + descriptor);
+      }
+    }, 0);
+    return writer.toByteArray();
+  }
+
+  private void call(String name, String key, String branch) {
+    super.visitLdcInsn(branch);
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", name, "(" + key + "Ljava/lang/String;)V", false);
+  }
+
+  private void select(int[] keys) {
+    super.visitInsn(Opcodes.DUP);
+    call("selects", "I", Branches.addSwitch(method + "#" + sites++, keys));
+  }
+
+  @Override
+  public void visitCode() {
+    super.visitCode();
+    call("takes", "", method);
+  }
+
+  @Override
+  public void visitJumpInsn(int opcode, Label target) {
+    boolean isConditional = opcode != Opcodes.GOTO && opcode != Opcodes.JSR;
+    if (isConditional) call("takes", "", method + "#" + sites + "j");
+    super.visitJumpInsn(opcode, target);
+    if (isConditional) call("falls", "", method + "#" + sites++ + "f");
+  }
+
+  @Override
+  public void visitTableSwitchInsn(int least, int most, Label otherwise, Label... targets) {
+    select(java.util.stream.IntStream.rangeClosed(least, most).toArray());
+    super.visitTableSwitchInsn(least, most, otherwise, targets);
+  }
+
+  @Override
+  public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] targets) {
+    select(keys);
+    super.visitLookupSwitchInsn(otherwise, keys, targets);
+  }
+
+  @Override
+  public void visitMaxs(int stack, int locals) {
+    super.visitMaxs(stack + 2, locals);
+  }
+}

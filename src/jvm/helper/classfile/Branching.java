@@ -1,0 +1,39 @@
+import java.lang.classfile.*;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.instruction.*;
+import java.lang.constant.*;
+
+/** Adds the calls of Branches to a class, with java.lang.classfile, which Java has from 24 on. */
+final class Branching {
+  private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+
+  static byte[] marked(byte[] code) {
+    ClassModel model = FILES.parse(code);
+    return FILES.transformClass(model, ClassTransform.transformingMethods((to, part) -> {
+      if (part instanceof CodeModel old) to.withCode(marked -> copy(old, marked, model.thisClass().asInternalName()));
+      else to.with(part);
+    }));
+  }
+
+  private static void copy(CodeModel code, CodeBuilder to, String owner) {
+    MethodModel model = code.parent().orElseThrow();
+    String method = owner + "." + model.methodName().stringValue() + model.methodType().stringValue();
+    call(to, "takes", "", method);
+    int sites = 0;
+    for (CodeElement part : code) {
+      java.util.List<SwitchCase> cases =
+          part instanceof TableSwitchInstruction t ? t.cases() : part instanceof LookupSwitchInstruction l ? l.cases() : null;
+      if (cases != null)
+        call(to.dup(), "selects", "I", Branches.addSwitch(method + "#" + sites++, cases.stream().mapToInt(SwitchCase::caseValue).toArray()));
+      boolean isConditional = part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W;
+      if (isConditional) call(to, "takes", "", method + "#" + sites + "j");
+      to.with(part);
+      if (isConditional) call(to, "falls", "", method + "#" + sites++ + "f");
+    }
+    code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));
+  }
+
+  private static void call(CodeBuilder to, String name, String key, String branch) {
+    to.ldc(branch).invokestatic(ClassDesc.of("Branches"), name, MethodTypeDesc.ofDescriptor("(" + key + "Ljava/lang/String;)V"));
+  }
+}

@@ -1,0 +1,50 @@
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The goals that the runs of tests have met since the last reset. jvm/fuzzer.hpp says what a goal is. */
+final class Pool {
+  static final Set<String> MET = new HashSet<>();
+  private static final Set<Long> SEEN = new HashSet<>();
+
+  static void clear() {
+    MET.clear();
+    SEEN.clear();
+  }
+
+  /** Most runs repeat an earlier one, which a hash tells without building their goals. */
+  static boolean isRepeated(Trial trial, String method) {
+    long hash = java.util.Objects.hash(method, trial.key(), trial.isBuilt, trial.isTelling);
+    for (String branch : Branches.end()) hash += Long.rotateLeft(branch.hashCode() * 0x9e3779b97f4a7c15L, 31) * branch.hashCode();
+    return !SEEN.add(hash);
+  }
+
+  /** Returns the goals of the latest run. One that no test should repeat has none. */
+  static Set<String> goalsOf(Trial trial, String method) {
+    Set<String> all = new HashSet<>();
+    Set<String> taken = Branches.end();
+    if (!trial.isRepeatable()) return all;
+    for (String branch : taken) {
+      all.add(branch);
+      if (trial.failure == null) all.add("returns " + branch);
+      if (branch.startsWith(method)) all.add("called " + branch);
+      if (branch.startsWith(method) && trial.failure == null) all.add("called returns " + branch);
+    }
+    if (trial.isTelling && trial.failure == null && taken.contains(method)) all.add("tells " + method);
+    if (trial.measuredFrame() != null) all.add("throws " + trial.failure + " " + trial.measuredFrame().getLineNumber());
+    return all;
+  }
+
+  /** Returns the words that jvm/fuzzer.cpp reads. */
+  static String written(Trial trial, Set<String> goals) {
+    StringBuilder all = new StringBuilder(" ").append(trial.failure == null ? "-" : Trial.word(trial.failure));
+    trial.writeValues(all);
+    all.append(' ').append(goals.size());
+    for (String goal : new TreeSet<>(goals)) all.append(' ').append(URLEncoder.encode(goal, StandardCharsets.UTF_8));
+    all.append(' ').append(trial.seen.size());
+    for (Value v : trial.seen) all.append(' ').append(v.kind).append(' ').append(v);
+    return all.toString();
+  }
+}

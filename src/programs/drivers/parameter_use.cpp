@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "parameter_use.hpp"
+
+#include <algorithm>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/data_flow.hpp>
+
+namespace heapsum::programs {
+
+using classfile::Instruction;
+using classfile::Opcode;
+
+namespace {
+
+constexpr std::size_t kAmpleLength = 64, kLongestFilled = 4096;
+
+/// Returns the length that the instruction needs if it writes to its first operand, at a position that no argument decides.
+/// Otherwise it returns 0.
+std::size_t length_written(const classfile::ClassFile& c, const Instruction& i,
+                           const DataFlow& flow) {
+  if (i.opcode == Opcode::invokevirtual)
+    return called(c, i).owner.name.starts_with("java/nio/") && called(c, i).name.starts_with("put")
+               ? kAmpleLength
+               : 0;
+  if (!is_within(i.opcode, Opcode::iastore, Opcode::sastore)) return 0;
+  const ValueOrigin index = flow.operand(i, stack_effect(c, i).takes - 2);
+  if (index.from.any()) return 0;
+  const auto* constant = index.producer == nullptr || index.is_scaled
+                             ? nullptr
+                             : std::get_if<classfile::Immediate>(&index.producer->operand);
+  return constant == nullptr
+             ? kAmpleLength
+             : std::min(static_cast<std::size_t>(constant->value) + 1, kLongestFilled);
+}
+
+}  // namespace
+
+ParameterUse use_of(const classfile::ClassFile& c, const classfile::Method& m,
+                    std::size_t parameter) {
+  ParameterUse use;
+  if (!m.code || parameter >= Parameters().size()) return use;
+  const DataFlow flow(c, m);
+  bool is_read = false;
+  for (const Instruction& i : m.code->instructions) {
+    if (i.opcode == Opcode::checkcast || i.opcode == Opcode:: instanceof) {
+      const ValueType type =
+          erased_type(classfile::constant_of<classfile::ClassConstant>(c, i).type);
+      if (flow.operand(i, 0).parameter == parameter)
+        (i.opcode == Opcode::checkcast ? use.casts : use.tests).push_back(type);
+      else if (flow.operand(i, 0).element_of[parameter])
+        use.element_casts.push_back(type);
+    }
+    if (!is_element_access(i.opcode) && !is_call(i.opcode) && i.opcode != Opcode::arraylength)
+      continue;
+    for (std::size_t depth = 0, words = stack_effect(c, i).takes; depth < words; ++depth) {
+      if (flow.operand(i, depth).parameter != parameter) continue;
+      const std::size_t length = depth + 1 == words ? length_written(c, i, flow) : 0;
+      use.filled = std::max(use.filled, length);
+      is_read |= length == 0;
+    }
+  }
+  if (is_read) use.filled = 0;
+  return use;
+}
+
+}  // namespace heapsum::programs

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+// Plans what follows the method: calls on the object that it returns, and the observers of a test.
+#include <algorithm>
+#include <utility>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+#include "planner.hpp"
+
+namespace heapsum::programs {
+
+using classfile::ClassFile;
+using classfile::Method;
+using classfile::Opcode;
+
+namespace {
+
+constexpr unsigned kDeepestResult = 3;  // entrySet().iterator().next().setValue(1)
+constexpr std::size_t kCallsOnResult = 4, kMethodsOfResult = 10, kMostObservers = 6;
+
+/// Building such an argument runs no code of the program, so a failure is that of the call.
+bool takes_only_jdk_types(const Method& m) {
+  return std::ranges::all_of(m.type->parameters, [](const classfile::FieldType& type) {
+    return type.class_name.empty() || classfile::is_of_the_runtime(type.class_name);
+  });
+}
+
+}  // namespace
+
+void Planner::add_last_call(const Expression& call, const Object& on) {
+  const Method& m = *entry_.method;
+  const ValueType iterator{"java/util/Iterator"};
+  ValueType type{m.name == "<init>" ? wish_.owner : ValueType{}.name};
+  if (m.type->returns) type = result_type(*entry_.owner, m, {});
+  const bool is_object = call.descriptor.starts_with('L') && api_.is_named(type.name, package_);
+  const bool is_followed =
+      is_object && is_sampled() && m.name != "<init>" && !hidden_methods(type).empty();
+  const bool is_observed = is_object && wish_.is_test && !classfile::is_of_the_runtime(type.name);
+  const bool is_iterated =
+      !wish_.is_test && call.descriptor == iterator.descriptor() &&
+      (is_sampled() || (api_.access() == Access::outermost && m.name == "iterator"));
+  if (is_followed || is_observed || is_iterated) {
+    const Expression result = add_result(type, call);
+    std::vector<ScriptBuilder::Option> options;
+    if (is_iterated)
+      options.emplace_back([&] {
+        builder_.add(Statement::Kind::iteration, result);
+        return true;
+      });
+    if (is_followed)
+      options.emplace_back([&] {
+        follow(type, result, 1);
+        return true;
+      });
+    builder_.choose(options, options.size());
+    if (is_observed)
+      observe({type.name, result});
+    else if (wish_.is_test)
+      builder_.add(Statement::Kind::action, result, 0, Role::observer);
+  } else {
+    builder_.add(Statement::Kind::action, call, 0, Role::tested);
+  }
+  if (!wish_.is_test) return;
+  for (const Expression& argument : watched_)
+    builder_.add(Statement::Kind::action, argument, 0, Role::observer);
+  const bool may_change =
+      !m.type->returns || is_followed || !uses_.of(*entry_.owner, m).writes.empty();
+  if (!on.value.code.empty() && may_change && m.name != "toString") observe(on);
+}
+
+Expression Planner::add_result(const ValueType& type, Expression call) {
+  if (call.descriptor != type.descriptor()) {
+    call = cast(type, call);
+    call.code.push_back({Operation::Kind::of_class, Opcode::checkcast, {type.name, {}, {}}});
+  }
+  const std::size_t slot = variable(Slot::Kind::variable, type);
+  builder_.add(Statement::Kind::assignment, std::move(call), slot, Role::tested);
+  return builder_.use(slot);
+}
+
+std::vector<Planner::Member> Planner::hidden_methods(const ValueType& type) {
+  if (type.is_primitive || type.dimensions > 0 || type.is_variable ||
+      type.name == classfile::kObject || !api_.is_named(type.name, package_))
+    return {};
+  std::set<std::string_view> names;
+  if (api_.hierarchy().is_below(type.name, "java/util/Iterator")) names = {"hasNext", "next"};
+  for (const ClassFile* c : api_.nest(classfile::top_level(std::string(entry_.owner->name))))
+    if (c != entry_.owner && !is_public(*c) && c->name != type.name &&
+        api_.hierarchy().is_below(std::string(c->name), type.name))
+      for (const auto& [owner, m] : api_.methods(*c)) names.insert(m->name);
+  std::vector<Member> all;
+  std::set<std::pair<std::string_view, std::string_view>> seen;
+  for (const classfile::Klass* k : api_.hierarchy().above_of(type.name)) {
+    if (k->file == nullptr) continue;
+    for (const Method& m : k->file->methods)
+      if (names.contains(m.name) && m.name != "<init>" &&
+          seen.emplace(m.name, m.descriptor.substr(0, m.descriptor.find(')'))).second &&
+          !m.flags.is_static() && api_.is_open(*k->file, m, package_) && takes_only_jdk_types(m))
+        all.push_back({k->file, &m});
+  }
+  return all;
+}
+
+/// Each call may be left out.
+void Planner::follow(const ValueType& type, const Expression& result, unsigned depth) {
+  std::vector<Member> methods = hidden_methods(type);
+  const bool is_iterator = api_.hierarchy().is_below(type.name, "java/util/Iterator");
+  for (std::size_t n = 0; n < (is_iterator ? kCallsOnResult : 2) && !builder_.is_crowded(); ++n) {
+    shuffle(methods, 0);
+    std::vector<ScriptBuilder::Option> options{[] { return true; }};
+    for (const Member& method : methods)
+      options.emplace_back(
+          [&] { return follow_by(method, type, result, n == 0 ? depth : kDeepestResult); });
+    in_prefix([&] { return builder_.choose(options, kMethodsOfResult); });
+  }
+}
+
+bool Planner::follow_by(const Member& method, const ValueType& type, const Expression& result,
+                        unsigned depth) {
+  const Value made = call(method, {type.name, result}, {kDeepestResult - 1});
+  if (!made) return false;
+  require_element({type.name, result}, *method.method);
+  ValueType next;
+  if (method.method->type->returns && depth < kDeepestResult)
+    next = result_type(*method.owner, *method.method, bindings_in(api_, type, *method.owner));
+  if (next.name == type.name || hidden_methods(next).empty())
+    builder_.add(Statement::Kind::action, *made, 0, Role::tested);
+  else
+    follow(next, add_result(next, *made), depth + 1);
+  return true;
+}
+
+/// An iterator may fail in any way once it is exhausted. A test records how.
+void Planner::require_element(const Object& iterator, const Method& m) {
+  if (wish_.is_test || !m.type->parameters.empty()) return;
+  for (const auto& [name, test] : {std::pair("next", "hasNext"),
+                                   {"previous", "hasPrevious"},
+                                   {"nextElement", "hasMoreElements"}})
+    if (const auto place = api_.hierarchy().method(iterator.type, test, "()Z");
+        m.name == name && place && !place->method->flags.is_private())
+      builder_.add(Statement::Kind::condition,
+                   invocation({iterator.type, test, "()Z"}, iterator.value, {}));
+}
+
+Expression Planner::watched(const ValueType& type, Expression argument) {
+  const bool is_container = type.dimensions > 0 || is_collection(type) ||
+                            api_.hierarchy().is_below(type.name, "java/lang/Appendable");
+  if (!is_container ||
+      (entry_.method->type->returns && !uses_.of(*entry_.owner, *entry_.method).changes_container))
+    return argument;
+  return watched_.emplace_back(is_collection(type) ? std::move(argument)
+                                                   : named(type, std::move(argument)));
+}
+
+/// An observer returns a value of the JDK and changes nothing. It takes no argument, or the first of the tested call. Those that
+/// read what the tested method writes come first. If there is none, one method that changes the object has to do.
+std::vector<Planner::Member> Planner::observers_of(const std::string& type) {
+  const auto& tested = entry_.method->type->parameters;
+  std::vector<Member> pure, others;
+  std::set<std::string_view> names{"hashCode", "clone", "toString", "equals", "compareTo"};
+  for (const auto& [owner, m] : api_.methods(*api_.find(type))) {
+    const auto& [parameters, returns] = std::tie(m->type->parameters, m->type->returns);
+    const bool takes_key = key_ && type == wish_.owner && m != entry_.method &&
+                           owner == entry_.owner && parameters.size() == 1 &&
+                           parameters[0] == tested[0];
+    if (!returns || m->flags.is_static() || !(parameters.empty() || takes_key) ||
+        !api_.is_open(*owner, *m, package_) || returns->class_name.ends_with("Iterator") ||
+        !(returns->class_name.empty() || classfile::is_of_the_runtime(returns->class_name)) ||
+        !names.insert(m->name).second)
+      continue;
+    (uses_.of(*owner, *m).writes.empty() && m->code ? pure : others).push_back({owner, m});
+  }
+  const auto& written = uses_.of(*entry_.owner, *entry_.method).writes;
+  const auto is_affected = [&](const Member& m) {
+    return std::ranges::any_of(uses_.of(*m.owner, *m.method).reads,
+                               [&](std::string_view field) { return written.contains(field); });
+  };
+  const std::size_t most = pure.empty() ? 1 : kMostObservers;
+  if (pure.empty()) pure = std::move(others);
+  if (std::ranges::any_of(pure, is_affected)) std::erase_if(pure, std::not_fn(is_affected));
+  pure.resize(std::min(pure.size(), most));
+  return pure;
+}
+
+/// The object itself shows its string.
+void Planner::observe(const Object& object) {
+  builder_.add(Statement::Kind::action, object.value, 0, Role::observer);
+  for (const Member& observer : observers_of(object.type)) {
+    const Method& m = *observer.method;
+    std::vector<Expression> arguments;
+    if (key_ && !m.type->parameters.empty()) arguments.push_back(unambiguous(observer, *key_));
+    builder_.add(Statement::Kind::action,
+                 invocation({object.type, std::string(m.name), std::string(m.descriptor)},
+                            object.value, arguments),
+                 0, Role::observer);
+  }
+}
+
+}  // namespace heapsum::programs
