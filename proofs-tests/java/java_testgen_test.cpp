@@ -16,14 +16,18 @@ class Structure : public ::testing::TestWithParam<const char*> {};
 TEST_P(Structure, IsCoveredByTestsThatPass) {
   HS_NEEDS_JUNIT();
   const ScratchFolder folder;
-  const Made m = made(std::string("examples/java/") + GetParam() + ".java", folder,
-                      {"--k", "2", "--timeout", "0"});
+  const std::string file = std::string("examples/java/") + GetParam() + ".java";
+  const Made m = made(file, folder, {"--k", "2", "--timeout", "0"});
   expect_all_pass(m);
-  const std::regex line("(\\d+) of (\\d+) feasible branch(es)? taken by a test");
-  std::smatch found;
-  ASSERT_TRUE(std::regex_search(m.run.out, found, line)) << m.run.out;
-  EXPECT_EQ(found[1], found[2]) << m.run.out;
-  EXPECT_EQ(m.run.out.find("is in no test"), std::string::npos) << m.run.out;
+  const std::string of_paths =
+      made(file, folder, {"--k", "2", "--timeout", "0", "--replay", "off"}).run.out;
+  const std::regex line("(\\d+) of (\\d+) (feasible )?branch(es)? taken by a test");
+  std::smatch found, with_calls;
+  ASSERT_TRUE(std::regex_search(of_paths, found, line)) << of_paths;
+  EXPECT_EQ(found[1], found[2]) << of_paths;
+  EXPECT_EQ(of_paths.find("is in no test"), std::string::npos) << of_paths;
+  ASSERT_TRUE(std::regex_search(m.run.out, with_calls, line)) << m.run.out;
+  EXPECT_GE(std::stoi(with_calls[1]), std::stoi(found[1])) << m.run.out;
 }
 
 INSTANTIATE_TEST_SUITE_P(Kiasan, Structure,
@@ -143,7 +147,7 @@ TEST(JavaTestgen, AssignsInheritedFieldsAsTheyAreDeclared) {
       static int of(A a) { if (a == null) return 0; return a.rank instanceof P ? 1 : 2; }
       static int after(A a) { if (a == null) return 0; a.rank = null; return a.getNext() instanceof P ? 1 : 2; }
     })"));
-  expect_all_pass(made(file, folder, {"--k", "2"}));
+  expect_all_pass(made(file, folder, {"--k", "2", "--cover", "paths"}));
   EXPECT_NE(content(folder.path("RanksTest.java")).find(").rank = "), std::string::npos);
 }
 

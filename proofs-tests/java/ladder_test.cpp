@@ -51,8 +51,9 @@ TEST(Ladder, EachCommandTakesALengthFromTheCodeAndAGivenLengthStays) {
       ends(run("check new/Serial.java --bounds auto --max-array-length 4"), 5, "arrays to 4"));
   EXPECT_TRUE(ends(run("scan new"), 10, "charAt(120)"));
   EXPECT_TRUE(ends(run("equiv old new"), 10, "different"));
-  EXPECT_TRUE(ends(run("testgen old/Serial.java --no-run --bounds auto"), 0, "6 of 6 feasible"));
-  EXPECT_TRUE(ends(run("testgen old/Serial.java --no-run"), 0, "3 of 3 feasible"));
+  EXPECT_TRUE(
+      ends(run("testgen old/Serial.java --replay off --bounds auto"), 0, "6 of 6 feasible"));
+  EXPECT_TRUE(ends(run("testgen old/Serial.java --replay off"), 0, "3 of 3 feasible"));
 }
 
 TEST(Shares, AMethodThatRanOutGoesOnToTheResultWithoutALimitForEveryNumberOfJobs) {
@@ -67,7 +68,7 @@ TEST(Shares, AMethodThatRanOutGoesOnToTheResultWithoutALimitForEveryNumberOfJobs
     folder.write(side + "/Coin.java", text + "}");
   }
   for (const std::string command :
-       {"check old/Coin.java", "testgen old/Coin.java --no-run", "equiv old new"}) {
+       {"check old/Coin.java", "testgen old/Coin.java --replay off", "equiv old new"}) {
     const std::string line = "heapsum " + command + " --bounds fixed ";
     ASSERT_TRUE(says(folder.run(line + "--entry Coin.big --max-work 80000"), "stopped")) << line;
     const std::string whole = folder.run(line + "--timeout 0").out;

@@ -154,7 +154,7 @@ TEST(Grounds, ATestSetsTheStaticStateThatItsPathNeeds) {
     })",
                          ".java");
   const ScratchFolder folder;
-  const ToolRun run = shell("heapsum testgen " + file.name() + " --entry sign -o " +
+  const ToolRun run = shell("heapsum testgen " + file.name() + " --entry sign --cover paths -o " +
                             folder.path("out") + " && cat " + folder.path("out/MeterTest.java"));
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_TRUE(says(run, "Meter.class, \"ONLY.reading\", -")) << run.out << run.err;
@@ -170,7 +170,8 @@ TEST(Grounds, GeneratedTestsDoNotHideAClassNamedReflection) {
       void turn(int by) { angle += by; }
       int sign() { return angle < 0 ? -1 : 1; }
     })");
-  const ToolRun run = heapsum({"testgen", file, "--entry", "sign", "-o", folder.path("out")});
+  const ToolRun run =
+      heapsum({"testgen", file, "--entry", "sign", "--cover", "paths", "-o", folder.path("out")});
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
   EXPECT_TRUE(says(run, "2 tests generated, 2 compiled, 2 passed")) << run.out << run.err;
 }

@@ -65,7 +65,7 @@ TEST(JavaInputs, ADefectThatNeedsTheOrderOfASmallTableIsShownByCalls) {
     if (s == null || s.size() != 2) return;
     var all = s.iterator(); Integer a = all.next(), b = all.next();
     assert a == null || b == null || a != 2 || b != 1; } })");
-  const ToolRun run = heapsum({"testgen", source, "-o", folder.path("out")});
+  const ToolRun run = heapsum({"testgen", source, "--cover", "defects", "-o", folder.path("out")});
   const std::string test = shell("cat " + folder.path("out/OrderDefectTest.java")).out;
   EXPECT_TRUE(has(test, ", 2f);") && has(test, "s.add(") && !has(test, "Reflection"))
       << run.out << test;
@@ -250,7 +250,8 @@ TEST(JavaInputs, TestsMakeCollectionsByTheirMethods) {
         "<Integer, String> all) { assert all == null || all.size() != 1 || all.get(7) == null; }\n";
   const std::string source =
       folder.write("Sevens.java", "import java.util.*;\nclass Sevens {\n" + methods + "}\n");
-  const ToolRun run = heapsum({"testgen", source, "-o", folder.path("out"), "--timeout", "0"});
+  const ToolRun run = heapsum(
+      {"testgen", source, "--cover", "defects", "-o", folder.path("out"), "--timeout", "0"});
   const auto count = [&](const std::string& words) {
     return std::stoi(
         shell("grep -cF '" + words + "' " + folder.path("out/SevensDefectTest.java")).out);

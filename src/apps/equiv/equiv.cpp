@@ -105,7 +105,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   all.counterexamples = std::move(counterexamples);
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
-  add_pooled(by_calls, settings, rows);
+  add_pooled(by_calls, sources, settings, rows);
   for (const programs::LeftOut& code : all.versions->unread) {
     report::MethodEquivalence& open = rows.emplace_back().method;
     open.entry = code.entry;

@@ -14,9 +14,10 @@ namespace {
 
 constexpr task::Work kWorkOfDefects = 200'000;
 
-/// A third of the time, at most half a minute, is for compiling and running the tests.
-task::Deadline end_of_exploration(const Settings& settings) {
-  if (!settings.latest || settings.running == Running::no) return settings.latest;
+/// A third of the time, at most half a minute, is for measuring, compiling and running the tests.
+task::Deadline end_of_exploration(const Settings& settings, const CallTests* calls) {
+  if (!settings.latest || (settings.running == Running::no && calls == nullptr))
+    return settings.latest;
   constexpr int kPart = 3;
   constexpr std::chrono::seconds kMost{30};
   const task::Clock::duration left = *settings.latest - task::Clock::now();
@@ -44,7 +45,7 @@ class TestSchedule {
   std::vector<MethodTests> all() && {
     task::Budget budget = settings_.how.budget;
     if (calls_ != nullptr) budget.spend(calls_->work);
-    task::Scheduler scheduler(budget, end_of_exploration(settings_), settings_.how.jobs);
+    task::Scheduler scheduler(budget, end_of_exploration(settings_, calls_), settings_.how.jobs);
     task::TaskNumbers open = task::all_tasks(best_.size());
     scheduler.in_shares(open, [this](const task::Turn& turn) { return within_given(turn); });
     std::erase_if(open, [&](std::size_t at) {

@@ -69,6 +69,13 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
   std::vector<const Producer*> all;
   for (const Producer& p : api_.open_producers(type, package_))
     if (is_receiver ? !overrides(p) : is_repeatable(p)) all.push_back(&p);
+  // A test that changed a shared constant would disturb the others.
+  const auto is_constant = [](const Producer* p) { return p->method == nullptr; };
+  const auto is_setter = [](const Member& m) { return !m.method->type->returns; };
+  if (wish_.is_test && !std::ranges::all_of(all, is_constant) &&
+      std::ranges::any_of(all, is_constant) &&
+      std::ranges::any_of(changing_methods(*api_.find(type)), is_setter))
+    std::erase_if(all, is_constant);
   if (effort.depth < 2) shuffle(all, 1);
   const std::size_t most = (effort.depth < 2 ? kProducersTried : 2) * (is_sampled() ? 2 : 1);
   all.resize(std::min(all.size(), most));

@@ -119,6 +119,10 @@ class ChosenJava {
         "short static super switch synchronized this throw throws transient true try void "
         "volatile while a b c d i java com org net ";
     std::string stem = type.substr(type.rfind('.') + 1);
+    constexpr std::size_t kLongName = 14;
+    if (const std::size_t word = stem.find_last_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+        style_ == java::Style::test && stem.size() > kLongName && word != std::string::npos)
+      stem.erase(0, word);
     if (stem.ends_with(']')) stem = stem.substr(0, stem.find('[')) + "s";
     for (std::size_t i = 0; i < stem.size() && stem[i] >= 'A' && stem[i] <= 'Z'; ++i)
       stem[i] = static_cast<char>(stem[i] - 'A' + 'a');

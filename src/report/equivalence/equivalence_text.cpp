@@ -80,6 +80,7 @@ std::string explored_text(const MethodEquivalence& method) {
   const Options& o = method.options;
   if (method.proof == EquivProof::lockstep) return "both versions perform the same operations";
   if (method.proof == EquivProof::callees) return "its changed callees are equivalent";
+  if (o.mode.empty() && !method.differences.empty()) return "run on a JVM";
   if (o.mode.empty()) return method.reasons.empty() ? "it reaches no changed code" : "not compared";
   std::vector<std::string> bounds;
   if (o.k) bounds.push_back(fmt::format("k {}", *o.k));

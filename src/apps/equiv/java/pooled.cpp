@@ -107,7 +107,7 @@ class PooledComparison {
         return Row{{.entry = classfile::java_name(name) + " (seeded calls)",
                     .where = methods.at(differing[n].entry),
                     .verdict = EquivVerdict::different,
-                    .reasons = {"only a JVM has run these calls"},
+
                     .differences = {*std::move(found)}}};
     return {};
   }
@@ -178,26 +178,29 @@ bool has_plain_input(const report::VersionDifference& d) {
                             &java::Argument::value) == 0;
 }
 
+/// Every difference of calls counts. The calls that build an input run other methods too, and observers show fields.
+bool counts_all_calls(const Sources& sources, const Settings& settings) {
+  return settings.admits_all_calls && sources.before.entry.empty() && settings.ignored.empty() &&
+         settings.compared == Compared::all;
+}
+
 }  // namespace
 
 std::vector<Row> pooled_differences(const Versions& versions, const Sources& sources,
                                     const Settings& settings) {
-  // The calls that build an input run other methods too, and observers show fields.
-  const bool compares_all = sources.before.entry.empty() && settings.ignored.empty() &&
-                            settings.compared == Compared::all;
   if (!versions.java_before || !versions.java_after || settings.trust != jvm::Trust::caged ||
       !sources.other_entry.empty() ||
       !(settings.needs_calls ||
-        (settings.has_second_opinion && settings.admits_all_calls && compares_all)))
+        (settings.has_second_opinion && counts_all_calls(sources, settings))))
     return {};
   std::vector<Row> rows = differences_from(*versions.java_before, versions, settings);
   if (rows.empty() && settings.needs_calls)
     rows = differences_from(*versions.java_after, versions, settings);
-  for (Row& row : rows) row.is_refuted = settings.admits_all_calls && compares_all;
   return rows;
 }
 
-void add_pooled(const std::vector<Row>& pooled, const Settings& settings, std::vector<Row>& rows) {
+void add_pooled(const std::vector<Row>& pooled, const Sources& sources, const Settings& settings,
+                std::vector<Row>& rows) {
   const auto count = [&](EquivVerdict verdict) {
     return std::ranges::count_if(rows,
                                  [&](const Row& row) { return row.method.verdict == verdict; });
@@ -213,7 +216,7 @@ void add_pooled(const std::vector<Row>& pooled, const Settings& settings, std::v
   if (count(EquivVerdict::different) > 0) return;
   for (const Row& row : pooled) {
     // Calls that may lie outside the user's assumptions only confirm a difference.
-    if (!row.is_refuted && !had_difference) continue;
+    if (!counts_all_calls(sources, settings) && !had_difference) continue;
     rows.push_back(row);
     if (was_proved) rows.back().method.reasons.emplace_back(task::kRefutedProof);
   }

@@ -11,6 +11,7 @@ std::vector<Row> pooled_differences(const Versions& versions, const Sources& sou
                                     const Settings& settings);
 
 /// Applies Settings::needs_calls, and adds the rows of the pool unless the others have a difference already.
-void add_pooled(const std::vector<Row>& pooled, const Settings& settings, std::vector<Row>& rows);
+void add_pooled(const std::vector<Row>& pooled, const Sources& sources, const Settings& settings,
+                std::vector<Row>& rows);
 
 }  // namespace heapsum::equiv

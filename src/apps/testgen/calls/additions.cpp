@@ -19,7 +19,7 @@ class Additions {
         patience_{settings.latest.value_or(task::Clock::time_point::max()),
                   settings.how.budget.cancel} {}
 
-  /// A test that cannot be measured is kept for a method with open branches.
+  /// A test that cannot be measured is kept for a method that has none.
   bool admit(const programs::Target& target, Test& test) {
     const bool is_done = calls_.done.contains(entry_of(target));
     if (is_done && (test.is_forged || !test.is_defect())) return false;
@@ -28,7 +28,7 @@ class Additions {
     const auto goals = call && task::Clock::now() < patience_.latest
                            ? jvm::goals_of(java_, call.value(), class_, patience_)
                            : std::nullopt;
-    if (!goals) return !is_done;
+    if (!goals) return !met_.contains(calls::goal_of(entry_of(target)));
     const bool adds = std::ranges::any_of(*goals, [&](const std::string& goal) {
       return !met_.contains(goal) &&
              (!test.is_forged || !(goal.starts_with("returns ") || goal.starts_with("throws ")));

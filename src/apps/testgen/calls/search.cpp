@@ -84,8 +84,14 @@ class CallSearch {
   std::shared_ptr<CallTests> tests(const programs::Targets& targets) && {
     choose_entries(targets);
     pool_.turn_to(list_.java->name());
-    for (const calls::Round& round : kFirstRounds) run(round, found_.entries);
+    // A main method has no result to assert, so it gets only the branches that the others leave.
+    std::vector<Entry> mains;
+    for (const Entry& entry : found_.entries)
+      (entry.method == "main([Ljava/lang/String;)V" ? mains : searched_).push_back(entry);
+    for (const calls::Round& round : kFirstRounds) run(round, searched_);
     by_chance();
+    run(kFirstRounds[0], mains);
+    searched_ = found_.entries;
     for (const calls::Round& round : kSolverRounds) run(round, open_entries());
     by_chance();
     if (!pool_.trouble().empty()) return nullptr;
@@ -117,7 +123,7 @@ class CallSearch {
   }
 
   [[nodiscard]] std::vector<Entry> open_entries() const {
-    std::vector<Entry> all = found_.entries;
+    std::vector<Entry> all = searched_;
     std::erase_if(all, [&](const Entry& entry) { return !pool_.is_open(entry); });
     return all;
   }
@@ -183,6 +189,7 @@ class CallSearch {
   programs::Api api_;
   calls::Pool pool_;
   task::Budget budget_;
+  std::vector<Entry> searched_{};
   CallTests found_{};
 };
 
