@@ -57,7 +57,8 @@ TEST(SecondOpinion, AssumptionsAcceptedBoundsAndOmittedKindsAreKept) {
       static void loop(int n) { for (int i = 0; i < n; i++) assert i < 6; }
       static void array(int n) { int[] fixed = new int[2000]; assert new int[n].length < 5; }
       static int omitted(int n) { return 1 / n; })",
-      {"check", "--assume-method", "ok", "--accept", "k,unwind,arrays", "--property", "assertion"});
+      {"check", "--assume-method", "ok", "--accept", "k,unwind,arrays", "--bounds", "fixed",
+       "--property", "assertion"});
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
 }
 

@@ -104,6 +104,7 @@ TEST_F(ByCalls, OnlyAReachedDefectFailsOnBugAndAnUnreachedOneIsNotSafe) {
   folder_.write("S.java", kStack);
   EXPECT_TRUE(ends(run("check S.java"), 10, "unreached state"));
   EXPECT_TRUE(ends(run("check S.java --fail-on bug"), 5, "no calls were found"));
+  EXPECT_TRUE(ends(run("check S.java --fail-on bug --report html=page"), 5, "no calls were found"));
   edit("s/count == 0/count == 1/");
   EXPECT_TRUE(
       ends(run("check new/S.java --fail-on bug"), 10, "reached by S s = new S(); s.peek()"));
@@ -128,11 +129,11 @@ TEST_F(ByCalls, ABaselineOfScanOrCheckLetsOnlyNewDefectsFailACheck) {
 
 TEST_F(ByCalls, BugsComeFirstAndManyOtherDefectsTakeALineEach) {
   std::string source = "class S { int n;\n";
-  for (const char name : std::string("abcdef"))
+  for (const char name : std::string("abcdefhij"))
     source += std::string("int ") + name + "(S s) { return s.n; }\n";
   folder_.write("S.java", source + "static int g(int a) { return 7 / a; } }");
   const ToolRun found = run("check S.java");
-  EXPECT_TRUE(found.out.starts_with("S.java:8: error: division")) << found.out;
+  EXPECT_TRUE(found.out.starts_with("S.java:11: error: division")) << found.out;
   EXPECT_TRUE(ends(found, 10, "s.n [null argument]\nS.java:3"));
   EXPECT_TRUE(ends(run("check S.java -v"), 10, "s = null"));
 }

@@ -71,7 +71,7 @@ class CheckText {
  private:
   /// Bugs come first. Where the defects with other labels are many, each takes one line.
   void defects() {
-    constexpr std::size_t kFewOthers = 5;
+    constexpr std::size_t kFewOthers = 8;
     std::vector<const Defect*> in_full, others;
     for (const Defect& d : f_.defects)
       (d.label.value_or(Label::bug) == Label::bug ? in_full : others).push_back(&d);

@@ -75,7 +75,7 @@ public class Labelled {
   public static void computed(int n) { int twice = n + n; assert twice != 6; } // bug
   public static int header(java.nio.ByteBuffer from) { return from == null ? 0 : from.get() + 1; } // bug, jar: rejected argument
   public static int flag(java.nio.ByteBuffer from) { return from == null ? 0 : from.get(0) + 1; } // bug, jar: rejected argument
-  public static void fill(int[] into) { into[2] = 1; } // bug, jar: rejected argument
+  public static void fill(int[] into) { into[2] = 1; } // unreached state, jar: rejected argument
   public static String word(String text) { Object token = text.isEmpty() ? (Object) 0 : text; return (String) token; } // bug
   public static int slope(int[] values, int at) { return values.length == 2 ? 9 / values[at & 1] : 0; } // bug
 

@@ -17,8 +17,11 @@ using report::Defect;
 using report::Label;
 
 programs::Entry entry_at(const Supply& supply, std::size_t method) {
-  const auto& names = supply.outlines().methods[method].java;
-  if (!names) return supply.list().methods[method];
+  const programs::TargetList& list = supply.list();
+  if (!list.is_ready && !list.project) return list.methods[method];
+  const auto ready = list.is_ready ? list.target(method, {}).value() : nullptr;
+  const auto& names = ready ? ready->java : supply.outlines().methods[method].java;
+  if (!names) return list.methods[method];
   const std::string& name = names->entry_method;
   return {names->entry_owner,
           (name == jml::kNewContract ? "<init>" : name.substr(0, name.find(jml::kContract))) +
