@@ -89,7 +89,7 @@ TEST(Scenario, ARecordThatChecksItsArgumentsIsBuiltByItsConstructor) {
       public boolean covers(Range r) { return r != null && from <= r.from && r.to <= to; }
       public long inverse(long n) { return 1 / n; }
     })");
-  expect_all_pass(made(source, tests));
+  expect_all_pass(made(source, tests, {"--cover", "paths"}));
   EXPECT_NE(content(tests.path("RangeTest.java")).find("new Range("), std::string::npos);
 }
 
@@ -101,7 +101,7 @@ TEST(Scenario, ARecordThatCopiesItsArgumentsGetsTests) {
       public Row { java.util.Objects.requireNonNull(name); cells = cells.clone(); }
       public int first() { return cells != null && cells.length > 0 ? cells[0] : -1; }
     })");
-  expect_all_pass(made(source, tests, {"--entry", "first"}));
+  expect_all_pass(made(source, tests, {"--entry", "first", "--cover", "paths"}));
 }
 
 }  // namespace

@@ -126,20 +126,20 @@ TEST(Equiv, ADifferenceIsFoundWhereverItHidesOrTheMethodIsInconclusive) {
 }
 
 /// Compares a file of the folder `ledger` with the flags of the manual's CI job. Its comments have the verdicts.
-void expect_as_labelled(const std::string& name) {
+void expect_as_labelled(const std::string& name, std::vector<std::string> flags = {}) {
+  flags.insert(flags.end(), {"--accept", "k,unwind,arrays,calls"});
   const std::string after = kHere + "ledger/new/" + name, text = content(root() / after);
   const std::regex labelled(R"(// (.*): (\w+))");
   Verdicts labels;
   for (std::sregex_iterator m(text.begin(), text.end(), labelled), end; m != end; ++m)
     labels[m->str(1)] = m->str(2);
-  EXPECT_EQ(verdicts(compared(kHere + "ledger/old/" + name, after,
-                              {"--accept", "k,unwind,arrays,calls"})),
-            labels);
+  EXPECT_EQ(verdicts(compared(kHere + "ledger/old/" + name, after, flags)), labels);
 }
 
 TEST(EquivLedger, NoAcceptedBoundHidesChangedCodeOrARunThatDoesNotEnd) {
   HS_NEEDS_JDK();
-  expect_as_labelled("Bounds.java");
+  // Raised bounds would reach the changed code.
+  expect_as_labelled("Bounds.java", {"--bounds", "fixed"});
 }
 
 TEST(EquivLedger, CallSequencesCompareFieldsOutliveExceptionsAndConstructSubclasses) {

@@ -267,7 +267,7 @@ TEST(JavaInputs, TestsPutLambdasIntoFinalFields) {
   HS_NEEDS_JUNIT();
   const ScratchFolder folder;
   const ToolRun run = heapsum({"testgen", "proofs-tests/java/inputs/Lambdas.java", "--entry",
-                               "shifted", "-o", folder.path()});
+                               "shifted", "--cover", "paths", "-o", folder.path()});
   EXPECT_TRUE(has(run.out, "1 test generated, 1 compiled, 1 passed")) << run.out;
 }
 
