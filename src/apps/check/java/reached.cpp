@@ -52,7 +52,8 @@ void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked) 
       for (const ReachedBug& bug : callers.bugs())
         if (d.label != Label::bug && is_reached_by(d, bug.defect)) {
           d.label = Label::bug;
-          d.label_reason = d.not_made = "";
+          d.label_reason = "calls reach it";
+          d.not_made.clear();
           d.made_by = bug.defect.made_by;
         }
 }
