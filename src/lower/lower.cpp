@@ -177,7 +177,12 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
   Deferral deferral(demand, world.program);
-  wish.is_deferred = [&](const Job& job) { return deferral.is_deferred(job); };
+  wish.is_deferred = [&](const Job& job) {
+    // A comparison has to know each edit that the entry can reach.
+    if (wish.compares_versions && !classfile::is_of_the_runtime(job.place.owner->name))
+      return false;
+    return deferral.is_deferred(job);
+  };
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
@@ -241,7 +246,7 @@ Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& s
 }
 
 Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classes,
-                                                    const Start& start) {
+                                                    const Start& start, const Demand& demand) {
   std::map<syntax::MethodId, MethodOrigin> origins;
   Wish wish{start.keeps_output, Bodies::own};
   wish.compares_versions = true;
@@ -249,10 +254,11 @@ Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classe
     const classfile::Method& m = *job.place.method;
     origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};
   };
-  auto whole = lowered(classes, start, {.deadline = start.deadline}, std::move(wish));
+  auto whole = lowered(classes, start, demand, std::move(wish));
   if (!whole) return Failure{std::string("heapsum: error: --timeout left no time to lower it\n")};
   if (!*whole) return Failure{whole->error()};
-  return WithOrigins{std::move(*whole).value().lowered, std::move(origins)};
+  OnDemand made = std::move(*whole).value();
+  return WithOrigins{std::move(made.lowered), std::move(origins), std::move(made.deferred)};
 }
 
 bool is_interrupt_flag(std::string_view field) { return field.ends_with(".interrupt-toggled!"); }

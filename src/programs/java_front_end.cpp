@@ -63,7 +63,7 @@ class JavaTarget final : public report::JavaFrontEnd {
 };
 
 /// An input of a library's type, such as `Object`, may have any class of the lowered code. With less code it would lose paths.
-bool has_closed_inputs(const Target& target) {
+bool has_closed_inputs(const Target& target, const lower::Deferred& deferred) {
   const syntax::Program& program = target.program;
   const java::JavaView view(program, target.java.value());
   std::vector<syntax::ClassId> types;
@@ -86,6 +86,7 @@ bool has_closed_inputs(const Target& target) {
       continue;
     }
     const std::string_view name = view.internal_name(of);
+    if (name == classfile::kString) continue;
     if (name.empty() || classfile::is_of_the_runtime(name) ||
         program[of].kind != syntax::Class::Kind::concrete)
       return false;
@@ -94,9 +95,8 @@ bool has_closed_inputs(const Target& target) {
       if (!f.is_gap()) add_type(f.type.resolved);
   }
   // The user's deferred methods may name further subclasses.
-  return std::ranges::all_of(target.deferred, [](const auto& method) {
-    return classfile::is_of_the_runtime(method.second);
-  });
+  return std::ranges::all_of(
+      deferred, [](const auto& method) { return classfile::is_of_the_runtime(method.second); });
 }
 
 Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_seconds,
@@ -117,7 +117,7 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
     if (std::string wrong = set_regions(target, one.java->regions()); !wrong.empty())
       return Failure{std::move(wrong)};
     if (demand.instructions && !deferred.empty()) {
-      const auto ends = has_closed_inputs(target) ? probe(target) : std::nullopt;
+      const auto ends = has_closed_inputs(target, deferred) ? probe(target) : std::nullopt;
       if (!ends) demand.instructions.reset();
       if (!ends || demand.widen(deferred, *ends)) continue;
     }

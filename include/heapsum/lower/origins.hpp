@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include <heapsum/lower/lower.hpp>
+#include <heapsum/lower/demand.hpp>
 
 namespace heapsum::lower {
 
@@ -18,11 +18,12 @@ struct MethodOrigin {
 struct WithOrigins {
   Lowered lowered;
   std::map<syntax::MethodId, MethodOrigin> origins;
+  Deferred deferred;
 };
 
-/// Does what `lower` does. Requires `start.facts`.
+/// Does what `lower_on_demand` does, but defers only methods of the JDK. Requires `start.facts`.
 Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classes,
-                                                    const Start& start);
+                                                    const Start& start, const Demand& demand);
 
 /// Returns the label of the lowered block that begins at the instruction.
 std::string block_label(classfile::Pc pc);

@@ -243,6 +243,7 @@ class Exploration {
       m.verdict = EquivVerdict::different;
       return;
     }
+    found_.deferred = left.deferred;
     found_.is_stopped = left.stop != explore::Stop::finished;
     explore::Result &before = left.results.at(Side::before), &after = left.results.at(Side::after);
     explore::Result all = before;

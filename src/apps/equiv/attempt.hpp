@@ -21,6 +21,8 @@ struct Attempt {
   /// The proof holds for each call in the midst of other code. It assumed nothing, and overlooked nothing but messages.
   bool is_for_callers = true;
   bool is_refuted = false;  // a JVM contradicts its proof
+  std::set<syntax::ExprId>
+      deferred{};  // bodies that its paths need; it has to be repeated with them
 };
 
 struct Context {

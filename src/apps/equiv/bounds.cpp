@@ -13,8 +13,9 @@ namespace {
 
 using report::EquivVerdict;
 
+/// Other bounds would not help.
 bool is_decided(const Attempt& attempt) {
-  return attempt.method.verdict == EquivVerdict::equivalent ||
+  return !attempt.deferred.empty() || attempt.method.verdict == EquivVerdict::equivalent ||
          !std::ranges::all_of(attempt.method.differences,
                               &report::VersionDifference::is_likely_fix);
 }
@@ -47,6 +48,7 @@ class PairBounds {
       if (is_decided(*small)) return *std::move(small);
     }
     Attempt usual = attempt(given_);
+    if (!usual.deferred.empty()) return usual;
     if (small && usual.inputs.empty() && !small->inputs.empty()) return *std::move(small);
     return raised(with_fixed_lengths(std::move(usual)));
   }
@@ -61,7 +63,8 @@ class PairBounds {
     lengths.insert(task.bounds.lengths.begin(), task.bounds.lengths.end());
     task.bounds.lengths.assign(lengths.begin(), lengths.end());
     Attempt wide = attempt(task);
-    return wide.inputs.empty() && !usual.inputs.empty() ? std::move(usual) : std::move(wide);
+    return wide.deferred.empty() && wide.inputs.empty() && !usual.inputs.empty() ? std::move(usual)
+                                                                                 : std::move(wide);
   }
 
   Attempt raised(Attempt usual) {

@@ -21,6 +21,8 @@ namespace heapsum::equiv {
 namespace {
 
 constexpr task::Work kWorkOfLemma = 200'000;
+/// Beyond so many instructions, further rounds usually cost more than lowering all code.
+constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
 
 class Comparer : public Comparisons {
  public:
@@ -73,7 +75,8 @@ class Comparer : public Comparisons {
     const PairMaker& make = subject_of(witness.topic).cases.at(witness.of_case);
     std::shared_ptr<const Pair>& pair = differing_[&make];
     if (!pair)
-      if (auto made = make({})) pair = std::make_shared<const Pair>(std::move(made).value());
+      if (auto made = make({.extent = witness.extent}))
+        pair = std::make_shared<const Pair>(std::move(made).value());
     if (!pair) return {};
     return Counterexample{
         {pair, &pair->before}, witness.input, witness.condition, pair->java->sequence};
@@ -136,6 +139,7 @@ class Comparer : public Comparisons {
     if (const auto bounds = task::bounds_of(given.how, pair.before.program); !bounds)
       return Failure{bounds.error()};
     Attempt found = topic.is_proved ? Attempt{} : with_best_bounds(pair, given.how, end, context);
+    if (!found.deferred.empty()) return found;
     if (pair.java && pair.java->sequence && pair.java->sequence->calls.size() > 1) return found;
     return with_second_opinion(std::move(found), pair, given.task_on(pair.before), context);
   }
@@ -147,6 +151,7 @@ class Comparer : public Comparisons {
                           *reporter_};
     Row row = paused.cases > 0 ? paused : Row{{.entry = subject.name, .where = subject.where}};
     row.usage = {};
+    row.extent = paused.extent;
     how.budget.divide_work(subject.cases.size() - row.cases);
     for (; row.cases < subject.cases.size(); ++row.cases) {
       const PairMaker& make = subject.cases[row.cases];
@@ -155,16 +160,8 @@ class Comparer : public Comparisons {
         break;
       }
       if (row.usage.lack == task::Lack::nothing) paused = row;
-      auto pair = make(deadline);
-      if (pair)
-        add_case(row, subject, make, std::make_shared<const Pair>(std::move(pair).value()),
-                 [&](const Pair& one) {
-                   return attempt_on(one, {how, deadline}, context, topic);
-                 });
-      else if (pair.error().is_usage)
-        row.error = pair.error();
-      else
-        row.add_reason(pair.error().message);
+      compare_case(row, topic, {how, deadline}, context);
+      paused.extent = row.extent;
       const auto& differences = row.method.differences;
       if (row.error || row.needs_calls) return row;
       if (!std::ranges::all_of(differences, &report::VersionDifference::is_likely_fix)) {
@@ -185,26 +182,38 @@ class Comparer : public Comparisons {
            (deadline && task::Clock::now() >= *deadline);
   }
 
-  void add_case(Row& row, const Subject& subject, const PairMaker& make,
-                const std::shared_ptr<const Pair>& pair,
-                const std::function<Result<Attempt, std::string>(const Pair&)>& compare) {
-    if (pair->java && !pair->java->reaches_change) {
-      row.is_for_callers = false;
-      return;
+  /// Compares the row's next case. Its pair is lowered again as long as paths need more of the JDK.
+  void compare_case(Row& row, const Topic& topic, task::Rung given, const Context& context) {
+    const Subject& subject = subject_of(topic);
+    const PairMaker& make = subject.cases[row.cases];
+    for (std::shared_ptr<const Pair> pair;;) {
+      auto made = make({given.deadline, row.extent, pair.get()});
+      if (!made && made.error().is_usage) return void(row.error = made.error());
+      if (!made) return row.add_reason(made.error().message);
+      pair = std::make_shared<const Pair>(std::move(made).value());
+      if (pair->java && !pair->java->reaches_change) return void(row.is_for_callers = false);
+      if (pair->java && pair->java->has_input_of_reshaped_class) {
+        row.needs_calls = !subject.receivers.empty();
+        return row.add_reason("it uses fields that only one version has, so no input fits both");
+      }
+      const auto attempt = attempt_on(*pair, given, context, topic);
+      if (!attempt) return void(row.error = Error{attempt.error(), true});
+      row.usage.work += attempt.value().work;
+      given.how.budget.spend(attempt.value().work);
+      lower::Demand demand{.instructions = row.extent.instructions, .needed = row.extent.needed};
+      if (!demand.widen(pair->before.deferred, attempt.value().deferred))
+        return add_case(row, make, pair, attempt.value());
+      row.extent = demand.instructions > kLargestExtent
+                       ? Extent{.instructions = std::nullopt}
+                       : Extent{demand.instructions, std::move(demand.needed)};
     }
-    if (pair->java && pair->java->has_input_of_reshaped_class) {
-      row.needs_calls = !subject.receivers.empty();
-      return row.add_reason("it uses fields that only one version has, so no input fits both");
-    }
-    const auto attempt = compare(*pair);
-    if (!attempt) {
-      row.error = Error{attempt.error(), true};
-      return;
-    }
-    row.is_refuted |= attempt.value().is_refuted;
-    row.usage.work += attempt.value().work;
-    if (attempt.value().is_stopped) row.usage.lack = task::Lack::work;
-    const report::MethodEquivalence& found = attempt.value().method;
+  }
+
+  void add_case(Row& row, const PairMaker& make, const std::shared_ptr<const Pair>& pair,
+                const Attempt& attempt) {
+    row.is_refuted |= attempt.is_refuted;
+    if (attempt.is_stopped) row.usage.lack = task::Lack::work;
+    const report::MethodEquivalence& found = attempt.method;
     report::MethodEquivalence& all = row.method;
     if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
     all.verdict = std::max(all.verdict, found.verdict);
@@ -214,21 +223,20 @@ class Comparer : public Comparisons {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
       all.differences.push_back(d);
-      row.states.push_back(attempt.value().states[n]);
-      if (!pair->java || n >= attempt.value().inputs.size() ||
+      row.states.push_back(attempt.states[n]);
+      if (!pair->java || n >= attempt.inputs.size() ||
           (!pair->java->driver.empty() && !pair->java->sequence))
         continue;
-      row.witnesses.push_back({static_cast<std::size_t>(&make - subject.cases.data()),
-                               attempt.value().inputs[n], d.condition});
+      row.witnesses.push_back({row.cases, attempt.inputs[n], d.condition, row.extent});
       const std::lock_guard lock(mutex_);
       differing_[&make] = pair;
     }
-    row.is_for_callers &= attempt.value().is_for_callers;
+    row.is_for_callers &= attempt.is_for_callers;
     if (!pair->java) return;
     row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
     add_grounds(row, *pair->before.java);
     for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
-    row.compared.insert(attempt.value().compared.begin(), attempt.value().compared.end());
+    row.compared.insert(attempt.compared.begin(), attempt.compared.end());
   }
 
   static void add_grounds(Row& row, const lower::JavaNames& java) {

@@ -16,6 +16,8 @@ using semantics::OutcomeKind;
 namespace {
 
 constexpr std::size_t kMostObservedCalls = 200;  // of one run
+/// After a path has needed a deferred method, so many more may name further ones.
+constexpr int kEndsBeforeLowering = 30;
 
 /// They suffice for a loop over the bits of a long, and for the first capacity of a collection.
 semantics::Bounds far_bounds(semantics::Bounds bounds) {
@@ -232,6 +234,10 @@ void Runs::record_call(const Config& c, Sofar so_far, const OnEnd& on_end) {
 
 void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   const semantics::Outcome& outcome = c.outcome();
+  if (outcome.kind == OutcomeKind::unsupported &&
+      programs_.pair().before.deferred.contains(outcome.where))
+    left_.deferred.insert(outcome.where);
+  if (!left_.deferred.empty() && ++ends_since_deferred_ > kEndsBeforeLowering) is_enough_ = true;
   if (outcome.kind == OutcomeKind::unsupported) return record_call(c, std::move(so_far), on_end);
   if (is_accepted(outcome.bound) && on_end.cut && !has_open_cut_) return on_end.cut(c);
   if (outcome.kind == OutcomeKind::excluded && so_far.side == Side::after &&

@@ -64,7 +64,8 @@ struct RunEnd {
 struct LeftOut {
   std::map<Side, explore::Result> results{{Side::before, {}}, {Side::after, {}}};
   std::set<std::pair<Side, syntax::ExprId>> unsupported{};
-  std::set<std::string> others{};  // sentences
+  std::set<syntax::ExprId> deferred{};  // of these, the bodies that are not lowered yet
+  std::set<std::string> others{};       // sentences
   explore::Stop stop = explore::Stop::finished;
   std::uint64_t unexplored = 0, steps = 0;
   bool has_assumed = false;  // an assumption or a fact about inputs excluded a path
@@ -107,6 +108,7 @@ class Runs {
   LeftOut left_{};
   task::BoundKinds accepted_{};
   std::map<Side, semantics::Machine> far_{};  // with larger bounds
+  int ends_since_deferred_ = 0;
   bool is_enough_ = false, has_open_cut_ = false;
 };
 

@@ -32,6 +32,8 @@ struct ChangedBlock {
   auto operator<=>(const ChangedBlock&) const = default;
 };
 
+struct Lowering;
+
 /// The facts about the Java code of a pair that its program does not show.
 struct JavaPair {
   lower::JavaNames after{};                  // the names by which a JVM starts the new version
@@ -40,7 +42,7 @@ struct JavaPair {
   std::set<FieldName> statics{};             // the other static fields of the program
   std::set<std::string> reshaped{};          // classes whose instance fields differ
   std::vector<syntax::MethodId> unknown{};   // the methods of --unknown
-  std::shared_ptr<const void> owner{};       // of the class files that the names point into
+  std::shared_ptr<Lowering> owner{};         // of the class files that the names point into
   bool has_input_of_reshaped_class = false;  // the versions cannot start from one heap
   bool reaches_change = true;                // false: both programs are the same
 
@@ -87,8 +89,20 @@ struct PrivateState {
   std::set<std::string> of_input{};
 };
 
+/// The methods of the JDK that paths have needed so far, as in lower::Demand.
+struct Extent {
+  std::optional<std::size_t> instructions = lower::kFirstInstructions;
+  std::set<std::string> needed{};
+};
+
+struct PairWish {
+  task::Deadline deadline{};
+  Extent extent{};
+  const Pair* smaller = nullptr;  // of the same maker; its analysis of the classes is used again
+};
+
 /// Makes a pair. Unless it is one of usage, the error is a reason for the findings. Any thread may call it.
-using PairMaker = std::function<Result<Pair, Error>(task::Deadline)>;
+using PairMaker = std::function<Result<Pair, Error>(const PairWish&)>;
 
 /// One row of the findings: a method, with a case for each class of receiver, or the call sequences of a class.
 struct Subject {

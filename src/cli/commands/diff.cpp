@@ -6,6 +6,7 @@
 
 #include <heapsum/apps/diff/diff.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/task/linking.hpp>
 
 #include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
@@ -34,7 +35,7 @@ int report_diff(const auto& findings, const options::Diff& options,
 }
 
 int diff_program(const options::Diff& options, diff::Settings how, RunBudget& budget) {
-  const auto target = programs::read(options.what, how.how.budget.timeout_seconds);
+  const auto target = task::read_for(options.what, how.how);
   if (!target) return complain(target.error(), kBadInput);
   if (const auto bounds = task::bounds_of(how.how, target.value().program); !bounds)
     return complain(bounds.error(), kUsage);

@@ -84,10 +84,10 @@ Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std:
         "another object creates it, and no other method of that one was called");
   for (const programs::Sequence& sequence : all)
     subject.cases.emplace_back(
-        [&merged = versions.merged, wish, sequence](task::Deadline deadline) {
+        [&merged = versions.merged, wish, sequence](const PairWish& of_pair) {
           return java_pair(merged,
                            {{wish.of, {}, {}}, {}, sequence_driver(wish.of, sequence), wish.opaque},
-                           deadline);
+                           of_pair);
         });
   return subject;
 }

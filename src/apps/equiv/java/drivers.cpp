@@ -45,8 +45,10 @@ Driver initialising_driver(const std::string& of_class) {
   return {entry, main(by_new), main(by_name), "the initialization of " + short_name(of_class)};
 }
 
-Driver reading_driver(const std::set<MemberName>& statics, const std::set<MemberName>& of_objects) {
-  const MemberName entry{"heapsum/Reading", "fields", "(Lheapsum/Reading;)Z"};
+Driver reading_driver(std::size_t number, const std::set<MemberName>& statics,
+                      const std::set<MemberName>& of_objects) {
+  const std::string owner = "heapsum/Reading" + std::to_string(number);
+  const MemberName entry{owner, "fields", "(L" + owner + ";)Z"};
   Assembler code(entry.owner, kPublic | kAbstract);
   for (const std::set<MemberName>* fields : {&statics, &of_objects})
     for (const MemberName& field : *fields) {

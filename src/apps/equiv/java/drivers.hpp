@@ -19,7 +19,8 @@ using programs::short_name;
 Driver subclass_driver(const MemberName& constructor);
 /// A `main` that initializes the class.
 Driver initialising_driver(const std::string& of_class);
-/// An invariant that fits no entry, and that reads the fields.
-Driver reading_driver(const std::set<MemberName>& statics, const std::set<MemberName>& of_objects);
+/// An invariant that fits no entry, and that reads the fields. The number makes the name of its class unique.
+Driver reading_driver(std::size_t number, const std::set<MemberName>& statics,
+                      const std::set<MemberName>& of_objects);
 
 }  // namespace heapsum::equiv

@@ -318,8 +318,8 @@ class JavaVersions : public Versions {
           merged_.changed.contains(method) ? Subject::Role::lockstep : Subject::Role::caller;
     if (two_) subject.name += " = " + shown_method(files_, two_->after);
     const auto add = [&](JavaEntry entry) {
-      subject.cases.emplace_back([this, one = std::move(entry)](task::Deadline deadline) {
-        return java_pair(merged_, one, deadline);
+      subject.cases.emplace_back([this, one = std::move(entry)](const PairWish& wish) {
+        return java_pair(merged_, one, wish);
       });
     };
     if (method.name == "<clinit>") {

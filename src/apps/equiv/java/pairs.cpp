@@ -33,8 +33,11 @@ Error as_reason(const std::string& message) {
   return {mark == std::string::npos ? line : line.substr(mark + kMark.size())};
 }
 
-/// The class path and the facts of one lowering.
+}  // namespace
+
+/// The class path and the facts of one entry, and its latest lowering.
 struct Lowering {
+  std::string folder;
   std::shared_ptr<classfile::ClassPath> merged;
   classfile::ClassPath classes;
   classfile::Hierarchy hierarchy{classes,
@@ -42,26 +45,38 @@ struct Lowering {
   std::optional<assumptions::Facts> facts{};
   std::optional<lower::Lowered> lowered{};
   std::map<syntax::MethodId, lower::MethodOrigin> origins{};
+  lower::Deferred deferred{};
+  std::size_t count = 0;  // of lowerings
 
-  Lowering(std::shared_ptr<classfile::ClassPath> path, std::string drivers)
-      : merged(std::move(path)), classes(merged->with_overlay(std::move(drivers))) {}
+  Lowering(std::shared_ptr<classfile::ClassPath> path, std::string of_drivers)
+      : folder(std::move(of_drivers)),
+        merged(std::move(path)),
+        classes(merged->with_overlay(folder + "/lowered")) {}
 };
+
+namespace {
 
 class PairBuilder {
  public:
-  PairBuilder(const MergedClasses& merged, const JavaEntry& entry, task::Deadline deadline)
+  PairBuilder(const MergedClasses& merged, const JavaEntry& entry, const PairWish& wish)
       : merged_(merged),
         entry_(entry),
-        deadline_(deadline),
-        folder_(fmt::format("{}/pairs/{}", merged.scratch, merged.folders++)) {}
+        demand_{wish.deadline, nullptr, wish.extent.instructions, wish.extent.needed},
+        now_(wish.smaller == nullptr ? nullptr : wish.smaller->java->owner),
+        folder_(now_ ? now_->folder
+                     : fmt::format("{}/pairs/{}", merged.scratch, merged.folders++)) {}
 
   Result<Pair, Error> build() {
-    if (entry_.driver) {
+    if (entry_.driver && !now_) {
       add(*entry_.driver);
       is_written_ &=
           write_class(folder_ + "/jvm", entry_.driver->entry.owner, entry_.driver->for_jvm);
     }
     if (auto wrong = lower_with({})) return Failure{*std::move(wrong)};
+    if (!now_->deferred.empty() && !reads_switch()) {
+      demand_.instructions.reset();  // only all code shows that the entry reaches no edit
+      if (auto wrong = lower_with({})) return Failure{*std::move(wrong)};
+    }
     if (const auto reading = unread_state()) {
       add(*reading);
       if (auto wrong = lower_with(reading)) return Failure{*std::move(wrong)};
@@ -88,7 +103,13 @@ class PairBuilder {
 
   [[nodiscard]] bool has_to_stop() const {
     const std::atomic<bool>* cancel = merged_.wanted.cancel;
-    return (cancel != nullptr && *cancel) || (deadline_ && task::Clock::now() >= *deadline_);
+    return (cancel != nullptr && *cancel) ||
+           (demand_.deadline && task::Clock::now() >= *demand_.deadline);
+  }
+
+  [[nodiscard]] bool reads_switch() const {
+    return std::ranges::any_of(names().fields,
+                               [](const auto& f) { return f.second.owner == kSwitch.owner; });
   }
 
   void add(const Driver& driver) {
@@ -117,7 +138,7 @@ class PairBuilder {
   std::optional<Error> lower_with(const std::optional<Driver>& reading) {
     if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
     if (has_to_stop()) return Error{kStoppedAnalysis};
-    if (!now_) now_ = std::make_shared<Lowering>(merged_.classes, folder_ + "/lowered");
+    if (!now_) now_ = std::make_shared<Lowering>(merged_.classes, folder_);
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
     // Lowering takes a main for a first call, whatever its parameters, if it is named without them.
@@ -129,16 +150,19 @@ class PairBuilder {
     start.is_main = entry_.method.name == "<clinit>";
     start.makes_stubs = true;
     start.unknown = merged_.wanted.unknown;
-    start.deadline = deadline_;
     start.implementations = merged_.wanted.implementations;
     bool has_given_up = false;
-    start.facts = &now_->facts.emplace(now_->classes, seeds(entry), entry.name,
-                                       [&] { return has_given_up = has_to_stop(); });
+    if (!now_->facts)
+      now_->facts.emplace(now_->classes, seeds(entry), entry.name,
+                          [&] { return has_given_up = has_to_stop(); });
     if (has_given_up) return Error{kStoppedAnalysis};
-    auto lowered = lower::lower_with_origins(now_->classes, start);
+    start.facts = &*now_->facts;
+    ++now_->count;
+    auto lowered = lower::lower_with_origins(now_->classes, start, demand_);
     if (!lowered)
       return fails_by_options(start) ? Error{lowered.error(), true} : as_reason(lowered.error());
     now_->origins = lowered.value().origins;
+    now_->deferred = lowered.value().deferred;
     now_->lowered = std::move(lowered).value().lowered;
     return {};
   }
@@ -149,7 +173,7 @@ class PairBuilder {
     if (given.empty() && start.implementations.empty()) return false;
     start.assumed.erase(start.assumed.begin(), start.assumed.begin() + std::ssize(given));
     start.implementations.clear();
-    return static_cast<bool>(lower::lower_with_origins(now_->classes, start));
+    return static_cast<bool>(lower::lower_with_origins(now_->classes, start, demand_));
   }
 
   /// An initializer that reads kSwitch is one that changed.
@@ -242,7 +266,7 @@ class PairBuilder {
         of_objects.insert(name_of(f));
     }
     if (statics.empty() && of_objects.empty()) return {};
-    return reading_driver(statics, of_objects);
+    return reading_driver(now_->count, statics, of_objects);
   }
 
   [[nodiscard]] bool is_compared_static(const FieldName& name) const {
@@ -455,6 +479,7 @@ class PairBuilder {
     programs::Target both{.program = std::move(now_->lowered->program)};
     both.java = std::move(names());
     both.printing = now_->lowered->printing;
+    both.deferred = now_->deferred;
     both.purpose = programs::Purpose::judge;
     for (std::size_t i = 0; i < merged_.wanted.assumed.size(); ++i)
       if (std::ranges::count(both.program.unfit, i) == 0)
@@ -476,17 +501,17 @@ class PairBuilder {
 
   const MergedClasses& merged_;
   const JavaEntry& entry_;
-  task::Deadline deadline_;
+  lower::Demand demand_;
+  std::shared_ptr<Lowering> now_;
   std::string folder_;
-  std::shared_ptr<Lowering> now_{};
   bool is_written_ = true;
 };
 
 }  // namespace
 
 Result<Pair, Error> java_pair(const MergedClasses& merged, const JavaEntry& entry,
-                              task::Deadline deadline) {
-  return PairBuilder(merged, entry, deadline).build();
+                              const PairWish& wish) {
+  return PairBuilder(merged, entry, wish).build();
 }
 
 }  // namespace heapsum::equiv

@@ -39,6 +39,6 @@ struct JavaEntry {
 };
 
 Result<Pair, Error> java_pair(const MergedClasses& merged, const JavaEntry& entry,
-                              task::Deadline deadline);
+                              const PairWish& wish);
 
 }  // namespace heapsum::equiv

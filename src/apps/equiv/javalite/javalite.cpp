@@ -207,7 +207,7 @@ class JavaliteVersions : public Versions {
     else if (reshaped_.contains(entry.method) || reshaped_.contains(other.method))
       subject.reasons.emplace_back("it uses fields that differ, so no input fits both versions");
     else if (!is_one || affected_.contains(entry.method))
-      subject.cases.emplace_back([this, entry, other](task::Deadline) {
+      subject.cases.emplace_back([this, entry, other](const PairWish&) {
         return merged(
             {before_.program, after_.program, entry, other, assumed_,
              given_.before.entry.empty() ? syntax::Unfit::nothing : syntax::Unfit::wrong});
