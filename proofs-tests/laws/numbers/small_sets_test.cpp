@@ -107,6 +107,17 @@ TEST_F(SmallSetsOf, TheBytesOfACharacterHaveTheModelsOfTheCharacter) {
   EXPECT_EQ(sets.core().size(), 2U) << "the high byte and the greatest";
 }
 
+TEST_F(SmallSetsOf, ACancelledRunRefuteNothing) {
+  const std::vector<Formula> formulas{terms.less(character(), n(5)), terms.less(n(9), character())};
+  look_at(formulas);
+  EXPECT_EQ(sets.core().size(), 2U);
+  const std::atomic<bool> cancel = true;
+  SmallSets cancelled(terms, evaluator, {.cancel = &cancel, .deadline = {}});
+  const std::vector<Unknown> bytes = supports.unknowns(formulas, guard::yes());
+  cancelled.look_at(formulas, [&](Formula) -> const std::vector<Unknown>& { return bytes; });
+  EXPECT_TRUE(cancelled.core().empty());
+}
+
 TEST_F(SmallSetsOf, UnknownsOfManyValuesAreLeftAlone) {
   const NumberTerm i = symbol(0, NumberType::int32), c = symbol(1, NumberType::uint16),
                    d = symbol(2, NumberType::uint16);

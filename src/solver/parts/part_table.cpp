@@ -32,7 +32,7 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       supports_(terms_),
       arithmetic_(terms_),
       evaluator_(terms_),
-      small_(terms_, evaluator_),
+      small_(terms_, evaluator_, limits),
       ranges_(terms_, evaluator_),
       integers_(terms_),
       z3_(terms_, limits, &stats.counted_work) {}

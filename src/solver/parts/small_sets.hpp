@@ -14,6 +14,7 @@
 #include <heapsum/guard/model.hpp>
 
 #include "key.hpp"
+#include "limits.hpp"
 #include "parts/boxes.hpp"
 #include "question.hpp"
 
@@ -23,8 +24,8 @@ class SmallSets {
  public:
   using UnknownsOf = std::function<const std::vector<Unknown>&(guard::Formula)>;
 
-  SmallSets(const guard::Terms& terms, guard::Evaluator& evaluator)
-      : boxes_(terms), evaluator_(&evaluator) {}
+  SmallSets(const guard::Terms& terms, guard::Evaluator& evaluator, const Limits& limits = {})
+      : boxes_(terms), evaluator_(&evaluator), limits_(limits) {}
 
   /// Looks at the formulas, of which each speaks of these unknowns.
   void look_at(std::span<const guard::Formula> formulas, const UnknownsOf& unknowns_of);
@@ -54,6 +55,7 @@ class SmallSets {
 
   Boxes boxes_;
   guard::Evaluator* evaluator_;
+  Limits limits_;
   std::vector<Group> groups_;
   std::vector<guard::Formula> core_;
   std::uint32_t given_ = 0;                        // how often next() gave values
