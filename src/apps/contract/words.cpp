@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/lower/origin.hpp>
+#include <heapsum/report/fresh_target.hpp>
 
 namespace heapsum::contract {
 
@@ -204,7 +205,7 @@ Sayable Words::pick(guard::ChoiceId choice, std::uint32_t value, bool picked) co
       r.targets->size() == 2 && std::ranges::find(*r.targets, Location::null()) != r.targets->end();
   if (l.is_uninitialised() && !is_about_null) return {};
   if (l.is_uninitialised()) return word_of_reference(path(r.name), name("null"), !picked);
-  if (l.is_input() && config_.heap.input(l).name == r.name) return fresh(r, value, picked);
+  if (report::is_fresh_target(program_, config_, r, l)) return fresh(r, value, picked);
   return word_of_reference(path(r.name), object(l), picked);
 }
 
@@ -215,8 +216,7 @@ Sayable Words::fresh(const semantics::InputReference& r, std::uint32_t value, bo
   for (std::uint32_t i = 0; i < r.targets->size(); ++i) {
     const Location other = (*r.targets)[i];
     if (i == value) continue;
-    if (other.is_uninitialised() ||
-        (other.is_input() && config_.heap.input(other).name == r.name)) {
+    if (other.is_uninitialised() || report::is_fresh_target(program_, config_, r, other)) {
       is_only_new = false;
     } else {
       parts.push_back(word_of_reference(path(r.name), object(other), !picked));

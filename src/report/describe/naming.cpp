@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/report/fresh_target.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::report {
@@ -192,19 +193,23 @@ std::string Naming::operand(const semantics::Reference& r) const {
   return r.origin() ? path(r.origin()) : std::string();
 }
 
-/// A field that is initialized in several rounds keeps its new objects, but each round has its own arrays and strings.
-bool Naming::is_fresh_target(const semantics::InputReference& r, Location l) const {
-  if (!l.is_input() || !config_.heap.input(l).name) return false;
-  const AccessPathPtr& name = config_.heap.input(l).name;
+bool is_fresh_target(const syntax::Program& program, const semantics::Config& c,
+                     const semantics::InputReference& r, Location l) {
+  if (!l.is_input() || !c.heap.input(l).name) return false;
+  const AccessPathPtr& name = c.heap.input(l).name;
   if (!name->base || name->base != r.name->base || name->field != r.name->field)
     return name == r.name;
-  if (!syntax::has_length(program_, config_.heap[l].of)) return true;
-  for (std::size_t i = 0; config_.inputs.references[i].choice != r.choice; ++i) {
-    const semantics::InputReference& earlier = config_.inputs.references[i];
+  if (!syntax::has_length(program, c.heap[l].of)) return true;
+  for (std::size_t i = 0; c.inputs.references[i].choice != r.choice; ++i) {
+    const semantics::InputReference& earlier = c.inputs.references[i];
     if ((name != r.name || earlier.name == name) && std::ranges::count(*earlier.targets, l) > 0)
       return false;
   }
   return true;
+}
+
+bool Naming::is_fresh_target(const semantics::InputReference& r, Location l) const {
+  return report::is_fresh_target(program_, config_, r, l);
 }
 
 /// How many of the targets are objects that were or would have been discovered here: one a class.
