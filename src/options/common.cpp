@@ -210,7 +210,7 @@ void add_invariant(CLI::App& command, task::Settings& into) {
              "Choose how the invariant of --assume-method is assumed (default run)\nrun: explore "
              "each path through it\nguard: merge its paths into one state, as --merge calls "
              "does\nsearch: follow a path while some input that takes it satisfies the "
-             "invariant\nauto: search in the lazy modes, run in summary mode");
+             "invariant\nauto: try run and search at small bounds, and take the cheaper one");
 }
 
 void check_invariant(const programs::Wanted& what, task::Settings& how) {
@@ -224,7 +224,6 @@ void check_invariant(const programs::Wanted& what, task::Settings& how) {
     throw CLI::ValidationError(fmt::format("{}: a concrete run has one input", flag));
   if (how.invariant == Invariant::search && !what.regions.empty())
     throw CLI::ValidationError(fmt::format("{} cannot be combined with --region", flag));
-  if (how.invariant == Invariant::automatic) how.invariant = task::best_invariant(how.mode.policy);
   if (how.invariant == Invariant::search && how.merge != explore::Merge::none)
     throw CLI::ValidationError(
         fmt::format("{} works on single paths, so it cannot be combined with --merge", flag));

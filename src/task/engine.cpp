@@ -4,7 +4,8 @@
 #include <heapsum/semantics/deferred.hpp>
 #include <heapsum/solver/traces.hpp>
 #include <heapsum/syntax/assumptions.hpp>
-#include <heapsum/syntax/children.hpp>
+
+#include "workload.hpp"
 
 namespace heapsum::task {
 namespace {
@@ -32,36 +33,14 @@ bool is_lowered(const syntax::Program& program) {
   return program.independent_iterations > 0 && program.stack.has_value();
 }
 
-/// True for a lowered program that has operations on strings, or whose own methods index arrays. Its queries are on numbers, and
-/// both deferred sets and the case table would repeat them for each case of aliases.
-bool computes_on_arrays(const syntax::Program& program) {
-  if (!is_lowered(program)) return false;
-  const auto is_array = [&](const syntax::Parameter& p) {
-    return p.type.resolved.is_reference() && syntax::is_array(program, p.type.resolved.of);
-  };
-  std::vector<syntax::ExprId> pending;
-  for (const syntax::Method& m : program.methods) {
-    if (m.is_intrinsic && std::ranges::any_of(m.parameters, is_array)) return true;
-    if (!m.is_library && m.kind != syntax::Method::Kind::abstract) pending.push_back(m.body);
-  }
-  while (!pending.empty()) {
-    const auto& node = program[pending.back()].node;
-    pending.pop_back();
-    if (std::holds_alternative<syntax::ReadElement>(node) ||
-        std::holds_alternative<syntax::WriteElement>(node))
-      return true;
-    for (const syntax::ExprId part : syntax::children(node)) pending.push_back(part);
-  }
-  return false;
-}
-
 std::string_view need_of_listed(const syntax::Program& program, const Settings& settings,
                                 const semantics::Bounds& bounds) {
   for (const std::string_view need :
        {other_strategy(program, settings), semantics::deferred::obstacle(program, bounds)})
     if (!need.empty()) return need;
-  return settings.sets == Sets::automatic && computes_on_arrays(program) ? "arrays and strings"
-                                                                         : "";
+  return settings.sets == Sets::automatic && is_lowered(program) && mostly_computes(program)
+             ? "arrays and strings"
+             : "";
 }
 
 std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const Settings& settings,

@@ -6,6 +6,8 @@
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 
+#include "strategy.hpp"
+
 namespace heapsum::task {
 
 namespace {
@@ -33,6 +35,25 @@ bool limits_aliases(const syntax::Program& program) {
          });
 }
 
+Task with_strategy(Task task, Invariant strategy) {
+  task.settings.invariant = strategy;
+  if (strategy == Invariant::search && syntax::has_assumptions(task.program()))
+    task.searched_for = std::make_shared<const SearchedFor>(SearchedFor{
+        syntax::without_assumptions(task.program()), syntax::assumptions_alone(task.program())});
+  return task;
+}
+
+Task with_cheaper_strategy(const Task& task) {
+  if (task.settings.merge != explore::Merge::none || !task.program().by_contract.empty())
+    return with_strategy(task, Invariant::run);
+  const Invariant usual = best_invariant(task.settings.mode.policy);
+  const Task favourite = with_strategy(task, usual),
+             rival =
+                 with_strategy(task, usual == Invariant::run ? Invariant::search : Invariant::run);
+  return syntax::has_assumptions(task.program()) && is_cheaper(rival, favourite) ? rival
+                                                                                 : favourite;
+}
+
 }  // namespace
 
 Result<Task, std::string> task_of(const programs::Target& target, const Settings& settings) {
@@ -42,12 +63,11 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   all.forces_closed_rounds = target.purpose == programs::Purpose::judge;
   Task task{target, settings, std::move(all),
             deadline_of(settings.budget.timeout_seconds, Clock::now() - target.took)};
-  if (limits_aliases(target.program) && settings.invariant == Invariant::search)
-    task.settings.invariant = Invariant::run;  // the search lets all references alias
-  if (task.settings.invariant == Invariant::search && syntax::has_assumptions(target.program))
-    task.searched_for = std::make_shared<const SearchedFor>(SearchedFor{
-        syntax::without_assumptions(target.program), syntax::assumptions_alone(target.program)});
-  return task;
+  if (settings.invariant == Invariant::run || settings.invariant == Invariant::guard) return task;
+  // The search lets all references alias.
+  if (limits_aliases(target.program)) return with_strategy(task, Invariant::run);
+  return settings.invariant == Invariant::search ? with_strategy(task, Invariant::search)
+                                                 : with_cheaper_strategy(task);
 }
 
 report::Options shown_options(const Task& task) {

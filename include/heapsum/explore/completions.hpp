@@ -5,10 +5,10 @@
 // invariant reads it, numbers stay formulas beside those of the path. Depth first, until one way says yes. So a path whose shape
 // and numbers do not fit together is found out too.
 //
-// A question with the answer no costs a walk through all inputs that the path admits. Where questions have cost much, the shapes of all
-// inputs that satisfy the invariant are listed, beside the questions and for not much more; once the list is whole, only those that agree
-// with the path are tried. Where the input has an array of references, such as the buckets of a hash table, the shapes are too many for
-// that: they are listed element by element, and that list is asked first (src/explore/completions/segment_graph.hpp).
+// A query with the answer no costs a walk through all inputs that the path admits. So that search takes turns with a walk through
+// the invariant's execution tree, which all queries share (src/explore/completions/shape_tree.hpp). Where the input has an array of
+// references, such as the buckets of a hash table, that tree is too large, and a graph of the array's elements gets turns too
+// (src/explore/completions/segment_graph.hpp).
 //
 //   differs: LISSA decides numbers too, one candidate after the other, and forgets the path's own constraints on them.
 #pragma once

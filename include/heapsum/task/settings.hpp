@@ -100,8 +100,8 @@ struct Settings {
   Sets sets = Sets::listed;  // deferred: unless the program or the strategy needs listed sets
 };
 
-/// What automatic stands for: search where the policy decides the shape of the input on each path, run in a summary
-/// (docs/invariants.md has the figures).
+/// What automatic starts from: search where the policy decides the shape of the input on each path, run in a summary.
+/// task_of takes the other one if trials show it to be cheaper.
 constexpr Invariant best_invariant(semantics::PolicyName policy) {
   return policy == semantics::PolicyName::summary ? Invariant::run : Invariant::search;
 }

@@ -81,6 +81,24 @@ TEST(Invariants, BestAreSearchedForInTheLazyModesOnly) {
   EXPECT_FALSE(findings(kTree, by("auto", "summary"))["options"].contains("invariant"));
 }
 
+TEST(Invariants, AutoTakesTheStrategyWithLessWork) {
+  const nlohmann::json of_list =
+      findings("examples/invariants/DoublyLinked.java",
+               {"--entry", "remove", "--assume-method", "repOK", "--scope", "*=0", "--scope",
+                "Node=30", "--mode", "lazier#", "--invariant", "auto"});
+  EXPECT_FALSE(of_list["options"].contains("invariant"));
+  // The entry reads one field, and the valid trees are too many to list.
+  const ScratchFile tree(
+      "(((class T ([T l] [T r] [int h]) ((bool leaf ((this $ l) = null))"
+      " (bool below [T t] ((t = null) or (((t $ h) < (this $ h)) and (t @ ok))))"
+      " (bool ok ((this @ below (this $ l)) and (this @ below (this $ r))))))) (T leaf))");
+  const nlohmann::json of_tree = findings(
+      tree.name(),
+      {"--assume-method", "T.ok", "--k", "6", "--invariant", "auto", "--max-work", "3000000"});
+  EXPECT_EQ(of_tree["options"].value("invariant", "run"), "search");
+  EXPECT_EQ(of_tree["complete"], true);
+}
+
 TEST(Invariants, ThatNothingSatisfiesAreSaid) {
   const ScratchFile program("(((class A () ((bool m (assert false)) (bool never false)))) (A m))");
   const ToolRun run = heapsum({"check", program.name(), "--entry", "A.m", "--assume-method",

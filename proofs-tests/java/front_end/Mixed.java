@@ -18,4 +18,18 @@ public class Mixed {
     if (n > 5 && n < 3) return java.time.LocalDate.parse("2001-02-03").toString().length();
     return n;
   }
+
+  public Mixed find(String wanted) {
+    for (Mixed at = this; at != null; at = at.next)
+      if (at.name.equals(wanted)) return at;
+    throw new IllegalArgumentException("no " + wanted);
+  }
+
+  Mixed[] children;
+
+  public Mixed descend(int bits) {
+    Mixed at = this;
+    for (; bits > 0; bits >>= 1) at = at.children[bits & 1];
+    return at;
+  }
 }

@@ -6,6 +6,7 @@
 
 #include <heapsum/task/linking.hpp>
 
+#include "../../cli/reading/folder.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::front_end_test {
@@ -84,6 +85,34 @@ TEST(FrontEnds, RunLowersOnlyWhatIsNearItsPaths) {
   EXPECT_LT(task::read_for(wanted, {}).value().program.exprs.size() * 5,
             programs::read(wanted, 0).value().program.exprs.size());
   EXPECT_TRUE(says(heapsum({"run", kMixed, "--entry", wanted.entry}), "every input is covered"));
+}
+
+TEST(FrontEnds, AWalkOverLinksHasDeferredSetsBesideStringsAndArrays) {
+  for (const char* entry : {"find", "descend"}) {
+    const nlohmann::json run =
+        findings(kMixed, {"--entry", entry, "--k", "5", "--max-work", "500000"});
+    EXPECT_EQ(run["stats"]["sets"], "deferred") << entry;
+    EXPECT_EQ(run["complete"], true) << entry;
+  }
+}
+
+TEST(FrontEnds, EquivLowersTheLibraryAsFarAsItsPathsNeedIt) {
+  const InputFolder folder;
+  for (const std::string side : {"old", "new"})
+    folder.write(side + "/Days.java",
+                 std::regex_replace(R"(public class Days {
+      public static int dead(int n) { return (n & 1) == 2 ? java.time.LocalDate.parse("2001-02-03").getYear() : TWICE; }
+      public static int same(int n) { return String.format("%d-%s", 7, "a").length() + TWICE; }
+      public static int other(int n) { int m = 6 / TWICE; return n == 3 ? String.format("%d-%s", 7, "a").length() * m : 0; }
+    })",
+                                    std::regex("TWICE"), side == "old" ? "n + n" : "2 * n"));
+  const std::string command = "heapsum equiv old new --replay off --timeout 0 --entry Days.";
+  const ToolRun dead = folder.run(command + "dead");
+  EXPECT_EQ(dead.exit_code, 0) << dead.out;
+  EXPECT_FALSE(says(dead, "MathContext")) << "only code far from its paths uses that class";
+  EXPECT_EQ(folder.run(command + "same").exit_code, 0);
+  const ToolRun other = folder.run(command + "other");
+  EXPECT_TRUE(says(other, "returns 15") && says(other, "returns 27")) << other.out;
 }
 
 TEST(FrontEnds, Z3ReadsTheSummaryOfAJavaMethod) {

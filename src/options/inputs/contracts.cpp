@@ -70,7 +70,8 @@ void check_contracts(const programs::Wanted& what, const task::Settings& how) {
     refuse("a concrete run needs the bodies of methods");
   if (how.merge != explore::Merge::none)
     refuse("--merge cannot merge states with calls by contract");
-  if (how.invariant != task::Invariant::run) refuse("calls by contract need --invariant run");
+  if (how.invariant != task::Invariant::run && how.invariant != task::Invariant::automatic)
+    refuse("calls by contract need --invariant run");
 }
 
 }  // namespace heapsum::options
