@@ -34,8 +34,8 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       evaluator_(terms_),
       small_(terms_, evaluator_, limits),
       ranges_(terms_, evaluator_),
-      integers_(terms_),
-      z3_(terms_, limits, &stats.counted_work) {}
+      integers_(terms_, IntegerCore::kEffortOfTry, &context_),
+      z3_(terms_, limits, &stats.counted_work, &context_) {}
 
 bool PartTable::is_full() const {
   return terms_.size() + terms_.number_count() > kMostNodes || known_.size() > kMostAnswers;

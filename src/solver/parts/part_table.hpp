@@ -63,6 +63,7 @@ class PartTable {
   guard::Evaluator evaluator_;
   SmallSets small_;
   SmallRanges ranges_;
+  SharedContext context_;
   IntegerCore integers_;
   Z3Core z3_;
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code

@@ -12,6 +12,8 @@
 
 #include <heapsum/base/address_space.hpp>
 
+#include "z3/shared_context.hpp"
+
 namespace heapsum::solver {
 
 /// Bytes of address space that Z3 needs for a new context, and for a query.
@@ -32,5 +34,13 @@ class Context {
  private:
   std::unique_ptr<z3::context> context_;
 };
+
+/// Returns a context of its own if `shared` is null.
+inline std::shared_ptr<Context> context_of(SharedContext* shared) {
+  std::shared_ptr<Context> context = shared == nullptr ? nullptr : shared->lock();
+  if (!context) context = std::make_shared<Context>();
+  if (shared != nullptr) *shared = context;
+  return context;
+}
 
 }  // namespace heapsum::solver

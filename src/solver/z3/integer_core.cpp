@@ -18,8 +18,11 @@ namespace heapsum::solver {
 
 class IntegerCore::Session {
  public:
-  Session(const guard::Terms& terms, unsigned effort)
-      : terms_(terms), translator_(terms, *context_), solver_(*context_, z3::solver::simple()) {
+  Session(const guard::Terms& terms, unsigned effort, SharedContext* shared)
+      : terms_(terms),
+        owned_(context_of(shared)),
+        translator_(terms, *context_),
+        solver_(*context_, z3::solver::simple()) {
     constexpr unsigned kCountOfEffort = 2'000;
     constexpr unsigned kPlainSimplex = 2;  // faster than the default on queries this small
     z3::params params(*context_);
@@ -87,13 +90,14 @@ class IntegerCore::Session {
   }
 
   const guard::Terms& terms_;
-  Context context_;
+  std::shared_ptr<Context> owned_;
+  Context& context_ = *owned_;
   IntegerTranslator translator_;
   z3::solver solver_;
 };
 
-IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort)
-    : terms_(terms), effort_(effort) {}
+IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedContext* shared)
+    : terms_(terms), effort_(effort), shared_(shared) {}
 
 IntegerCore::~IntegerCore() = default;
 
@@ -103,7 +107,7 @@ Found IntegerCore::solve(const Question& q, std::span<const Bound> bounds,
   // An exception leaves the session half done, and ends it.
   std::unique_ptr<Session> session = std::move(session_);
   try {
-    if (!session) session = std::make_unique<Session>(terms_, effort_);
+    if (!session) session = std::make_unique<Session>(terms_, effort_, shared_);
     Found found = session->solve(q, bounds, core);
     session_ = std::move(session);
     return found;

@@ -12,6 +12,7 @@
 
 #include "question.hpp"
 #include "sat/sat_core.hpp"
+#include "z3/shared_context.hpp"
 
 namespace heapsum::solver {
 
@@ -21,7 +22,8 @@ class IntegerCore {
   static constexpr unsigned kEffortOfTry = 10;
 
   /// `effort` is that of Limits.
-  explicit IntegerCore(const guard::Terms& terms, unsigned effort = kEffortOfTry);
+  explicit IntegerCore(const guard::Terms& terms, unsigned effort = kEffortOfTry,
+                       SharedContext* shared = nullptr);
   ~IntegerCore();
   IntegerCore(const IntegerCore&) = delete;
   IntegerCore& operator=(const IntegerCore&) = delete;
@@ -34,6 +36,7 @@ class IntegerCore {
   class Session;
   const guard::Terms& terms_;
   unsigned effort_;
+  SharedContext* shared_;
   std::unique_ptr<Session> session_;
 };
 

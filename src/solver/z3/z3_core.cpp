@@ -57,9 +57,10 @@ void demand(std::uint64_t addresses) {
 
 class Z3Core::Session {
  public:
-  Session(const guard::Terms& terms, const Limits& limits)
+  Session(const guard::Terms& terms, const Limits& limits, SharedContext* shared)
       : terms_(terms),
         limits_(limits),
+        owned_(context_of(shared)),
         translator_(terms, context_),
         solver_(context_, z3::solver::simple()) {
     if (limits.cancel != nullptr || limits.memory != nullptr) watch();
@@ -266,8 +267,8 @@ class Z3Core::Session {
 
   const guard::Terms& terms_;
   Limits limits_;
-  Context owned_{};
-  z3::context& context_ = *owned_;
+  std::shared_ptr<Context> owned_;
+  z3::context& context_ = **owned_;
   Translator translator_;
   z3::solver solver_;
   std::vector<Formula> open_;  // one scope each
@@ -277,8 +278,9 @@ class Z3Core::Session {
   std::optional<Watch> watch_;  // last: its thread ends before the context does
 };
 
-Z3Core::Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work)
-    : terms_(&terms), limits_(limits), counted_work_(counted_work) {}
+Z3Core::Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work,
+               SharedContext* shared)
+    : terms_(&terms), limits_(limits), counted_work_(counted_work), shared_(shared) {}
 Z3Core::~Z3Core() = default;
 
 void Z3Core::restart() { session_.reset(); }
@@ -287,9 +289,9 @@ void Z3Core::forget() {
   if (session_) session_->forget();
 }
 
-std::unique_ptr<Z3Core::Session> Z3Core::new_session() const {
+std::unique_ptr<Z3Core::Session> Z3Core::new_session(SharedContext* shared) const {
   demand(kRoomForContext);
-  return std::make_unique<Session>(*terms_, limits_);
+  return std::make_unique<Session>(*terms_, limits_, shared);
 }
 
 unsigned Z3Core::effort(const Question& q) const {
@@ -325,7 +327,7 @@ Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
 Found Z3Core::asked_apart(const Question& q, std::vector<Formula>& core) {
   if (needs_own_solver(*terms_, q))
     return asked_afresh(q, [&](Session& own) { return own.solve_apart(q, effort(q), core); });
-  if (!session_ || session_->crowded()) session_ = new_session();
+  if (!session_ || session_->crowded()) session_ = new_session(shared_);
   return session_->solve_apart(q, effort(q), core);
 }
 

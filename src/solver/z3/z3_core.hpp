@@ -15,13 +15,16 @@
 
 #include "question.hpp"
 #include "sat/sat_core.hpp"
+#include "z3/shared_context.hpp"
 
 namespace heapsum::solver {
 
 class Z3Core {
  public:
   /// The work of the answered queries with floats or large circuits is added to `counted_work`, as in Stats.
-  Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work = nullptr);
+  /// Only the small queries of `solve_apart` use the shared context.
+  Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work = nullptr,
+         SharedContext* shared = nullptr);
   ~Z3Core();
   Z3Core(const Z3Core&) = delete;
   Z3Core& operator=(const Z3Core&) = delete;
@@ -36,7 +39,7 @@ class Z3Core {
 
  private:
   class Session;
-  std::unique_ptr<Session> new_session() const;
+  std::unique_ptr<Session> new_session(SharedContext* shared = nullptr) const;
   [[nodiscard]] unsigned effort(const Question& q) const;
   Found asked(const Question& q, std::span<const Bound> bounds);
   Found asked_apart(const Question& q, std::vector<guard::Formula>& core);
@@ -45,6 +48,7 @@ class Z3Core {
   const guard::Terms* terms_;
   Limits limits_;
   std::uint64_t* counted_work_;
+  SharedContext* shared_;
   std::unique_ptr<Session> session_;
 };
 
