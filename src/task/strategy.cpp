@@ -10,7 +10,7 @@ namespace heapsum::task {
 namespace {
 
 /// A difference below this work does not matter.
-constexpr Work kNegligible = 10'000;
+constexpr Work kNegligible = 50'000;
 /// All trials together take about this work at most.
 constexpr Work kWorkOfTrials = 600'000;
 constexpr Work kClearFactor = 2;

@@ -76,9 +76,10 @@ TEST(Invariants, OfWitnessesHold) {
   }
 }
 
-TEST(Invariants, BestAreSearchedForInTheLazyModesOnly) {
-  EXPECT_EQ(findings(kTree, by("auto", "lazy"))["options"]["invariant"], "search");
-  EXPECT_FALSE(findings(kTree, by("auto", "summary"))["options"].contains("invariant"));
+TEST(Invariants, InATieAutoSearchesInTheLazyModesOnly) {
+  EXPECT_EQ(findings(kTree, by("auto", "lazy", {"--k", "1"}))["options"]["invariant"], "search");
+  EXPECT_FALSE(
+      findings(kTree, by("auto", "summary", {"--k", "1"}))["options"].contains("invariant"));
 }
 
 TEST(Invariants, AutoTakesTheStrategyWithLessWork) {
