@@ -187,7 +187,9 @@ Invocation read(int argc, char** argv) {
   CLI::App app("Symbolic execution of heap programs with exact heap summaries.", "heapsum");
   app.formatter_fn(
       [](const CLI::App* command, std::string, CLI::AppFormatMode) { return help_of(*command); });
-  app.set_version_flag("--version", version());
+  std::string versions = version();
+  if constexpr (kIsFullBuild) versions += ", " + java_libraries();
+  app.set_version_flag("--version", versions);
   app.footer("heapsum help COMMAND shows a command's options, examples and exit codes.");
   app.require_subcommand(1);
   All all;

@@ -26,6 +26,15 @@ TEST(CoreBuild, PrintsWhatTheFullOneDoes) {
     }
 }
 
+// A machine that runs these tests has the headers, so linking the core does not show this.
+TEST(CoreBuild, IncludesNoHeaderOfLibzipOrLibseccomp) {
+  EXPECT_EQ(shell("grep -rlE '#include <(seccomp|zip|zipconf)[.]h>' include semantics src | "
+                  "grep -vE '^src/(cage|classfile|jvm)/'")
+                .out,
+            "src/options/java_libraries.cpp\n");
+  EXPECT_FALSE(says(core("--version"), "libzip"));
+}
+
 TEST(CoreBuild, SaysHowToGetTheRest) {
   const ToolRun java = core("run examples/java/Waiting.java"), check = core("check a.javalite");
   EXPECT_EQ(java.exit_code, 2);

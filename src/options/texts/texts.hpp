@@ -38,5 +38,7 @@ extern const char* const kCommit;
 
 /// What --version prints.
 std::string version();
+/// The versions of the libraries that only the full build has.
+std::string java_libraries();
 
 }  // namespace heapsum::options
