@@ -118,6 +118,8 @@ void TraceView::add(const Symbol& s) {
 
 void TraceView::add(const Literal& l) {
   if (const auto fact = fact_of(l.formula)) return add(*fact);
+  // The other tests imply it. A loop around a cycle would otherwise pay for all its iterations in each query.
+  if (l.role == Literal::Role::forced) return;
   tests.push_back({l.formula, symbols_of(l.formula)});
   post_order(
       formulas_, {false, l.formula.node()}, stack_,
@@ -159,8 +161,8 @@ void TraceView::pop() {
                      if (s.form == Symbol::Form::read)
                        logs_[s.place.access->field].reads.pop_back();
                    },
-                   [&](const Literal&) {
-                     if (!has_changes) tests.pop_back();
+                   [&](const Literal& l) {
+                     if (!has_changes && l.role != Literal::Role::forced) tests.pop_back();
                    },
                    [](const Fact&) {}, [](const Element&) {}},
              links.back()->entry);

@@ -58,6 +58,15 @@ TEST(BothSets, HaveTheSamePathsOnEachExampleAndBenchmark) {
   EXPECT_LT(tally[kSkipped] * 10, tally["programs"]);
 }
 
+TEST(DeferredSets, ALoopAroundACycleTakesWorkInProportionToItsIterations) {
+  const syntax::Program program = loaded(
+      "(((class N ([N next] [int key]) ((bool m [N a] [int key]"
+      " (begin (while ((a $ key) < key) (a := (a $ next))) true))))) (N m))");
+  const Effort effort{.most_paths = 100, .most_steps = 1'000'000, .most_work = 400'000};
+  EXPECT_EQ(explored(program, kDeferred, {.k = 2, .unwind = 2000, .scope = {}}, effort).result.stop,
+            explore::Stop::finished);
+}
+
 TEST(BothSets, HaveTheSamePathsOnGeneratedPrograms) {
   constexpr Effort kEffort{.most_paths = 200, .most_steps = 10'000, .most_work = 200'000};
   Tally tally;

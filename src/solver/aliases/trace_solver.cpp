@@ -70,6 +70,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
       side.trace.newest = std::make_shared<guard::TraceLink>(Literal{side.formula}, trace.newest);
     if (Side* side = forced_side(memo, sides)) {
       std::get<Literal>(side->trace.newest->entry).role = Literal::Role::forced;
+      if (side->found.model) forget_goal(own(side->found.model));
       return only(side->formula == f, branch(*side, std::move(trace.memo), Answer::sat));
     }
     portfolio().before_fork(memo);
@@ -158,6 +159,13 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     Memo& memo = *static_cast<Memo*>(trace.memo.get());
     while (!bring_up(memo.root)) memo.is_contradictory = true;
     return memo;
+  }
+
+  /// The view does not list a forced test, so a model of it must not count it.
+  void forget_goal(Closure& model) const {
+    const auto count = static_cast<std::uint32_t>(ws_.view.tests.size());
+    if (model.checked != kAbsent) model.checked = std::min(model.checked, count);
+    model.settled = std::min(model.settled, count);
   }
 
   /// Returns the other side if one has no input.
