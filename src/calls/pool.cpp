@@ -5,7 +5,7 @@
 
 #include <heapsum/cage/temporary_folder.hpp>
 
-#include "solved.hpp"
+#include <heapsum/calls/solved.hpp>
 
 namespace heapsum::calls {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "solved.hpp"
+#include <heapsum/calls/solved.hpp>
 
 #include <algorithm>
 #include <new>
@@ -27,7 +27,8 @@ void explore_driver(const task::Task& task, const programs::Driver& driver, cons
   hooks.on_path = [&](std::uint64_t, const semantics::Config& c) {
     const semantics::OutcomeKind kind = c.outcome().kind;
     if (kind == semantics::OutcomeKind::excluded) return;
-    bool is_new = is_error(kind) && taken.emplace(c.outcome().where, true, kind).second;
+    bool is_new = (is_error(kind) || kind == semantics::OutcomeKind::returned) &&
+                  taken.emplace(c.outcome().where, true, kind).second;
     for (const semantics::Event& e : c.history.events()) {
       if (e.kind != semantics::Event::Kind::branch ||
           !taken.emplace(e.where, e.result, kind).second)

@@ -68,8 +68,8 @@ std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
   if (surroundings == Fuzzer::Surroundings::fixed)
     all.insert(all.end(), {"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"});
   else
-    all.insert(all.end(), {"-Duser.language=de", "-Duser.timezone=Pacific/Marquesas",
-                           "-Dfile.encoding=ISO-8859-1"});
+    all.insert(all.end(), {"-Dheapsum.clocks=true", "-Duser.language=de",
+                           "-Duser.timezone=Pacific/Marquesas", "-Dfile.encoding=ISO-8859-1"});
   all.emplace_back("Fuzzer");
   return all;
 }

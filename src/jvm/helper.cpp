@@ -71,6 +71,10 @@ constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
 #include <embedded/jvm/helper/fuzzing/Campaign.java.inc>
     },
     {
+        "Clocks.java",
+#include <embedded/jvm/helper/fuzzing/Clocks.java.inc>
+    },
+    {
         "Fuzzer.java",
 #include <embedded/jvm/helper/fuzzing/Fuzzer.java.inc>
     },

@@ -70,7 +70,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
            "Write the tests into DIR (default heapsum-tests)", "DIR");
   testgen.add_flag_callback(
       "--no-run", [&into] { into.how.running = testgen::Running::no; },
-      "Write the tests but do not run them with JUnit");
+      "Write the tests but run neither them nor the program");
   add_replay(testgen, into.how.trust, into.what, "tests");
   testgen.add_flag("-q,--quiet", into.quiet, "Print nothing but errors");
   add_progress(testgen, into.progress);

@@ -192,11 +192,13 @@ TargetList list_of(const Targets& targets) {
 }
 
 Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,
-                                         double timeout_seconds) {
+                                         double timeout_seconds,
+                                         std::optional<std::size_t> instructions) {
+  if (!wanted.unknown.empty() || !wanted.regions.empty()) instructions.reset();
   const Clock::time_point begin = Clock::now() - list.took;
   Targets all{.file = list.file, .left_out = list.left_out, .java = list.java};
-  std::string wrong =
-      make_all(list, {deadline_after(timeout_seconds, begin), wanted.cancel}, all.methods);
+  std::string wrong = make_all(
+      list, {deadline_after(timeout_seconds, begin), wanted.cancel, instructions}, all.methods);
   if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all);
   if (!wrong.empty()) return Failure{std::move(wrong)};
   if (all.java) all.took = Clock::now() - begin;

@@ -86,9 +86,11 @@ class Log {
                                            {"defect/v1", fingerprint(subject)}},
                           .flow = flow(d),
                           .label = d.label ? word(*d.label) : ""};
+    if (d.is_warning) all.level = "warning";
     if (d.fingerprint.empty()) return all;
-    all.fingerprints = {{"finding/v1", d.fingerprint}};
-    if (d.label != Label::bug) all.level = "warning";
+    // A scan has no properties to number.
+    if (f_.properties.empty()) all.fingerprints.clear();
+    all.fingerprints.emplace("finding/v1", d.fingerprint);
     return all;
   }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <heapsum/calls/branches.hpp>
+#include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/programs/drivers.hpp>
 #include <heapsum/programs/project.hpp>
@@ -96,6 +97,11 @@ class Pool {
 std::string goal_of(const programs::Entry& entry);
 /// Returns the constructors and methods that callers can use in the class and its nested classes, inherited ones too.
 std::vector<programs::Entry> entries_of(programs::Api& api, const std::string& of_class);
+/// What an exception of the tested call does to the test.
+enum class Thrown : std::uint8_t { is_expected, fails };
+/// Writes the statements of a sequence with the assertions that its run allows.
+java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, programs::Api& api,
+                           Thrown exception);
 /// Returns a number, a string or null as a Java literal; nothing if only its existence is known.
 std::optional<std::string> literal_of(const jvm::Seen& seen);
 

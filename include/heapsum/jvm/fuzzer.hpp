@@ -28,6 +28,7 @@ struct FailedRun {
   std::string exception{};  // "p.C"; empty: the run does not end
   Draws draws{};
   std::vector<Frame> stack{};  // the innermost first, without the driver
+  std::string message{};       // of a broken law
 };
 
 /// A run of a test's driver. Its goals are the reasons to keep it: each method and branch that the tested calls take in the
@@ -78,7 +79,7 @@ class HelperSession;
 
 class Fuzzer {
  public:
-  /// varied: identity hash codes are real, and the locale and the time zone are not the user's.
+  /// varied: identity hash codes are real, and the date, the locale and the time zone are not the user's.
   enum class Surroundings : std::uint8_t { fixed, varied };
 
   Fuzzer(std::string home, Trust trust, Surroundings surroundings = Surroundings::fixed);
@@ -102,6 +103,10 @@ class Fuzzer {
   std::optional<FailedRun> shrink(const DriverClasses& driver, const Draws& draws,
                                   const std::vector<std::size_t>& positive,
                                   const cage::Patience& patience);
+
+  /// Runs the driver with numbers from 1 to 8 and strings that are not empty, near these values. Returns the failures.
+  std::vector<FailedRun> with_ordinary_values(const DriverClasses& driver, const Draws& draws,
+                                              const cage::Patience& patience);
 
  private:
   Fuzzed ask(const DriverClasses& driver, const std::string& request,

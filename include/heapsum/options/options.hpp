@@ -114,6 +114,7 @@ struct Check {
   bool verbose = false;
   bool watch = false;            // and again whenever the program changes
   bool find_invariants = false;  // of the classes of the source, which methods then assume
+  bool checks_laws = false;      // in place of the methods
   Labels labels{};
   When progress = When::automatic, color = When::automatic;
 };

@@ -29,8 +29,12 @@ enum class Values : std::uint8_t {
   symbolic,      // they are the parameters of `main`
   drawn,         // a jvm::Fuzzer supplies them
   after_prefix,  // those of the last calls are parameters, and the others are given
-  given
+  given,
+  recorded  // given, and `main` returns the results of a test as an array. The array itself stands for no result
 };
+
+/// laws.hpp describes them.
+enum class Law : std::uint8_t { hash, symmetry, order, alias, copy, collection };
 
 struct DriverWish {
   std::string owner, method;  // "p/C" and "m(I)V"
@@ -43,7 +47,10 @@ struct DriverWish {
   /// The driver of a test also passes unfit arguments, and ends with observers. Unless its values are symbolic, it
   /// reports to a jvm::Fuzzer. The observers run only if they are given.
   bool is_test = false;
-  bool has_null = false;  // also for parameters without an annotation
+  bool has_null = false;         // also for parameters without an annotation
+  bool has_long_arrays = false;  // their elements repeat, so the parameters stay the same
+  std::optional<Law> law{};      // the driver tests it, and throws a kBrokenLaw if it is broken
+  std::string constant{};        // the static field with the comparator that the law is about
 };
 
 /// The part that a statement has in a test.

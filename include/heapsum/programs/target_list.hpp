@@ -38,8 +38,10 @@ Result<TargetList, std::string> list_targets(const Wanted& wanted, const std::st
                                              double timeout_seconds);
 
 /// Makes all targets of the list within so many seconds, and refuses options that apply to none of them.
+/// With `instructions`, Java is lowered only so far (lower/demand.hpp), unless such options need all code.
 Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,
-                                         double timeout_seconds);
+                                         double timeout_seconds,
+                                         std::optional<std::size_t> instructions = {});
 
 /// `targets` must outlive the list.
 TargetList list_of(const Targets& targets);

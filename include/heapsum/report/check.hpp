@@ -23,7 +23,13 @@ enum class Verdict : std::uint8_t { safe, within_bounds, violation, inconclusive
 enum class Standing : std::uint8_t { pass, fail, open, not_reached };
 
 /// What a failure of a Java method means for its author, the most convincing first (docs/scan.md).
-enum class Label : std::uint8_t { bug, rejected_argument, unreached_state, null_argument };
+enum class Label : std::uint8_t {
+  bug,
+  broken_law,
+  rejected_argument,
+  unreached_state,
+  null_argument
+};
 
 /// How a Java failure came about. Its label is derived from this.
 struct Cause {
@@ -39,6 +45,7 @@ struct Cause {
   bool is_by_throw = false;                   // a throw statement, and not the JVM, raised it
   std::vector<std::size_t> null_arguments{};  // the path needs these parameters to be null
   bool is_plain = false;  // the input has no object of the program and no static state
+  std::string law{};      // the name of the law that is broken; then the stack has just its method
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
@@ -71,8 +78,10 @@ struct Defect {
   // Only if `condition` is shortened: the condition with Formulas::whole, and its graph as JSON text.
   std::vector<std::string> whole_condition{};
   std::string graph{};
-  bool is_known = false;  // the baseline has it
+  bool is_known = false;    // the baseline has it
+  bool is_warning = false;  // its label makes it less than an error
 
+  [[nodiscard]] bool is_of_law() const { return cause && !cause->law.empty(); }
   /// Only `scan` reports these.
   [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }
 };

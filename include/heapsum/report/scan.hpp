@@ -15,12 +15,13 @@
 namespace heapsum::report {
 
 struct ScanFinding {
-  Defect defect;           // with a label and a fingerprint
-  std::string owner{};     // the internal name of the class whose method is called
-  std::string method{};    // its name
-  bool is_known = false;   // the baseline has it
-  std::string group{};     // findings with one cause share it
-  std::size_t oddity = 0;  // of its input
+  Defect defect;                         // with a label and a fingerprint
+  std::string owner{};                   // the internal name of the class whose method is called
+  std::string method{};                  // its name
+  bool is_known = false;                 // the baseline has it
+  std::string group{};                   // findings with one cause share it
+  std::size_t oddity = 0;                // of its input
+  bool needs_particular_values = false;  // ordinary ones did not reproduce it
 };
 
 struct ScannedMethod {
@@ -47,6 +48,7 @@ struct ScanFindings {
   std::vector<std::pair<std::string, std::string>>
       unread{};  // parts of the target, each with the reason
   double seconds = 0;
+  std::size_t laws = 0, tested_laws = 0;  // that the classes have, and whose premise some calls met
 
   /// Leaves out those of the baseline.
   [[nodiscard]] std::size_t count(Label label) const;

@@ -34,15 +34,19 @@ class ByCalls : public ::testing::Test {
 
 TEST_F(ByCalls, TestsSurviveARenamedFieldAndCatchAWrongValue) {
   folder_.write("S.java", kStack);
-  EXPECT_TRUE(ends(run("testgen S.java --no-run"), 0, "2 of 2 branches taken by a test\n"));
-  EXPECT_EQ(folder_.run("ls heapsum-tests").out, "STest.java\n");
-  const std::string junit =
-      "export CLASSPATH=new:/usr/share/java/junit4.jar; javac -d new new/S.java "
-      "heapsum-tests/*.java && java org.junit.runner.JUnitCore STest";
-  edit("s/top/first/g");
-  EXPECT_TRUE(ends(folder_.run(junit), 0, "OK"));
-  edit("s/w + 10/w - 10/");
-  EXPECT_TRUE(ends(folder_.run(junit), 1, "put_returns"));
+  for (const std::string flag : {"", "--no-run"}) {
+    EXPECT_TRUE(ends(run("testgen S.java " + flag), 0, "\n2 of 2 "));
+    if (flag.empty()) {
+      EXPECT_EQ(folder_.run("ls heapsum-tests").out, "STest.java\n");
+    }
+    const std::string junit =
+        "export CLASSPATH=new:/usr/share/java/junit4.jar; javac -d new new/S.java "
+        "heapsum-tests/*.java && java org.junit.runner.JUnitCore STest";
+    edit("s/top/first/g");
+    EXPECT_TRUE(ends(folder_.run(junit), 0, "OK"));
+    edit("s/w + 10/w - 10/");
+    EXPECT_TRUE(ends(folder_.run(junit), 1, "put_returns"));
+  }
 }
 
 TEST_F(ByCalls, TheSolverTakesWhatChanceMissesAndReflectionTheRest) {
@@ -69,10 +73,49 @@ TEST_F(ByCalls, AValueThatVariesIsNotAsserted) {
     public static int next() { return ++count; }
     public static int hash() { return new Object().hashCode(); }
     public static String zone() { return java.util.TimeZone.getDefault().getID(); }
+    public static int year() { return java.time.LocalDate.now().getYear(); }
+    public static int month() { return new java.util.GregorianCalendar().get(java.util.Calendar.MONTH); }
+    public static long week() { return System.currentTimeMillis() / 604_800_000; }
     public static int seven() { return 7; }
   })");
-  ASSERT_EQ(run("testgen S.java --no-run").exit_code, 0);
+  ASSERT_TRUE(ends(run("testgen S.java"), 0, "7 passed"));
   EXPECT_EQ(text("STest.java | grep assertEquals"), "    assertEquals(7, S.seven());\n");
+}
+
+TEST_F(ByCalls, NoRunBuildsInputsByCallsAndRunsNoCode) {
+  folder_.write("S.java", R"(public class S {
+    private int n;
+    public void add(int by) { n += by; }
+    public int sign() { return n < 0 ? -1 : 1; }
+    public void mark() throws Exception { new java.io.File(")" +
+                              folder_.run("printf %s $PWD").out + R"(/ran").createNewFile(); }
+  })");
+  ASSERT_EQ(run("testgen S.java --no-run --replay trusted").exit_code, 0);
+  EXPECT_NE(text("STest.java").find("s.add(-"), std::string::npos);
+  EXPECT_NE(folder_.run("ls ran").exit_code, 0);
+  run("testgen S.java --replay trusted");
+  EXPECT_EQ(folder_.run("ls ran").exit_code, 0);
+}
+
+TEST_F(ByCalls, TestgenLowersDeferredCodeWhenAPathCallsIt) {
+  std::string source = "public class S { public static int f(int n) { return g0(n, 0); }\n";
+  for (int level = 0; level < 8; ++level) {
+    source += "private static int g" + std::to_string(level) + "(int n, int k) {";
+    for (int i = 0; i < 300; ++i) source += " k = k ^ 5;";
+    source += " return g" + std::to_string(level + 1) + "(n, k); }\n";
+  }
+  folder_.write("S.java",
+                source + "private static int g8(int n, int k) { return n == 77 ? 3 : 4; } }");
+  EXPECT_TRUE(ends(run("testgen S.java --replay off"), 0,
+                   "2 of 2 feasible branches taken by a test; 0 infeasible"));
+}
+
+TEST_F(ByCalls, InSarifOnlyADefectThatDoesNotFailIsAWarning) {
+  folder_.write("S.java", "class S { int n; static int f(S s) { return s.n; } }");
+  const ToolRun failing = run("check S.java --format sarif --fail-on null");
+  EXPECT_TRUE(ends(failing, 10, R"("level": "error")"));
+  EXPECT_TRUE(ends(failing, 10, "defect/v1"));
+  EXPECT_TRUE(ends(run("check S.java --format sarif --fail-on bug"), 0, R"("level": "warning")"));
 }
 
 TEST_F(ByCalls, AMethodThatCanThrowAlsoGetsATestThatReturns) {
@@ -97,7 +140,7 @@ TEST_F(ByCalls, AReturnedIteratorIsAReceiverAndArgumentsFitTheirUse) {
   const ToolRun found = run("scan S.java");
   EXPECT_TRUE(ends(found, 10, "S.java:10: bug"));
   EXPECT_TRUE(ends(found, 10, "\n1 bug\n"));
-  EXPECT_TRUE(ends(run("testgen S.java --no-run"), 0, "2 of 2 branches taken by a test\n"));
+  EXPECT_TRUE(ends(run("testgen S.java"), 0, "2 of 2 branches taken by a test\n"));
 }
 
 TEST_F(ByCalls, OnlyAReachedDefectFailsOnBugAndAnUnreachedOneIsNotSafe) {
@@ -171,7 +214,9 @@ TEST_F(ByCalls, VersionsWithOtherFieldsGetBuiltArguments) {
                 "public class S { private int low; public S(int n) { low = n; } public int gap(S "
                 "o) { return low - o.low; } }");
   edit("s/low = n/low = -n/; s/low/high/g");
-  EXPECT_TRUE(ends(run("equiv S.java new/S.java --second-opinion on"), 10, "s.gap(s2)"));
+  const ToolRun found = run("equiv S.java new/S.java --second-opinion on --tests out");
+  EXPECT_TRUE(ends(found, 10, "s.gap(s2)"));
+  EXPECT_TRUE(ends(found, 10, "passes on the old version and fails on the new"));
 }
 
 }  // namespace

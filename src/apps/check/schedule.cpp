@@ -89,16 +89,9 @@ class Checker {
 
   /// Calls make every property of the method fail that a brief attempt leaves open, so the solver need not go on.
   bool is_decided_by_calls(std::size_t at) {
-    const std::vector<report::Defect> bugs = failures_by_calls(targets_, at, settings_);
-    if (bugs.empty()) return false;
+    if (!may_be_decided_by_calls(targets_, at, settings_)) return false;
     CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
-    const auto is_decided = [&](const report::Property& p) {
-      return p.standing != report::Standing::open ||
-             std::ranges::any_of(bugs, [&](const report::Defect& d) {
-               return d.kind == p.kind && d.where.line == p.where.line;
-             });
-    };
-    if (!m.is_stopped || m.properties.empty() || !std::ranges::all_of(m.properties, is_decided))
+    if (!m.is_stopped || !fails_wherever_open(m, failures_by_calls(targets_, at, settings_)))
       return false;
     m.method.reasons = {"seeded calls make it fail, so it was explored only briefly"};
     checked_[at] = std::move(m);

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/explore/concrete.hpp>
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/desk.hpp>
@@ -23,9 +24,10 @@ namespace {
 using semantics::Config;
 using semantics::OutcomeKind;
 
-constexpr std::uint64_t kMoreSteps = 100'000;  // than the path has
-constexpr std::size_t kPathsKept = 3;          // of those that end in one defect
-constexpr std::chrono::seconds kBeyond{1};     // an interrupt
+constexpr std::uint64_t kMoreSteps = 100'000;           // than the path has
+constexpr std::uint64_t kStepsBeforeWidening = 20'000;  // once a path has called a deferred method
+constexpr std::size_t kPathsKept = 3;                   // of those that end in one defect
+constexpr std::chrono::seconds kBeyond{1};              // an interrupt
 
 constexpr bool is_of_contract(OutcomeKind kind) {
   return kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||
@@ -54,6 +56,9 @@ class MethodTestRun {
     };
     hooks.on_progress = reporter_.exploring(made_.entry);
     hooks.keep = desk_.keep();
+    hooks.is_enough = [&](const explore::Result& so_far) {
+      return !deferred_.empty() && so_far.steps > kStepsBeforeWidening;
+    };
     const explore::Result result =
         desk_.search(desk_.budget(), hooks, {.is_needed = [&] { return kept() > kept_before; }});
     const task::Work work = desk_.work(result.steps);
@@ -70,7 +75,7 @@ class MethodTestRun {
     const task::Foothold foothold{made_.feasible.size() == 2 * made_.conditions.size(),
                                   result.stop != explore::Stop::finished, task::left_out_by(result),
                                   task::shown_options(task_)};
-    return {std::move(made_), foothold, result.stop, work};
+    return {std::move(made_), foothold, result.stop, work, std::move(deferred_)};
   }
 
  private:
@@ -102,6 +107,8 @@ class MethodTestRun {
     const OutcomeKind kind = c.outcome().kind;
     std::set<Branch> taken = branches(c.history, made_.conditions);
     if (kind == OutcomeKind::excluded) return;
+    if (kind == OutcomeKind::unsupported && task_.target.deferred.contains(c.outcome().where))
+      deferred_.insert(c.outcome().where);
     made_.feasible.insert(taken.begin(), taken.end());
     if (semantics::is_error(kind)) {
       auto& paths = defects_[{kind, c.outcome().where}];
@@ -169,14 +176,23 @@ class MethodTestRun {
     if (std::ranges::any_of(made_.tests, known)) return true;
     auto ran = testgen::run(program_, *input, made_.conditions, path.steps + kMoreSteps);
     const semantics::Outcome& o = path.outcome();
+    if (!ran) note_deferred(*input, path.steps + kMoreSteps);
     if (!ran) return false;
     const bool as_said =
         ran->kind == o.kind && (o.kind == OutcomeKind::returned || ran->where == o.where);
     if (!as_said && o.kind != OutcomeKind::cut) return false;
-    const std::vector<std::string> condition = desk_.describe(path).condition;
-    std::string name = name_of(program_, *ran, condition, returns_of(task_.target));
-    made_.tests.push_back({std::move(name), condition, *input, std::move(*ran)});
+    const report::PathFinding found = desk_.describe(path);
+    std::string name = name_of(program_, *ran, found.condition, returns_of(task_.target));
+    made_.tests.push_back(
+        {std::move(name), report::closed_condition(found), *input, std::move(*ran)});
     return true;
+  }
+
+  /// The run of a path that was cut goes on into code that no path has called.
+  void note_deferred(const semantics::InputHeap& input, std::uint64_t most_steps) {
+    if (task_.target.deferred.empty()) return;
+    for (const syntax::ExprId at : explore::evaluated(program_, input, most_steps))
+      if (task_.target.deferred.contains(at)) deferred_.insert(at);
   }
 
   void all_paths() {
@@ -220,6 +236,7 @@ class MethodTestRun {
   task::Reporter& reporter_;
   task::Desk desk_;
   MethodTests made_{};
+  std::set<syntax::ExprId> deferred_{};
   std::map<std::pair<OutcomeKind, syntax::ExprId>, std::vector<Config>> defects_{};  // by place
   std::vector<Candidate> candidates_{};
   std::set<std::set<Branch>> seen_{};

@@ -13,6 +13,9 @@ struct TestAttempt {
   task::Foothold foothold{};
   explore::Stop stop = explore::Stop::finished;
   task::Work work = 0;
+  std::set<syntax::ExprId>
+      deferred{};  // the bodies of such methods that paths or their tests called
+  std::shared_ptr<const programs::Target> target{};  // that it speaks of; the schedule sets it
 };
 
 TestAttempt tests_of(const task::Task& task, Cover cover, task::Reporter& reporter);

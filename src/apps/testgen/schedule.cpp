@@ -15,9 +15,8 @@ namespace {
 constexpr task::Work kWorkOfDefects = 200'000;
 
 /// A third of the time, at most half a minute, is for measuring, compiling and running the tests.
-task::Deadline end_of_exploration(const Settings& settings, const CallTests* calls) {
-  if (!settings.latest || (settings.running == Running::no && calls == nullptr))
-    return settings.latest;
+task::Deadline end_of_exploration(const Settings& settings) {
+  if (!settings.latest || settings.running == Running::no) return settings.latest;
   constexpr int kPart = 3;
   constexpr std::chrono::seconds kMost{30};
   const task::Clock::duration left = *settings.latest - task::Clock::now();
@@ -28,24 +27,42 @@ task::Deadline end_of_exploration(const Settings& settings, const CallTests* cal
 }
 
 bool takes_more(const TestAttempt& a, const TestAttempt& b) {
+  if (a.target != b.target) return a.made.feasible.size() > b.made.feasible.size();
   return a.made.feasible != b.made.feasible &&
          std::ranges::includes(a.made.feasible, b.made.feasible);
 }
 
+using SharedTarget = std::shared_ptr<const programs::Target>;
+
+SharedTarget as_on_jvm(SharedTarget target) {
+  if (!java::has_open_order(target->program)) return target;
+  auto copy = std::make_shared<programs::Target>(*target);
+  java::keep_real_order(copy->program);
+  return copy;
+}
+
 class TestSchedule {
  public:
-  TestSchedule(const programs::Targets& targets, const Settings& settings, const CallTests* calls)
-      : targets_(targets),
+  /// Without a list, the targets stay as they are.
+  TestSchedule(const programs::TargetList* list, const programs::Targets& targets,
+               const Settings& settings, const CallTests* calls)
+      : list_(list),
+        targets_(targets),
         calls_(calls),
         settings_(settings),
         best_(targets.methods.size()),
         bookmarks_(best_.size()),
-        reporter_(settings.on_progress, best_.size()) {}
+        reporter_(settings.on_progress, best_.size()),
+        demands_(best_.size(), {.cancel = settings.how.budget.cancel,
+                                .instructions = lower::kFirstInstructions}) {
+    for (const programs::Target& target : targets.methods)
+      widest_.push_back(as_on_jvm(SharedTarget(SharedTarget(), &target)));
+  }
 
-  std::vector<MethodTests> all() && {
+  std::vector<TestAttempt> all() && {
     task::Budget budget = settings_.how.budget;
     if (calls_ != nullptr) budget.spend(calls_->work);
-    task::Scheduler scheduler(budget, end_of_exploration(settings_, calls_), settings_.how.jobs);
+    task::Scheduler scheduler(budget, end_of_exploration(settings_), settings_.how.jobs);
     task::TaskNumbers open = task::all_tasks(best_.size());
     scheduler.in_shares(open, [this](const task::Turn& turn) { return within_given(turn); });
     std::erase_if(open, [&](std::size_t at) {
@@ -53,10 +70,7 @@ class TestSchedule {
              !task::rung_above({settings_.how}, best_[at].foothold, {settings_.raised});
     });
     scheduler.round(open, [this](const task::Turn& turn) { return climb(turn); });
-    std::vector<MethodTests> tests;
-    tests.reserve(best_.size());
-    for (TestAttempt& one : best_) tests.push_back(std::move(one.made));
-    return tests;
+    return std::move(best_);
   }
 
  private:
@@ -68,15 +82,56 @@ class TestSchedule {
   task::Usage for_defects(const task::Turn& turn) {
     task::Rung brief{turn.applied_to(settings_.how), turn.deadline};
     brief.how.budget.work_share = std::min(turn.work.value_or(kWorkOfDefects), kWorkOfDefects);
-    task::Task task = brief.task_on(targets_.methods[turn.task]);
-    task.effort = task::kBriefEffort;
-    best_[turn.task] = tests_of(task, Cover::defects, reporter_);
+    best_[turn.task] = attempt(turn.task, brief);
     reporter_.ended();
     return {best_[turn.task].work};
   }
 
-  TestAttempt attempt(std::size_t at, const task::Rung& rung) {
-    return tests_of(rung.task_on(targets_.methods[at]), settings_.cover, reporter_);
+  TestAttempt once(std::size_t at, const task::Rung& rung) {
+    task::Task task = rung.task_on(*widest_[at]);
+    if (is_done(at)) task.effort = task::kBriefEffort;
+    TestAttempt made = tests_of(task, is_done(at) ? Cover::defects : settings_.cover, reporter_);
+    made.target = widest_[at];
+    return made;
+  }
+
+  /// Explores again as long as paths call deferred methods.
+  TestAttempt attempt(std::size_t at, task::Rung rung) {
+    TestAttempt best = once(at, rung);
+    rung.how.budget.spend(best.work);
+    while (widen(at, rung, best)) {
+      TestAttempt now = once(at, rung);
+      rung.how.budget.spend(now.work);
+      now.work += best.work;
+      if (now.stop != explore::Stop::finished && takes_more(best, now)) {
+        best.made.reasons = std::move(now.made.reasons);
+        best.made.stop = now.stop;
+        now.made = std::move(best.made);
+        now.target = best.target;
+      }
+      best = std::move(now);
+    }
+    return best;
+  }
+
+  /// Lowers the deferred methods that the attempt has called. If the time runs out, the attempt counts as stopped.
+  bool widen(std::size_t at, const task::Rung& rung, TestAttempt& last) {
+    lower::Demand demand = demands_[at];
+    demand.deadline = rung.deadline;
+    const bool has_room =
+        last.stop == explore::Stop::finished || last.stop == explore::Stop::max_steps;
+    if (list_ == nullptr || !has_room || !demand.widen(widest_[at]->deferred, last.deferred))
+      return false;
+    const auto wider = list_->target(at, demand);
+    if (rung.deadline && task::Clock::now() >= *rung.deadline) {
+      last.stop = last.made.stop = explore::Stop::timeout;
+      last.made.reasons = {"--timeout left no time to lower the code that it calls"};
+    }
+    bookmarks_[at] = {};
+    if (!wider || last.stop == explore::Stop::timeout) return false;
+    demands_[at] = std::move(demand);
+    widest_[at] = as_on_jvm(wider.value());
+    return true;
   }
 
   task::Usage within_given(const task::Turn& turn) {
@@ -115,23 +170,37 @@ class TestSchedule {
     return {ladder.spent()};
   }
 
+  const programs::TargetList* list_;
   const programs::Targets& targets_;
   const CallTests* calls_;
   const Settings& settings_;
   std::vector<TestAttempt> best_;
   std::vector<task::Bookmark> bookmarks_;
   task::Reporter reporter_;
+  std::vector<lower::Demand> demands_;
+  std::vector<SharedTarget> widest_{};
 };
 
 }  // namespace
 
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings,
-                                  const CallTests* calls) {
-  if (std::ranges::none_of(targets.methods, java::has_open_order, &programs::Target::program))
-    return TestSchedule(targets, settings, calls).all();
-  programs::Targets as_on_jvm = targets;
-  for (programs::Target& target : as_on_jvm.methods) java::keep_real_order(target.program);
-  return TestSchedule(as_on_jvm, settings, calls).all();
+std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings) {
+  std::vector<MethodTests> tests;
+  for (TestAttempt& one : TestSchedule(nullptr, targets, settings, nullptr).all())
+    tests.push_back(std::move(one.made));
+  return tests;
+}
+
+std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
+                                         programs::Targets& targets, const Settings& settings,
+                                         const CallTests* calls) {
+  std::vector<MethodTests> tests;
+  for (TestAttempt& one : TestSchedule(&list, targets, settings, calls).all()) {
+    programs::Target& first = targets.methods[tests.size()];
+    if (one.target && one.target.get() != &first) first = *one.target;
+    one.target.reset();
+    tests.push_back(std::move(one.made));
+  }
+  return tests;
 }
 
 }  // namespace heapsum::testgen

@@ -67,6 +67,27 @@ void write_method(const MethodTests& m, Cover cover, std::ostream& out) {
   for (const std::string& path : m.unconfirmed) fmt::print(out, "  - {}\n", path);
 }
 
+/// Counts the interpreted sequences, and their branches, among the tests of the methods.
+std::vector<MethodTests> with_interpreted(const programs::Targets& targets,
+                                          std::vector<MethodTests> methods,
+                                          const CallTests& calls) {
+  const calls::Goals met = calls.goals();
+  for (std::size_t m = 0; m < methods.size(); ++m) {
+    std::vector<Test>& tests = methods[m].tests;
+    for (const CallTest& t : calls.tests)
+      if (t.entry == entry_of(targets.methods[m]))
+        tests.emplace_back().ran.kind = semantics::OutcomeKind::returned;
+    const auto source = targets.methods[m].front_end();
+    for (const syntax::ExprId at : methods[m].conditions)
+      for (const Branch branch : {Branch{at, false}, Branch{at, true}})
+        if (!tests.empty() && met.contains(goal_at(*source, branch))) {
+          tests.back().ran.branches.insert(branch);
+          methods[m].feasible.insert(branch);
+        }
+  }
+  return methods;
+}
+
 void write_run(const WrittenTests& w, const Settings& settings, std::ostream& out) {
   if (!w.trouble.empty()) {
     fmt::print(out, "{}, not run: {}\n", counted(w.generated, "test"), w.trouble);
@@ -171,6 +192,8 @@ class MeasuredText {
 void write_text(const programs::Targets& targets, const std::vector<MethodTests>& methods,
                 const WrittenTests& written, const Settings& settings, std::ostream& out,
                 const CallTests* calls) {
+  if (calls != nullptr && !calls->is_measured)
+    return write_text(targets, with_interpreted(targets, methods, *calls), written, settings, out);
   if (calls != nullptr)
     MeasuredText(targets, methods, *calls).write_methods(out);
   else

@@ -36,7 +36,7 @@ int without_contracts(const std::string& program) {
                   kBadInput);
 }
 
-int tests_of_class(const programs::TargetList& list, const programs::Targets& all,
+int tests_of_class(const programs::TargetList& list, programs::Targets all,
                    const options::Testgen& options, const std::string& label) {
   if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
     return without_contracts(all.file);
@@ -53,7 +53,7 @@ int tests_of_class(const programs::TargetList& list, const programs::Targets& al
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
   const auto calls = testgen::tests_by_calls(list, all, how);
-  std::vector<testgen::MethodTests> methods = testgen::tests_of(all, how, calls.get());
+  std::vector<testgen::MethodTests> methods = testgen::tests_on_demand(list, all, how, calls.get());
   if (interrupting_signal() != 0) how.running = testgen::Running::no;
   const auto written = testgen::written(all, methods, how, calls.get());
   progress.erase();
@@ -110,15 +110,15 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
       continue;
     }
     const options::Testgen share = share_of(options, end, classes.size() - n, classes.size());
-    const auto all =
-        programs::all_targets(classes[n], what, share.how.how.budget.timeout_seconds / 2);
+    auto all = programs::all_targets(classes[n], what, share.how.how.budget.timeout_seconds / 2,
+                                     lower::kFirstInstructions);
     if (!all) {
       without_tests(name, all.error());
       continue;
     }
     if (!options.quiet) fmt::print("{}class {}\n", n == 0 ? "" : "\n", name);
     std::fflush(stdout);
-    const int one = tests_of_class(classes[n], all.value(), share, name + ": ");
+    const int one = tests_of_class(classes[n], std::move(all).value(), share, name + ": ");
     if (one == kUsage) return one;
     code = std::max(code, one);
   }
@@ -148,10 +148,10 @@ int run_testgen(const options::Testgen& given) {
   const double seconds = options.how.how.budget.timeout_seconds;
   const auto list = programs::list_targets(what, options.of_class, seconds);
   if (!list) return complain(list.error(), kBadInput);
-  const auto targets =
-      programs::all_targets(list.value(), what, list.value().java ? seconds / 2 : 0);
+  auto targets = programs::all_targets(list.value(), what, list.value().java ? seconds / 2 : 0,
+                                       lower::kFirstInstructions);
   if (!targets) return complain(targets.error(), kBadInput);
-  return tests_of_class(list.value(), targets.value(), options, "");
+  return tests_of_class(list.value(), std::move(targets).value(), options, "");
 }
 
 }  // namespace heapsum::cli

@@ -20,7 +20,7 @@ using classfile::Assembler;
 using classfile::Opcode;
 
 constexpr std::uint16_t kJava5 = 49;
-constexpr std::size_t kMostInstructions = 30'000, kMostWords = 255;
+constexpr std::size_t kMostInstructions = 30'000, kMostWords = 255, kMostResults = 64;
 constexpr const char* kDrawing = "Trial$Draw";  // of jvm/helper/fuzzing
 
 classfile::FieldType type_in(std::string_view descriptor) {
@@ -86,6 +86,7 @@ class DriverAssembler {
     const std::uint16_t arguments = counter_;
     declare_variables(script_.setup);
     declare_variables(script_.last);
+    if (is_recording()) declare_record();
     add_body();
     classfile::Code& code = main_.code();
     if (arguments > kMostWords || code.instructions.size() > kMostInstructions) return {};
@@ -93,7 +94,8 @@ class DriverAssembler {
       v.length = static_cast<std::uint16_t>(main_.next_pc() - v.start_pc);
     code.line_numbers = {{0, 1}};
     code.max_locals = static_cast<std::uint16_t>(counter_ + 1 - arguments);
-    main_.end_method(classfile::flag::kStatic, "main", "(" + parameters + ")Z");
+    main_.end_method(classfile::flag::kStatic, "main",
+                     is_recording() ? "()[Ljava/lang/Object;" : "(" + parameters + ")Z");
     main_.file().methods[0].code->max_stack = static_cast<std::uint16_t>(2 * longest_ + 4);
     return finish(main_) ? std::optional(std::move(classes_)) : std::nullopt;
   }
@@ -108,7 +110,7 @@ class DriverAssembler {
   }
 
   [[nodiscard]] bool is_given(std::size_t slot) const {
-    return wish_.values == Values::given ||
+    return wish_.values == Values::given || is_recording() ||
            (wish_.values == Values::after_prefix &&
             script_.slots[slot].kind == Slot::Kind::prefix_parameter);
   }
@@ -144,10 +146,10 @@ class DriverAssembler {
     const classfile::Pc begin = main_.next_pc();
     add(script_.setup);
     const classfile::Pc end = main_.next_pc();
-    if (is_reporting()) main_.call(Opcode::invokestatic, kDrawing, "begin", "()V");
+    if (is_reporting() && !is_recording())
+      main_.call(Opcode::invokestatic, kDrawing, "begin", "()V");
     add(script_.last);
-    push(1);
-    main_.op(Opcode::ireturn);
+    leave(Input::built);
     if (begin != end) {
       main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
       main_.op(Opcode::pop);
@@ -155,8 +157,37 @@ class DriverAssembler {
       return;
     }
     land(refusals_);
-    push(0);
-    main_.op(Opcode::ireturn);
+    leave(Input::refused);
+  }
+
+  enum class Input : std::uint8_t { refused, built };
+
+  void leave(Input input) {
+    if (!is_recording())
+      push(static_cast<std::size_t>(input));
+    else if (input == Input::built)
+      main_.op(Opcode::aload, record_);
+    else
+      main_.op(Opcode::aconst_null);
+    main_.op(is_recording() ? Opcode::areturn : Opcode::ireturn);
+  }
+
+  [[nodiscard]] bool is_recording() const { return wish_.values == Values::recorded; }
+
+  void declare_record() {
+    push(kMostResults);
+    new_array(type_in("Ljava/lang/Object;"));
+    record_.index = counter_++;
+    main_.op(Opcode::astore, record_);
+  }
+
+  /// Moves the object on the stack into the record.
+  void record() {
+    main_.op(Opcode::aload, record_);
+    main_.op(Opcode::swap);
+    push(results_++);
+    main_.op(Opcode::swap);
+    main_.op(Opcode::aastore);
   }
 
   void add(const Block& block) {
@@ -189,7 +220,8 @@ class DriverAssembler {
   }
 
   [[nodiscard]] bool is_reporting() const {
-    return wish_.is_test && (wish_.values == Values::drawn || wish_.values == Values::given);
+    return wish_.is_test &&
+           (wish_.values == Values::drawn || is_recording() || wish_.values == Values::given);
   }
 
   void act(const Statement& s) {
@@ -205,8 +237,9 @@ class DriverAssembler {
 
   /// An observer that throws shows nothing.
   void observe(const Expression& observer) {
-    if (wish_.values != Values::given) return;
-    main_.call(Opcode::invokestatic, kDrawing, "end", "()V");
+    if (wish_.values != Values::given && !is_recording()) return;
+    const std::size_t result = results_;
+    if (!is_recording()) main_.call(Opcode::invokestatic, kDrawing, "end", "()V");
     const classfile::Pc begin = main_.next_pc();
     evaluate(observer);
     const classfile::Pc end = main_.next_pc();
@@ -214,17 +247,23 @@ class DriverAssembler {
     const std::size_t past_handler = main_.jump(Opcode::goto_);
     main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
     main_.op(Opcode::pop);
+    results_ = result;
     report("V");
     main_.land(past_handler);
   }
 
-  /// Hands the value on the stack to the fuzzer.
+  /// Hands the value on the stack to the fuzzer, or to the record.
   void report(const std::string& descriptor) {
+    if (descriptor == "V" && is_recording()) {
+      main_.op(Opcode::aload, record_);
+      return record();
+    }
     if (descriptor == "V") return main_.call(Opcode::invokestatic, kDrawing, "seeNothing", "()V");
     if (descriptor.size() == 1) {
       const std::string box = "java/lang/" + box_name(descriptor[0]);
       main_.call(Opcode::invokestatic, box, "valueOf", fmt::format("({})L{};", descriptor, box));
     }
+    if (is_recording()) return record();
     main_.call(Opcode::invokestatic, kDrawing, wish_.values == Values::given ? "see" : "note",
                "(Ljava/lang/Object;)V");
   }
@@ -376,6 +415,8 @@ class DriverAssembler {
   const DriverWish& wish_;
   const std::string& name_;
   Assembler main_;
+  classfile::Local record_{0};
+  std::size_t results_ = 0;  // in the record
   jvm::DriverClasses classes_{};
   std::map<classfile::MemberName, std::string> companions_{};
   std::map<std::size_t, std::uint16_t> locals_{};  // by slot

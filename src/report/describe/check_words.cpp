@@ -110,6 +110,7 @@ const char* word(Standing standing) {
 const char* word(Label label) {
   switch (label) {
     case Label::bug: return "bug";
+    case Label::broken_law: return "broken law";
     case Label::rejected_argument: return "rejected argument";
     case Label::unreached_state: return "unreached state";
     case Label::null_argument: return "null argument";

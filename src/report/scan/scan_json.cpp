@@ -66,7 +66,8 @@ void write_sarif(const ScanFindings& f, const ScanStyle& style, std::ostream& ou
   as_check.file = f.file;
   as_check.sources = f.sources;
   for (const ScanFinding& one : f.findings)
-    if (is_reported(one, style)) as_check.defects.push_back(one.defect);
+    if (is_reported(one, style))
+      as_check.defects.emplace_back(one.defect).is_warning = one.defect.label != Label::bug;
   const auto add_gap = [&](const std::string& entry, const std::string& why) {
     MethodCheck& gap = as_check.methods.emplace_back();
     gap.entry = entry;

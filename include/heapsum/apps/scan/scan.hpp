@@ -16,6 +16,7 @@
 #include <vector>
 
 #include <heapsum/apps/check/callers.hpp>
+#include <heapsum/apps/check/check.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/programs/target_list.hpp>
@@ -50,6 +51,12 @@ report::ScanFindings scanned(const programs::Project& project, const Settings& s
 
 /// Returns brief scans of the methods of a Java list, for `check`. They take a part of the budget, whose timeout counts from now.
 std::unique_ptr<check::Callers> callers_of(const programs::TargetList& list, Settings settings);
+
+/// Decides the laws of the project on symbolic objects, for `check --property laws`. The error is ready to print.
+Result<report::CheckFindings, std::string> laws_checked(const programs::Project& project,
+                                                        check::Settings settings,
+                                                        const std::set<std::string>& baseline,
+                                                        cluster::Job* job);
 
 enum class JUnit : std::uint8_t { four, five };
 

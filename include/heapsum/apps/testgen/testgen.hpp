@@ -67,14 +67,20 @@ struct MethodTests {
 struct CallTests;
 
 /// Searches within a part of the time and the work. Returns null for Javalite, where the settings or assumptions speak of paths, and
-/// where the program may not or cannot run.
+/// where the program may not or cannot run. With Running::no, the concrete machine takes the place of a JVM.
 std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
                                           const programs::Targets& targets,
                                           const Settings& settings);
 
 /// The tests of each target, in order. The bounds fit each target (task::bounds_of).
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings,
-                                  const CallTests* calls = nullptr);
+std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings);
+/// The same for the targets of a list. One whose paths call deferred methods is replaced by one that has them.
+std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
+                                         programs::Targets& targets, const Settings& settings,
+                                         const CallTests* calls);
+/// Returns one test with this body, for `written`.
+std::shared_ptr<CallTests> test_of_calls(const std::string& name,
+                                         const std::vector<std::string>& statements);
 
 /// A test of each input that somebody else has found, of a target with these. Where the entry makes so many steps there is none.
 MethodTests tests_of_inputs(const programs::Target& target,

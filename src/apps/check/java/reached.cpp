@@ -5,7 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
+#include <heapsum/programs/api.hpp>
 
 #include "grounds/verdict.hpp"
 
@@ -97,6 +99,25 @@ void excuse(const Defect& d, CheckedMethod& m) {
     m.method.reasons.push_back(std::move(reason));
 }
 
+/// The call cannot fail: it is a floating-point function of Math, or part of an assertion.
+bool is_infallible(const classfile::MethodRef& callee) {
+  if (callee.owner.name == "java/lang/AssertionError") return callee.type->parameters.empty();
+  return callee.owner.name == "java/lang/Math" && callee.name != "clamp" &&
+         (callee.descriptor.ends_with('D') || callee.descriptor.ends_with('F'));
+}
+
+/// Only a path shows how a callee fails, so just a method without one has all its properties from the start.
+bool has_no_callees(const programs::TargetList& list, const programs::Entry& entry) {
+  const auto file = list.java->classes().find(entry.owner);
+  if (!file || file.value() == nullptr) return false;
+  const classfile::Method* m = programs::declared_method(*file.value(), entry.method);
+  return m != nullptr && m->code &&
+         std::ranges::none_of(m->code->instructions, [&](const classfile::Instruction& i) {
+           return i.opcode == classfile::Opcode::invokedynamic ||
+                  (classfile::is_call(i.opcode) && !is_infallible(called(*file.value(), i)));
+         });
+}
+
 }  // namespace
 
 bool are_calls_an_opinion(const Settings& settings) {
@@ -112,6 +133,23 @@ std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
     if (bug.entry == entry && bug.defect.is_on_jvm && !settings.ignored.contains(bug.defect.kind))
       all.push_back(bug.defect);
   return all;
+}
+
+bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Settings& settings) {
+  return !failures_by_calls(supply, method, settings).empty() &&
+         has_no_callees(supply.list(), entry_at(supply, method));
+}
+
+bool fails_wherever_open(const CheckedMethod& m, const std::vector<Defect>& bugs) {
+  const auto is_decided = [&](const report::Property& p) {
+    const auto is_alike = [&](const auto& other) {
+      return other.kind == p.kind && other.where.line == p.where.line;
+    };
+    return p.standing != report::Standing::open ||
+           (std::ranges::any_of(bugs, is_alike) &&
+            std::ranges::count_if(m.properties, is_alike) == 1);
+  };
+  return !m.properties.empty() && std::ranges::all_of(m.properties, is_decided);
 }
 
 void add_reached(const Supply& supply, const Settings& settings,
@@ -145,6 +183,7 @@ std::vector<Defect> take_excused(const Settings& settings, std::vector<CheckedMe
     for (Defect& d : std::exchange(m.defects, {})) {
       const bool fails =
           !d.is_known && settings.failing->contains(d.label.value_or(Label::unreached_state));
+      d.is_warning = !fails;
       if (!fails) excuse(d, m);
       (fails ? m.defects : excused).push_back(std::move(d));
     }

@@ -24,4 +24,9 @@ void add_reached(const Supply& supply, const Settings& settings,
 std::vector<report::Defect> take_excused(const Settings& settings,
                                          std::vector<CheckedMethod>& checked);
 
+/// Calls make the method fail, and a brief attempt lists all its properties.
+bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Settings& settings);
+/// Each open property is the only one of its kind and line, and one of the bugs is there.
+bool fails_wherever_open(const CheckedMethod& m, const std::vector<report::Defect>& bugs);
+
 }  // namespace heapsum::check

@@ -87,7 +87,7 @@ class PooledComparison {
             kWorkOfPool,
             settings.how.budget.work().value_or(kPartForPool * kWorkOfPool) / kPartForPool)) {}
 
-  std::optional<Row> of_class(const std::string& name,
+  std::optional<Row> of_class(programs::Api& api, const std::string& name,
                               const std::map<programs::Entry, report::PlaceInSource>& methods) {
     const task::Clock::time_point begin = task::Clock::now(),
                                   never = task::Clock::time_point::max();
@@ -103,12 +103,16 @@ class PooledComparison {
     const calls::Runs was = pool_.stable_runs(differing, versions_.java_before->class_path, all);
     const calls::Runs now = pool_.stable_runs(differing, versions_.java_after->class_path, all);
     for (std::size_t n = 0; n < differing.size(); ++n)
-      if (auto found = first_difference(differing[n], was[n], now[n]))
+      if (auto found = first_difference(differing[n], was[n], now[n])) {
+        const java::TestMethod test = calls::asserting(
+            differing[n], was[n].value_or(jvm::TestRun{}), api, calls::Thrown::is_expected);
+        found->scenario = {.call = {{name, test.name}}, .statements = test.statements};
         return Row{{.entry = classfile::java_name(name) + " (seeded calls)",
                     .where = methods.at(differing[n].entry),
                     .verdict = EquivVerdict::different,
 
                     .differences = {*std::move(found)}}};
+      }
     return {};
   }
 
@@ -158,7 +162,7 @@ std::vector<Row> differences_from(programs::JavaPlace place, const Versions& ver
   PooledComparison comparison(versions, settings, pool, end);
   std::vector<Row> rows;
   for (const auto& [name, methods] : by_class)
-    if (auto row = comparison.of_class(name, methods)) rows.push_back(*std::move(row));
+    if (auto row = comparison.of_class(api, name, methods)) rows.push_back(*std::move(row));
   return rows;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Chooses the tests of paths that join the tests by calls. A JVM measures both kinds in the same way.
+// Chooses the tests of paths that join the tests by calls. Both kinds are measured in the same way.
 #include <algorithm>
 
 #include <heapsum/java/resolve.hpp>
@@ -21,6 +21,7 @@ class Additions {
 
   /// A test that cannot be measured is kept for a method that has none.
   bool admit(const programs::Target& target, Test& test) {
+    if (!calls_.is_measured) return admit_unmeasured(target, test);
     const bool is_done = calls_.done.contains(entry_of(target));
     if (is_done && (test.is_forged || !test.is_defect())) return false;
     const auto call = jvm::call_lines(
@@ -39,6 +40,15 @@ class Additions {
   }
 
  private:
+  /// Interpreted calls assert less than a plain test of a path, and never throw.
+  bool admit_unmeasured(const programs::Target& target, const Test& test) {
+    bool adds = met_.insert(calls::goal_of(entry_of(target))).second;
+    const auto source = target.front_end();
+    for (const Branch& branch : test.ran.branches)
+      adds |= met_.insert(goal_at(*source, branch)).second;
+    return adds || !test.is_forged || test.is_defect();
+  }
+
   const CallTests& calls_;
   const classfile::ClassFile& class_;
   jvm::Machine java_;

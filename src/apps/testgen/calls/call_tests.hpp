@@ -5,6 +5,7 @@
 #include <heapsum/apps/testgen/testgen.hpp>
 #include <heapsum/calls/pool.hpp>
 #include <heapsum/java/junit.hpp>
+#include <heapsum/report/front_end.hpp>
 
 namespace heapsum::testgen {
 
@@ -23,15 +24,18 @@ struct CallTests {
   std::set<programs::Entry> done{};  // the tests take every branch behind these
   explore::Stop stop = explore::Stop::finished;
   task::Work work = 0;
+  bool is_measured = true;  // by a JVM; otherwise the goals are those of goal_at
 
   [[nodiscard]] calls::Goals goals() const;
 };
 
 programs::Entry entry_of(const programs::Target& target);
 
-/// Writes the statements of a sequence with the assertions that its run allows.
-java::TestMethod asserting(const calls::Sequence& sequence, const jvm::TestRun& run,
-                           programs::Api& api, Expected defects);
+/// Returns the goal of a branch where no JVM measures it. It is the same in every program that has the branch.
+std::string goal_at(const report::FrontEnd& source, const Branch& branch);
+/// Adds tests of the entries, whose values the solver finds and whose results the concrete machine computes. No JVM runs.
+void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, task::Budget budget,
+                     task::Deadline end, CallTests& into);
 
 /// Keeps only the tests of paths that add something: a branch or a method, and unless they are forged also a return or an exception.
 void keep_additions(const programs::Targets& targets, const CallTests& calls,

@@ -43,7 +43,7 @@ bool are_calls_wanted(const programs::TargetList& list, const Settings& settings
   if (!list.project || settings.cover != Cover::branches || settings.oracle != Oracle::outcome ||
       settings.trust == jvm::Trust::off)
     return false;
-  if (settings.trust == jvm::Trust::trusted && settings.running == Running::no) return false;
+
   const programs::Wanted& wanted = list.project->wanted();
   return wanted.assumed.empty() && wanted.unknown.empty() && wanted.regions.empty() &&
          wanted.implementations.empty() && !wanted.is_library_raw &&
@@ -83,6 +83,7 @@ class CallSearch {
 
   std::shared_ptr<CallTests> tests(const programs::Targets& targets) && {
     choose_entries(targets);
+    if (settings_.running == Running::no) return without_jvm();
     pool_.turn_to(list_.java->name());
     // A main method has no result to assert, so it gets only the branches that the others leave.
     std::vector<Entry> mains;
@@ -100,6 +101,12 @@ class CallSearch {
   }
 
  private:
+  std::shared_ptr<CallTests> without_jvm() {
+    add_interpreted(api_, *list_.java, budget_, until(kEndOfSearch).latest, found_);
+    drop_redundant(found_.tests);
+    return found_.tests.empty() ? nullptr : std::make_shared<CallTests>(std::move(found_));
+  }
+
   [[nodiscard]] cage::Patience until(int percent) const {
     return {settings_.latest ? begin_ + (*settings_.latest - begin_) / 100 * percent
                              : task::Clock::time_point::max(),
@@ -171,8 +178,12 @@ class CallSearch {
     for (const Entry& entry : found_.entries)
       for (std::size_t n = 0; n < all.size(); ++n)
         if (const auto& run = runs[n]; run && all[n].entry == entry)
-          found_.tests.push_back({entry, asserting(all[n], *run, api_, settings_.defects),
-                                  run->goals, !run->exception.empty()});
+          found_.tests.push_back(
+              {entry,
+               asserting(all[n], *run, api_,
+                         settings_.defects == Expected::success ? calls::Thrown::fails
+                                                                : calls::Thrown::is_expected),
+               run->goals, !run->exception.empty()});
     drop_redundant(found_.tests);
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();
@@ -199,6 +210,14 @@ calls::Goals CallTests::goals() const {
   calls::Goals all;
   for (const CallTest& test : tests) all.insert(test.goals.begin(), test.goals.end());
   return all;
+}
+
+std::shared_ptr<CallTests> test_of_calls(const std::string& name,
+                                         const std::vector<std::string>& statements) {
+  auto one = std::make_shared<CallTests>();
+  one->tests.push_back({.source = {.name = name, .statements = statements}});
+  one->is_measured = false;
+  return one;
 }
 
 Entry entry_of(const programs::Target& target) {

@@ -28,20 +28,40 @@ const std::string& tested_class(const equiv::Counterexample& one) {
   return one.sequence ? one.sequence->of : one.target->java->entry_owner;
 }
 
+/// The differences of one class. Those of seeded calls are the body of a test already.
+struct Differences {
+  std::string of{};
+  std::vector<const equiv::Counterexample*> inputs{};
+  const java::Scenario* calls = nullptr;
+};
+
+/// Seeded calls are reported only where no input counts.
+std::map<std::string, Differences> by_class(const equiv::Comparison& found) {
+  std::map<std::string, Differences> all;
+  for (const equiv::Counterexample& one : found.counterexamples)
+    all.try_emplace(tested_class(one), Differences{tested_class(one)})
+        .first->second.inputs.push_back(&one);
+  for (const report::MethodEquivalence& m : found.findings.methods)
+    for (const report::VersionDifference& d : m.differences)
+      if (const std::string& of = d.scenario.call.method.owner; !d.scenario.statements.empty())
+        all[of] = {of, {}, &d.scenario};
+  return all;
+}
+
 /// The tests of the differences of one class, written for one version and run on it.
-Result<testgen::WrittenTests, std::string> tests_on(
-    const programs::JavaPlace& version, const std::vector<const equiv::Counterexample*>& all,
-    const testgen::Settings& settings) {
+Result<testgen::WrittenTests, std::string> tests_on(const programs::JavaPlace& version,
+                                                    const Differences& all,
+                                                    const testgen::Settings& settings) {
   constexpr std::uint64_t kMostSteps = 10'000'000;
   programs::Wanted wanted{};
-  wanted.program = classfile::java_name(tested_class(*all.front()));
+  wanted.program = classfile::java_name(all.of);
   wanted.class_path = version.class_path;
   wanted.jdk = version.home;
   auto subject = programs::JavaSubject::open(wanted);
   if (!subject) return Failure{subject.error()};
   programs::Targets targets{.java = std::move(subject).value()};
   std::vector<testgen::MethodTests> methods;
-  for (const equiv::Counterexample* one : all) {
+  for (const equiv::Counterexample* one : all.inputs) {
     targets.methods.push_back(*one->target);
     methods.push_back(testgen::tests_of_inputs(*one->target, {one->input}, kMostSteps));
     for (testgen::Test& test : methods.back().tests) {
@@ -49,7 +69,10 @@ Result<testgen::WrittenTests, std::string> tests_on(
       test.sequence = one->sequence;
     }
   }
-  return testgen::written(targets, methods, settings);
+  const auto calls = all.calls != nullptr ? testgen::test_of_calls(all.calls->call.method.name,
+                                                                   all.calls->statements)
+                                          : nullptr;
+  return testgen::written(targets, methods, settings, calls.get());
 }
 
 std::string remark_on(const testgen::WrittenTests& before, const testgen::WrittenTests& after) {
@@ -72,10 +95,7 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
                              .oracle = testgen::Oracle::state,
                              .running = are_run ? testgen::Running::yes : testgen::Running::no,
                              .trust = options.how.trust};
-  std::map<std::string, std::vector<const equiv::Counterexample*>> by_class;
-  for (const equiv::Counterexample& one : found.counterexamples)
-    by_class[tested_class(one)].push_back(&one);
-  for (const auto& [name, all] : by_class) {
+  for (const auto& [name, all] : by_class(found)) {
     settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
     const auto before = tests_on(found.before, all, settings);
     if (!before) return before.error();

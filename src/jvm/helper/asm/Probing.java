@@ -3,10 +3,12 @@ import jdk.internal.org.objectweb.asm.*;
 /** Adds the calls of Probes to a class, and collects its constants, with the library that Java has inside up to 24. */
 final class Probing extends MethodVisitor {
   private final Probes.Body body;
+  private final String superclass;
 
-  private Probing(MethodVisitor next, String name) {
+  private Probing(MethodVisitor next, String name, String superclass) {
     super(Opcodes.ASM8, next);
     body = new Probes.Body(name);
+    this.superclass = superclass;
   }
 
   static byte[] probed(byte[] code) {
@@ -15,7 +17,8 @@ final class Probing extends MethodVisitor {
     reader.accept(new ClassVisitor(Opcodes.ASM8, writer) {
       @Override
       public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
-        return new Probing(super.visitMethod(access, name, descriptor, signature, thrown), reader.getClassName() + "." + name + descriptor);
+        return new Probing(super.visitMethod(access, name, descriptor, signature, thrown), reader.getClassName() + "." + name + descriptor,
+            reader.getSuperName());
       }
     }, 0);
     return writer.toByteArray();
@@ -68,6 +71,16 @@ final class Probing extends MethodVisitor {
   public void visitLdcInsn(Object constant) {
     body.constants.add(constant);
     super.visitLdcInsn(constant);
+  }
+
+  @Override public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    Clocks.Reading reading = Clocks.readingOf(owner, name, descriptor, superclass);
+    if (reading == Clocks.Reading.NONE) return;
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Clocks$Shift", "later",
+        reading == Clocks.Reading.MILLIS ? "(J)J" : "(Ljava/lang/Object;)Ljava/lang/Object;", false);
+    if (reading != Clocks.Reading.MILLIS)
+      super.visitTypeInsn(Opcodes.CHECKCAST, reading == Clocks.Reading.RESULT ? Type.getReturnType(descriptor).getInternalName() : owner);
   }
 
   @Override

@@ -10,14 +10,14 @@ final class Probing {
   static byte[] probed(byte[] code) {
     ClassModel model = FILES.parse(code);
     return FILES.transformClass(model, ClassTransform.transformingMethods((to, part) -> {
-      if (part instanceof CodeModel old) to.withCode(probed -> copy(old, probed, model.thisClass().asInternalName()));
+      if (part instanceof CodeModel old) to.withCode(probed -> copy(old, probed, model));
       else to.with(part);
     }));
   }
 
-  private static void copy(CodeModel code, CodeBuilder to, String owner) {
+  private static void copy(CodeModel code, CodeBuilder to, ClassModel owner) {
     MethodModel method = code.parent().orElseThrow();
-    Probes.Body body = new Probes.Body(owner + "." + method.methodName().stringValue() + method.methodType().stringValue());
+    Probes.Body body = new Probes.Body(owner.thisClass().asInternalName() + "." + method.methodName().stringValue() + method.methodType().stringValue());
     probe(to, body);
     for (CodeElement part : code) {
       java.util.List<SwitchCase> cases =
@@ -28,8 +28,17 @@ final class Probing {
       if (cases != null || part instanceof BranchInstruction || part instanceof ReturnInstruction || part instanceof ThrowInstruction)
         probe(to, body);
       to.with(part);
+      if (part instanceof InvokeInstruction call) shift(to, call, owner.superclass().orElseThrow().asInternalName());
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));
+  }
+
+  private static void shift(CodeBuilder to, InvokeInstruction call, String superclass) {
+    Clocks.Reading reading = Clocks.readingOf(call.owner().asInternalName(), call.name().stringValue(), call.type().stringValue(), superclass);
+    if (reading == Clocks.Reading.NONE) return;
+    ClassDesc type = reading == Clocks.Reading.MILLIS ? ConstantDescs.CD_long : ConstantDescs.CD_Object;
+    to.invokestatic(ClassDesc.of("Clocks$Shift"), "later", MethodTypeDesc.of(type, type));
+    if (reading != Clocks.Reading.MILLIS) to.checkcast(reading == Clocks.Reading.RESULT ? call.typeSymbol().returnType() : call.owner().asSymbol());
   }
 
   private static void probe(CodeBuilder to, Probes.Body body) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Explores a symbolic driver, and gives the values of each path that takes a new branch or fails at a new source location.
+// Explores a symbolic driver, and gives the values of each path that takes a new branch or ends at a new source location.
 #pragma once
 
 #include <heapsum/calls/pool.hpp>

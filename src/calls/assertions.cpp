@@ -6,9 +6,9 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 
-#include "call_tests.hpp"
+#include <heapsum/calls/pool.hpp>
 
-namespace heapsum::testgen {
+namespace heapsum::calls {
 
 namespace {
 
@@ -25,7 +25,7 @@ std::string array_assertion(const std::string& text, const std::string& actual,
 /// Returns an empty string if nothing can be asserted.
 std::string assertion_of(const Seen& seen, const std::string& actual,
                          const std::string& descriptor) {
-  const std::string expected = calls::literal_of(seen).value_or("");
+  const std::string expected = literal_of(seen).value_or("");
   switch (seen.kind) {
     case Seen::kNothing: return {};
     case Seen::kNull: return fmt::format("assertNull({});", actual);
@@ -77,8 +77,8 @@ std::vector<std::string> asserted_lines(const programs::JavaStatement& s, const 
 
 }  // namespace
 
-java::TestMethod asserting(const calls::Sequence& sequence, const jvm::TestRun& run,
-                           programs::Api& api, Expected defects) {
+java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, programs::Api& api,
+                           Thrown exception) {
   const programs::Entry& entry = sequence.entry;
   java::TestMethod test{entry.method.starts_with('<')
                             ? "constructor"
@@ -97,7 +97,7 @@ java::TestMethod asserting(const calls::Sequence& sequence, const jvm::TestRun& 
       const std::string call = s.expression.starts_with('(')
                                    ? s.expression.substr(s.expression.find(' ') + 1)
                                    : s.expression;
-      lines.push_back(defects == Expected::success
+      lines.push_back(exception == Thrown::fails
                           ? call + ";"
                           : fmt::format("assertThrows({}.class, () -> {});", thrown, call));
       test.name += "_throws" + thrown.substr(thrown.rfind('.') + 1);
@@ -111,4 +111,4 @@ java::TestMethod asserting(const calls::Sequence& sequence, const jvm::TestRun& 
   return test;
 }
 
-}  // namespace heapsum::testgen
+}  // namespace heapsum::calls

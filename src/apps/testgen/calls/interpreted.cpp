@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tests by calls for a program that may not run: the solver chooses all values, and the concrete machine gives the results.
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/calls/solved.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/java/resolve.hpp>
+#include <heapsum/report/describe.hpp>
+
+#include "call_tests.hpp"
+
+namespace heapsum::testgen {
+
+namespace {
+
+struct InterpretedRound {
+  std::size_t calls;
+  std::uint32_t seed;
+};
+/// Only a sample goes on with a returned object.
+constexpr auto kInterpretedRounds = std::to_array<InterpretedRound>({{.calls = 0, .seed = 0},
+                                                                     {.calls = 1, .seed = 0},
+                                                                     {.calls = 2, .seed = 0},
+                                                                     {.calls = 1, .seed = 1}});
+constexpr task::Work kWorkOfInterpreted = 100'000;
+
+bool is_object_type(const classfile::FieldType& type) {
+  return !type.class_name.empty() && type.class_name != classfile::kString;
+}
+
+/// The tests of paths pass numbers, strings and arrays just as well.
+bool gains_by_calls(programs::Api& api, const programs::Entry& entry, InterpretedRound round) {
+  const classfile::Method* m = programs::declared_method(*api.find(entry.owner), entry.method);
+  if (m == nullptr) return false;
+  if (m->type->returns && is_object_type(*m->type->returns)) return true;
+  return round.seed == 0 &&
+         (!m->flags.is_static() || std::ranges::any_of(m->type->parameters, is_object_type));
+}
+
+/// Another test may change the field or its object.
+bool is_shared_state(const classfile::Field& f) {
+  return f.flags.is_static() && !f.flags.is_synthetic() && !f.flags.is_enum() &&
+         (!f.flags.is_final() || f.type.is_array() || is_object_type(f.type));
+}
+
+/// One run cannot show which results vary, so the program must have nothing that could make them.
+bool is_deterministic(programs::Api& api, const lower::JavaNames& names) {
+  return names.unknown.empty() && std::ranges::none_of(names.classes, [&](const auto& one) {
+           const classfile::ClassFile* c =
+               classfile::is_of_the_runtime(one.second) ? nullptr : api.find(one.second);
+           return c != nullptr && std::ranges::any_of(c->fields, is_shared_state);
+         });
+}
+
+jvm::Seen seen_in(const java::Object* object) {
+  if (object == nullptr) return {jvm::Seen::kNull};
+  if (const auto* box = object->as<java::Box>())
+    return {classfile::descriptor_of({box->value.kind, 0, {}})[0], {box->value.bits}};
+  if (const auto* text = object->as<java::String>())
+    return {text->is_builder ? jvm::Seen::kText : jvm::Seen::kString, {0, text->units}};
+  return {jvm::Seen::kObject};
+}
+
+/// Returns nothing unless the recording driver builds its input and returns.
+std::optional<jvm::TestRun> interpreted(const programs::Target& driver, const std::string& file) {
+  const syntax::Program& program = driver.program;
+
+  // The first run links the conditions.
+  if (!run(program, semantics::default_input_heap(program), {}, kWorkOfInterpreted)) return {};
+  Conditions own = all_conditions(program);
+  std::erase_if(own, [&](syntax::ExprId at) {
+    return program.source.file_at(program[at].where.begin) != file;
+  });
+  const auto ran = run(program, semantics::default_input_heap(program), own, kWorkOfInterpreted);
+  if (!ran || !ran->result) return {};
+  const java::Heap heap = java::heap_of(java::JavaView(program, *driver.java), ran->after);
+  const java::Object* record =
+      heap.find(java::value_of(*ran->result, classfile::TypeKind::reference));
+  if (record == nullptr) return {};
+  jvm::TestRun all;
+  for (const java::Value& result : std::get<java::Array>(record->content).elements)
+    all.seen.push_back(heap.find(result) == record ? jvm::Seen{} : seen_in(heap.find(result)));
+  const auto source = driver.front_end();
+  for (const Branch& branch : ran->branches) all.goals.insert(goal_at(*source, branch));
+  return all;
+}
+
+std::optional<CallTest> recorded_test(programs::Api& api, const programs::Drivers& drivers,
+                                      const programs::DriverWish& wish, const std::string& file) {
+  const auto driver = drivers.make(wish);
+  if (!driver) return {};
+  const auto target = drivers.target(driver.value());
+  const auto run = interpreted(*target, file);
+  if (!run || !is_deterministic(api, *target->java)) return {};
+  const calls::Sequence sequence{
+      {wish.owner, wish.method}, {}, driver.value().statements(wish.given)};
+  CallTest test{sequence.entry, calls::asserting(sequence, *run, api, calls::Thrown::is_expected),
+                run->goals};
+  const std::string method = calls::goal_of(sequence.entry);
+  test.goals.insert({method, test.source.name});
+  for (const std::string& branch : run->goals) test.goals.insert(method + branch);
+  return test;
+}
+
+}  // namespace
+
+std::string goal_at(const report::FrontEnd& source, const Branch& branch) {
+  const report::PlaceInSource where = report::describe(source, branch.where);
+  return fmt::format("{} {} {}", report::shown(where), where.text, branch.taken);
+}
+
+void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, task::Budget budget,
+                     task::Deadline end, CallTests& into) {
+  const cage::Scratch folder = cage::temporary_folder();
+  const programs::Drivers drivers(api, subject.place(), {}, folder.path());
+  const std::string file(api.find(subject.name())->source_file.value_or(""));
+  const cage::Patience patience{end.value_or(task::Clock::time_point::max()), budget.cancel};
+  const auto is_over = [&] {
+    return task::Clock::now() >= patience.latest || (budget.cancel != nullptr && *budget.cancel);
+  };
+  into.is_measured = false;
+  for (const InterpretedRound round : kInterpretedRounds)
+    for (const programs::Entry& entry : into.entries) {
+      if (is_over() || budget.work() == 0 || !gains_by_calls(api, entry, round)) continue;
+      programs::DriverWish wish{.owner = entry.owner,
+                                .method = entry.method,
+                                .calls = round.calls,
+                                .seed = round.seed,
+                                .is_test = true};
+      const auto driver = drivers.make(wish);
+      if (!driver) continue;
+      const calls::Solved found = calls::solved(
+          drivers, driver.value(),
+          {file, std::min(kWorkOfInterpreted, budget.work().value_or(kWorkOfInterpreted)),
+           patience});
+      budget.spend(found.work);
+      into.work += found.work;
+      wish.values = programs::Values::recorded;
+      for (const jvm::Draws& draws : found.inputs) {
+        wish.given = draws;
+        if (auto test = is_over() ? std::nullopt : recorded_test(api, drivers, wish, file))
+          into.tests.push_back(*std::move(test));
+      }
+    }
+  std::ranges::stable_sort(into.tests, {}, [&](const CallTest& test) {
+    return std::ranges::find(into.entries, test.entry);
+  });
+}
+
+}  // namespace heapsum::testgen
