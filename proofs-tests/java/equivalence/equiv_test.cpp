@@ -189,7 +189,8 @@ TEST(EquivEdits, BodiesInLockstepNeedNoModelsAndAnyOtherOperationIsExplored) {
 
 TEST(EquivEdits, AProofCoversTheCallersUnlessTheySeeWhatItLeftOut) {
   HS_NEEDS_JDK();
-  expect_as_labelled("Outward.java");
+  // Raised bounds would show the difference in isLong itself.
+  expect_as_labelled("Outward.java", {"--bounds", "fixed"});
 }
 
 TEST(EquivEdits, LambdasAndPrivateMembersArePairedByContent) {

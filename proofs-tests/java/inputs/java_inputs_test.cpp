@@ -54,7 +54,10 @@ TEST(JavaInputs, NoDefectIsToldThatNeedsAMisplacedKey) {
     EXPECT_TRUE(has(m["reasons"].dump(), "only on collections")) << m;
   HS_NEEDS_JUNIT();
   const ToolRun run = heapsum({"testgen", source, "--class", "Keyed", "-o", folder.path("out")});
-  EXPECT_TRUE(has(run.out, "KeyedTest.java") && !has(run.out, "KeyedDefectTest.java")) << run.out;
+  EXPECT_TRUE(has(run.out, "KeyedTest.java")) << run.out;
+  // The nested classes fail on null.
+  for (const std::string& line : lines_of(run.out))
+    EXPECT_FALSE(line.starts_with("Keyed.") && has(line, "defects")) << line;
 }
 
 TEST(JavaInputs, ADefectThatNeedsTheOrderOfASmallTableIsShownByCalls) {
@@ -268,7 +271,7 @@ TEST(JavaInputs, TestsPutLambdasIntoFinalFields) {
   const ScratchFolder folder;
   const ToolRun run = heapsum({"testgen", "proofs-tests/java/inputs/Lambdas.java", "--entry",
                                "shifted", "--cover", "paths", "-o", folder.path()});
-  EXPECT_TRUE(has(run.out, "1 test generated, 1 compiled, 1 passed")) << run.out;
+  EXPECT_TRUE(has(run.out, "2 tests generated, 2 compiled, 2 passed")) << run.out;
 }
 
 TEST(JavaObjects, ThePoolAndPlainObjectsAreAsInJava) {
