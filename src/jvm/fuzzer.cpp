@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The requests to helper/fuzzing/Fuzzer.java, and its replies.
+#include <heapsum/java/literal.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 
 #include <algorithm>
@@ -89,7 +90,8 @@ Fuzzed read_fuzzed(const std::string& reply) {
   std::size_t tests = 0;
   for (words >> tests; tests > 0 && words; --tests) all.tests.push_back(read_test(words));
   while (words >> word) {
-    FailedRun run{word == "-" ? "" : word, read_draws(words)};
+    const std::string message = java::escaped(read_draw(words).units, java::Style::report);
+    FailedRun run{word == "-" ? "" : word, read_draws(words), {}, message};
     std::size_t count = 0;
     words >> count;
     for (FailedRun::Frame f; count > 0 && words >> f.owner >> f.method >> f.line; --count)
@@ -143,6 +145,11 @@ std::optional<FailedRun> Fuzzer::shrink(const DriverClasses& driver, const Draws
   Fuzzed result = ask(driver, lines, patience);
   if (result.failures.empty()) return {};
   return std::move(result.failures[0]);
+}
+
+std::vector<FailedRun> Fuzzer::with_ordinary_values(const DriverClasses& driver, const Draws& draws,
+                                                    const cage::Patience& patience) {
+  return ask(driver, value_lines(draws) + "ordinary " + driver.begin()->first, patience).failures;
 }
 
 Fuzzed Fuzzer::offer(const DriverClasses& driver, const std::string& method, const Draws& draws,

@@ -104,6 +104,7 @@ const std::map<std::string, std::vector<Kind>> kProperties{
     {"contract", {Kind::precondition, Kind::postcondition, Kind::invariant, Kind::frame}},
     {"division", {Kind::division_by_zero}},
     {"exception", {Kind::exception}},
+    {"laws", {}},
     {"null", {Kind::null_dereference}}};
 
 void read_properties(const std::vector<std::string>& words, check::Settings& into) {
@@ -115,14 +116,22 @@ void read_properties(const std::vector<std::string>& words, check::Settings& int
     if (std::ranges::count(words, word) == 0) into.ignored.insert(kinds.begin(), kinds.end());
 }
 
-void add_property(CLI::App& check, check::Settings& into) {
+void add_property(CLI::App& check, Check& into) {
   check
       .add_option_function<std::vector<std::string>>(
           "--property",
-          [&into](const std::vector<std::string>& words) { read_properties(words, into); },
-          fmt::format("Look only for these kinds of defect: {} (default: all). A failure of "
-                      "another kind ends its path",
-                      words_of(kProperties, ", ")))
+          [&into, &check](const std::vector<std::string>& words) {
+            read_properties(words, into.how);
+            into.checks_laws = std::ranges::count(words, "laws") > 0;
+            if (into.checks_laws && (words.size() > 1 || check.get_name() != "check"))
+              throw CLI::ValidationError(
+                  "--property laws: it is only for check, and for no other kind at once");
+          },
+          fmt::format(
+              "Look only for these kinds of defect: {} (default: all but laws). A failure of "
+              "another kind ends its path\nlaws: decide the laws of equals, order and aliasing of "
+              "Java classes instead",
+              words_of(kProperties, ", ")))
       ->type_name("KIND,...")
       ->delimiter(',')
       ->allow_extra_args(false);
@@ -181,7 +190,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   add_invariant(check, into.how.how);
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
-  add_property(check, into.how);
+  add_property(check, into);
   add_choice(check, "--format", flags.format, kKinds,
              fmt::format("Write the result in this format (default {})", usual).c_str());
   add_report(
@@ -215,6 +224,9 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     into.how.may_merge = leaves_merging_open(check, into.how.how);
     into.how.admits_all_calls = admits_all_calls(check);
     if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
+    if (into.checks_laws && (!programs::may_be_java(into.what.program) || into.find_invariants))
+      throw CLI::ValidationError(
+          "--property laws: it needs a Java program, and takes no --find-invariants");
     into.reports = wishes(check, flags);
     if (into.watch && into.what.program == "-")
       throw CLI::ValidationError("--watch: standard input cannot be watched");

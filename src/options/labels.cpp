@@ -11,8 +11,11 @@ namespace {
 using report::Label;
 
 const std::map<std::string, std::set<Label>> kLabels{
-    {"all", {Label::bug, Label::rejected_argument, Label::null_argument, Label::unreached_state}},
+    {"all",
+     {Label::bug, Label::broken_law, Label::rejected_argument, Label::null_argument,
+      Label::unreached_state}},
     {"bug", {Label::bug}},
+    {"law", {Label::broken_law}},
     {"none", {}},
     {"null", {Label::null_argument}},
     {"rejected", {Label::rejected_argument}},
@@ -40,10 +43,12 @@ void add_labels(CLI::App& command, const char* name, std::set<Label>& into,
 
 void add_label_options(CLI::App& command, Labels& into, const std::string& usual) {
   into.shown = into.failing = kLabels.at(usual);
-  add_labels(command, "--show", into.shown,
-             fmt::format("List the findings with these labels: bug, rejected, null, state, all or "
-                         "none (default {}), and those of --fail-on",
-                         usual));
+  into.shown.insert(Label::broken_law);
+  add_labels(
+      command, "--show", into.shown,
+      fmt::format("List the findings with these labels: bug, law, rejected, null, state, all or "
+                  "none (default {}), and those of --fail-on",
+                  usual == "all" ? usual : usual + ",law"));
   add_labels(
       command, "--fail-on", into.failing,
       fmt::format("Exit with 10 if a new finding has one of these labels (default {})", usual));

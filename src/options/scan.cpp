@@ -19,7 +19,7 @@ constexpr const char* kScanExamples = R"(Examples:
   heapsum scan . --write-baseline known.json         record today's bugs
   heapsum scan . --baseline known.json --report sarif=scan.sarif
 
-A bug is a failure that accessible constructors, factories and calls lead to without a null argument. scan proves nothing.
+A bug is a failure that accessible constructors, factories and calls lead to without a null argument. A broken law is a wrong result, such as equal objects with different hashes. scan proves nothing.
 
 Exit codes: 0 the scan found no new bug, 10 the scan found a new bug or another finding that --fail-on selects, 5 no method
 could be called or a class is newer than the JDK, 1 wrong usage or a failed write, 2 the program or the baseline cannot be
@@ -59,7 +59,8 @@ void add_scan(CLI::App& command, Scan& into) {
   for (const char* name : {"--unknown", "--implementation", "--raw-library"})
     command.remove_option(command.get_option(name));
   add_label_options(command, into.labels, "bug");
-  add_text(command, "-o,--output", into.tests, "Write a JUnit test for each bug into DIR", "DIR");
+  add_text(command, "-o,--output", into.tests,
+           "Write a JUnit test for each bug and broken law into DIR", "DIR");
   add_choice(command, "--junit", into.junit, kScanJUnits,
              "Write tests for this JUnit version (default 4)");
   add_scan_reports(command, into);

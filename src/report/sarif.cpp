@@ -25,7 +25,7 @@ class Log {
     SarifLog log{.tool_version = f_.tool_version, .grounds = f_.grounds, .has_columns = true};
     for (const auto* all : {&f_.defects, &f_.unconfirmed})
       for (const Defect& d : *all) log.results.push_back(result(d));
-    for (const auto& [text, kind] : kinds_) log.rules.push_back({rule_id(kind), text});
+    for (const auto& [text, rule] : kinds_) log.rules.push_back({rule, text});
     for (const MethodCheck& m : f_.methods)
       for (const std::string& reason : m.reasons)
         log.notes.push_back({m.entry, reason, m.verdict == Verdict::inconclusive});
@@ -57,11 +57,14 @@ class Log {
   }
 
   static std::string kind_of(const Defect& d) {
-    return d.is_endless_loop() ? title(d) : std::string(word(d.kind));
+    return d.is_endless_loop() || d.is_of_law() ? title(d) : std::string(word(d.kind));
   }
 
   static std::string summary(const Defect& d) {
     std::string text = fmt::format("{} in {}. ", title(d), d.where.text);
+    if (d.is_of_law())
+      text = fmt::format("Broken law: {}{}{}. ", d.where.text, d.values.empty() ? "" : "; ",
+                         fmt::join(d.values, "; "));
     text += d.scenario.statements.empty()
                 ? fmt::format("Counterexample: {}.", d.call)
                 : fmt::format("To reproduce it: {}", fmt::join(d.scenario.statements, " "));
@@ -72,12 +75,13 @@ class Log {
   }
 
   SarifLog::Finding result(const Defect& d) {
-    kinds_.emplace(kind_of(d), d.kind);
+    const std::string rule = d.is_of_law() ? d.cause->law + "-law" : rule_id(d.kind);
+    kinds_.emplace(kind_of(d), rule);
     const std::string found = path_of(d.where);
     const std::string& path = found.empty() ? d.where.file : found;
     const std::string subject =
         fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.stable_text());
-    SarifLog::Finding all{.rule = rule_id(d.kind),
+    SarifLog::Finding all{.rule = rule,
                           .kind = d.unconfirmed.empty() ? "fail" : "review",
                           .level = d.unconfirmed.empty() ? "error" : "none",
                           .message = summary(d),
@@ -110,7 +114,7 @@ class Log {
   }
 
   const CheckFindings& f_;
-  std::map<std::string, OutcomeKind> kinds_{};  // by their words
+  std::map<std::string, std::string> kinds_{};  // rules, by their words
   std::map<std::string, int> seen_{};
 };
 

@@ -48,7 +48,8 @@ struct ScanFindings {
   std::vector<std::pair<std::string, std::string>>
       unread{};  // parts of the target, each with the reason
   double seconds = 0;
-  std::size_t laws = 0, tested_laws = 0;  // that the classes have, and whose premise some calls met
+  std::size_t laws = 0;                      // that apply to the classes
+  std::vector<std::string> untested_laws{};  // each with the reason
 
   /// Leaves out those of the baseline.
   [[nodiscard]] std::size_t count(Label label) const;

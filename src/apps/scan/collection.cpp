@@ -34,7 +34,7 @@ std::string without_numbers(std::string_view name) {
 /// In units of one statement.
 std::size_t rank_of(const programs::Oddity& oddity) {
   return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
-         (oddity.has_negative ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
+         (oddity.has_negative || oddity.has_huge ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
 }
 
 Location line_of(Location at) {
@@ -60,7 +60,7 @@ std::optional<Location> Collection::place(Defect& defect) const {
     frame.is_users &= project_.has(frame.owner);
   const report::Cause::Frame* frame = own_frame(defect);
   if (frame == nullptr) return {};
-  labeller_.label(defect);
+  if (!defect.is_of_law()) labeller_.label(defect);
   // A handler that throws again is not where the failure is.
   if (frame->line != defect.where.line && !defect.cause->thrown.ends_with("AssertionError"))
     defect.where = {frame->line, 0, {}, {}};
@@ -128,13 +128,14 @@ const Defect* Collection::add(Failed failed, const programs::Entry& entry) {
   }
   defect.entry = entry.shown();
   if (labeller_.is_suppressed(*defect.cause)) {
-    if (defect.label == Label::bug) suppressed_.insert(line_of(*at));
+    if (defect.label <= Label::broken_law) suppressed_.insert(line_of(*at));
     return nullptr;
   }
   const auto old = findings_.find(*at);
   if (old != findings_.end() && old->second.defect.label <= defect.label) return nullptr;
   const std::string method = entry.method.substr(0, entry.method.find('('));
   report::ScanFinding finding{std::move(defect), entry.owner, method.substr(method.rfind('.') + 1)};
+  finding.needs_particular_values = failed.needs_particular_values;
   if (failed.oddity)
     finding.oddity = rank_of(*failed.oddity) + finding.defect.scenario.statements.size();
   return &findings_.insert_or_assign(*at, std::move(finding)).first->second.defect;
@@ -155,7 +156,8 @@ std::string Collection::method_key(const Defect& d) const {
 
 /// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
 std::string Collection::group_of(const Defect& d) const {
-  const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
+  const std::string field = d.is_of_law() ? "" : labeller_.field_behind(*d.cause),
+                    method = method_key(d);
   return report::hash_of(word(*d.label) +
                          (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));
 }
@@ -192,8 +194,8 @@ void Collection::mark_known(const std::vector<Defect*>& defects,
   }
   constexpr int kMostAlike = 4;
   for (Defect* d : defects)
-    for (const Label label :
-         {Label::bug, Label::rejected_argument, Label::unreached_state, Label::null_argument})
+    for (const Label label : {Label::bug, Label::broken_law, Label::rejected_argument,
+                              Label::unreached_state, Label::null_argument})
       for (int n = 0; n < kMostAlike && !d->is_known && !unused.empty(); ++n)
         d->is_known = unused.erase(fingerprint(*d, label, d->where.stable_text(), n)) > 0 ||
                       unused.erase(fingerprint(*d, label, "", n)) > 0;

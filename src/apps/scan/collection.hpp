@@ -21,6 +21,8 @@ using Location = std::tuple<std::string, std::uint32_t, std::string, std::string
 struct Failed {
   report::Defect defect{};
   std::optional<programs::Oddity> oddity{};
+  jvm::Draws draws{};  // on which a fuzzer reproduces it
+  bool needs_particular_values = false;
 };
 
 /// Several threads may call the const methods at once, while no thread adds.

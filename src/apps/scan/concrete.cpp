@@ -97,7 +97,7 @@ class ConcretePass {
   Found run() && {
     const cage::Patience patience{attempt_.deadline.value_or(attempt_.patience.latest),
                                   attempt_.patience.cancel};
-    with_.fuzzer.reset(with_.group.place.class_path);
+
     for (const Goal& goal : search_.goals) {
       const auto driver = with_.drivers.make(goal.wish);
       if (!driver) {
@@ -109,13 +109,8 @@ class ConcretePass {
                               {body_of(goal.wish), goal.wish.seed, search_.work,
                                goal.numbers == Numbers::small, goal.strings},
                               patience);
-      if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) {
-        found_.trouble = "the concrete pass did not run, because " + fuzzed.why;
-        found_.has_jvm_failed |= fuzzed.end == End::unavailable;
-        break;
-      }
-      if (fuzzed.end == End::late && fuzzed.failures.empty()) break;
-      Reached& reached = found_.goals.emplace_back(reached_by(goal, fuzzed));
+      if (is_last(fuzzed, found_)) break;
+      Reached& reached = found_.goals.emplace_back(reached_by(goal, fuzzed, search_.work));
       reached.is_prefix = driver.value().has_prefix(fuzzed.witness);
       for (const jvm::FailedRun& failed : fuzzed.failures) examine(driver.value(), failed, reached);
     }
@@ -128,23 +123,6 @@ class ConcretePass {
     const auto& inherited = with_.group.inherited_from;
     const auto at = inherited.find({wish.owner, wish.method});
     return (at == inherited.end() ? wish.owner : at->second) + "." + wish.method;
-  }
-
-  /// All the work is charged, since a program that reads the clock would use another amount each time.
-  [[nodiscard]] Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed) const {
-    goal.wish.values = programs::Values::after_prefix;
-    goal.wish.given = fuzzed.witness;
-    goal.strings = fuzzed.strings;
-    if (fuzzed.end == End::stuck && goal.numbers == Numbers::any)
-      goal.numbers = Numbers::small;
-    else if (fuzzed.end == End::stuck || fuzzed.end == End::blocked || fuzzed.end == End::exited)
-      goal.numbers = Numbers::none;
-    return {.goal = std::move(goal),
-            .attempted = {.complete = fuzzed.is_called ? 1U : 0U,
-                          .is_stopped = !fuzzed.is_saturated,
-                          .obstacle = obstacle_in(fuzzed),
-                          .work = search_.work},
-            .unreached = fuzzed.is_called ? fuzzed.unreached : 100};
   }
 
   void examine(const programs::Driver& driver, const jvm::FailedRun& run, Reached& into) {
@@ -193,19 +171,15 @@ class ConcretePass {
       return {};
     check::Attempted described = check::attempt_driver(with_.drivers, driver, attempt_);
     for (Defect& d : described.defects)
-      if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), oddity};
+      if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), oddity, run.draws};
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
     Defect d = defect_of(run);
     if (!with_.collection.place(d)) return {};
     const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
     if (run.exception.empty() && (has_own_input(entry) || may_just_be_long(oddity, run))) return {};
-    with_.drivers.install(driver);
-    d.scenario.call.method = {driver.classes.begin()->first, "main", "()Z"};
-    lower::JavaNames names;
-    names.entry_is_static = true;
-    const jvm::Ending end = attempt_.java->run(
-        d.scenario, names, run.exception.empty() ? kForEndlessRun : kForReplay, attempt_.patience);
+    const jvm::Ending end = replayed_alone(
+        with_.drivers, driver, run.exception.empty() ? kForEndlessRun : kForReplay, attempt_);
     if (end.kind == jvm::Ending::Kind::absent) {
       found_.trouble =
           "the failure at " + report::shown(d.where) + " could not be replayed, because " + end.why;
@@ -215,7 +189,7 @@ class ConcretePass {
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.java(run.draws, programs::Notation::statements);
-    return Failed{std::move(d), oddity};
+    return Failed{std::move(d), oddity, run.draws};
   }
 
   /// A stack trace begins where the exception is constructed.
@@ -261,6 +235,60 @@ class ConcretePass {
 };
 
 }  // namespace
+
+/// All the work is charged, since a program that reads the clock would use another amount each time.
+Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work) {
+  goal.wish.values = programs::Values::after_prefix;
+  goal.wish.given = fuzzed.witness;
+  goal.strings = fuzzed.strings;
+  if (fuzzed.end == End::stuck && goal.numbers == Numbers::any)
+    goal.numbers = Numbers::small;
+  else if (fuzzed.end == End::stuck || fuzzed.end == End::blocked || fuzzed.end == End::exited)
+    goal.numbers = Numbers::none;
+  return {.goal = std::move(goal),
+          .attempted = {.complete = fuzzed.is_called ? 1U : 0U,
+                        .is_stopped = !fuzzed.is_saturated,
+                        .obstacle = obstacle_in(fuzzed),
+                        .work = work},
+          .unreached = fuzzed.is_called ? fuzzed.unreached : 100};
+}
+
+bool is_last(const jvm::Fuzzed& fuzzed, Found& found) {
+  if (fuzzed.end != End::unavailable && fuzzed.end != End::no_sandbox)
+    return fuzzed.end == End::late && fuzzed.failures.empty();
+  found.trouble = "the concrete pass did not run, because " + fuzzed.why;
+  found.has_jvm_failed |= fuzzed.end == End::unavailable;
+  return true;
+}
+
+jvm::Ending replayed_alone(const programs::Drivers& drivers, const programs::Driver& driver,
+                           std::chrono::milliseconds at_most, const check::Attempt& attempt) {
+  drivers.install(driver);
+  lower::JavaNames names;
+  names.entry_is_static = true;
+  return attempt.java->run({.call = {{driver.classes.begin()->first, "main", "()Z"}}}, names,
+                           at_most, attempt.patience);
+}
+
+bool needs_particular_values(const ConcreteContext& context, programs::DriverWish wish,
+                             const Failed& failed, const cage::Patience& patience) {
+  wish.values = programs::Values::drawn;
+  wish.given.clear();
+  wish.has_long_arrays = true;
+  const auto driver = context.drivers.make(wish);
+  if (!driver) return false;
+  Defect d = failed.defect;
+  if (!wish.law && !context.collection.place(d)) return false;
+  return std::ranges::none_of(
+      context.fuzzer.with_ordinary_values(driver.value().classes, failed.draws, patience),
+      [&](const jvm::FailedRun& run) {
+        if (wish.law) return !run.message.empty();
+        const std::string thrown = d.is_endless_loop() ? "" : classfile::java_name(d.cause->thrown);
+        return run.exception == thrown &&
+               (is_without_end(run) ||
+                std::ranges::count(run.stack, d.where.line, &jvm::FailedRun::Frame::line) > 0);
+      });
+}
 
 Found run_concretely(const ConcreteContext& context, const Search& search,
                      const check::Attempt& attempt) {

@@ -23,4 +23,15 @@ struct ConcreteContext {
 Found run_concretely(const ConcreteContext& context, const Search& search,
                      const check::Attempt& attempt);
 
+/// Returns the progress of a goal after a campaign with this work.
+Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work);
+/// No further campaign can run. Notes the reason, unless it is the time.
+bool is_last(const jvm::Fuzzed& fuzzed, Found& found);
+/// Runs a driver whose values are given, with fresh static fields and real identity hash codes.
+jvm::Ending replayed_alone(const programs::Drivers& drivers, const programs::Driver& driver,
+                           std::chrono::milliseconds at_most, const check::Attempt& attempt);
+/// The same calls, and those near them, do not fail there with numbers from 1 to 8 and long arrays.
+bool needs_particular_values(const ConcreteContext& context, programs::DriverWish wish,
+                             const Failed& failed, const cage::Patience& patience);
+
 }  // namespace heapsum::scan

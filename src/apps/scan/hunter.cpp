@@ -2,11 +2,13 @@
 #include "hunter.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include <heapsum/cage/temporary_folder.hpp>
 
 #include "concrete.hpp"
+#include "laws.hpp"
 
 namespace heapsum::scan {
 
@@ -22,6 +24,12 @@ Hunter::Hunter(const programs::Project& project, const Settings& settings,
   for (const Group& group : groups)
     drivers_.emplace_back(*group.api, group.place, group.clauses, folder_.path());
   if (settings.trust != jvm::Trust::off) java_.warm_up();
+  if (std::ranges::all_of(groups, [](const Group& group) { return group.laws.empty(); })) return;
+  const std::string& laws = laws_.emplace(cage::temporary_folder()).path();
+  law_trouble_ = programs::compile_laws(project.place().home, laws, ends.of_replays);
+  std::error_code failed;
+  std::filesystem::copy(laws, folder_.path(), std::filesystem::copy_options::recursive, failed);
+  if (failed) throw WriteFailure(folder_.path(), failed.message());
 }
 
 check::Attempt Hunter::attempt_for(const Search& search) const {
@@ -42,27 +50,49 @@ Found Hunter::search(const Search& search, task::Deadline deadline) {
     java_.use(drivers_.at(search.group).class_path());
   check::Attempt attempt = attempt_for(search);
   attempt.deadline = search.input == Input::concrete ? ends_.of_search : deadline;
-  Found found = search.input == Input::concrete ? concretely(search, attempt)
-                                                : Found{{symbolically(search, attempt)}};
+  std::unique_ptr<jvm::Fuzzer> fuzzer = idle_fuzzer();
+  Found found =
+      fuzzer ? with_fuzzer(search, attempt, *fuzzer) : Found{{symbolically(search, attempt)}};
+  if (const std::lock_guard lock(mutex_); fuzzer) idle_.push_back(std::move(fuzzer));
   found.is_over_memory = settings_.budget.memory != nullptr && settings_.budget.memory->is_passed();
   found.is_final = found.trouble.empty() && !found.is_over_memory && !is_over(attempt.deadline) &&
                    found.goals.size() == search.goals.size();
   return found;
 }
 
-Found Hunter::concretely(const Search& search, check::Attempt attempt) {
-  std::unique_lock lock(mutex_);
-  if (idle_.empty())
-    idle_.push_back(std::make_unique<jvm::Fuzzer>(project_.place().home, settings_.trust));
+/// Returns null if the program may not run. A JVM starts only with the first request.
+std::unique_ptr<jvm::Fuzzer> Hunter::idle_fuzzer() {
+  if (settings_.trust == jvm::Trust::off) return nullptr;
+  const std::lock_guard lock(mutex_);
+  if (idle_.empty()) return std::make_unique<jvm::Fuzzer>(project_.place().home, settings_.trust);
   std::unique_ptr<jvm::Fuzzer> fuzzer = std::move(idle_.back());
   idle_.pop_back();
-  lock.unlock();
-  attempt.java = &java_;
-  Found found = run_concretely(
-      {groups_[search.group], drivers_[search.group], collection_, settings_.shown, *fuzzer},
-      search, attempt);
-  lock.lock();
-  idle_.push_back(std::move(fuzzer));
+  return fuzzer;
+}
+
+Found Hunter::with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuzzer& fuzzer) {
+  const ConcreteContext context{groups_[search.group], drivers_[search.group], collection_,
+                                settings_.shown, fuzzer};
+  const bool is_of_laws = search.goals.at(0).wish.law.has_value();
+  if (is_of_laws && !law_trouble_.empty()) return {.law_trouble = law_trouble_};
+  fuzzer.reset(context.group.place.class_path + (laws_ ? ":" + laws_->path() : ""));
+  if (search.input != Input::symbolic) attempt.java = &java_;
+  Found found;
+  if (is_of_laws)
+    found = search_laws(context, search, attempt);
+  else if (search.input == Input::concrete)
+    found = run_concretely(context, search, attempt);
+  else
+    found.goals.push_back(symbolically(search, attempt));
+  // `check` does not order its bugs, and a symbolic scan runs only counterexamples.
+  if (!settings_.methods.empty() || settings_.passes == Passes::symbolic) return found;
+  for (Reached& reached : found.goals)
+    for (Failed& failed : reached.failures)
+      if (failed.defect.is_on_jvm && !failed.draws.empty() &&
+          (is_of_laws || collection_.is_bug(failed)))
+        failed.needs_particular_values =
+            needs_particular_values(context, reached.goal.wish, failed, attempt.patience) &&
+            !is_over(attempt.patience.latest);
   return found;
 }
 
@@ -82,13 +112,14 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
   }
   const auto driver = drivers_[search.group].make(goal.wish);
   if (!driver) return {goal, {.obstacle = driver.error()}};
-  if (settings_.trust != jvm::Trust::off) attempt.java = &java_;
+
   reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
   for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
-    programs::Oddity oddity = driver.value().oddity(driver.value().draws_in(d.scenario));
+    const jvm::Draws draws = driver.value().draws_in(d.scenario);
+    programs::Oddity oddity = driver.value().oddity(draws);
     // The solver gives 0 to any number that does not matter, so a 0 is evidence only for a divisor.
     oddity.has_nonpositive_setting &= d.kind == report::OutcomeKind::division_by_zero;
-    reached.failures.push_back({std::move(d), oddity});
+    reached.failures.push_back({std::move(d), oddity, draws});
   }
   return reached;
 }

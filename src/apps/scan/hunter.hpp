@@ -30,7 +30,8 @@ class Hunter {
   Found search(const Search& search, task::Deadline deadline);
 
  private:
-  Found concretely(const Search& search, check::Attempt attempt);
+  Found with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuzzer& fuzzer);
+  std::unique_ptr<jvm::Fuzzer> idle_fuzzer();
   Reached symbolically(const Search& search, check::Attempt attempt);
   [[nodiscard]] check::Attempt attempt_for(const Search& search) const;
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
@@ -43,6 +44,8 @@ class Hunter {
   cage::Scratch folder_;                     // of all drivers
   std::deque<programs::Drivers> drivers_{};  // by group
   jvm::Machine java_;
+  std::optional<cage::Scratch> laws_{};  // their classes, if a group has laws
+  std::string law_trouble_{};
   std::mutex mutex_{};
   std::optional<std::size_t> group_{};  // whose class path the machines have
   std::vector<std::unique_ptr<jvm::Fuzzer>> idle_{};

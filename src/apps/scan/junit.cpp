@@ -10,6 +10,7 @@
 
 #include <heapsum/base/files.hpp>
 #include <heapsum/java/junit.hpp>
+#include <heapsum/programs/laws.hpp>
 
 namespace heapsum::scan {
 
@@ -24,7 +25,8 @@ java::TestMethod test_method(const report::ScanFinding& finding) {
   const bool never_ends = d.scenario.outcome.kind == java::Outcome::Kind::never_ends;
   return {.name = fmt::format("{}_{}", finding.method == "<init>" ? "constructor" : finding.method,
                               d.fingerprint.substr(0, 8)),
-          .comment = {fmt::format("{}: {}", report::shown(d.where), title(d))},
+          .comment = {fmt::format("{}: {}", report::shown(d.where),
+                                  d.is_of_law() ? d.where.text : title(d))},
           .statements = d.scenario.statements,
           .timeout_seconds = never_ends ? kSecondsForLoop : 0};
 }
@@ -34,12 +36,16 @@ constexpr std::string_view kMadeByScan =
 
 std::string test_class(const std::string& name, const std::vector<java::TestMethod>& tests,
                        JUnit junit) {
+  std::string laws;
+  for (const java::TestMethod& test : tests)
+    if (name.ends_with("LawTest")) laws += test.statements.back();
   return java::source_of(
       {.name = name,
        .comment = std::string(kMadeByScan),
        .version = junit == JUnit::four ? java::JUnit::four : java::JUnit::five,
        .annotation = R"(@SuppressWarnings({"rawtypes", "unchecked", "deprecation"}))",
-       .tests = tests});
+       .tests = tests,
+       .after = programs::nested_laws(laws)});
 }
 
 constexpr std::string_view kSeal =
@@ -82,13 +88,16 @@ bool keep_unsealed(const fs::path& file) {
 
 std::string write_tests(const programs::Project& project, const report::ScanFindings& found,
                         const std::string& folder, JUnit junit) {
-  std::map<std::string, std::vector<java::TestMethod>> methods;  // by the class that they test
+  // By the class that they test, and the end of their name.
+  std::map<std::pair<std::string, std::string>, std::vector<java::TestMethod>> methods;
   for (const report::ScanFinding& one : found.findings)
-    if (!one.is_known && one.defect.label == report::Label::bug)
-      methods[one.owner].push_back(test_method(one));
+    if (!one.is_known && one.defect.label <= report::Label::broken_law)
+      methods[{one.owner, one.defect.is_of_law() ? "LawTest" : "BugTest"}].push_back(
+          test_method(one));
   std::string refusals;
-  for (const auto& [owner, tests] : methods) {
-    std::string name = owner + "BugTest";
+  for (const auto& [key, tests] : methods) {
+    const auto& [owner, suffix] = key;
+    std::string name = owner + suffix;
     std::ranges::replace(name, '$', '_');
     const fs::path file = fs::path(folder) / (name + ".java");
     const std::string source = test_class(name, tests, junit);

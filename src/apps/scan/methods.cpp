@@ -88,8 +88,12 @@ auto entries_by_class(const programs::Project& project, const std::set<programs:
 
 }  // namespace
 
-std::deque<Group> groups_of(const programs::Project& project,
-                            const std::set<programs::Entry>& chosen) {
+bool wants_only_laws(const Settings& settings) {
+  return settings.shown == std::set{report::Label::broken_law};
+}
+
+std::deque<Group> groups_of(const programs::Project& project, const Settings& settings) {
+  const std::set<programs::Entry>& chosen = settings.methods;
   const programs::Access access = access_to(project);
   std::deque<Group> groups;
   std::map<std::string, Group*> heirs;
@@ -111,6 +115,14 @@ std::deque<Group> groups_of(const programs::Project& project,
   if (!chosen.empty()) return groups;
   const programs::Selection selection(project.wanted());
   for (const auto& [name, group] : heirs) add_inherited(selection, *group->api->find(name), *group);
+  if (!settings.shown.contains(report::Label::broken_law) || settings.trust == jvm::Trust::off)
+    return groups;
+  for (const std::string& name : project.classes()) {
+    Group& group = group_for(project, name, access, groups);
+    if (wants_only_laws(settings)) group.methods.clear();
+    for (programs::LawCase& law : programs::law_cases(*group.api, name, selection))
+      if (project.has(law.declared_in)) group.laws.push_back(std::move(law));
+  }
   return groups;
 }
 

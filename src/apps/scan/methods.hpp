@@ -8,7 +8,9 @@
 #include <optional>
 #include <vector>
 
+#include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/programs/api.hpp>
+#include <heapsum/programs/laws.hpp>
 #include <heapsum/programs/project.hpp>
 
 namespace heapsum::scan {
@@ -25,11 +27,13 @@ struct Group {
   std::vector<programs::ClausePlace> clauses{};
   std::vector<Method> methods{};
   std::map<programs::Entry, std::string> inherited_from{};
+  std::vector<programs::LawCase> laws{};
 };
 
 /// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it
 /// inherits, since only they lead there. Chosen methods replace those that the project declares.
-std::deque<Group> groups_of(const programs::Project& project,
-                            const std::set<programs::Entry>& chosen);
+std::deque<Group> groups_of(const programs::Project& project, const Settings& settings);
+/// The user has asked for no other label, so the scan searches for nothing else.
+bool wants_only_laws(const Settings& settings);
 
 }  // namespace heapsum::scan

@@ -57,9 +57,7 @@ std::string_view rejection_by_input(const report::Defect& defect, const programs
     return "an assertion that opens a public method, in code without a source";
   if (oddity.has_nonpositive_setting)
     return "an object built with a number that is not positive, in code without a source";
-  return is_of_range && (oddity.has_negative || oddity.has_huge)
-             ? "a negative or huge index or size, in code without a source"
-             : "";
+  return {};
 }
 
 }  // namespace heapsum::scan

@@ -17,6 +17,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "hunter.hpp"
+#include "laws.hpp"
 #include "rounds.hpp"
 #include "string_corpus.hpp"
 
@@ -50,6 +51,8 @@ struct Method {
   bool is_exhausted = false;               // and the bounds left nothing out of it
   bool is_costly = false;                  // a driver with several calls was stopped
   bool is_bounded = false;
+  const programs::LawCase* law = nullptr;  // it is searched in place of failures of the method
+  std::optional<Failed> broken{};          // the counterexample of that law
 };
 
 std::size_t threads_for(const Settings& settings, const cluster::Job* job) {
@@ -70,7 +73,7 @@ class Scan {
        cluster::Job* job)
       : settings_(settings),
         collection_(project),
-        groups_(groups_of(project, settings.methods)),
+        groups_(groups_of(project, settings)),
         hunter_(project, settings, groups_, collection_, ends),
         search_(job, threads_for(settings, job),
                 [this](const Search& search, task::Deadline deadline) {
@@ -82,16 +85,25 @@ class Scan {
       for (const auto& [entry, is_public] : group.methods)
         all.push_back(
             {entry, {entry.shown(), entry.method.substr(entry.method.find('(')), is_public}});
+      for (const programs::LawCase& law : group.laws) {
+        const programs::Entry entry{law.owner, law.constant.empty() ? law.method : law.constant};
+        all.push_back({.entry = entry, .shown = {entry.shown(), {}}, .law = &law});
+      }
     }
   }
 
   report::ScanFindings run() && {
     for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
       for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
-        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g) run_round(g);
+        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g)
+          for (const Subjects subjects : {Subjects::methods, Subjects::laws})
+            run_round(g, subjects);
+    for (std::vector<Method>& group : methods_) collect_laws(group);
+    if (found_.trouble.empty()) found_.trouble = law_trouble_;
     std::move(collection_).move_into(found_, settings_.baseline);
     for (std::vector<Method>& group : methods_)
       for (Method& m : group) {
+        if (m.law != nullptr) continue;
         if (!m.shown.is_called && m.shown.obstacle.empty()) m.shown.obstacle = usual_obstacle(m);
         found_.methods.push_back(std::move(m.shown));
       }
@@ -99,6 +111,37 @@ class Scan {
   }
 
  private:
+  enum class Subjects : std::uint8_t { methods, laws };
+
+  /// A class promises the alias law only if at least half of its writing methods keep it.
+  void collect_laws(std::vector<Method>& all) {
+    std::map<std::string, int> lead;
+    for (const Method& m : all) {
+      if (m.law == nullptr) continue;
+      ++found_.laws;
+      if (!m.broken && !m.shown.is_called)
+        found_.untested_laws.push_back(
+            fmt::format("{}: {} law not tested: {}", m.shown.entry, name_of(m.law->law),
+                        m.shown.obstacle.empty() ? usual_obstacle(m) : m.shown.obstacle));
+      else if (m.law->law == programs::Law::alias)
+        lead[m.law->owner] += m.broken ? -1 : 1;
+    }
+    for (Method& m : all)
+      if (m.broken && (m.law->law != programs::Law::alias || lead[m.law->owner] >= 0)) {
+        locate(m.broken->defect, *m.law);
+        collection_.add(*std::move(m.broken), m.entry);
+      }
+  }
+
+  /// A law has several objects, so the solver gets only its short drivers.
+  [[nodiscard]] bool takes_law(const Method& m) const {
+    if (m.broken || !law_trouble_.empty() || factor_ == kThirdPass) return false;
+    // Most methods whose premise no calls have met write to no operand.
+    if (m.law->law == programs::Law::alias && !m.shown.is_called && m.samples > 2) return false;
+    return is_concrete() ||
+           (round().input == Input::built && round().takes == Takes::unsettled && factor_ == 1);
+  }
+
   [[nodiscard]] const Round& round() const { return kRounds[round_]; }
 
   [[nodiscard]] bool is_concrete() const { return round().input == Input::concrete; }
@@ -110,6 +153,7 @@ class Scan {
   }
 
   [[nodiscard]] bool is_taken(const Method& m) const {
+    if (m.law != nullptr && !takes_law(m)) return false;
     if ((is_concrete() && m.numbers == Numbers::none) ||
         (round().input == Input::prefixed && !m.prefix))
       return false;
@@ -159,10 +203,12 @@ class Scan {
     return std::clamp<Clock::duration>(3 * *share, std::chrono::milliseconds(400), usual);
   }
 
-  void run_round(std::size_t group) {
+  void run_round(std::size_t group, Subjects subjects) {
     std::vector<Method*> taken;
     for (Method& m : methods_[group])
-      if (is_taken(m) && !postponed(m) && !is_too_short(m, group)) taken.push_back(&m);
+      if ((m.law != nullptr) == (subjects == Subjects::laws) && is_taken(m) && !postponed(m) &&
+          !is_too_short(m, group))
+        taken.push_back(&m);
     if (!is_concrete()) std::ranges::stable_sort(taken, std::greater(), &Method::unreached);
     slice_ = slice_for(taken.size());
     task::Reporter reporter(settings_.on_progress, taken.size());
@@ -195,6 +241,11 @@ class Scan {
   [[nodiscard]] Goal goal_of(Method& m) const {
     if (round().input == Input::prefixed) return {*m.prefix};
     Goal goal{{m.entry.owner, m.entry.method, round().calls, round().is_repeated}, m.numbers};
+    if (m.law != nullptr) {
+      goal.wish.method = m.law->method;
+      goal.wish.law = m.law->law;
+      goal.wish.constant = m.law->constant;
+    }
     if (round().input == Input::symbolic) goal.extent = m.extent;
     if (is_concrete()) {
       goal.wish.seed = ++m.samples;
@@ -239,6 +290,7 @@ class Scan {
     scheduler_.round(task::all_tasks(batch.size()), run, slice_);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       found_.has_jvm_failed |= results[i].has_jvm_failed;
+      if (!results[i].law_trouble.empty()) law_trouble_ = results[i].law_trouble;
       if (!results[i].trouble.empty()) found_.trouble = results[i].trouble;
       for (std::size_t n = 0; n < std::min(results[i].goals.size(), batch[i].size()); ++n) {
         take_progress(*batch[i][n], results[i].goals[n]);
@@ -279,6 +331,10 @@ class Scan {
   }
 
   void take_failures(Method& m, Reached reached) {
+    if (m.law != nullptr) {
+      if (!reached.failures.empty()) m.broken = std::move(reached.failures[0]);
+      return;
+    }
     examined_.merge(reached.examined);
     for (report::Defect& d : reached.attempted.unconfirmed)
       collection_.add_unconfirmed(std::move(d));
@@ -321,6 +377,7 @@ class Scan {
   std::deque<std::vector<Method>> methods_{};  // by group
   std::set<Location> examined_{};
   StringCorpus corpus_{};
+  std::string law_trouble_{};
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   task::Scheduler::Slice slice_{};  // of each method in this round

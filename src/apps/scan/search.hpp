@@ -61,6 +61,7 @@ struct Reached {
 struct Found {
   std::vector<Reached> goals{};  // the first ones, if a limit ended the search
   std::string trouble{};         // why the concrete pass cannot run
+  std::string law_trouble{};     // why the laws cannot
   bool has_jvm_failed = false;   // as in report::ScanFindings
   bool is_over_memory = false;
   bool is_final = false;  // as cluster::Calls means it

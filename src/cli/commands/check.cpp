@@ -206,6 +206,53 @@ CheckFindings listed(CheckFindings findings, const options::Labels& labels) {
   return findings;
 }
 
+struct CheckOutputs {
+  std::vector<OutputPtr> reports;
+  OutputPtr baseline;
+};
+
+Result<CheckOutputs, std::string> open_with_baseline(const options::Check& options) {
+  auto reports = open_outputs(options);
+  if (!reports) return Failure{reports.error()};
+  allow_update(options.labels.baseline);
+  auto baseline = open_output(options.labels.new_baseline, {options.what.program});
+  if (!baseline) return Failure{baseline.error()};
+  return CheckOutputs{std::move(reports).value(), std::move(baseline).value()};
+}
+
+/// Writes all outputs, and returns the exit code.
+int concluded(const CheckFindings& found, const programs::Targets& targets,
+              const options::Check& options, const CheckOutputs& outputs) {
+  const CheckFindings findings = listed(found, options.labels);
+  const bool are_written = write_reports(findings, targets, options, outputs.reports);
+  const bool are_drawn = draw(findings, options.pictures);
+  const bool is_whole = are_written && are_drawn;
+  if (is_whole && !options.labels.new_baseline.empty())
+    return record_defects(found, options.labels, *outputs.baseline);
+  return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;
+}
+
+/// --class and --entry select laws as --include does. Contracts play no part.
+int laws_checked(const options::Check& options, const std::set<std::string>& known,
+                 RunBudget& budget, cluster::Job* job) {
+  programs::Wanted what = options.what;
+  what.jml.reset();
+  if (!options.of_class.empty()) what.include = {options.of_class};
+  if (const std::string entry = std::exchange(what.entry, {}); !entry.empty())
+    what.include = {entry.substr(0, entry.find('('))};
+  const auto project = programs::Project::open(what, "", options.how.how.budget.timeout_seconds);
+  if (!project) return complain(project.error(), kBadInput);
+  const auto outputs = open_with_baseline(options);
+  if (!outputs) return complain(outputs.error(), kUsage);
+  const auto found =
+      scan::laws_checked(*project.value(), settings_within(budget, options), known, job);
+  if (!found) return complain(found.error(), kBadInput);
+  budget.end_watch();
+  return concluded(found.value(),
+                   {.java = project.value()->subject(project.value()->files().at(0))}, options,
+                   outputs.value());
+}
+
 /// Once.
 int checked(const options::Check& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
@@ -214,6 +261,7 @@ int checked(const options::Check& options, cluster::Job* job) {
       labels.baseline.empty() ? std::set<std::string>() : report::read_baseline(labels.baseline);
   if (!known) return complain(known.error(), kBadInput);
   RunBudget budget(options.how.how.budget, job);
+  if (options.checks_laws) return laws_checked(options, known.value(), budget, job);
   const programs::Wanted& what = options.what;
   const double seconds = options.how.how.budget.timeout_seconds;
   const auto list = programs::list_targets(what, options.of_class, seconds);
@@ -226,11 +274,8 @@ int checked(const options::Check& options, cluster::Job* job) {
   if (has_page(options)) targets.took += time_for_tests(options.how);
   if (const std::string why = check::complaint(targets, options.how); !why.empty())
     return complain(why, kUsage);
-  const auto outputs = open_outputs(options);
+  const auto outputs = open_with_baseline(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  allow_update(labels.baseline);
-  const auto baseline = open_output(labels.new_baseline, {what.program});
-  if (!baseline) return complain(baseline.error(), kUsage);
   check::Settings how = settings_within(budget, options);
   const auto callers =
       list.value().project
@@ -240,16 +285,10 @@ int checked(const options::Check& options, cluster::Job* job) {
   const auto found = is_at_once ? findings_of(targets, options, how, "", job)
                                 : findings_in_turn(list.value(), options, how, job);
   if (!found) return complain(found.error(), kBadInput);
-  const CheckFindings findings = listed(found.value(), labels);
   budget.end_watch();
   options::Check limited = options;  // the tests on a page need an exploration
   budget.attach(limited.how.how.budget);
-  const bool are_written = write_reports(findings, targets, limited, outputs.value());
-  const bool are_drawn = draw(findings, options.pictures);
-  const bool is_whole = are_written && are_drawn;
-  if (is_whole && !labels.new_baseline.empty())
-    return record_defects(found.value(), labels, *baseline.value());
-  return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;
+  return concluded(found.value(), targets, limited, outputs.value());
 }
 
 }  // namespace

@@ -333,6 +333,9 @@ class DriverAssembler {
         case Operation::Kind::slot: load(o.number); break;
         case Operation::Kind::counter: main_.op(Opcode::iload, classfile::Local{counter_}); break;
         case Operation::Kind::integer: push(o.number); break;
+        case Operation::Kind::string:
+          main_.op(Opcode::ldc, pool.add(classfile::StringConstant{pool.text(o.member.name)}));
+          break;
         case Operation::Kind::plain: main_.op(o.opcode); break;
         case Operation::Kind::of_class: main_.op(o.opcode, pool.class_of(o.member.owner)); break;
         case Operation::Kind::new_array: new_array(type_in(o.member.descriptor)); break;

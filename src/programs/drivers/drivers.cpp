@@ -17,6 +17,7 @@
 
 #include "../contracts/contracts.hpp"
 #include "driver_classes.hpp"
+#include "laws/law_planner.hpp"
 #include "planner.hpp"
 
 namespace heapsum::programs {
@@ -33,6 +34,8 @@ std::string driver_class(const DriverWish& wish) {
   std::string all = fmt::format("{}.{} {} {} {} {}", wish.owner, wish.method, wish.calls,
                                 wish.is_repeated, wish.seed, static_cast<int>(wish.values));
   if (wish.is_test) all += fmt::format(" test {}", wish.has_null);
+  if (wish.has_long_arrays) all += " long";
+  if (wish.law) all += fmt::format(" {} {}", name_of(*wish.law), wish.constant);
   for (const auto& [slot, draw] : wish.given) {
     all += fmt::format(" {}={}", slot, draw.bits);
     for (const char16_t unit : draw.units) all += fmt::format(",{}", unsigned{unit});
@@ -65,7 +68,8 @@ Drivers::~Drivers() = default;
 Result<Driver, std::string> Drivers::make(const DriverWish& wish) const {
   if (content_->trouble) return Failure{*content_->trouble};
   std::unique_lock lock(content_->planning);
-  auto script = Planner(content_->api, content_->uses, content_->sizes, wish).script();
+  Planner planner(content_->api, content_->uses, content_->sizes, wish);
+  auto script = wish.law ? LawPlanner(planner).script() : std::move(planner).script();
   lock.unlock();
   if (!script) return Failure{script.error()};
   auto classes = driver_classes(script.value(), wish, driver_class(wish));

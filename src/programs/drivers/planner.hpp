@@ -26,6 +26,8 @@ class Planner {
   Result<Script, std::string> script() &&;
 
  private:
+  friend class LawPlanner;
+
   /// None if the value cannot be built.
   using Value = std::optional<Expression>;
   using Alternatives = std::vector<std::function<Value()>>;
@@ -89,6 +91,7 @@ class Planner {
   bool assign_field(const Object& object, const Member& step, Effort effort);
   std::vector<Member> steps_of(const std::string& type);
   std::vector<Member> changing_methods(const classfile::ClassFile& c);
+  std::vector<Member> collection_methods(const std::string& type);
   std::vector<Member> assignable_fields(const classfile::ClassFile& c);
 
   // planner_values.cpp

@@ -69,10 +69,10 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
   std::vector<const Producer*> all;
   for (const Producer& p : api_.open_producers(type, package_))
     if (is_receiver ? !overrides(p) : is_repeatable(p)) all.push_back(&p);
-  // A test that changed a shared constant would disturb the others.
+  // A test or law that changed a shared constant would disturb the others.
   const auto is_constant = [](const Producer* p) { return p->method == nullptr; };
   const auto is_setter = [](const Member& m) { return !m.method->type->returns; };
-  if (wish_.is_test && !std::ranges::all_of(all, is_constant) &&
+  if ((wish_.is_test || wish_.law) && !std::ranges::all_of(all, is_constant) &&
       std::ranges::any_of(all, is_constant) &&
       std::ranges::any_of(changing_methods(*api_.find(type)), is_setter))
     std::erase_if(all, is_constant);
@@ -218,9 +218,9 @@ Planner::Value Planner::changed_object(const std::string& type, Effort effort) {
   return one_of({type}, alternatives);
 }
 
-/// Later calls of a sample may take the last two objects of each type as arguments.
+/// Later calls of a sample may take the last two objects of each type as arguments. The objects of a law share nothing.
 void Planner::remember(const Object& object) {
-  if (!is_sampled()) return;
+  if (!is_sampled() || wish_.law) return;
   std::vector<std::size_t>& slots = earlier_[object.type];
   if (slots.size() < 2) slots.push_back(variable(Slot::Kind::expression, {object.type}));
   if (slots.size() == 2)
@@ -298,9 +298,12 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
   const ClassFile* file = api_.find(type);
   const FieldUse& wanted = uses_.of(*entry_.owner, *entry_.method);
   std::vector<Member> all = changing_methods(*file);
+  if (wish_.law == Law::collection && type == wish_.owner && (all.empty() || wish_.seed % 2 == 0))
+    if (std::vector<Member> usual = collection_methods(type); !usual.empty()) return usual;
   if (all.empty()) {
     all = assignable_fields(*file);
-    std::erase_if(all, [&](const Member& m) { return !wanted.reads.contains(m.field->name); });
+    std::erase_if(
+        all, [&](const Member& m) { return !wish_.law && !wanted.reads.contains(m.field->name); });
     return all;
   }
   const auto writes = [&](const Member& m, const std::set<std::string_view>& fields) {
@@ -311,7 +314,7 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
   std::set<std::string_view> needed;
   for (auto at = all.begin(); at != others.begin(); ++at)
     for (const std::string_view name : uses_.of(*at->owner, *at->method).reads) needed.insert(name);
-  if (!wanted.calls_abstract && !(is_sampled() && file->flags.is_abstract()))
+  if (!wish_.law && !wanted.calls_abstract && !(is_sampled() && file->flags.is_abstract()))
     all.erase(std::remove_if(others.begin(), all.end(),
                              [&](const Member& m) { return !writes(m, needed); }),
               all.end());
@@ -325,6 +328,18 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
     if (++overloads[m.method->name] <= kOverloadsOfStep || wish_.seed % 2 == 1) few.push_back(m);
   }
   return few;
+}
+
+/// Returns the methods of the JDK's interface that add and remove. A collection grows only if more steps add.
+std::vector<Planner::Member> Planner::collection_methods(const std::string& type) {
+  const bool is_map = api_.hierarchy().is_below(type, "java/util/Map");
+  if (!is_map && !api_.hierarchy().is_below(type, "java/util/Collection")) return {};
+  const ClassFile* c = api_.find(is_map ? "java/util/Map" : "java/util/Collection");
+  std::vector<Member> all;
+  for (const Method& m : c->methods)
+    if (m.flags.is_abstract() && (m.name == "add" || m.name == "put" || m.name == "remove"))
+      all.insert(all.end(), m.name == "remove" || !is_sampled() ? 1 : 3, {c, &m});
+  return all;
 }
 
 std::vector<Planner::Member> Planner::changing_methods(const ClassFile& c) {

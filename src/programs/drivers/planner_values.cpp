@@ -19,7 +19,7 @@ using classfile::Opcode;
 
 namespace {
 
-constexpr std::size_t kMostConstants = 32;
+constexpr std::size_t kMostConstants = 32, kLongArray = 16;
 constexpr unsigned kDeepestElement = 3;
 constexpr const char* kStringDescriptor = "Ljava/lang/String;";
 
@@ -218,20 +218,24 @@ Planner::Value Planner::array_literal(const ValueType& type, std::vector<std::si
   lengths.erase(lengths.begin());
   ValueType element = type;
   --element.dimensions;
+  if (wish_.has_long_arrays && length == 0)
+    builder_.add(Statement::Kind::condition, {"false", "Z", {integer(0)}});
+  const std::size_t size = wish_.has_long_arrays ? std::max(length, kLongArray) : length;
   Expression all{
       {},
       type.descriptor(),
-      {integer(length), {Operation::Kind::new_array, Opcode::nop, {{}, {}, element.descriptor()}}}};
+      {integer(size), {Operation::Kind::new_array, Opcode::nop, {{}, {}, element.descriptor()}}}};
   std::vector<std::string> elements;
   while (elements.size() < length) {
     if (effort.depth >= kDeepestElement) return {};
     const Value one =
         lengths.empty() ? value(element, effort.inner()) : array_literal(element, lengths, effort);
     if (!one) return {};
-    all.code.insert(all.code.end(),
-                    {{Operation::Kind::plain, Opcode::dup}, integer(elements.size())});
-    all.append(*one);
-    all.code.push_back({Operation::Kind::plain, element_store(element.descriptor())});
+    for (std::size_t at = elements.size(); at < size; at += length) {
+      all.code.insert(all.code.end(), {{Operation::Kind::plain, Opcode::dup}, integer(at)});
+      all.append(*one);
+      all.code.push_back({Operation::Kind::plain, element_store(element.descriptor())});
+    }
     elements.push_back(one->text);
   }
   all.text = fmt::format("new {} {{{}}}", written(type), fmt::join(elements, ", "));

@@ -56,6 +56,8 @@ class ChosenJava {
           lines_.push_back({call(s.value.text), s.role, filled(s.value.text), s.value.descriptor});
           break;
         case Statement::Kind::condition:
+          if (s.role == Role::tested) line(filled(s.value.text));
+          break;
         case Statement::Kind::size: break;
         case Statement::Kind::choice: add(chosen_option(s, draws_)); break;
         case Statement::Kind::repetition:

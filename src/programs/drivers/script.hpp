@@ -39,6 +39,7 @@ struct Operation {
     slot,       // loads the slot `number`
     counter,    // loads the counter of a repetition
     integer,    // loads `number`
+    string,     // loads `member.name`
     plain,      // the opcode has no operand
     of_class,   // its operand is the class `member.owner`
     new_array,  // of elements with the descriptor `member.descriptor`
@@ -70,8 +71,8 @@ struct Statement {
   enum class Kind : std::uint8_t {
     assignment,  // slot = value
     action,      // value
-    condition,   // the driver gives up if the value is false or null; people do not see it
-    size,        // the same if it is negative or above kLargestSize
+    condition,  // the driver gives up if the value is false or null; people see it only if it is tested
+    size,       // the same if it is negative or above kLargestSize
     choice,      // the parameter `slot` selects an option, and the last if it is out of range
     repetition,  // value runs for i from 1 to the parameter `slot`
     iteration    // takes up to kMostIterated elements from the iterator `value`

@@ -86,6 +86,16 @@ bool ScriptBuilder::choose(const std::vector<Option>& options, std::size_t most)
   return true;
 }
 
+std::size_t ScriptBuilder::begin_part() {
+  // Several parts have to fit into one method.
+  statements_ = kCrowded / 2;
+  return block_.size();
+}
+
+void ScriptBuilder::add_again(std::size_t begin, std::size_t end) {
+  for (std::size_t n = begin; n < end; ++n) block_.push_back(Statement(block_[n]));
+}
+
 void ScriptBuilder::end_setup() {
   script_.setup = std::exchange(block_, {});
   statements_ = 0;

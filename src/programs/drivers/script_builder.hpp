@@ -29,6 +29,10 @@ class ScriptBuilder {
   /// The script is so long that choices should stay narrow.
   [[nodiscard]] bool is_crowded() const;
 
+  /// Returns the position of the next statement. The earlier ones do not crowd those from there on.
+  std::size_t begin_part();
+  /// Repeats the statements between two such positions, with the same parameters.
+  void add_again(std::size_t begin, std::size_t end);
   /// The statements so far become the setup.
   void end_setup();
   Script take(std::optional<std::size_t> receiver);

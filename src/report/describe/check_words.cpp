@@ -119,6 +119,7 @@ const char* word(Label label) {
 }
 
 std::string title(const Defect& defect) {
+  if (defect.is_of_law()) return defect.cause->law + " law";
   return defect.is_endless_loop() ? "endless loop" : with_exception(defect.kind, defect.exception);
 }
 

@@ -31,6 +31,7 @@ json to_json(const Defect& d) {
   if (!d.not_made.empty()) result["not_made"] = d.not_made;
   if (!d.values.empty()) result["values"] = d.values;
   if (!d.refused.empty()) result["refused"] = d.refused;
+  if (d.is_of_law()) result["law"] = d.cause->law;
   if (d.label) result["label"] = word(*d.label);
   if (!d.label_reason.empty()) result["label_reason"] = d.label_reason;
   if (!d.scenario.statements.empty()) result["java"] = d.scenario.statements;

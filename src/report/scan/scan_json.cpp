@@ -43,19 +43,23 @@ void write_json(const ScanFindings& f, const ScanStyle& style, std::ostream& out
       {"findings", json::array()},  {"methods", json::array()},
       {"seconds", f.seconds}};
   all["counts"] = {{"bug", f.count(Label::bug)},
+                   {"broken_law", f.count(Label::broken_law)},
                    {"rejected_argument", f.count(Label::rejected_argument)},
                    {"null_argument", f.count(Label::null_argument)},
                    {"unreached_state", f.count(Label::unreached_state)},
                    {"known", std::ranges::count_if(f.findings, &ScanFinding::is_known)},
                    {"suppressed", f.suppressed},
                    {"unconfirmed", f.unconfirmed}};
+  all["laws"] = {{"all", f.laws}, {"untested", f.untested_laws}};
   if (!f.stop.empty()) all["stopped_by"] = f.stop;
   if (!f.trouble.empty()) all["trouble"] = f.trouble;
   for (const auto& [part, why] : f.unread)
     all["not_scanned"].push_back({{"entry", part}, {"because", why}});
   for (const ScanFinding& one : f.findings)
     if (is_reported(one, style))
-      all["findings"].emplace_back(to_json(one.defect))["group"] = one.group;
+      all["findings"]
+          .emplace_back(to_json(one.defect))
+          .update({{"group", one.group}, {"particular_values", one.needs_particular_values}});
   for (const ScannedMethod& m : f.methods) all["methods"].push_back(method_json(m));
   out << text_of(all, 2) << '\n';
 }

@@ -21,18 +21,23 @@ namespace heapsum::report {
 
 namespace {
 
-void write_finding(const Defect& d, const Defect& first_of_group, const Ink& ink,
+void write_finding(const ScanFinding& finding, const Defect& first_of_group, const Ink& ink,
                    std::ostream& out) {
+  const Defect& d = finding.defect;
   const PlaceInSource& where = d.where;
   const std::string label = word(*d.label);
   fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(where)),
-             d.label == Label::bug ? ink.bad(label) : ink.warning(label), title(d),
-             where.text.empty() ? "" : ": ", where.text);
+             d.label == Label::bug ? ink.bad(label) : ink.warning(label),
+             d.is_of_law() ? "" : title(d), where.text.empty() || d.is_of_law() ? "" : ": ",
+             where.text);
   for (const std::string& line : d.scenario.statements) fmt::print(out, "    {}\n", line);
   const auto note = [&](const char* name, const std::string& text) {
     if (!text.empty()) fmt::print(out, "  {}{}\n", ink.faint(padded(name, 8)), text);
   };
   if (d.scenario.statements.empty()) note("call", d.call);
+  if (d.is_of_law())
+    for (const std::string& values : d.values) note("values", values);
+  if (finding.needs_particular_values) note("input", "needs particular values");
   if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
   if (&d != &first_of_group)
     note("cause", "probably the same as at " + shown(first_of_group.where));
@@ -50,7 +55,7 @@ std::vector<std::vector<const ScanFinding*>> listed_groups(const ScanFindings& f
   for (const ScanFinding& one : f.findings)
     if (!one.is_known && style.shown.contains(*one.defect.label)) listed.push_back(&one);
   std::ranges::stable_sort(listed, {}, [](const ScanFinding* one) {
-    return std::pair(*one->defect.label, one->oddity);
+    return std::tuple(*one->defect.label, one->needs_particular_values, one->oddity);
   });
   std::vector<std::vector<const ScanFinding*>> groups;
   std::map<std::string, std::size_t> numbers;
@@ -68,6 +73,7 @@ void write_gaps(const ScanFindings& f, std::ostream& out) {
       fmt::print(out, "{}{}: {}{}{}\n", m.entry, m.descriptor,
                  m.is_complete ? "not called" : "no complete path", m.obstacle.empty() ? "" : ": ",
                  m.obstacle);
+  for (const std::string& law : f.untested_laws) out << law << '\n';
 }
 
 void write_coverage(const ScanFindings& f, std::ostream& out) {
@@ -79,14 +85,18 @@ void write_coverage(const ScanFindings& f, std::ostream& out) {
                        100 * part / std::max<std::uint64_t>(all, 1));
   };
   const std::uint64_t all = f.methods.size();
-  fmt::print(out, "Methods with a complete path: {}",
-             share(count(&ScannedMethod::is_complete), all));
-  if (const std::uint64_t open = count(&ScannedMethod::is_public); open > 0 && open < all)
-    fmt::print(
-        out, "; public ones: {}",
-        share(count([](const ScannedMethod& m) { return m.is_public && m.is_complete; }), open));
-  fmt::print(out, "\nMethods run on inputs that calls build: {}\n",
-             share(count(&ScannedMethod::is_called), all));
+  if (all > 0 || f.laws == 0) {
+    fmt::print(out, "Methods with a complete path: {}",
+               share(count(&ScannedMethod::is_complete), all));
+    if (const std::uint64_t open = count(&ScannedMethod::is_public); open > 0 && open < all)
+      fmt::print(
+          out, "; public ones: {}",
+          share(count([](const ScannedMethod& m) { return m.is_public && m.is_complete; }), open));
+    fmt::print(out, "\nMethods run on inputs that calls build: {}\n",
+               share(count(&ScannedMethod::is_called), all));
+  }
+  if (f.laws > 0)
+    fmt::print(out, "Laws tested: {}\n", share(f.laws - f.untested_laws.size(), f.laws));
   if (!f.trouble.empty()) fmt::print(out, "Some calls were not tried: {}\n", f.trouble);
   if (!f.unread.empty())
     fmt::print(out, "Not scanned: {} of the target\n", counted(f.unread.size(), "part"));
@@ -106,8 +116,7 @@ std::size_t ScanFindings::count(Label label) const {
 void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out) {
   const Ink ink(style.color);
   for (const auto& group : listed_groups(f, style))
-    for (const ScanFinding* one : group)
-      write_finding(one->defect, group.front()->defect, ink, out);
+    for (const ScanFinding* one : group) write_finding(*one, group.front()->defect, ink, out);
   if (style.verbose) write_gaps(f, out);
   write_coverage(f, out);
   std::vector<std::string> others;
@@ -118,8 +127,13 @@ void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out
   if (f.suppressed > 0) others.push_back(fmt::format("{} suppressed", f.suppressed));
   if (f.unconfirmed > 0) others.push_back(fmt::format("{} not reproduced", f.unconfirmed));
   if (!others.empty()) fmt::print(out, "Other failures: {}\n", fmt::join(others, ", "));
+  const std::size_t laws = f.count(Label::broken_law);
+  if (laws > 0) fmt::print(out, "{}\n", ink.warning(counted(laws, "broken law")));
+  const bool has_only_laws = style.shown == std::set{Label::broken_law};
+  if (has_only_laws && laws > 0) return;
   const std::size_t bugs = f.count(Label::bug);
-  const std::string kind = known > 0 ? "new bug" : "bug";
+  const std::string kind =
+      std::string(known > 0 ? "new " : "") + (has_only_laws ? "broken law" : "bug");
   const std::string none =
       f.has_jvm_failed ? "inconclusive: a JVM could not run" : "no " + kind + " found";
   fmt::print(out, "{}\n", bugs == 0 ? none : ink.bad(counted(bugs, kind)));

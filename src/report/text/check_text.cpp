@@ -74,7 +74,7 @@ class CheckText {
     constexpr std::size_t kFewOthers = 8;
     std::vector<const Defect*> in_full, others;
     for (const Defect& d : f_.defects)
-      (d.label.value_or(Label::bug) == Label::bug ? in_full : others).push_back(&d);
+      (d.label.value_or(Label::bug) <= Label::broken_law ? in_full : others).push_back(&d);
     if (others.size() <= kFewOthers || style_.verbose || style_.trace) {
       in_full.insert(in_full.end(), others.begin(), others.end());
       others.clear();

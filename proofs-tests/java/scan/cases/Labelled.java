@@ -7,7 +7,7 @@ public class Labelled {
   public static int passedOn(int[] values, int at) { return values[at]; } // rejected argument
   public static int offByOne(int[] values, int at) { return at < 0 || at > values.length ? 0 : values[at]; } // bug, jar: rejected argument
   public static int first(int[] values) { return values[0]; } // bug
-  public static int share(int total, int n) { return total / n; } // bug, jar: rejected argument
+  public static int share(int total, int n) { return total / n; } // bug
   public static int declared(int[] values) throws ArithmeticException { return 9 / values.length; } // rejected argument
   public static int vague(int[] values) throws Exception { return 9 / values.length; } // bug
   /** @throws IndexOutOfBoundsException if the text is empty */

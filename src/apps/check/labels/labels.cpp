@@ -148,9 +148,6 @@ class Labeller::Rules {
     if (has_no_input() && !is_delegation()) return {};
     if (is("IndexOutOfBoundsException") || is("NegativeArraySizeException")) return bad_index();
     if (is("ClassCastException") || is("ArrayStoreException")) return bad_type();
-    if (is("ArithmeticException") && !has_source_ &&
-        (flow_.from_number == Flow::direct || is_from_numbers_alone()))
-      return "a divisor from the arguments, in code without a source";
     return cause_.is_by_throw ? refusal_by_jdk() : "";
   }
 

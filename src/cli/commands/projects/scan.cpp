@@ -83,8 +83,10 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
   if (options.labels.new_baseline.empty() && std::ranges::any_of(options.labels.failing, is_found))
     return kFound;
   if (found.has_jvm_failed) return kInconclusive;
-  return std::ranges::any_of(found.methods, &report::ScannedMethod::is_called) ? kDone
-                                                                               : kInconclusive;
+  return found.laws > found.untested_laws.size() ||
+                 std::ranges::any_of(found.methods, &report::ScannedMethod::is_called)
+             ? kDone
+             : kInconclusive;
 }
 
 }  // namespace

@@ -14,6 +14,7 @@ final class Campaign {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
+  private static final int ORDINARY_RUNS = 200, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
   private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
   private final Method main;
@@ -29,7 +30,7 @@ final class Campaign {
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
-  private boolean isBuilt, isCalled, isSaturated;
+  private boolean isBuilt, isCalled, isSaturated, isOfLaw;
   private long work;
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
@@ -47,11 +48,12 @@ final class Campaign {
     return trial;
   }
 
-  /** Runs until the work is done, or nothing new has come for long. Adds a string that the method takes to `accepted`. */
+  /** Runs until the work is done, or nothing new has come for long. Adds a string that the method takes to `accepted`. A law has no method. */
   void search(String method, long seed, long most, boolean isTame, List<String> accepted, List<String> earlier)
       throws IllegalAccessException {
     Generator generator = new Generator(seed + 31L * method.hashCode(), accepted, earlier);
     Probes.forgetEdges();
+    isOfLaw = method.isEmpty();
     Trial last = null;
     for (long n = 0, latest = 0, repairs = 0; work < most && !isStopped && !isSaturated; n++) {
       generator.isTame = isTame || n < TAME_RUNS;
@@ -72,7 +74,9 @@ final class Campaign {
       boolean isExplained = isCostly && last.hasLargeValue() && (most < THOROUGH || !Trial.ENDLESS.equals(last.failure));
       if (last.isBuilt && !isStopped && !isExplained) record(last);
       if (Branches.measured != null && last.isBuilt && !isStopped) pool(last, method, n % 8 == 0);
-      isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
+      // A wrong result needs no new branch.
+      if (isOfLaw) isSaturated = last.drawn.isEmpty() || n > 4 * latest + PATIENCE_OF_LAW;
+      else isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
     }
     if (witness != null)
       for (Value v : witness.drawn.values())
@@ -114,7 +118,7 @@ final class Campaign {
   }
 
   private synchronized void record(Trial trial) {
-    boolean hasEntered = entry != null && entry.run == Probes.runs;
+    boolean hasEntered = isOfLaw ? trial.failure == null : entry != null && entry.run == Probes.runs;
     isBuilt = true;
     isCalled |= hasEntered;
     int edges = trial.failure == null && !trial.hasLargeValue() ? 1 + Probes.edges : 1;
@@ -122,7 +126,7 @@ final class Campaign {
       witness = trial;
       edgesOfWitness = edges;
     }
-    String key = trial.key();
+    String key = isOfLaw && trial.message.isEmpty() ? null : trial.key();
     Trial known = failures.get(key);
     if (key != null && (known == null ? failures.size() < MOST_FAILURES : oddity(trial) < oddity(known))) failures.put(key, trial);
   }
@@ -158,7 +162,26 @@ final class Campaign {
     String key = best.key();
     best = least(best, other -> key.equals(other.key()));
     if (best.isWithoutEnd()) best = run(best.drawn, null, LONG_FUEL);
+    // Equal calls of a program that draws random numbers build no equal copies.
+    for (int n = 0; n < RUNS_OF_LAW && !best.message.isEmpty(); n++)
+      if (!key.equals(run(best.drawn, null, Trial.FUEL).key())) return;
     if (best.isBuilt) record(best);
+  }
+
+  /** Records the failures of runs with ordinary values near the given ones. Equal values stay equal. */
+  void tryOrdinary(Map<Integer, Value> given) throws IllegalAccessException {
+    Generator generator = new Generator(0, List.of(), List.of());
+    generator.isOrdinary = true;
+    Map<Integer, Value> typed = run(given, null, Trial.FUEL).drawn;
+    for (int n = 0; n < ORDINARY_RUNS && work < WORK_OF_POOLING && !isStopped; n++) {
+      Map<String, Value> replaced = new HashMap<>();
+      Map<Integer, Value> values = new HashMap<>();
+      for (Map.Entry<Integer, Value> one : typed.entrySet())
+        if (n % 2 == 0 || generator.below(3) > 0)
+          values.put(one.getKey(), replaced.computeIfAbsent(one.getValue().kind + " " + one.getValue(), key -> generator.ordinary(one.getValue())));
+      Trial trial = run(values, generator, Trial.FUEL);
+      if (trial.isBuilt) record(trial);
+    }
   }
 
   private Trial least(Trial best, Predicate<Trial> isAlike) throws IllegalAccessException {

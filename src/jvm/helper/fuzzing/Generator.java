@@ -34,6 +34,8 @@ final class Generator {
   private final List<String> accepted, untried;
   /** No large value is returned. */
   boolean isTame;
+  /** Only ordinary values are returned. */
+  boolean isOrdinary;
 
   /** `accepted` has strings that other methods have accepted. Each of `earlier` is tried once, the last one first. */
   Generator(long seed, List<String> accepted, List<String> earlier) {
@@ -63,7 +65,7 @@ final class Generator {
     if (!earlier.isEmpty() && below(3) == 0) {
       Value other = pick(earlier);
       if (other.kind == kind) return below(3) == 0 ? mutated(other) : other;
-      if (other.kind == 'L' && kind == 'I') return Value.of(kind, other.text.length() - below(2));
+      if (other.kind == 'L' && kind == 'I') return tamed(Value.of(kind, other.text.length() - below(2)));
     }
     return tamed(kind == 'L' ? Value.of(string()) : Value.of(kind, number(kind)));
   }
@@ -75,7 +77,23 @@ final class Generator {
     return tamed(Value.of(v.kind, below(4) == 0 ? v.bits ^ 1L << below(8) : v.bits + step));
   }
 
+  /** Returns a value that a lenient equals may take for the same. */
+  Value near(Value v) {
+    if (below(2) == 0) return mutated(v);
+    if (v.kind == 'L') return Value.of(below(3) == 0 ? v.text + " " : v.text.toUpperCase(java.util.Locale.ROOT));
+    if (v.isFloating()) return Value.of(v.kind, below(2) == 0 ? -v.number() : v.number() + Math.pow(10, -below(13)));
+    return Value.of(v.kind, v.kind == 'C' ? Character.toUpperCase((int) v.bits) : -v.bits);
+  }
+
+  /** Returns the value itself if it is a number from 1 to 8, a string that is not empty, or of another kind. */
+  Value ordinary(Value v) {
+    if (v.kind == 'L') return v.text.isEmpty() ? Value.of("abc") : v;
+    boolean isNumber = v.kind != Value.CHOICE && v.kind != 'Z' && v.kind != 'C';
+    return !isNumber || v.number() >= 1 && v.number() <= 8 ? v : Value.of(v.kind, 1 + below(1 + below(8)));
+  }
+
   private Value tamed(Value v) {
+    if (isOrdinary) return ordinary(v);
     return isTame && v.isLarge() ? fresh(v.kind, List.of()) : v;
   }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 final class Trial {
   static final String ENDLESS = "-";
   static final long FUEL = 60_000;
+  private static final String BROKEN_LAW = "heapsumlaws.BrokenLaw";
   private static final String OVERFLOW = StackOverflowError.class.getName();
   private static final int FRAMES = 48, DEEP = 1000;
   private static Trial current;
@@ -30,7 +31,13 @@ final class Trial {
   /** The first tested call has a result that is not the default of its type. */
   boolean isTelling;
   private boolean isFatal;
+  private Throwable brokenLaw;
+  /** The values of the previous object of a law, and the number of values that were drawn before the present one. */
+  private List<Value> model = List.of();
+  private int begin;
   private int results;
+  /** Of a broken law. */
+  String message = "";
   /** The innermost frame comes first. */
   private List<StackTraceElement> stack = List.of();
 
@@ -38,6 +45,7 @@ final class Trial {
   public static final class Draw {
     public static int choice(int slot, int least, int most) {
       Value v = current.known(slot, Value.CHOICE);
+      if (v == null) v = current.echoed(Value.CHOICE);
       if (v == null) {
         v = Value.of(Value.CHOICE, least + (current.generator == null ? 0 : current.generator.below(most - least + 1)));
       } else if (!current.drawn.containsKey(slot) && (v.bits < least || v.bits > most)) {
@@ -56,6 +64,13 @@ final class Trial {
     public static float nextF(int slot) { return (float) current.draw(slot, 'F').number(); }
     public static double nextD(int slot) { return current.draw(slot, 'D').number(); }
     public static String nextL(int slot) { return current.draw(slot, 'L').text.intern(); }
+
+    /** The next object of a law begins. Equal objects are rare by chance, so it often repeats the values of the previous one. */
+    public static void echo() {
+      List<Value> all = new ArrayList<>(current.drawn.values());
+      current.model = current.generator == null || current.generator.below(3) == 0 ? List.of() : all.subList(current.begin, all.size());
+      current.begin = all.size();
+    }
 
     public static void begin() { Branches.begin(); }
     public static void end() { Branches.end(); }
@@ -81,6 +96,16 @@ final class Trial {
       if (!Probes.isExhausted()) threw(e.getCause());
     }
     if (isBuilt && Probes.isExhausted()) findLoop();
+    if (brokenLaw != null) explain();
+  }
+
+  /** This runs toString of the program, which may use up the fuel. */
+  private void explain() {
+    try {
+      message = brokenLaw.getMessage();
+    } catch (Error e) {
+      message = "the values cannot be shown";
+    }
   }
 
   private Value known(int slot, char kind) {
@@ -89,8 +114,17 @@ final class Trial {
     return v == null || v.kind == kind ? v : new Value(kind, v.bits, v.text);
   }
 
+  /** About one value of an object deviates. Returns null for one that is to be drawn anew. */
+  private Value echoed(char kind) {
+    int at = drawn.size() - begin;
+    if (at >= model.size() || model.get(at).kind != kind) return null;
+    if (generator.below(model.size() + 1) > 0) return model.get(at);
+    return kind == Value.CHOICE || generator.below(2) == 0 ? null : generator.near(model.get(at));
+  }
+
   private Value draw(int slot, char kind) {
     Value v = known(slot, kind);
+    if (v == null) v = echoed(kind);
     if (v == null) v = generator == null ? new Value(kind, 0, "") : generator.fresh(kind, data);
     drawn.put(slot, v);
     data.add(v);
@@ -106,6 +140,7 @@ final class Trial {
     isBuilt = !thrown.getClass().getName().startsWith("heapsum.");
     if (!isBuilt) return;
     failure = thrown.getClass().getName();
+    if (failure.equals(BROKEN_LAW)) brokenLaw = thrown;
     isFatal = thrown instanceof VirtualMachineError || thrown instanceof LinkageError;
     stack = Arrays.asList(thrown.getStackTrace());
     if (thrown instanceof StackOverflowError) findRecursion();
@@ -145,6 +180,7 @@ final class Trial {
 
   /** Failures with one key have the same exception, and the same innermost and outermost line of the program. */
   String key() {
+    if (brokenLaw != null) return failure;
     StackTraceElement inner = null, outer = null;
     for (StackTraceElement frame : stack)
       if (isOfProgram(frame) && !frame.getClassName().contains(Fuzzer.DRIVER)) {
@@ -179,9 +215,9 @@ final class Trial {
     for (Map.Entry<Integer, Value> one : drawn.entrySet()) to.append(' ').append(one.getKey()).append(' ').append(one.getValue());
   }
 
-  /** Appends the exception, the values, and the frames inside the driver's call after their number. */
+  /** Appends the exception, the message of a broken law, the values, and the frames inside the driver's call after their number. */
   void writeFailure(StringBuilder to) {
-    to.append(' ').append(word(failure));
+    to.append(' ').append(word(failure)).append(' ').append(Value.of(message));
     writeValues(to);
     List<StackTraceElement> frames = new ArrayList<>();
     for (StackTraceElement frame : stack) {

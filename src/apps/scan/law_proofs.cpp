@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides laws on symbolic objects: `check` runs generated methods, and its findings are restated for the classes of the user.
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include <heapsum/apps/scan/scan.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/cluster/job.hpp>
+#include <heapsum/java/junit.hpp>
+#include <heapsum/jvm/javac.hpp>
+
+#include "laws.hpp"
+
+namespace heapsum::scan {
+
+namespace {
+
+using report::Verdict;
+
+constexpr const char* kProofClass = "HeapsumLaws";
+constexpr int kPartForCalls = 4;                // of the limits
+constexpr task::Work kWorkOfCalls = 1'500'000;  // for each law, and for at most kLawsWithWork
+constexpr std::size_t kLawsWithWork = 8;
+
+std::string proof_class(const programs::LawProof& proof) {
+  return proof.of.owner.substr(0, proof.of.owner.rfind('/') + 1) + kProofClass;
+}
+
+class LawCheck {
+ public:
+  LawCheck(const programs::Project& project, check::Settings settings)
+      : project_(project), settings_(std::move(settings)), collection_(project) {
+    programs::Api api(project.class_path(), project.classes(), programs::Access::package);
+    const programs::Selection selection(project.wanted());
+    for (const std::string& name : project.classes())
+      for (const programs::LawCase& law : programs::law_cases(api, name, selection))
+        std::ranges::move(programs::proofs_of(api, law), std::back_inserter(proofs_));
+  }
+
+  Result<report::CheckFindings, std::string> run(const std::set<std::string>& baseline,
+                                                 cluster::Job* job) && {
+    if (std::string wrong = explore(job); !wrong.empty()) return Failure{std::move(wrong)};
+    search_calls();
+    for (std::size_t n = 0; n < proofs_.size(); ++n) restate(n);
+    judge_defects(baseline);
+    for (const programs::LeftOut& part : project_.unreadable())
+      all_.methods.push_back(open_row(part.entry, part.why));
+    if (proofs_.empty())
+      all_.methods.push_back(
+          open_row(project_.wanted().program,
+                   "no law of equals, order or aliasing applies to its accessible classes"));
+    finish();
+    return std::move(all_);
+  }
+
+ private:
+  static report::MethodCheck open_row(const std::string& entry, const std::string& why) {
+    report::MethodCheck row;
+    row.entry = entry;
+    row.verdict = Verdict::inconclusive;
+    row.reasons = {why};
+    return row;
+  }
+
+  /// Each method has a line of its own, so that each has its own defect. An exception refuses the objects, and breaks no law.
+  [[nodiscard]] std::vector<std::string> write_sources(const std::string& folder) const {
+    std::map<std::string, std::string> bodies;
+    for (std::size_t n = 0; n < proofs_.size(); ++n)
+      if (const programs::LawProof& proof = proofs_[n]; proof.obstacle.empty())
+        bodies[proof_class(proof)] += fmt::format(
+            "static void law{}({}) {{ try {{ {} }} catch ({} broken) {{ assert false; }} catch "
+            "(java.lang.Exception refused) {{}} }}\n",
+            n, proof.parameters, proof.body, programs::kBrokenLaw);
+    std::vector<std::string> files;
+    for (const auto& [name, body] : bodies)
+      write_file(files.emplace_back(fmt::format("{}/{}.java", folder, name)),
+                 fmt::format("{}final class {} {{ private {}() {{}}\n{}}}\n",
+                             java::package_lines(name), kProofClass, kProofClass, body));
+    return files;
+  }
+
+  /// The project's classes lie beside the generated ones, so that inputs have the same classes as in any check.
+  [[nodiscard]] programs::Wanted beside_project(const std::string& folder,
+                                                const std::string& class_path) const {
+    for (const std::string& name : project_.all_classes())
+      if (const classfile::Search found = project_.class_path().bytes_of(name);
+          found && found.value())
+        write_file(fmt::format("{}/{}.class", folder, name),
+                   std::string(found.value()->bytes.begin(), found.value()->bytes.end()));
+    programs::Wanted wanted = project_.wanted();
+    wanted.program = folder;
+    wanted.class_path = class_path;
+    wanted.more = wanted.exclude = {};
+    wanted.include = {kProofClass};
+    for (std::string& method : wanted.assumed)
+      if (method.find('.') == std::string::npos)
+        method.insert(0, classfile::java_name(project_.files()[0]) + ".");
+    return wanted;
+  }
+
+  std::string explore(cluster::Job* job) {
+    const cage::Scratch sources = cage::temporary_folder(), laws = cage::temporary_folder(),
+                        classes = cage::temporary_folder();
+    const jvm::Compilation what{.home = project_.place().home,
+                                .sources = write_sources(sources.path()),
+                                .class_path = project_.place().class_path + ":" + laws.path(),
+                                .into = classes.path(),
+                                .options = {"-g", "-implicit:none"},
+                                .notes = jvm::Notes::dropped};
+    if (what.sources.empty() && job != nullptr && !job->is_helper())
+      job->decline("there is no law to explore");
+    if (what.sources.empty()) return {};
+    const cage::Patience patience{task::deadline_of(settings_.how.budget.timeout_seconds, begin_)
+                                      .value_or(task::Clock::time_point::max()),
+                                  settings_.how.budget.cancel};
+    trouble_ = programs::compile_laws(what.home, laws.path(), patience);
+    if (!trouble_.empty()) return {};
+    if (const cage::RunEnd end = jvm::compile(what, patience); !end.is_success()) {
+      const std::size_t error = std::min(end.output.find("error: "), end.output.size());
+      trouble_ = fmt::format("javac did not compile the law: {} {}", cage::worded(end),
+                             end.output.substr(error, end.output.find('\n', error) - error));
+      return {};
+    }
+    check::Settings how = settings_;
+    how.failing.reset();
+    how.calls.reset();
+    how.ignored.clear();
+    how.on_defect = {};
+    auto listed = programs::list_targets(beside_project(classes.path(), what.class_path), "",
+                                         how.how.budget.timeout_seconds);
+    if (!listed) return listed.error();
+    programs::TargetList list = std::move(listed).value();
+    list.took = task::Clock::now() - begin_ +
+                std::chrono::duration_cast<task::Clock::duration>(
+                    std::chrono::duration<double>(how.how.budget.timeout_seconds / kPartForCalls));
+    auto found = check::judged(list, how, {}, job);
+    if (!found) return found.error();
+    explored_ = std::move(found).value();
+    return {};
+  }
+
+  void search_calls() {
+    const bool is_proved =
+        explored_.verdict <= Verdict::within_bounds && explored_.methods.size() == proofs_.size();
+    if (is_proved || settings_.trust != jvm::Trust::caged) return;
+    Settings brief{.budget = settings_.how.budget,
+                   .jobs = settings_.how.jobs,
+                   .shown = {report::Label::broken_law}};
+    brief.budget.timeout_seconds /= kPartForCalls;
+    brief.budget.divide_work(kPartForCalls);
+    const task::Work most = kWorkOfCalls * std::min(proofs_.size(), kLawsWithWork);
+    brief.budget.max_work = std::min(most, brief.budget.work().value_or(most));
+    brief.budget.work_share.reset();
+    by_calls_ = scanned(project_, brief, task::Clock::now()).findings;
+  }
+
+  /// Returns the counterexample on symbolic objects. Any other failure leaves the law open.
+  std::optional<report::Defect> counterexample(report::MethodCheck& row) const {
+    for (const report::Defect& d : explored_.defects) {
+      if (d.entry != row.entry) continue;
+      if (d.kind == report::OutcomeKind::assertion_failure &&
+          d.where.file.ends_with(kProofClass + std::string(".java")))
+        return d;
+    }
+    if (row.verdict == Verdict::violation) {
+      row.verdict = Verdict::inconclusive;
+      row.reasons.emplace_back(
+          "on some objects, an assertion fails or the stack overflows before the law is decided");
+    }
+    return {};
+  }
+
+  void restate(std::size_t n) {
+    const programs::LawProof& proof = proofs_[n];
+    const auto at = std::ranges::find(
+        explored_.methods, fmt::format("{}.law{}", classfile::java_name(proof_class(proof)), n),
+        &report::MethodCheck::entry);
+    report::MethodCheck& row = all_.methods.emplace_back(
+        at != explored_.methods.end()
+            ? *at
+            : open_row({}, proof.obstacle.empty() ? trouble_ : proof.obstacle));
+    const std::optional<report::Defect> symbolic = counterexample(row);
+    row.entry =
+        fmt::format("{}.{} ({} law{}{})", classfile::java_name(proof.of.owner), proof.of.member(),
+                    name_of(proof.of.law), proof.detail.empty() ? "" : ", ", proof.detail);
+    row.unreached.clear();
+    if (proof.has_parts && row.verdict <= Verdict::within_bounds)
+      row.reasons.emplace_back(
+          "not checked: objects with a null part, or with parts that they share otherwise");
+    report::Defect d = symbolic.value_or(report::Defect{});
+    locate(d, proof.of);
+    d.where.file = project_.source_of(proof.of.declared_in);
+    all_.properties.push_back({d.kind, d.where, report::Standing::open});
+    const auto reached = std::ranges::find_if(by_calls_, [&](const report::ScanFinding& one) {
+      return one.owner == proof.of.owner && one.defect.where.line == d.where.line &&
+             one.defect.where.text == d.where.text;
+    });
+    if (reached != by_calls_.end() &&
+        (symbolic || (settings_.admits_all_calls && row.verdict == Verdict::inconclusive))) {
+      d = reached->defect;
+      d.condition = {"the input is this counterexample"};
+    } else if (symbolic && proof.has_cache) {
+      row.verdict = Verdict::inconclusive;
+      row.reasons.emplace_back(
+          "it fails only in a state for which no calls were found, and hashCode has a cache; "
+          "--assume-method can say what that holds");
+      row.induction.reset();
+      return;
+    } else if (symbolic) {
+      d.label = report::Label::unreached_state;
+      d.label_reason = "no calls were found that build these objects";
+      d.call.erase(0, d.call.find('('));
+      d.call.insert(0, "the law ");
+      d.decisions.clear();
+    } else {
+      return;
+    }
+    d.entry = row.entry;
+    const auto same = std::ranges::find_if(all_.defects, [&](const report::Defect& other) {
+      return report::shown(other.where) == report::shown(d.where) &&
+             other.where.text == d.where.text;
+    });
+    defects_[n] = static_cast<std::size_t>(same - all_.defects.begin());
+    if (same == all_.defects.end()) all_.defects.push_back(std::move(d));
+  }
+
+  /// A defect that does not fail leaves its law open, unless the baseline has it.
+  void judge_defects(const std::set<std::string>& baseline) {
+    std::vector<report::Defect*> defects;
+    defects.reserve(all_.defects.size());
+    for (report::Defect& d : all_.defects) defects.push_back(&d);
+    collection_.mark_known(defects, baseline);
+    for (const auto& [n, at] : defects_) {
+      report::Defect& d = all_.defects[at];
+      report::MethodCheck& row = all_.methods[n];
+      d.is_warning = d.is_known ||
+                     (settings_.failing && !settings_.failing->contains(
+                                               d.label.value_or(report::Label::unreached_state)));
+      row.verdict = d.is_warning ? Verdict::inconclusive : Verdict::violation;
+      if (d.is_known) row.verdict = Verdict::safe;
+      if (d.is_warning)
+        row.reasons.emplace_back(d.is_known ? "not counted: defects in the baseline"
+                                            : "it has a counterexample that --fail-on leaves out");
+    }
+  }
+
+  void finish() {
+    for (std::size_t n = 0; n < proofs_.size(); ++n)
+      if (const Verdict v = all_.methods[n].verdict; v == Verdict::violation)
+        all_.properties[n].standing = report::Standing::fail;
+      else if (v == Verdict::safe && !defects_.contains(n))
+        all_.properties[n].standing = report::Standing::pass;
+    for (const Verdict v : {Verdict::within_bounds, Verdict::inconclusive, Verdict::violation})
+      if (std::ranges::count(all_.methods, v, &report::MethodCheck::verdict) > 0) all_.verdict = v;
+    std::set<std::string> files;
+    for (const report::Property& p : all_.properties) files.insert(p.where.file);
+    all_.sources = check::sources_in(project_, files);
+    all_.grounds = std::move(explored_.grounds);
+    all_.tool_version = task::tool_version();
+    all_.solver_version = task::solver_version();
+    all_.file = project_.wanted().program;
+    all_.seconds = std::chrono::duration<double>(task::Clock::now() - begin_).count();
+  }
+
+  const programs::Project& project_;
+  const check::Settings settings_;
+  const Collection collection_;
+  const task::Clock::time_point begin_ = task::Clock::now();
+  std::vector<programs::LawProof> proofs_{};
+  std::string trouble_{};
+  report::CheckFindings explored_{}, all_{};
+  std::vector<report::ScanFinding> by_calls_{};
+  std::map<std::size_t, std::size_t> defects_{};  // by proof
+};
+
+}  // namespace
+
+Result<report::CheckFindings, std::string> laws_checked(const programs::Project& project,
+                                                        check::Settings settings,
+                                                        const std::set<std::string>& baseline,
+                                                        cluster::Job* job) {
+  return LawCheck(project, std::move(settings)).run(baseline, job);
+}
+
+}  // namespace heapsum::scan

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// The search for broken laws, in both passes. A JVM shrinks each counterexample, gives its values, and replays it alone.
+#pragma once
+
+#include <heapsum/programs/laws.hpp>
+
+#include "concrete.hpp"
+
+namespace heapsum::scan {
+
+/// The failures have their calls and values, but no source location. The fuzzer has the classes of the laws.
+Found search_laws(const ConcreteContext& context, const Search& search,
+                  const check::Attempt& attempt);
+
+/// Says which law the defect breaks, and where.
+void locate(report::Defect& defect, const programs::LawCase& law);
+
+}  // namespace heapsum::scan

@@ -1,0 +1,28 @@
+package heapsumlaws;
+
+/** The message is built only when it is read, so the engine never formats a symbolic value. */
+public final class BrokenLaw extends java.lang.Error {
+  private static final long serialVersionUID = 1;
+  private final String format;
+  private final transient Object[] values;
+
+  BrokenLaw(String format, Object... values) {
+    this.format = format;
+    this.values = values;
+  }
+
+  @Override public String getMessage() {
+    Object[] texts = new Object[values.length];
+    for (int i = 0; i < texts.length; i++) texts[i] = shown(values[i]);
+    return String.format(format, texts);
+  }
+
+  static String shown(Object value) {
+    try {
+      String text = java.util.Arrays.deepToString(new Object[] {value});
+      return text.length() > 100 ? text.substring(1, 100) + "..." : text.substring(1, text.length() - 1);
+    } catch (RuntimeException | StackOverflowError e) {
+      return "an object";
+    }
+  }
+}
