@@ -157,7 +157,7 @@ TEST_F(JavaLaws, ABrokenLawIsListedButFailsOnlyOnRequestAndUntilItIsKnown) {
 }
 
 TEST_F(JavaLaws, CheckRefutesTheWrongVersionAndProvesTheRightOne) {
-  folder_.write("S.java", kValues);
+  folder_.write("S.java", std::string("package p; ") + kValues);
   const ToolRun wrong = run("check S.java --property laws --format json");
   EXPECT_EQ(wrong.exit_code, 10) << wrong.err;
   EXPECT_EQ(nlohmann::json::parse(wrong.out)["defects"].size(), 6U);

@@ -32,7 +32,8 @@ class LawCheck {
  public:
   LawCheck(const programs::Project& project, check::Settings settings)
       : project_(project), settings_(std::move(settings)), collection_(project) {
-    programs::Api api(project.class_path(), project.classes(), programs::Access::package);
+    programs::Api api(project.class_path(), project.classes(), programs::Access::package,
+                      project.all_classes());
     const programs::Selection selection(project.wanted());
     for (const std::string& name : project.classes())
       for (const programs::LawCase& law : programs::law_cases(api, name, selection))
@@ -174,9 +175,9 @@ class LawCheck {
 
   void restate(std::size_t n) {
     const programs::LawProof& proof = proofs_[n];
-    const auto at = std::ranges::find(
-        explored_.methods, fmt::format("{}.law{}", classfile::java_name(proof_class(proof)), n),
-        &report::MethodCheck::entry);
+    const auto at = std::ranges::find_if(explored_.methods, [&](const report::MethodCheck& m) {
+      return m.entry.ends_with(fmt::format("{}.law{}", kProofClass, n));
+    });
     report::MethodCheck& row = all_.methods.emplace_back(
         at != explored_.methods.end()
             ? *at

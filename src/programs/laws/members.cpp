@@ -25,6 +25,22 @@ bool fits(Api& api, const ValueType& value, const ValueType& operand) {
          api.hierarchy().is_below(value.name, operand.name);
 }
 
+/// Returns the class that all implementations of an interface extend, or else the type.
+ValueType implementation_of(Api& api, const ValueType& type) {
+  if (!api.hierarchy().find(type.name).is_interface()) return type;
+  std::set<std::string> roots;
+  for (const Producer& p : api.producers(type.name))
+    if (const classfile::Klass& k = api.hierarchy().find(p.yields);
+        !k.is_abstract() && !k.super.empty()) {
+      const bool is_root = !api.hierarchy().is_below(k.super, type.name) ||
+                           api.hierarchy().find(k.super).is_abstract();
+      if (is_root) roots.insert(k.name);
+    }
+  return roots.size() == 1 && api.is_named(*roots.begin(), package_of(type.name))
+             ? ValueType{*roots.begin()}
+             : type;
+}
+
 }  // namespace
 
 bool is_program_class(const ValueType& type) {
@@ -68,6 +84,8 @@ std::vector<ValueType> operands_of(Api& api, const classfile::ClassFile& c,
     if (!type.is_primitive && type.dimensions == 0 && !type.is_variable &&
         type.name != classfile::kObject && api.hierarchy().is_below(own.name, type.name))
       type = own;
+    else if (is_program_class(type))
+      type = implementation_of(api, type);
   if (!m.flags.is_static()) all.insert(all.begin(), own);
   return all;
 }

@@ -39,7 +39,7 @@ struct AliasPair {
   std::optional<Accessor> part{};  // the second operand is this part of the receiver
 };
 
-/// An operand of a supertype of the class, other than Object, gets the class.
+/// An operand of a supertype of the class, other than Object, gets the class. An interface gets its only implementation.
 std::vector<ValueType> operands_of(Api& api, const classfile::ClassFile& c,
                                    const classfile::Method& m);
 std::vector<AliasPair> alias_pairs(Api& api, const classfile::ClassFile& c,
