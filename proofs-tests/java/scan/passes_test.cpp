@@ -167,7 +167,7 @@ TEST_F(ScanPasses, BothTogetherFindWhatNeitherDoesAlone) {
 TEST_F(ScanPasses, EachGivesTheSameLabelsGroupsAndFingerprints) {
   std::map<std::string, json> fingerprints;
   for (const std::string pass : {"concrete", "symbolic"}) {
-    const json found = scanned(source("Evidence"), "-j 1 --search " + pass);
+    const json found = scanned(source("Evidence"), "-j 1 --show bug --search " + pass);
     const json& all = found["findings"];
     EXPECT_EQ(bugs(found), marked(source("Evidence"))) << pass;
     EXPECT_EQ(of_entry(all, "size")["group"], of_entry(all, "addAll")["group"]);

@@ -156,8 +156,8 @@ std::string Collection::method_key(const Defect& d) const {
 
 /// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
 std::string Collection::group_of(const Defect& d) const {
-  const std::string field = d.is_of_law() ? "" : labeller_.field_behind(*d.cause),
-                    method = method_key(d);
+  if (d.is_of_law()) return report::hash_of(d.where.file + d.where.text);
+  const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
   return report::hash_of(word(*d.label) +
                          (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));
 }

@@ -33,6 +33,9 @@ constexpr std::size_t kBatch = 200;  // searches that start with the same findin
 constexpr Work kWorkOfConcreteSearch = 1'200'000;
 constexpr Work kConcreteShares =
     5;  // a concrete round gets at most one of so many shares of the work that is left
+// Laws must not starve the search for crashes. They get one of so many parts of the timeout, and of the work of a turn.
+constexpr int kPartForLaws = 5;
+constexpr std::size_t kLawsOfSearch = 16;
 constexpr std::chrono::seconds kForReplays{3};  // the end of the timeout is kept for them
 
 struct Method {
@@ -217,7 +220,11 @@ class Scan {
                   .length = round().length,
                   .work = round().work * factor_};
     const std::size_t together =
-        is_concrete() ? std::max<Work>(kWorkOfConcreteSearch / common.work, 1) : 1;
+        is_concrete()
+            ? std::clamp<Work>(kWorkOfConcreteSearch / common.work, 1,
+                               subjects == Subjects::laws ? kLawsOfSearch : kWorkOfConcreteSearch)
+            : 1;
+    round_begin_ = Clock::now();
     for (std::span rest(taken); !rest.empty() && !is_over();) {
       std::vector<std::span<Method*>> batch;
       while (batch.size() < kBatch && !rest.empty())
@@ -226,6 +233,7 @@ class Scan {
         common.known = is_concrete() ? examined_ : collection_.bugs();
       run_batch(batch, common, reporter);
     }
+    if (subjects == Subjects::laws) time_of_laws_ += Clock::now() - round_begin_;
   }
 
   /// Rounds that differ only in their work are one search, which pauses between them.
@@ -257,7 +265,14 @@ class Scan {
     return goal;
   }
 
-  Found searched(std::span<Method*> methods, Search search, const task::Turn& turn) {
+  Found searched(std::span<Method*> methods, Search search, task::Turn turn) {
+    if (methods[0]->law != nullptr && !wants_only_laws(settings_)) {
+      const std::chrono::duration<double> timeout(settings_.budget.timeout_seconds);
+      if (timeout.count() > 0 &&
+          time_of_laws_ + (Clock::now() - round_begin_) > timeout / kPartForLaws)
+        return {};
+      if (turn.work) *turn.work /= kPartForLaws;
+    }
     for (Method* m : methods) search.goals.push_back(goal_of(*m));
     if (round().takes == Takes::longer) search.length = methods[0]->longest.value_or(search.length);
     if (turn.work)
@@ -378,6 +393,8 @@ class Scan {
   std::set<Location> examined_{};
   StringCorpus corpus_{};
   std::string law_trouble_{};
+  Clock::time_point round_begin_{};
+  Clock::duration time_of_laws_{};            // before this round
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   task::Scheduler::Slice slice_{};  // of each method in this round

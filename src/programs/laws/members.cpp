@@ -100,7 +100,9 @@ std::vector<AliasPair> alias_pairs(Api& api, const classfile::ClassFile& c,
         all.push_back({first, second, operands[first]});
       else if ((first > 0 || m.flags.is_static()) && fits(api, operands[second], operands[first]))
         all.push_back({first, second, operands[second]});
-    if (m.flags.is_static() || operands[second].name == c.name) continue;
+    // No caller hands an object its own backing array.
+    if (m.flags.is_static() || operands[second].name == c.name || operands[second].dimensions > 0)
+      continue;
     for (const auto& part : accessors_of(api, operands[0].name, package_of(c.name)))
       if (part && fits(api, erased_type(part->type()), operands[second]))
         all.push_back({0, second, operands[0], part});

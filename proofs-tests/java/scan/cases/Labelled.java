@@ -67,7 +67,7 @@ public class Labelled {
     private final int unit;
     public Scale(int unit) { this.unit = unit; }
     public int ticks() { return 60 / unit; } // bug, jar: rejected argument
-    public char sign() { return "+".charAt(unit >> 31); } // bug, jar: rejected argument
+    public char sign() { return "+".charAt(unit >> 31); } // bug
   }
 
   public static void tested(int n) { assert throughHelper(n) != 3; } // bug
