@@ -86,6 +86,17 @@ auto entries_by_class(const programs::Project& project, const std::set<programs:
   return all;
 }
 
+void add_laws(const programs::Project& project, const Settings& settings, programs::Access access,
+              std::deque<Group>& groups) {
+  const programs::Selection selection(project.wanted());
+  for (const std::string& name : project.classes()) {
+    Group& group = group_for(project, name, access, groups);
+    if (wants_only_laws(settings)) group.methods.clear();
+    for (programs::LawCase& law : programs::law_cases(*group.api, name, selection))
+      if (project.has(law.declared_in)) group.laws.push_back(std::move(law));
+  }
+}
+
 }  // namespace
 
 bool wants_only_laws(const Settings& settings) {
@@ -117,12 +128,7 @@ std::deque<Group> groups_of(const programs::Project& project, const Settings& se
   for (const auto& [name, group] : heirs) add_inherited(selection, *group->api->find(name), *group);
   if (!settings.shown.contains(report::Label::broken_law) || settings.trust == jvm::Trust::off)
     return groups;
-  for (const std::string& name : project.classes()) {
-    Group& group = group_for(project, name, access, groups);
-    if (wants_only_laws(settings)) group.methods.clear();
-    for (programs::LawCase& law : programs::law_cases(*group.api, name, selection))
-      if (project.has(law.declared_in)) group.laws.push_back(std::move(law));
-  }
+  add_laws(project, settings, access, groups);
   return groups;
 }
 

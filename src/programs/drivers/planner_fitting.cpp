@@ -23,7 +23,7 @@ Planner::Value Planner::fitting_value(const Member& callee, std::size_t n, Value
   const bool has_raw_elements = is_collection(type) && type.arguments.empty();
   const bool is_buffer = type.name.starts_with("java/nio/") && type.name.ends_with("Buffer");
   if (api_.access() == Access::package ||
-      !(is_raw || has_raw_elements || is_buffer || type.dimensions == 1))
+      (!is_raw && !has_raw_elements && !is_buffer && type.dimensions != 1))
     return value(type, effort);
   const ParameterUse& use = parameter_use(callee, n);
   if (use.filled > 0) {

@@ -93,7 +93,7 @@ std::size_t ScriptBuilder::begin_part() {
 }
 
 void ScriptBuilder::add_again(std::size_t begin, std::size_t end) {
-  for (std::size_t n = begin; n < end; ++n) block_.push_back(Statement(block_[n]));
+  for (std::size_t n = begin; n < end; ++n) block_.push_back(block_[n]);
 }
 
 void ScriptBuilder::end_setup() {

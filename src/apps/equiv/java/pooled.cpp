@@ -127,7 +127,7 @@ class PooledComparison {
     for (std::size_t n = 0; n < all.size(); ++n)
       if (const auto found = first_difference(all[n], was[n], now[n]);
           found &&
-          !(settings_.needs_calls && !was[n]->exception.empty() && !now[n]->exception.empty()))
+          (!settings_.needs_calls || was[n]->exception.empty() || now[n]->exception.empty()))
         by_length.emplace(found->call.size(), n);
     std::vector<calls::Sequence> shortest;
     for (const auto& [length, n] : by_length)
