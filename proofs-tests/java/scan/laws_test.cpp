@@ -126,13 +126,20 @@ TEST_F(JavaLaws, CopiesMapsListIteratorsAndIdentityHashesAreTested) {
   EXPECT_EQ(broken(""), Names());
 }
 
-TEST_F(JavaLaws, ChanceARefusalAndAClassThatIgnoresAliasesBreakNone) {
+TEST_F(JavaLaws, ChanceANaNARefusalAndAClassThatIgnoresAliasesBreakNone) {
   folder_.write("S.java", R"(public class S {
     public static final class Noisy {
       public int x;
       public void add(Noisy o) { x += o.x + 1; }
       public void shake(Noisy to) { to.x = x + (int) (3 * Math.random()); }
       public void take(Noisy o) { if (o == this) throw new IllegalArgumentException(); x = 0; x += o.x; }
+    }
+    public static final class Ratio {
+      private double r;
+      public void add(Ratio o) { r += o.r + 1; }
+      public void divide(Ratio o) { r /= o.r; }
+      public boolean equals(Object o) { return o instanceof Ratio && ((Ratio) o).r == r; }
+      public int hashCode() { return 0; }
     }
     public static final class Careless {
       public int x;

@@ -43,7 +43,9 @@ public final class LawState {
   }
 
   private boolean hasObjectOf(LawState other) {
-    return kind == 'E' ? object.equals(other.object) : kind != 'L' || areAlike(object, other.object);
+    // An object with a NaN may not even equal itself.
+    if (kind == 'E') return object.equals(other.object) || !object.equals(object) && !other.object.equals(other.object);
+    return kind != 'L' || areAlike(object, other.object);
   }
 
   private static boolean areAlike(Object a, Object b) {
