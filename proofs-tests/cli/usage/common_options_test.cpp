@@ -95,7 +95,9 @@ TEST(EveryCommand, ColoursItsErrorsOnRequest) {
 
 TEST(View, TakesEveryOptionOfCheckAndGivesItsVerdict) {
   const Words of_view = options_of("view");
-  for (const std::string& option : options_of("check")) EXPECT_TRUE(has(of_view, option)) << option;
+  const Words filters{"--show", "--fail-on", "--baseline", "--write-baseline"};
+  for (const std::string& option : options_of("check"))
+    EXPECT_NE(has(of_view, option), has(filters, option)) << option;
   const ScratchFolder folder;
   const Words options{"examples/trees/search-tree.javalite",
                       "--entry",
