@@ -110,6 +110,7 @@ const char* word(Standing standing) {
 const char* word(Label label) {
   switch (label) {
     case Label::bug: return "bug";
+    case Label::broken_law: return "broken law";
     case Label::rejected_argument: return "rejected argument";
     case Label::unreached_state: return "unreached state";
     case Label::null_argument: return "null argument";
@@ -118,6 +119,7 @@ const char* word(Label label) {
 }
 
 std::string title(const Defect& defect) {
+  if (defect.is_of_law()) return defect.cause->law + " law";
   return defect.is_endless_loop() ? "endless loop" : with_exception(defect.kind, defect.exception);
 }
 

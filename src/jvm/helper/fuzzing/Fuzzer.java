@@ -54,6 +54,7 @@ final class Fuzzer implements Runnable {
       if (name.equals(Probes.Hit.class.getName())) return Probes.Hit.class;
       if (name.equals(Trial.Draw.class.getName())) return Trial.Draw.class;
       if (name.equals(Branches.class.getName())) return Branches.class;
+      if (name.equals(Clocks.Shift.class.getName())) return Clocks.Shift.class;
       if (driver.containsKey(name)) return define(name, driver.get(name), null);
       URL file = fileOf(name);
       return define(name, Branches.marked(name, probed(name, file)), file);
@@ -157,6 +158,7 @@ final class Fuzzer implements Runnable {
       main.setAccessible(true);
       campaign = new Campaign(main, spare);
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
+      else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
       else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
