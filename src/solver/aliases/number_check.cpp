@@ -37,6 +37,9 @@ guard::TraceOracle::Numbers NumberCheck::substituted(Closure& c) {
     for (const guard::Symbol* symbol : *symbols) replacement(*symbol);
   for (const auto& test : ws_.view.tests)
     numbers.path = numbers.path.with(substitute_(test.formula), nullptr);
+  for (const TermId select : ws_.view.selects)
+    numbers.path = numbers.path.with(
+        substitute_((*ws_.view.terms[select].cases)[c.nodes[select].position].guard), nullptr);
   for (const Cell& cell : cells_) numbers.inputs.push_back(cell.read);
   return numbers;
 }

@@ -23,7 +23,7 @@ class NumberCheck {
 
   /// Returns false on a conflict. A read or atom that the closure leaves open counts as a free value, and is a debt.
   bool holds(Closure& c);
-  /// Returns the substituted tests. Requires a closure without debts.
+  /// Returns the substituted tests, and the guards of the selects' cases. Requires a closure without debts.
   guard::TraceOracle::Numbers substituted(Closure& c);
 
   // The further results of the last call.
