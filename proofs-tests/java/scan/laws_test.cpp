@@ -126,6 +126,16 @@ TEST_F(JavaLaws, CopiesMapsListIteratorsAndIdentityHashesAreTested) {
   EXPECT_EQ(broken(""), Names());
 }
 
+TEST_F(JavaLaws, LongValuesAreShownWhereTheyDiffer) {
+  folder_.write("S.java", R"(public class S {
+    public final int[] cells;
+    public S() { cells = new int[50]; }
+    public S(S other) { cells = other.cells; }
+    public void mark() { cells[49] = 7; }
+  })");
+  EXPECT_TRUE(ends(run("scan S.java --show law --fail-on law --search concrete"), 10, "0, 7]"));
+}
+
 TEST_F(JavaLaws, ChanceANaNARefusalAndAClassThatIgnoresAliasesBreakNone) {
   folder_.write("S.java", R"(public class S {
     public static final class Noisy {

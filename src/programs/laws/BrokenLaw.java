@@ -17,10 +17,15 @@ public final class BrokenLaw extends java.lang.Error {
     return String.format(format, texts);
   }
 
-  static String shown(Object value) {
+  private static String shown(Object value) {
+    String text = textOf(value);
+    return text.length() > 99 ? text.substring(0, 99) + "..." : text;
+  }
+
+  static String textOf(Object value) {
     try {
       String text = java.util.Arrays.deepToString(new Object[] {value});
-      return text.length() > 100 ? text.substring(1, 100) + "..." : text.substring(1, text.length() - 1);
+      return text.substring(1, text.length() - 1);
     } catch (RuntimeException | StackOverflowError e) {
       return "an object";
     }

@@ -2,7 +2,7 @@ package heapsumlaws;
 
 /** The named values that a caller can see of an object. Only states with the same names are compared. */
 public final class LawState {
-  private static final int MOST_ELEMENTS = 1000;
+  private static final int MOST_ELEMENTS = 1000, EXCERPT = 32;
 
   private LawState rest;
   private String name;
@@ -76,7 +76,7 @@ public final class LawState {
       @Override public String toString() {
         String text = "the state differs";
         for (LawState a = LawState.this, b = expected; a.rest != null; a = a.rest, b = b.rest)
-          if (a.bits != b.bits || !a.hasObjectOf(b)) text = a.name + " is " + a.value() + " instead of " + b.value();
+          if (a.bits != b.bits || !a.hasObjectOf(b)) text = a.name + " is " + excerpt(a.value(), b.value()) + " instead of " + excerpt(b.value(), a.value());
         return text;
       }
     };
@@ -85,7 +85,15 @@ public final class LawState {
   private String value() {
     if (kind == 'J') return String.valueOf(bits);
     if (kind == 'Z') return String.valueOf(bits != 0);
-    String text = kind == 'D' ? String.valueOf(Double.longBitsToDouble(bits)) : BrokenLaw.shown(object);
-    return text.length() > 32 ? text.substring(0, 32) + "..." : text;
+    return kind == 'D' ? String.valueOf(Double.longBitsToDouble(bits)) : BrokenLaw.textOf(object);
+  }
+
+  /** Returns a short part of the text that shows where it first differs from the other. */
+  private static String excerpt(String text, String other) {
+    int same = 0;
+    while (same < text.length() && same < other.length() && text.charAt(same) == other.charAt(same)) same++;
+    int from = same < EXCERPT || text.equals(other) ? 0 : same - EXCERPT / 2;
+    String rest = text.length() > from + EXCERPT ? text.substring(from, from + EXCERPT) + "..." : text.substring(from);
+    return from > 0 ? "..." + rest : rest;
   }
 }
