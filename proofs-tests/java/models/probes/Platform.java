@@ -190,6 +190,27 @@ public class Platform {
   // judges java/io/PrintWriter: format
   // judges java/util/Formatter: <init>
   // judges java/util/Locale:
+  // with: "a\u00e4\u20ac", 0
+  // with: "\ud83d\ude00\ud800", 0
+  // with: "\ud83d\ude00\u00e4", 1
+  // with: "\u00ff\u0100", 2
+  // with: "\ud83d\ude00\udc00", 3
+  // with: "\u20ac", 5
+  public static int encoded(String text, int set) {
+    java.nio.charset.Charset[] sets = {StandardCharsets.UTF_8, StandardCharsets.US_ASCII, StandardCharsets.ISO_8859_1,
+                                       StandardCharsets.UTF_16, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE};
+    return java.util.Arrays.hashCode(text.getBytes(sets[(set & 7) % 6]));
+  }
+
+  // with: "\u00f0\u009f\u0098\u0080"
+  // with: "\u00e2\u0082a\u00c3\u00a4"
+  // with: "\u00ed\u00a0\u0080\u00e0\u0080"
+  public static String decoded(String units) {
+    byte[] bytes = units.getBytes(StandardCharsets.ISO_8859_1);
+    return new String(bytes, StandardCharsets.UTF_8) + new String(bytes, StandardCharsets.US_ASCII)
+        + new String(bytes, 1, bytes.length - 1, StandardCharsets.ISO_8859_1);
+  }
+
   // judges java/lang/String: format getBytes intern <init> length hashCode toLowerCase toUpperCase
   // judges java/lang/Integer: toHexString
   // concrete only
