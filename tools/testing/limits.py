@@ -24,7 +24,8 @@ COMMANDS = {
     "enumerate": [*INVARIANT, "--range", "0..999", "--count"],
     "sample": [*INVARIANT, "--entry", "of", "--range", "*=0..999"],
 }
-LIMITS = ["timeout", "signal", "memory", "work"]
+LIMITS = ["timeout", "signal", "memory"]
+WORK_PATIENCE = 60  # seconds for a million units: --max-work has to end a run, but promises no time
 
 
 class Run(NamedTuple):
@@ -55,6 +56,7 @@ def peak_of(pid: int) -> int:
 
 def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
     begin, peak, is_signal_due = time.monotonic(), 0, limit == "signal"
+    patience = WORK_PATIENCE * seconds if limit == "work" else 3 * seconds + PATIENCE
     errors = folder / "errors.txt"
     with errors.open("w") as log, subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log) as child:
         while child.poll() is None:
@@ -62,7 +64,7 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if time.monotonic() - begin > 3 * seconds + PATIENCE or peak > 20 * MEGABYTES:
+            if time.monotonic() - begin > patience or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
     return Run(child.returncode, time.monotonic() - begin, peak, "the run did not stop" in errors.read_text())
@@ -95,7 +97,7 @@ def main() -> int:
     parser.add_argument("--programs", type=int, default=200)
     parser.add_argument("--seconds", type=float, default=1, help="of a run; also its millions of units of work")
     parser.add_argument("--commands", nargs="+", choices=COMMANDS, default=list(COMMANDS))
-    parser.add_argument("--limits", nargs="+", choices=LIMITS, help="default: one for each run, in turn")
+    parser.add_argument("--limits", nargs="+", choices=[*LIMITS, "work"], help="default: the first three take turns")
     args = parser.parse_args()
     binary = str(args.binary.resolve())
     helps = {command: subprocess.check_output([binary, command, "--help"], text=True) for command in args.commands}
@@ -109,7 +111,7 @@ def main() -> int:
                 for option in filter(None, (hard.options, ("--jobs", "1"))):
                     if option[0] not in words and re.search(rf"^  (-\w,)?{option[0]} ", helps[command], re.M):
                         words += option
-                for limit in args.limits or [LIMITS[(seed + seed // 12 + number) % len(LIMITS)]]:
+                for limit in args.limits or [LIMITS[(seed + seed // 6 + number) % len(LIMITS)]]:
                     run = measure(words + options_of(limit, args.seconds), Path(scratch, name), limit, args.seconds)
                     fault = fault_of(run, limit, args.seconds)
                     runs, faults, forced = runs + 1, faults + bool(fault), forced + run.is_forced
