@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>
@@ -194,6 +195,18 @@ class CheckText {
     out_ << '\n';
   }
 
+  /// Where a method has many reasons, those that were printed before are only counted.
+  std::vector<std::string> new_reasons(const MethodCheck& m) {
+    constexpr std::size_t kFewRepeated = 6;
+    std::vector<std::string> fresh;
+    for (const std::string& reason : m.reasons)
+      if (printed_reasons_.insert(reason).second) fresh.push_back(reason);
+    const std::size_t repeated = m.reasons.size() - fresh.size();
+    if (style_.verbose || repeated <= kFewRepeated) return m.reasons;
+    fresh.push_back(fmt::format("{} of the reasons above apply here too; -v lists them", repeated));
+    return fresh;
+  }
+
   void methods() {
     std::size_t widest = 0;
     for (const MethodCheck& m : f_.methods) widest = std::max(widest, columns(m.entry));
@@ -202,7 +215,7 @@ class CheckText {
       fmt::print(out_, "{}  {}  {}\n", padded(m.entry, widest),
                  m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict),
                  looked_at(m));
-      for (const std::string& reason : m.reasons) {
+      for (const std::string& reason : new_reasons(m)) {
         const char* margin = "  - ";
         for (const std::string& part : wrapped(reason, kLineWidth - 4)) {
           out_ << margin << part << '\n';
@@ -307,6 +320,7 @@ class CheckText {
   const CheckStyle& style_;
   Ink ink_;
   std::ostream& out_;
+  std::set<std::string> printed_reasons_{};
 };
 
 }  // namespace
