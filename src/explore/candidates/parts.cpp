@@ -273,7 +273,9 @@ class PartSearch {
   /// Looked at now and then.
   bool goes_on() {
     constexpr std::uint64_t kBetweenLooks = 64;
-    if (++since_look_ < kBetweenLooks) return true;
+    // A single step may ask a query that takes all the work.
+    const bool is_out_of_work = budget_.is_out_of_work && budget_.is_out_of_work(census_.steps);
+    if (++since_look_ < kBetweenLooks && !is_out_of_work) return true;
     since_look_ = 0;
     if (hooks_.on_progress) hooks_.on_progress(census_);
     census_.stop = spent(budget_, census_.parts, census_.steps);
