@@ -23,6 +23,17 @@ bool is_implied(const Invariant& fact, const std::vector<Fact>& known) {
   });
 }
 
+/// The class has constants of its own type, and its equals is that of Object.
+bool has_identity_constants(classfile::Hierarchy& hierarchy, const std::string& of) {
+  const classfile::ClassFile* file = of.starts_with('[') ? nullptr : hierarchy.find(of).file;
+  if (file == nullptr) return false;
+  const auto equals = hierarchy.method(of, "equals", "(Ljava/lang/Object;)Z");
+  return equals && equals->owner->name == kObject &&
+         std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+           return f.flags.is_static() && f.type.class_name == of;
+         });
+}
+
 }  // namespace
 
 Facts::Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds,
@@ -118,8 +129,10 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
     const bool is_shared =
         escape.is_own(id) ? site.kind == Site::Kind::allocated && !site.at.in->initialisers.empty()
                           : site.kind == Site::Kind::library || is_value_class(site.type);
-    const bool is_compared = at || is_by_identity || site.type == "java/lang/Class" ||
-                             (escape.is_own(id) && escape.is_compared(id));
+    const bool is_compared =
+        at || is_by_identity || site.type == "java/lang/Class" ||
+        (escape.is_own(id) ? escape.is_compared(id)
+                           : has_identity_constants(parts_->code.hierarchy(), site.type));
     if (is_shared && is_compared && site.type != kObject) all.insert(site.type);
   }
   // Integer stands for the classes whose objects can be equal without being identical.

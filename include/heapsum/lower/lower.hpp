@@ -109,6 +109,8 @@ struct JavaNames {
   bool are_shared = false;  // with other programs, so a qualified name shows no ambiguity here
   /// Fields with FieldFacts::is_confined, and with FieldFacts::may_contain_itself.
   std::set<Member> confined{}, self_containing{};
+  /// For a field like List<Item>: the program's classes that its type arguments admit, at any depth.
+  std::map<Member, std::set<std::string>> declared_contents{};
 };
 
 struct Lowered {

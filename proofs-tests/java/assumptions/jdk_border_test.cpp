@@ -95,6 +95,56 @@ TEST(JdkBorder, AMapHoldsNeitherItselfNorAValueOfAnotherType) {
   }
 }
 
+TEST(JdkBorder, AContainerHoldsItsOwnerOnlyIfItsTypeArgumentsAdmitThat) {
+  HS_NEEDS_JDK();
+  const auto overflows = [](const std::string& type) {
+    const ToolRun run = checked(
+        type +
+        " held; int m() { return Objects.hash(held); } public int hashCode() { return m(); }");
+    EXPECT_TRUE(says(run, "complete path")) << run.out << run.err;
+    return says(run, "StackOverflowError");
+  };
+  for (const char* type : {"Optional<String>", "ArrayList<Integer>", "Optional<Optional<String>>"})
+    EXPECT_FALSE(overflows(type)) << type;
+  for (const char* type : {"Optional<Use<K>>", "Optional<K>", "Optional<? super String>"})
+    EXPECT_TRUE(overflows(type)) << type;
+}
+
+TEST(JdkBorder, AnInputMayBeAConstantOfTheJdk) {
+  HS_NEEDS_JDK();
+  EXPECT_PRED1(is_not_safe,
+               "void m(java.nio.ByteOrder o) { assert !java.nio.ByteOrder.BIG_ENDIAN.equals(o); }");
+  EXPECT_PRED1(is_not_safe, "void m(List<K> l) { assert l != Collections.<K>emptyList(); }");
+  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert o != String.CASE_INSENSITIVE_ORDER; }");
+}
+
+TEST(JdkBorder, AnyStringHasBytesInAStandardCharacterSet) {
+  HS_NEEDS_JDK();
+  const std::string size =
+      "void m(String s) { assert s == null || "
+      "s.getBytes(java.nio.charset.StandardCharsets.UTF_8).length <= ";
+  EXPECT_EQ(checked(size + "3L * s.length(); }").exit_code, 0);
+  EXPECT_EQ(checked(size + "2L * s.length(); }").exit_code, 10);
+}
+
+TEST(JdkBorder, ManyReasonsThatMethodsShareArePrintedOnce) {
+  HS_NEEDS_JDK();
+  std::string fields, sum = "0";
+  for (int n = 0; n < 8; ++n) {
+    fields += fmt::format("private final List<String> f{} = List.of(); ", n);
+    sum += fmt::format(" + (f{} == null ? 1 : 0)", n);
+  }
+  const ScratchFolder folder;
+  const std::string file =
+      folder.write("Use.java", fmt::format("import java.util.*; class Use {{ {0} void a() {{ "
+                                           "assert {1} < 9; }} void b() {{ assert {1} >= 0; }} }}",
+                                           fields, sum));
+  const ToolRun run = heapsum({"check", file, "--max-work", "3000000"});
+  EXPECT_TRUE(says(run, "Use.f7 may hold")) << run.out;
+  EXPECT_EQ(run.out.find("Use.f7 may hold"), run.out.rfind("Use.f7 may hold"));
+  EXPECT_TRUE(says(run, "8 of the reasons above")) << run.out;
+}
+
 TEST(JdkBorder, ACollectionThatTheProgramPutsIntoItselfOverflowsTheStack) {
   HS_NEEDS_JDK();
   const std::string field = "private final List<Object> l = new ArrayList<>(); ";

@@ -29,7 +29,7 @@ constexpr auto kWriterPrefixes = std::to_array<std::string_view>(
      "rotate", "set",      "shuffle", "sort",      "swap"});
 
 Use use_of_helper(std::string_view name) {
-  if (is_among(name, "toString deepToString equals deepEquals hashCode deepHashCode"))
+  if (is_among(name, "toString deepToString equals deepEquals hashCode deepHashCode mismatch"))
     return Use::looks;
   if (is_among(name, "asList copyOf copyOfRange binarySearch min max frequency")) return Use::reads;
   if (is_among(name, "fill sort setAll addAll reverse swap")) return Use::writes;

@@ -55,6 +55,18 @@ bool has_public_constants(World& world, const std::string& of) {
          });
 }
 
+/// No stand-in can have the class behind an abstract type, such as that of Collections.emptyList().
+void doubt_hidden_classes(World& world, const MethodPlace& in,
+                          const std::set<std::string>& classes) {
+  if (classfile::is_of_the_runtime(in.owner->name)) return;
+  for (const std::string& of : classes)
+    if (of != kEnum && classfile::is_of_the_runtime(of) &&
+        world.hierarchy.find(of).super != kEnum && world.hierarchy.find(of).is_abstract())
+      world.remarks.doubts.insert(fmt::format(
+          "{} compares an input with a {} from the JDK by ==, and no input was that object",
+          java_name(in), classfile::java_name(of)));
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
                      const ComparedTypes& types) {
@@ -74,6 +86,7 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
            !world.hierarchy.is_below(of, types[1]);
   });
   if (classes.empty()) return unshared;
+  doubt_hidden_classes(world, in, classes);
   for (const std::string& of : classes)
     if (of != kEnum) world.mentioned.also(of);
   std::string pooled =

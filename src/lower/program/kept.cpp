@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/signatures.hpp>
 #include <heapsum/lower/doubts.hpp>
 
 #include "java/left_out.hpp"
@@ -49,7 +50,30 @@ bool is_sole(const FieldPlace& field) {
   return is_part(field) || (field.field->type.is_array() && kept_model(field));
 }
 
+/// Adds the classes that the type names. Returns false if an object of this type may hold any other.
+bool add_content_types(classfile::Hierarchy& hierarchy, const classfile::GenericType& type,
+                       std::set<std::string>& all) {
+  if (type.is_variable || type.is_open || type.name == kObject) return false;
+  all.insert(type.name);
+  if (!classfile::is_of_the_runtime(type.name))
+    return !hierarchy.is_below(type.name, "java/util/Collection") &&
+           !hierarchy.is_below(type.name, "java/util/Map");
+  const classfile::ClassFile* file = hierarchy.find(type.name).file;
+  if (type.arguments.empty())  // a raw type, or an interface that collections may have
+    return file != nullptr && !type.name.starts_with("java/util/") && !file->flags.is_interface();
+  return std::ranges::all_of(type.arguments, [&](const classfile::GenericType& argument) {
+    return add_content_types(hierarchy, argument, all);
+  });
+}
+
 }  // namespace
+
+std::map<JavaNames::Member, std::set<std::string>> Kept::declared_contents() {
+  std::map<JavaNames::Member, std::set<std::string>> all;
+  for (const auto& [field, types] : content_types_)
+    for (const std::string& type : types) all[field].merge(std::set(classes_.own_subtypes(type)));
+  return all;
+}
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
 std::string Kept::condition(const FieldPlace& field) {
@@ -98,6 +122,12 @@ void Kept::note_held(const FieldPlace& field) {
     return;
   for (const std::string& of : known.classes) classes_.type_name(object(of));
   const JavaNames::Member member{name.owner, std::string(field.field->name)};
+  if (field.field->signature && !classfile::is_of_the_runtime(name.owner) &&
+      classfile::is_of_the_runtime(field.field->type.class_name)) {
+    const auto type = classfile::Signatures(*field.field->signature).whole();
+    if (std::set<std::string> types; type && add_content_types(hierarchy_, *type, types))
+      content_types_[member] = std::move(types);
+  }
   if (known.is_confined) confined_.insert(member);
   if (known.may_contain_itself) self_containing_.insert(member);
   if (known.is_unmodelled && !has_view(field))

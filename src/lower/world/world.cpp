@@ -121,6 +121,7 @@ JavaNames World::java_names() {
   names.lambdas = kept.lambdas();
   names.confined = kept.confined();
   names.self_containing = kept.self_containing();
+  names.declared_contents = kept.declared_contents();
   names.are_collections_built = kept.are_collections_built();
   names.lambda_classes = lambda_inputs.classes();
   names.reached = reached_;

@@ -43,13 +43,31 @@ Values contents_of(const java::Heap& heap, const java::Object& outer) {
   return all;
 }
 
+/// A container holds an object of the program that the type arguments of its field exclude.
+bool breaks_type_arguments(const lower::JavaNames& names, const java::Heap& heap) {
+  for (const java::Object& object : heap.objects)
+    for (const auto& [member, type, value] : object.fields) {
+      const auto admitted = names.declared_contents.find({member.owner, member.name});
+      if (admitted == names.declared_contents.end() || heap.find(value) == nullptr) continue;
+      for (const java::Value& part : contents_of(heap, *heap.find(value)))
+        if (const std::string& of = heap.find(part)->of; !of.starts_with('[') &&
+                                                         !classfile::is_of_the_runtime(of) &&
+                                                         !admitted->second.contains(of))
+          return true;
+    }
+  return false;
+}
+
 }  // namespace
 
 bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
                       const semantics::InputHeap& input) {
-  if (recurses_in_users_code(view, cut)) return false;
+  const bool is_own_recursion = recurses_in_users_code(view, cut);
+  if (is_own_recursion && view.names().declared_contents.empty()) return false;
   const java::Scenario scenario = java::scenario_of(view, input);
   const java::Heap& heap = scenario.input;
+  if (breaks_type_arguments(view.names(), heap)) return true;
+  if (is_own_recursion) return false;
   Values nested_by_program, confined, shared;
   for (const java::Argument& argument : scenario.call.arguments) shared.push_back(argument.value);
   for (const java::Object& object : heap.objects) {
