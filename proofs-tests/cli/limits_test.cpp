@@ -47,6 +47,13 @@ TEST(MaxWork, EndsWithZeroAndKeepsWhatWasFound) {
   EXPECT_GT(json::parse(run.out)["stats"]["paths"]["complete"], 0);
 }
 
+TEST(MaxWork, OfACountAllowsNoStepAfterTheWorkIsSpent) {
+  const ToolRun run = heapsum({"prob", "examples/probability/bag.javalite", "--range", "*=0..1",
+                               "--max-work", "1", "--format", "json"});
+  EXPECT_EQ(run.exit_code, 5);
+  EXPECT_EQ(json::parse(run.out)["stats"]["steps"], 0) << run.out;
+}
+
 TEST(Timeout, InTextIsHardToOverlook) {
   const ToolRun run =
       heapsum({"run", kEndless, "--mode", "lazy", "--k", "40", "--timeout", "0.1", "-q"});
