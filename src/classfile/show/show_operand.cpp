@@ -97,13 +97,13 @@ std::string method_text(std::string_view name, const MethodDescriptor& type) {
 
 std::string constant_text(const ConstantPool& pool, PoolIndex i) {
   return std::visit(match{[](const Unusable&) { return std::string(); },
-                          [](const Utf8& c) { return quoted(c.text); },
+                          [](const Utf8& c) { return in_quotes(c.text); },
                           [](const IntegerConstant& c) { return std::to_string(c.value); },
                           [](const FloatConstant& c) { return fmt::format("{}f", c.value); },
                           [](const LongConstant& c) { return fmt::format("{}L", c.value); },
                           [](const DoubleConstant& c) { return fmt::format("{}", c.value); },
                           [](const ClassConstant& c) { return type_text(c.type); },
-                          [](const StringConstant& c) { return quoted(c.text); },
+                          [](const StringConstant& c) { return in_quotes(c.text); },
                           [](const NameAndType& c) { return escaped(c.name); },
                           [](const FieldRef& c) { return member_text(c); },
                           [](const MethodRef& c) { return member_text(c); },
