@@ -89,6 +89,8 @@ bool hashed_in_table(Body& b, const MethodRef& ref, const std::vector<Value>& va
 
 /// The class of this code has a model for such calls (models/models.hpp).
 bool called_instead(Body& b, const MethodRef& ref, bool of_class) {
+  // A table numbers its keys only to place them. Its own hash code has their identity hashes.
+  if (ref.name == "hashCode" && b.method.declared().name.ends_with("hashCode")) return false;
   const std::string& in = b.method.owner().name;
   const std::string receiver = of_class ? "" : descriptor_of(ref.owner.type);
   const ModelName instead{in.substr(0, in.find('$')), fmt::format("instead-of-{}", ref.name),

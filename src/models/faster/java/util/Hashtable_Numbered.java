@@ -13,6 +13,9 @@ abstract class Hashtable_Numbered<K, V> extends Dictionary_Made {
     int hash;
     Object key;
     Entry next;
+
+    /** The JDK takes the stored hash, which may be a number in place of the key's. */
+    public int hashCode() { return key.hashCode() ^ Objects.hashCode(getValue()); }
   }
 
   final class Numbering extends HeapsumNumbering {
