@@ -23,15 +23,11 @@ bool is_implied(const Invariant& fact, const std::vector<Fact>& known) {
   });
 }
 
-/// The class has constants of its own type, and its equals is that of Object.
-bool has_identity_constants(classfile::Hierarchy& hierarchy, const std::string& of) {
-  const classfile::ClassFile* file = of.starts_with('[') ? nullptr : hierarchy.find(of).file;
-  if (file == nullptr) return false;
+bool has_equals_of_object(classfile::Hierarchy& hierarchy, const std::string& of) {
+  if (of.starts_with('[') || hierarchy.find(of).file == nullptr || hierarchy.find(of).is_abstract())
+    return false;
   const auto equals = hierarchy.method(of, "equals", "(Ljava/lang/Object;)Z");
-  return equals && equals->owner->name == kObject &&
-         std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
-           return f.flags.is_static() && f.type.class_name == of;
-         });
+  return equals && equals->owner->name == kObject;
 }
 
 }  // namespace
@@ -132,7 +128,7 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
     const bool is_compared =
         at || is_by_identity || site.type == "java/lang/Class" ||
         (escape.is_own(id) ? escape.is_compared(id)
-                           : has_identity_constants(parts_->code.hierarchy(), site.type));
+                           : has_equals_of_object(parts_->code.hierarchy(), site.type));
     if (is_shared && is_compared && site.type != kObject) all.insert(site.type);
   }
   // Integer stands for the classes whose objects can be equal without being identical.
@@ -141,6 +137,18 @@ std::set<std::string> Facts::shared_at(const std::string& owner, const classfile
     all.emplace("java/lang/Integer");
   if (is_by_identity) all.emplace(classfile::kEnum);
   return all;
+}
+
+bool Facts::may_compare_result(const classfile::Method& method, classfile::Pc pc,
+                               const std::string& of) {
+  const Escape& escape = parts_->escape;
+  const auto at = parts_->at(method, pc);
+  return std::ranges::any_of(
+      at ? escape.compared_at(*at) : escape.compared_by_library(), [&](SiteId id) {
+        const Site& site = escape.site(id);
+        return site.kind == Site::Kind::library && site.type == of && site.at.in != nullptr &&
+               site.at.op() == classfile::Opcode::invokestatic;
+      });
 }
 
 bool Facts::may_compare_boxes(const std::string& in) {

@@ -154,6 +154,8 @@ class Facts {
   /// Enum among them stands for the constants of all enums, and for those of the compared types.
   std::set<std::string> shared_at(const std::string& owner, const classfile::Method& method,
                                   classfile::Pc pc);
+  /// An object of this class at that comparison may come from a static method of the JDK.
+  bool may_compare_result(const classfile::Method& method, classfile::Pc pc, const std::string& of);
   /// False if no `==` in the class depends on the identity of two boxes that the program has made.
   bool may_compare_boxes(const std::string& in);
   /// Word `n` of the instruction's operands may come from the input.

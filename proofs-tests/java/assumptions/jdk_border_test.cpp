@@ -115,7 +115,29 @@ TEST(JdkBorder, AnInputMayBeAConstantOfTheJdk) {
   EXPECT_PRED1(is_not_safe,
                "void m(java.nio.ByteOrder o) { assert !java.nio.ByteOrder.BIG_ENDIAN.equals(o); }");
   EXPECT_PRED1(is_not_safe, "void m(List<K> l) { assert l != Collections.<K>emptyList(); }");
-  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert o != String.CASE_INSENSITIVE_ORDER; }");
+  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert !System.out.equals(o); }");
+}
+
+TEST(JdkBorder, AnInputMayBeWhatAFactoryOfTheJdkReturns) {
+  HS_NEEDS_JDK();
+  const std::string lock = "private Thread owner; void lock() { owner = Thread.currentThread(); } ";
+  EXPECT_PRED1(is_not_safe, lock + "void m() { assert owner != Thread.currentThread(); }");
+  EXPECT_PRED1(is_not_safe, lock + "void m() { assert !Thread.currentThread().equals(owner); }");
+  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert o != java.math.BigInteger.valueOf(5); }");
+  EXPECT_EQ(
+      checked(lock + "void m() { lock(); assert owner == Thread.currentThread(); }").exit_code, 0);
+}
+
+TEST(JdkBorder, TheHashCodeOfACollectionHasTheIdentityHashesOfItsKeys) {
+  HS_NEEDS_JDK();
+  for (const std::string of :
+       {"Hashtable<>", "Properties", "java.util.concurrent.ConcurrentHashMap<>"})
+    EXPECT_EQ(checked("void m() { Map<Object, Object> t = new " + of +
+                      "(); t.put(this, 0); assert t.hashCode() == hashCode(); }")
+                  .exit_code,
+              0)
+        << of;
+  EXPECT_EQ(checked("void m() { assert Set.of(this).hashCode() == hashCode(); }").exit_code, 0);
 }
 
 TEST(JdkBorder, AnyStringHasBytesInAStandardCharacterSet) {

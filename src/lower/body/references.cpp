@@ -67,6 +67,32 @@ void doubt_hidden_classes(World& world, const MethodPlace& in,
           java_name(in), classfile::java_name(of)));
 }
 
+/// A factory of the JDK may return an object that no field names, as Thread.currentThread() and BigInteger.valueOf(5) do.
+/// Returns tests that end the path on which an input is such an object.
+std::string cached_results(World& world, const MethodPlace& in, classfile::Pc pc,
+                           const std::set<std::string>& classes) {
+  const std::string& owner = in.owner->name;
+  if (classfile::is_of_the_runtime(owner) && owner != kObject &&
+      !owner.starts_with("java/util/concurrent/atomic/"))
+    return {};
+  std::string all;
+  for (const std::string& of : classes) {
+    const Klass& k = world.hierarchy.find(of);
+    if (k.file == nullptr || k.is_abstract() || is_pooled(of) || world.shared.may_be_shared(of) ||
+        (of.starts_with("java/lang/") &&
+         k.file->flags.is_final()) ||  // boxes and Class have rules of their own
+        !world.assumed.may_compare_result(*in.method, pc, of))
+      continue;
+    const std::string type = world.classes.reach(of).as.name;
+    all += fmt::format(
+        "(and (p0 instanceof {0}) (p1 instanceof {0}) (((cast {0} p0) $ {1}) != ((cast {0} p1) $ "
+        "{1})) "
+        "(unsupported \"an input that is the JDK's own {2}\")) ",
+        type, world.fields.added(of, "is-cached-" + type, "Z", false), classfile::java_name(of));
+  }
+  return all;
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
                      const ComparedTypes& types) {
@@ -96,7 +122,7 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
       pooled += world.models.resolved(fmt::format(
           "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
           of));
-  return call_of(world.shared.same(classes, pooled));
+  return call_of(world.shared.same(classes, pooled + cached_results(world, in, pc, classes)));
 }
 
 struct KeyedCollection {
