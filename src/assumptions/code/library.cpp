@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/bytecode.hpp>
+
 namespace heapsum::assumptions {
 
 namespace {

@@ -58,16 +58,8 @@ bool breaks_type_arguments(const lower::JavaNames& names, const java::Heap& heap
   return false;
 }
 
-}  // namespace
-
-bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
-                      const semantics::InputHeap& input) {
-  const bool is_own_recursion = recurses_in_users_code(view, cut);
-  if (is_own_recursion && view.names().declared_contents.empty()) return false;
-  const java::Scenario scenario = java::scenario_of(view, input);
+bool has_forged_nesting(const java::JavaView& view, const java::Scenario& scenario) {
   const java::Heap& heap = scenario.input;
-  if (breaks_type_arguments(view.names(), heap)) return true;
-  if (is_own_recursion) return false;
   Values nested_by_program, confined, shared;
   for (const java::Argument& argument : scenario.call.arguments) shared.push_back(argument.value);
   for (const java::Object& object : heap.objects) {
@@ -97,6 +89,18 @@ bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
     return std::ranges::find_first_of(a, b) != a.end();
   };
   return cyclic.empty() ? meet(confined, shared) : !meet(cyclic, nested_by_program);
+}
+
+}  // namespace
+
+bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
+                      const semantics::InputHeap& input) {
+  const bool is_own_recursion = recurses_in_users_code(view, cut);
+  if (is_own_recursion && view.names().declared_contents.empty()) return false;
+  const java::Scenario scenario = java::scenario_of(view, input);
+  const java::Heap& heap = scenario.input;
+  return breaks_type_arguments(view.names(), heap) ||
+         (!is_own_recursion && has_forged_nesting(view, scenario));
 }
 
 }  // namespace heapsum::check
