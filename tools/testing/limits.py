@@ -25,7 +25,6 @@ COMMANDS = {
     "sample": [*INVARIANT, "--entry", "of", "--range", "*=0..999"],
 }
 LIMITS = ["timeout", "signal", "memory"]
-WORK_PATIENCE = 60  # seconds for a million units: --max-work has to end a run, but promises no time
 
 
 class Run(NamedTuple):
@@ -56,7 +55,6 @@ def peak_of(pid: int) -> int:
 
 def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
     begin, peak, is_signal_due = time.monotonic(), 0, limit == "signal"
-    patience = WORK_PATIENCE * seconds if limit == "work" else 3 * seconds + PATIENCE
     errors = folder / "errors.txt"
     with errors.open("w") as log, subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log) as child:
         while child.poll() is None:
@@ -64,7 +62,7 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if time.monotonic() - begin > patience or peak > 20 * MEGABYTES:
+            if time.monotonic() - begin > 3 * seconds + PATIENCE or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
     return Run(child.returncode, time.monotonic() - begin, peak, "the run did not stop" in errors.read_text())
