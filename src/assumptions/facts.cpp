@@ -62,8 +62,8 @@ const std::vector<Fact>& Facts::between_calls(const FieldName& field) {
   held::Nest& nest = parts_->nests.try_emplace(top, parts_->code, top).first->second;
   const held::Group* group =
       nest.is_lost() ? nullptr : nest.group(*parts_->place(field).owner, flags.is_static());
-  if (group == nullptr || !group->values) return all;
-  for (const Fact& fact : group->facts()) {
+  const bool is_analysed = group != nullptr && group->values;
+  for (const Fact& fact : is_analysed ? group->facts() : kNone) {
     const auto& it = std::get<Invariant>(fact.predicate);
     if ((it.first == field.field || it.second == field.field) &&
         !is_implied(it, of({field.owner, it.first}).facts))
@@ -72,8 +72,8 @@ const std::vector<Fact>& Facts::between_calls(const FieldName& field) {
   std::ranges::stable_partition(
       all, [](const Fact& f) { return std::get<Invariant>(f.predicate).second == nullptr; });
   const bool is_map = field.field->type.class_name.ends_with("Map");
-  const unsigned parts =
-      nest.without_null(field.field) & (is_map ? held::kAllParts : held::kElements);
+  unsigned parts = is_map ? held::kAllParts : held::kElements;
+  if (!of(field).is_immutable) parts &= is_analysed ? nest.without_null(field.field) : 0;
   const auto add = [&](unsigned part, std::string_view method) {
     if ((parts & part) != 0)
       all.push_back({field, WithoutNull{part}, Ground::proved,
@@ -149,6 +149,10 @@ bool Facts::may_compare_result(const classfile::Method& method, classfile::Pc pc
         return site.kind == Site::Kind::library && site.type == of && site.at.in != nullptr &&
                site.at.op() == classfile::Opcode::invokestatic;
       });
+}
+
+bool Facts::compares_shared_function(const classfile::Method& method) {
+  return parts_->escape.compares_shared_function(parts_->code.method(&method));
 }
 
 bool Facts::may_compare_boxes(const std::string& in) {

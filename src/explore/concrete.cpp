@@ -54,14 +54,17 @@ std::vector<Active> active(const syntax::Program& program, const semantics::Conf
   return all;
 }
 
-/// It is still being asked whether the input is one.
-bool is_assuming(const syntax::Program& program, const semantics::Config& c) {
-  bool is = false;
+/// Most of the stack belongs to an assumption, so the input may be invalid. A recursion of the program, in contrast, may just
+/// happen to fill the stack in the assumption about a field that it reads.
+bool recurses_in_assumption(const syntax::Program& program, const semantics::Config& c) {
+  std::size_t frames = 0, assumed = 0;
   c.kont.each_of_oldest(c.kont.depth(), [&](const semantics::Frame& frame) {
+    ++frames;
     const auto* check = std::get_if<semantics::CheckOf>(&frame);
-    is |= check != nullptr && std::holds_alternative<syntax::Assume>(program[check->at].node);
+    if (check != nullptr && std::holds_alternative<syntax::Assume>(program[check->at].node))
+      assumed = frames;
   });
-  return is;
+  return 2 * assumed > frames;
 }
 
 /// Returns the innermost call that repeats, if possible outside a model, which has no lines. A stack may fill in a callee of the
@@ -129,7 +132,7 @@ std::optional<syntax::ExprId> beyond_stack(const syntax::Program& program,
   const auto ended = [&](const semantics::Config& c) {
     const semantics::Outcome& o = c.outcome();
     if (o.kind == semantics::OutcomeKind::cut && o.bound == semantics::Bound::stack &&
-        !is_assuming(program, c))
+        !recurses_in_assumption(program, c))
       call = recursive_call(program, active(program, c, o.where));
   };
   run(program, input, most_steps, {{}, plain(ended)}, {}, bounds);

@@ -74,14 +74,20 @@ struct Fact {
   std::string java;  // the condition for people; may be empty
 };
 
+/// A static method of the JDK.
+struct Factory {
+  std::string owner, name, descriptor;
+};
+
 struct FieldFacts {
   std::vector<Fact> facts{};
   std::set<std::string> classes{};  // of the objects that the program itself stores there
   bool is_unmodelled = false;       // it may hold a JDK object that no input can be
   bool is_confined = false;  // it is private, and no method returns the containers that it holds
   bool may_contain_itself = false;  // the program may put its container into that container
-  std::string
-      view_factory{};  // each such object is a view of a usual collection, from this method of Collections
+  bool is_acyclic = false;    // it is final, and assigned before anything can refer to its object
+  bool is_immutable = false;  // it holds only results of `of` and `copyOf` of List, Set or Map
+  std::optional<Factory> view_factory{};  // builds each unmodelled object from a usual collection
 };
 
 /// A static field, and the instance fields that lead on from it.
@@ -156,6 +162,8 @@ class Facts {
                                   classfile::Pc pc);
   /// An object of this class at that comparison may come from a static method of the JDK.
   bool may_compare_result(const classfile::Method& method, classfile::Pc pc, const std::string& of);
+  /// The method may compare an input with a function of which a JVM has only one, such as `() -> 0` or Function.identity().
+  bool compares_shared_function(const classfile::Method& method);
   /// False if no `==` in the class depends on the identity of two boxes that the program has made.
   bool may_compare_boxes(const std::string& in);
   /// Word `n` of the instruction's operands may come from the input.

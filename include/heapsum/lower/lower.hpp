@@ -107,8 +107,8 @@ struct JavaNames {
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
   bool are_shared = false;  // with other programs, so a qualified name shows no ambiguity here
-  /// Fields with FieldFacts::is_confined, and with FieldFacts::may_contain_itself.
-  std::set<Member> confined{}, self_containing{};
+  /// Fields with FieldFacts::is_confined, may_contain_itself and is_acyclic.
+  std::set<Member> confined{}, self_containing{}, acyclic{};
   /// For a field like List<Item>: the program's classes that its type arguments admit, at any depth.
   std::map<Member, std::set<std::string>> declared_contents{};
 };

@@ -128,6 +128,59 @@ TEST(JdkBorder, AnInputMayBeWhatAFactoryOfTheJdkReturns) {
       checked(lock + "void m() { lock(); assert owner == Thread.currentThread(); }").exit_code, 0);
 }
 
+TEST(JdkBorder, AnInputMayBeAFunctionThatCapturesNothing) {
+  HS_NEEDS_JDK();
+  const std::string idle = "static Runnable idle() { return () -> {}; } ";
+  for (const char* test :
+       {"java.util.function.Function.identity().equals(o)", "Comparator.naturalOrder().equals(o)",
+        "o == idle()", "Objects.equals(idle(), o)"})
+    EXPECT_PRED1(is_not_safe, idle + "void m(Object o) { assert !(" + test + "); }");
+  EXPECT_EQ(checked(idle + "void m(Object a, Object b) { assert a != b || b == a; }").exit_code, 0);
+  EXPECT_EQ(
+      checked("Runnable own() { return () -> own(); } void m(Object o) { assert o != own(); }")
+          .exit_code,
+      0);
+}
+
+TEST(JdkBorder, AnImmutableCopyHasNoNullAndRefusesWrites) {
+  HS_NEEDS_JDK();
+  const std::string list =
+      "private final List<String> all; Use(List<String> l) { all = List.copyOf(l); } ";
+  EXPECT_EQ(checked(list + "void m() { for (String s : all) s.length(); }").exit_code, 0);
+  EXPECT_EQ(checked(list + "void m() { all.get(0); }").exit_code, 10);
+  EXPECT_PRED1(is_not_safe, list + "void m() { all.clear(); }");
+  EXPECT_PRED1(is_not_safe, list + "void m() { all.contains(null); }");
+  const ToolRun map = checked(
+      "private Map<Integer, String> all = Map.of(1, \"a\"); void m() { for (String s : "
+      "all.values()) s.length(); }");
+  EXPECT_EQ(map.exit_code, 5) << map.out;
+}
+
+TEST(JdkBorder, ARecursionThatReadsACollectionOverflowsTheStack) {
+  HS_NEEDS_JDK();
+  const std::string fields =
+      "private final List<String> tags = new ArrayList<>(); private Use<K> up; void up(Use<K> u) { "
+      "up = u; } void tag(String s) { tags.add(s); } ";
+  for (const char* method :
+       {"int m() { return tags.isEmpty() || up == null ? 0 : tags.hashCode() + up.m(); }",
+        "int m(int n) { return n != 30 || tags.isEmpty() || up == null ? 0 : tags.hashCode() + "
+        "up.m(n); }"}) {
+    const ToolRun run = checked(fields + method);
+    EXPECT_EQ(run.exit_code, 10) << method << run.out;
+    EXPECT_TRUE(says(run, "StackOverflowError")) << method << run.out;
+  }
+}
+
+TEST(JdkBorder, FinalFieldsFormACycleOnlyIfAConstructorSharesThis) {
+  HS_NEEDS_JDK();
+  const std::string chain =
+      "private final Use<K> up; Use(Use<K> u) { up = u; } int m() { return up == null ? 0 : 1 + "
+      "up.m(); } ";
+  EXPECT_EQ(checked(chain).exit_code, 0);
+  EXPECT_EQ(checked(chain + "Use() { up = this; }").exit_code, 10);
+  EXPECT_EQ(checked(chain + "Use() { up = new Use<>(this); }").exit_code, 10);
+}
+
 TEST(JdkBorder, TheHashCodeOfACollectionHasTheIdentityHashesOfItsKeys) {
   HS_NEEDS_JDK();
   for (const std::string of :

@@ -270,23 +270,25 @@ class Confirmer {
   /// A recursion over collections takes too many steps to fill the stack of the concrete machine; there a JVM decides alone.
   bool overflows(const Config& path) {
     const bool is_hunt = java_.hunt != nullptr;
+    const std::uint32_t depth =
+        is_hunt ? kSuspectDepth : std::min(kSuspectDepth, task_.bounds.stack);
     const auto stack = from_recursion(active_methods(program_, path, path.outcome().where));
     for (const semantics::InputHeap& one : variants_of(path, kVariantsInHunt)) {
       if (has_hung_) return false;  // the next would as well
       if (task::Clock::now() >= java_.patience.latest) return false;
       if (has_forged_cycle(*explored_.places.java(), path, one)) continue;
+      if (!explore::beyond_stack(program_, one, depth, is_hunt ? kSuspectSteps : kDeepSteps))
+        continue;
       const auto call = is_hunt
                             ? std::nullopt
                             : explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
-      const bool is_suspect = !call && (is_hunt || has_small_arguments(one, 1)) &&
-                              explore::beyond_stack(program_, one, kSuspectDepth, kSuspectSteps);
-      if (!call && !is_suspect) continue;
+      if (!call && !is_hunt && !has_small_arguments(one, kSmallInHunt)) continue;
       const Site site{OutcomeKind::exception, call.value_or(stack.front().at)};
       if (all_.failing.contains(site)) return true;
       report::Defect d = without_end(site, path, one, stack);
       if (is_hunt && !java_.hunt->is_wanted(d)) return true;
       replay_in_java(d, site);
-      if (!d.unconfirmed.empty() || (is_suspect && !d.is_on_jvm)) continue;
+      if (!d.unconfirmed.empty() || (!call && !d.is_on_jvm)) continue;
       all_.overflows.insert(site);
       all_.failing.emplace(site, d.where);
       all_.confirmed.push_back(std::move(d));

@@ -124,6 +124,7 @@ Use use_of(classfile::Hierarchy& hierarchy, const std::string& owner,
   if (ref.name == "<init>") return use_of_constructor(hierarchy, owner, ref);
   if (owner == "java/lang/System" && ref.name == "arraycopy") return Use::copies_into;
   if (is_in(owner, "java/util/", "Arrays Collections")) return use_of_helper(ref.name);
+  if (owner == "java/util/Comparator" && ref.name == "equals") return Use::looks;
   if (owner == "java/util/Comparator") return ref.name == "compare" ? Use::unknown : Use::wraps;
   if (only_looks(owner, ref))
     return ref.name == "valueOf" && owner == classfile::kEnum ? Use::unknown : Use::looks;

@@ -5,6 +5,20 @@
 
 namespace heapsum::assumptions {
 
+namespace {
+
+/// Most calls that get an object only could compare it.
+bool is_meant_to_compare(const Constraints::Comparison& comparison) {
+  if (!comparison.is_by_equals) return true;
+  if (!is_call(comparison.at.op())) return false;
+  const classfile::MethodRef& ref = comparison.at.called();
+  return is_among(ref.name,
+                  "equals contains containsKey containsValue get indexOf lastIndexOf remove") ||
+         (ref.name == "add" && ref.owner.name.ends_with("Set"));
+}
+
+}  // namespace
+
 Escape::Escape(OwnCode& code, const IsOver& is_over)
     : code_(code),
       all_(code, is_over),
@@ -106,6 +120,14 @@ void Escape::find_inputs() {
     }
 }
 
+/// A lambda beside kOutside has come back from a caller, so it is an input itself.
+bool Escape::is_shared_function(SiteId id, Node in) const {
+  const Site& s = site(id);
+  if (s.kind == Site::Kind::lambda) return s.at.operands().empty() && !all_.graph.has(in, kOutside);
+  return s.kind == Site::Kind::library && s.at.in != nullptr && s.at.operands().empty() &&
+         (s.type == "java/util/Comparator" || s.type.starts_with("java/util/function/"));
+}
+
 void Escape::compare(const Constraints::Comparison& comparison, Node one, Node other) {
   if (!runs_later_[comparison.at.in->id] ||
       std::ranges::none_of(sites(other), [&](SiteId id) { return may_be_input(id); }))
@@ -114,6 +136,8 @@ void Escape::compare(const Constraints::Comparison& comparison, Node one, Node o
     if (id == kOutside || !all_.graph.admits(other, id)) continue;
     (comparison.is_by_equals ? by_library_ : compared_at_[{comparison.at.in, comparison.at.index}])
         .insert(id);
+    if (is_shared_function(id, one) && is_meant_to_compare(comparison))
+      comparing_functions_.insert(comparison.at.in);
     if (is_compared_[id]) continue;
     const Site& s = site(id);
     const bool is_array = s.type.starts_with('[');

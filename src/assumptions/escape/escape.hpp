@@ -45,8 +45,13 @@ class Escape {
   [[nodiscard]] const std::set<SiteId>& compared_by_library() const { return by_library_; }
   /// The reference comparison may tell two objects of callers apart, which a call of `equals` may take for the same.
   [[nodiscard]] bool may_separate_equal_inputs(const At& at) const;
+  /// See Facts::compares_shared_function.
+  [[nodiscard]] bool compares_shared_function(const OwnMethod* m) const {
+    return comparing_functions_.contains(m);
+  }
 
  private:
+  [[nodiscard]] bool is_shared_function(SiteId id, Node in) const;
   void mark_written(Node node, const classfile::Field* field, const Klass* by);
   void find_inputs();
   void compare(const Constraints::Comparison& comparison, Node one, Node other);
@@ -59,6 +64,7 @@ class Escape {
       marked_{};  // the same, by site
   std::map<std::pair<const OwnMethod*, std::size_t>, std::set<SiteId>> compared_at_{};
   std::set<SiteId> by_library_{};
+  std::set<const OwnMethod*> comparing_functions_{};
   bool equates_inputs_ = false;
 };
 

@@ -12,10 +12,14 @@ namespace {
 
 using classfile::Opcode;
 
+/// What happens where a new object or a lambda gets a tainted value.
+enum class Stores : std::uint8_t { are_followed, leak };
+
 /// A definition is tainted if it may be `this` or a new object that refers to it.
 class Taint {
  public:
-  Taint(OwnCode& code, const OwnMethod& constructor) : code_(code), constructor_(constructor) {}
+  Taint(OwnCode& code, const OwnMethod& constructor, Stores stores)
+      : code_(code), constructor_(constructor), stores_(stores) {}
 
   bool leaks(const std::vector<bool>& region) {
     taint(constructor_, parameter(0));
@@ -45,11 +49,12 @@ class Taint {
     if (op == Opcode::areturn) is_changed_ |= returning_.insert(at.in).second;
     if (op == Opcode::invokedynamic) {
       taint(*at.in, static_cast<Def>(at.index));
-      return code_.lambda(at) == nullptr;
+      return stores_ == Stores::leak || code_.lambda(at) == nullptr;
     }
     if (op != Opcode::putfield)
       return op == Opcode::putstatic || op == Opcode::aastore || op == Opcode::athrow;
     if (!is_tainted(at, at.operands().back())) return false;
+    if (stores_ == Stores::leak) return true;
     if (place) is_changed_ |= fields_.insert(place->field).second;
     for (const Def def : at.operands()[0].defs) {
       const bool is_new = def >= 0 ? at.def(def).op() == Opcode::new_
@@ -85,6 +90,7 @@ class Taint {
 
   OwnCode& code_;
   const OwnMethod& constructor_;
+  const Stores stores_;
   std::map<const OwnMethod*, std::set<Def>> tainted_{};
   std::set<const classfile::Field*> fields_{};
   std::set<const OwnMethod*> returning_{};
@@ -94,7 +100,11 @@ class Taint {
 }  // namespace
 
 bool leaks_this(OwnCode& code, const OwnMethod& constructor, const std::vector<bool>& region) {
-  return Taint(code, constructor).leaks(region);
+  return Taint(code, constructor, Stores::are_followed).leaks(region);
+}
+
+bool shares_this(OwnCode& code, const OwnMethod& constructor) {
+  return Taint(code, constructor, Stores::leak).leaks(std::vector(constructor.code().size(), true));
 }
 
 }  // namespace heapsum::assumptions

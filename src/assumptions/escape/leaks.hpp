@@ -9,5 +9,7 @@ namespace heapsum::assumptions {
 
 /// Other code may have the object after one of the constructor's instructions that `region` marks.
 bool leaks_this(OwnCode& code, const OwnMethod& constructor, const std::vector<bool>& region);
+/// The constructor lets `this` out, or stores it anywhere, even in a part of the new object.
+bool shares_this(OwnCode& code, const OwnMethod& constructor);
 
 }  // namespace heapsum::assumptions

@@ -19,6 +19,9 @@ namespace {
 
 using classfile::Opcode;
 
+// In one class. Each copy that an input holds multiplies the paths by about 13.
+constexpr std::ptrdiff_t kMostCopies = 2;
+
 /// Every run of the method that returns has assigned the field, and has not let `this` out before.
 bool assigns_first(OwnCode& code, const OwnMethod& m, const FieldPlace& field) {
   std::vector<bool> before(m.code().size());
@@ -74,6 +77,21 @@ std::string known_type(const Site& site) {
 
 bool is_closed(const classfile::Field& f) { return f.flags.is_private() || f.flags.is_final(); }
 
+/// The first edge of a cycle of final fields leads to an object whose constructor has not ended.
+bool is_acyclic(OwnCode& code, const FieldPlace& field) {
+  return field.field->flags.is_final() && field.field->type.is_reference() &&
+         std::ranges::all_of(code.stores(field.field), [&](const At& store) {
+           return store.in->place.method->name == "<init>" && store.is_on_this() &&
+                  !shares_this(code, *store.in);
+         });
+}
+
+bool is_immutable_collection(const Site& site) {
+  return site.kind == Site::Kind::library && site.at.in != nullptr &&
+         site.at.op() == Opcode::invokestatic && site.type == site.at.called().owner.name &&
+         is_in(site.type, "java/util/", "List Set Map");
+}
+
 class Finder {
  public:
   Finder(OwnCode& code, Escape& escape, const FieldPlace& field)
@@ -84,6 +102,9 @@ class Finder {
     if (f.type.is_reference()) find_classes();
     if (f.type.is_reference()) find_nesting();
     if (f.flags.is_static() || !is_closed(f)) return std::move(all_);
+    all_.is_acyclic = is_acyclic(code_, field_);
+    all_.is_immutable = holds_immutable(f);
+    if (all_.is_immutable && f.flags.is_final()) find_copies(name_of(f.type));
     if (f.flags.is_synthetic() && f.name.starts_with("this$")) {
       all_.facts.push_back({{field_.owner->name, &f}, NotNull{}, Ground::language, {}});
     } else if (f.type.is_reference() && is_never_null(code_, field_)) {
@@ -164,7 +185,26 @@ class Finder {
         all_.classes.insert(escape_.site(id).type);
       }
     }
-    all_.view_factory = factory;
+    all_.view_factory = {"java/util/Collections", factory, fmt::format("(L{0};)L{0};", type)};
+  }
+
+  bool holds_immutable(const classfile::Field& f) {
+    if (f.flags.is_static() || !is_closed(f) || !f.type.is_reference()) return false;
+    const Sites& held = escape_.held_by(&f);
+    return !held.empty() && std::ranges::all_of(held, [&](SiteId id) {
+      return is_immutable_collection(escape_.site(id));
+    });
+  }
+
+  /// An input can have an immutable copy of a usual collection, unless its elements are unmodelled too.
+  void find_copies(const std::string& type) {
+    const auto copies = std::ranges::count_if(field_.owner->file->fields,
+                                              [&](const auto& f) { return holds_immutable(f); });
+    if (copies > kMostCopies || !is_in(type, "java/util/", "List Set Map") ||
+        unmodelled_.size() != escape_.held_by(field_.field).size())
+      return;
+    const std::string from = type.ends_with("Map") ? type : "java/util/Collection";
+    all_.view_factory = {type, "copyOf", fmt::format("(L{};)L{};", from, type)};
   }
 
   /// The field's type is like Map<K, List<V>>.

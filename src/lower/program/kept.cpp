@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/match.hpp>
 #include <heapsum/classfile/signatures.hpp>
 #include <heapsum/lower/doubts.hpp>
 
@@ -130,6 +131,7 @@ void Kept::note_held(const FieldPlace& field) {
   }
   if (known.is_confined) confined_.insert(member);
   if (known.may_contain_itself) self_containing_.insert(member);
+  if (known.is_acyclic) acyclic_.insert(member);
   if (known.is_unmodelled && !has_view(field))
     remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
 }
@@ -289,7 +291,7 @@ std::string Kept::with_lambda(const FieldPlace& field, const LambdaSite& site) {
 }
 
 bool Kept::has_view(const FieldPlace& field) {
-  return builds_views_ && !facts_.of({field.owner->name, field.field}).view_factory.empty();
+  return builds_views_ && facts_.of({field.owner->name, field.field}).view_factory;
 }
 
 /// The input has the collection, and says whether the final field holds a view of it. The JDK's factory builds that view once.
@@ -297,11 +299,9 @@ std::string Kept::with_view(const FieldPlace& field) {
   const std::string &of = field.owner->name, descriptor(field.field->descriptor);
   const std::string name =
       fmt::format("{}-of-{}", member_name(field.field->name), classes_.home(of).name);
-  const Member factory = methods_.request(hierarchy_
-                                              .method("java/util/Collections",
-                                                      facts_.of({of, field.field}).view_factory,
-                                                      fmt::format("({0}){0}", descriptor))
-                                              .value());
+  const assumptions::Factory& by = facts_.of({of, field.field}).view_factory.value();
+  const Member factory =
+      methods_.request(hierarchy_.method(by.owner, by.name, by.descriptor).value());
   const std::string assumed = checked(field), is_made = made_here(*field.owner),
                     is_view = fields_.added(of, "is-view-" + name, "Z", false),
                     view = fields_.added(of, fmt::format("view-{}!", name), descriptor, false);

@@ -42,6 +42,7 @@ class Kept : Part {
   [[nodiscard]] const std::set<JavaNames::Member>& self_containing() const {
     return self_containing_;
   }
+  [[nodiscard]] const std::set<JavaNames::Member>& acyclic() const { return acyclic_; }
   /// Returns JavaNames::declared_contents, once nothing more is reached.
   std::map<JavaNames::Member, std::set<std::string>> declared_contents();
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
@@ -75,7 +76,7 @@ class Kept : Part {
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};
-  std::set<JavaNames::Member> confined_{}, self_containing_{};
+  std::set<JavaNames::Member> confined_{}, self_containing_{}, acyclic_{};
   std::map<JavaNames::Member, std::set<std::string>> content_types_{};
   std::set<std::uint32_t> lengths_{};
   std::set<const classfile::Field*> captured_{};

@@ -78,6 +78,11 @@ void World::note(const MethodPlace& place) {
     object_methods.note_catch();
   if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
   reached_.insert(&m);
+  if (entry.has_input() && assumed.compares_shared_function(m))
+    remarks.doubts.insert(
+        fmt::format("{} compares an input with a function that a JVM creates only once, and no "
+                    "input was that object",
+                    java_name(place)));
   const unsigned pending =
       m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
   if (makes_stubs_ && assumed.is_recursive(m))
@@ -121,6 +126,7 @@ JavaNames World::java_names() {
   names.lambdas = kept.lambdas();
   names.confined = kept.confined();
   names.self_containing = kept.self_containing();
+  names.acyclic = kept.acyclic();
   names.declared_contents = kept.declared_contents();
   names.are_collections_built = kept.are_collections_built();
   names.lambda_classes = lambda_inputs.classes();
