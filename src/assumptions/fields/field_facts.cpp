@@ -196,15 +196,15 @@ class Finder {
     });
   }
 
-  /// An input can have an immutable copy of a usual collection, unless its elements are unmodelled too.
+  /// An input can have an immutable copy of a usual list, unless its elements are unmodelled too. Copying a set or a map
+  /// would hash every key, which takes too many paths.
   void find_copies(const std::string& type) {
     const auto copies = std::ranges::count_if(field_.owner->file->fields,
                                               [&](const auto& f) { return holds_immutable(f); });
-    if (copies > kMostCopies || !is_in(type, "java/util/", "List Set Map") ||
+    if (copies > kMostCopies || type != "java/util/List" ||
         unmodelled_.size() != escape_.held_by(field_.field).size())
       return;
-    const std::string from = type.ends_with("Map") ? type : "java/util/Collection";
-    all_.view_factory = {type, "copyOf", fmt::format("(L{};)L{};", from, type)};
+    all_.view_factory = {type, "copyOf", "(Ljava/util/Collection;)Ljava/util/List;"};
   }
 
   /// The field's type is like Map<K, List<V>>.
