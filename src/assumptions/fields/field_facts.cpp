@@ -204,6 +204,11 @@ class Finder {
     if (copies > kMostCopies || type != "java/util/List" ||
         unmodelled_.size() != escape_.held_by(field_.field).size())
       return;
+    // The size of a List.of is fixed, so most copies would be forged.
+    if (std::ranges::none_of(escape_.held_by(field_.field), [&](SiteId id) {
+          return escape_.site(id).at.called().name == "copyOf";
+        }))
+      return;
     all_.view_factory = {type, "copyOf", "(Ljava/util/Collection;)Ljava/util/List;"};
   }
 
