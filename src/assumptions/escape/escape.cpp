@@ -8,10 +8,11 @@ namespace heapsum::assumptions {
 namespace {
 
 /// Most calls that get an object only could compare it.
-bool is_meant_to_compare(const Constraints::Comparison& comparison) {
+bool is_meant_to_compare(Hierarchy& hierarchy, const Constraints::Comparison& comparison) {
   if (!comparison.is_by_equals) return true;
   if (!is_call(comparison.at.op())) return false;
   const classfile::MethodRef& ref = comparison.at.called();
+  if (!is_container(hierarchy, std::string(ref.owner.name))) return ref.name == "equals";
   return is_among(ref.name,
                   "equals contains containsKey containsValue get indexOf lastIndexOf remove") ||
          (ref.name == "add" && ref.owner.name.ends_with("Set"));
@@ -136,7 +137,7 @@ void Escape::compare(const Constraints::Comparison& comparison, Node one, Node o
     if (id == kOutside || !all_.graph.admits(other, id)) continue;
     (comparison.is_by_equals ? by_library_ : compared_at_[{comparison.at.in, comparison.at.index}])
         .insert(id);
-    if (is_shared_function(id, one) && is_meant_to_compare(comparison))
+    if (is_shared_function(id, one) && is_meant_to_compare(code_.hierarchy(), comparison))
       comparing_functions_.insert(comparison.at.in);
     if (is_compared_[id]) continue;
     const Site& s = site(id);
