@@ -151,7 +151,10 @@ bool Facts::may_compare_result(const classfile::Method& method, classfile::Pc pc
       });
 }
 
-bool Facts::compares_shared_function(const classfile::Method& method) {
+bool Facts::compares_shared_function(const std::string& owner, const classfile::Method& method) {
+  if (classfile::is_of_the_runtime(owner) && owner != kObject && owner != classfile::kEnum &&
+      compares_by_equals(parts_->code.hierarchy(), owner, method))
+    return false;
   return parts_->escape.compares_shared_function(parts_->code.method(&method));
 }
 

@@ -8,6 +8,7 @@
 #include <heapsum/models/models.hpp>
 
 #include "contracts/by_contract.hpp"
+#include "identity_models.hpp"
 #include "made/literals.hpp"
 #include "models/models.hpp"
 
@@ -66,13 +67,6 @@ void lower_nothing(World& world, const Job& job) {
       fmt::format("the {} method {}", job.is_missing ? "missing" : "native", java_name(job.place)));
 }
 
-/// The model of Object.equals knows no stand-ins; its bytecode is lowered with them.
-bool compares_shared_objects(World& world, const MethodPlace& place) {
-  return place.owner->name == kObject && place.method->name == "equals" && place.method->code &&
-         world.entry.has_input() &&
-         !world.assumed.shared_at(place.owner->name, *place.method, 0).empty();
-}
-
 void lower_deferred(World& world, const Job& job, Resumption& resumption) {
   end_at(world, job, fmt::format("{}, which was not lowered in time", java_name(job.place)));
   resumption.never_skip(job.id);
@@ -93,7 +87,7 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
     lower_contract(world, job, *contract);
   else if (const auto text = text_of(job.place.owner->name, m.name, m.descriptor);
            text && !models::is_model(m.flags) && !compares_shared_objects(world, job.place))
-    lower_model(world, job, *text);
+    lower_model(world, job, with_shared_objects(world, job.place, std::string(*text)));
   else if (const auto answers = world.stubs.text(job.place))
     lower_model(world, job, *answers);
   else if (!m.code)

@@ -162,8 +162,8 @@ class Facts {
                                   classfile::Pc pc);
   /// An object of this class at that comparison may come from a static method of the JDK.
   bool may_compare_result(const classfile::Method& method, classfile::Pc pc, const std::string& of);
-  /// The method may compare an input with a function of which a JVM has only one, such as `() -> 0` or Function.identity().
-  bool compares_shared_function(const classfile::Method& method);
+  /// The method may test the identity of a function of which a JVM has only one, such as `() -> 0` or Function.identity().
+  bool compares_shared_function(const std::string& owner, const classfile::Method& method);
   /// False if no `==` in the class depends on the identity of two boxes that the program has made.
   bool may_compare_boxes(const std::string& in);
   /// Word `n` of the instruction's operands may come from the input.

@@ -142,6 +142,62 @@ TEST(JdkBorder, AnInputMayBeAFunctionThatCapturesNothing) {
       0);
 }
 
+TEST(JdkBorder, ALambdaThatCapturesNothingIsOneObjectWhereverItFlows) {
+  HS_NEEDS_JDK();
+  const auto run = [](const std::string& body) {
+    return checked("static Runnable idle() { return () -> {}; } void m(Runnable a, Runnable b) { " +
+                   body + " }");
+  };
+  for (const char* body : {"Runnable r = a == null ? idle() : a; assert a != null || r != b;",
+                           "assert Collections.frequency(Arrays.asList(a, b), idle()) == 0;"}) {
+    const ToolRun open = run(body);
+    EXPECT_EQ(open.exit_code, 5) << body;
+    EXPECT_TRUE(says(open, "an input that is a function")) << open.out;
+  }
+  EXPECT_EQ(run("assert idle() != idle();").exit_code, 10);
+  EXPECT_EQ(run("Set<Object> s = new HashSet<>(); s.add(idle()); assert s.add(idle());").exit_code,
+            10);
+  EXPECT_EQ(run("assert idle() == idle();").exit_code, 0);
+  EXPECT_EQ(run("Runnable local = () -> {}; assert local != idle();").exit_code, 0);
+  EXPECT_EQ(run("if (a != null && a != idle()) b.run();").exit_code, 10);
+}
+
+TEST(JdkBorder, AnInputMayBeAConstantInAnIdentityMap) {
+  HS_NEEDS_JDK();
+  const auto with_key = [](const std::string& key) {
+    return "enum E { A } static class T {} static final T S = new T(); static Runnable idle() { "
+           "return () -> {}; } "
+           "void m(Object a) { Map<Object, Object> s = new IdentityHashMap<>(); s.put(" +
+           key + ", 1); assert !s.containsKey(a); }";
+  };
+  for (const char* key : {"S", "E.A", "\"x\"", "5"})
+    EXPECT_EQ(checked(with_key(key)).exit_code, 10) << key;
+  for (const char* key : {"String.class", "idle()"}) EXPECT_PRED1(is_not_safe, with_key(key));
+  EXPECT_EQ(checked(with_key("new T()")).exit_code, 0);
+}
+
+TEST(JdkBorder, AClassOfTheInputIsFoundInAHashTable) {
+  HS_NEEDS_JDK();
+  for (const std::string body :
+       {"assert !Set.of(String.class, Long.class, Use.class).contains(c);",
+        "Set<Object> s = new HashSet<>(); s.add(String.class); assert !s.contains(c);",
+        "Set<Object> s = new HashSet<>(); s.add(c); assert !s.contains(String.class);"})
+    EXPECT_EQ(checked("void m(Class<?> c) { if (c == null) return; " + body + " }").exit_code, 10)
+        << body;
+}
+
+TEST(JdkBorder, AnInputMayBeAKeyThatTheJdkCreated) {
+  HS_NEEDS_JDK();
+  EXPECT_PRED1(is_not_safe,
+               "static final java.util.regex.Pattern K = java.util.regex.Pattern.compile(\"a\"); "
+               "void m(java.util.regex.Pattern p) { Set<Object> s = new HashSet<>(); s.add(K); "
+               "assert !s.contains(p); }");
+  EXPECT_TRUE(
+      says(checked("static Runnable idle() { return () -> {}; } "
+                   "void m(Runnable r) { assert r == null || !Set.of(idle(), 1, 2).contains(r); }"),
+           "a key that the JDK may share"));
+}
+
 TEST(JdkBorder, AnImmutableCopyHasNoNullAndRefusesWrites) {
   HS_NEEDS_JDK();
   const std::string list =

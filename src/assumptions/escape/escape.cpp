@@ -5,21 +5,6 @@
 
 namespace heapsum::assumptions {
 
-namespace {
-
-/// Most calls that get an object only could compare it.
-bool is_meant_to_compare(Hierarchy& hierarchy, const Constraints::Comparison& comparison) {
-  if (!comparison.is_by_equals) return true;
-  if (!is_call(comparison.at.op())) return false;
-  const classfile::MethodRef& ref = comparison.at.called();
-  if (!is_container(hierarchy, std::string(ref.owner.name))) return ref.name == "equals";
-  return is_among(ref.name,
-                  "equals contains containsKey containsValue get indexOf lastIndexOf remove") ||
-         (ref.name == "add" && ref.owner.name.ends_with("Set"));
-}
-
-}  // namespace
-
 Escape::Escape(OwnCode& code, const IsOver& is_over)
     : code_(code),
       all_(code, is_over),
@@ -121,24 +106,29 @@ void Escape::find_inputs() {
     }
 }
 
-/// A lambda beside kOutside has come back from a caller, so it is an input itself.
-bool Escape::is_shared_function(SiteId id, Node in) const {
+bool Escape::may_be_shared_function(SiteId id) const {
   const Site& s = site(id);
-  if (s.kind == Site::Kind::lambda) return s.at.operands().empty() && !all_.graph.has(in, kOutside);
-  return s.kind == Site::Kind::library && s.at.in != nullptr && s.at.operands().empty() &&
+  if (s.kind == Site::Kind::lambda) return s.at.operands().empty();
+  return s.kind == Site::Kind::library &&
          (s.type == "java/util/Comparator" || s.type.starts_with("java/util/function/"));
 }
 
 void Escape::compare(const Constraints::Comparison& comparison, Node one, Node other) {
-  if (!runs_later_[comparison.at.in->id] ||
-      std::ranges::none_of(sites(other), [&](SiteId id) { return may_be_input(id); }))
-    return;
+  if (!runs_later_[comparison.at.in->id]) return;
+  const bool meets_input =
+      std::ranges::any_of(sites(other), [&](SiteId id) { return may_be_input(id); });
+  const auto may_meet_itself = [&](SiteId id) {
+    if (!may_be_shared_function(id) || !all_.graph.admits(other, id)) return false;
+    return site(id).kind == Site::Kind::library || all_.graph.has(other, id) ||
+           (meets_input && may_be_input(id));
+  };
+  if (std::ranges::any_of(sites(one), may_meet_itself))
+    comparing_functions_.insert(comparison.is_by_equals ? nullptr : comparison.at.in);
+  if (!meets_input) return;
   for (const SiteId id : sites(one)) {
     if (id == kOutside || !all_.graph.admits(other, id)) continue;
     (comparison.is_by_equals ? by_library_ : compared_at_[{comparison.at.in, comparison.at.index}])
         .insert(id);
-    if (is_shared_function(id, one) && is_meant_to_compare(code_.hierarchy(), comparison))
-      comparing_functions_.insert(comparison.at.in);
     if (is_compared_[id]) continue;
     const Site& s = site(id);
     const bool is_array = s.type.starts_with('[');

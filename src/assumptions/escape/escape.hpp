@@ -45,13 +45,13 @@ class Escape {
   [[nodiscard]] const std::set<SiteId>& compared_by_library() const { return by_library_; }
   /// The reference comparison may tell two objects of callers apart, which a call of `equals` may take for the same.
   [[nodiscard]] bool may_separate_equal_inputs(const At& at) const;
-  /// See Facts::compares_shared_function.
+  /// See Facts::compares_shared_function. Null stands for the methods of the JDK.
   [[nodiscard]] bool compares_shared_function(const OwnMethod* m) const {
     return comparing_functions_.contains(m);
   }
 
  private:
-  [[nodiscard]] bool is_shared_function(SiteId id, Node in) const;
+  [[nodiscard]] bool may_be_shared_function(SiteId id) const;
   void mark_written(Node node, const classfile::Field* field, const Klass* by);
   void find_inputs();
   void compare(const Constraints::Comparison& comparison, Node one, Node other);

@@ -93,6 +93,14 @@ std::string cached_results(World& world, const MethodPlace& in, classfile::Pc pc
   return all;
 }
 
+bool compares_shared_function(World& world, const MethodPlace& in, const ComparedTypes& types) {
+  const auto admits_functions = [&](const std::string& of) {
+    return of == kObject || (!of.starts_with('[') && world.hierarchy.find(of).is_interface());
+  };
+  return std::ranges::all_of(types, admits_functions) &&
+         world.assumed.compares_shared_function(in.owner->name, *in.method);
+}
+
 /// Compares values of the two types, of which one may stand for a shared object.
 Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
                      const ComparedTypes& types) {
@@ -111,7 +119,8 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
     return of.starts_with('[') || !world.hierarchy.is_below(of, types[0]) ||
            !world.hierarchy.is_below(of, types[1]);
   });
-  if (classes.empty()) return unshared;
+  const bool has_functions = compares_shared_function(world, in, types);
+  if (classes.empty() && !has_functions) return unshared;
   doubt_hidden_classes(world, in, classes);
   for (const std::string& of : classes)
     if (of != kEnum) world.mentioned.also(of);
@@ -122,6 +131,7 @@ Filler comparison_of(World& world, const MethodPlace& in, classfile::Pc pc,
       pooled += world.models.resolved(fmt::format(
           "({{{0}}} @ {{call {0} same-value (Ljava/lang/Object;Ljava/lang/Object;)Z}} p0 p1) ",
           of));
+  if (has_functions) pooled += world.shared.same_function("p0", "p1") + " ";
   return call_of(world.shared.same(classes, pooled + cached_results(world, in, pc, classes)));
 }
 

@@ -23,6 +23,7 @@ std::string ModelText::named(const std::vector<std::string>& words) {
   if (words[0] == "pool")
     return constants_.pool(called(std::string(kString), "equals", "(Ljava/lang/Object;)Z"));
   if (words[0] == "is-concrete") return is_symbolic() ? "false" : "true";
+  if (words[0] == "has-input") return has_input_ ? "true" : "false";
   if (words[0] == "release") {
     constexpr int kMajorOfJavaZero = 44;
     return std::to_string(hierarchy_.find(std::string(kString)).file->major_version -

@@ -19,6 +19,14 @@ std::optional<std::string_view> canonical_model(const std::string& of) {
   return model(of, "canonical", fmt::format("(L{0};)L{0};", of));
 }
 
+/// Such as `() -> 0`, Function.identity() and Comparator.naturalOrder().
+bool is_shared_function(Hierarchy& hierarchy, const Klass& k) {
+  return k.file != nullptr && !k.is_abstract() &&
+         (k.is_lambda() || (classfile::is_of_the_runtime(k.name) &&
+                            hierarchy.is_below(k.name, "java/util/Comparator"))) &&
+         std::ranges::all_of(k.file->fields, [](const auto& f) { return f.flags.is_static(); });
+}
+
 }  // namespace
 
 const classfile::Field* values_of(const Klass& k) {
@@ -134,6 +142,28 @@ std::string SharedObjects::resolver_body(const std::string& of) {
   return fmt::format("(var {} found := p0 in (begin {}true{} found))", type, cases, end);
 }
 
+Member SharedObjects::jdk_resolver(const std::set<std::string>& classes) {
+  return late(
+      fmt::format("#jdk-constant-for {}", fmt::join(classes, " ")), "constant-for-jdk",
+      {{}, "(Ljava/lang/Object;)V", "Object", [=, this] { return jdk_resolver_body(classes); }});
+}
+
+std::string SharedObjects::jdk_resolver_body(const std::set<std::string>& classes) {
+  std::string cases;
+  const auto add = [&](const std::string& of, const JavaNames::Member& name,
+                       const std::string& object) {
+    cases += fmt::format(
+        "(if (and (found = p0) {0} ({1} != null)) (begin (found := {1}) true) else true) ",
+        stands_for("p0", of, name), object);
+  };
+  for (const auto& [path, of] : objects_read())
+    if (classes.contains(of)) add(of, member_of(path), fields_.value_at(path));
+  if (const std::string of = "java/lang/Class"; classes.contains(of))
+    for (const Constants::ClassObject& object : constants_.class_objects())
+      add(of, {object.of, "class"}, constants_.class_object(object.of));
+  return fmt::format("(var Object found := p0 in (begin {}found))", cases);
+}
+
 /// The JDK's own static objects are shared as well, where their class is known.
 const std::vector<assumptions::SharedObject>& SharedObjects::objects_read() {
   const std::size_t size =
@@ -211,6 +241,32 @@ std::string SharedObjects::same_body(const std::set<std::string>& classes,
     all += (++count % kGroup == 0 ? " false) (or " : " ") + test;
   const std::string groups = fmt::format("(or (p0 = p1) {}{} false)", pooled, all);
   return count < kGroup ? groups : fmt::format("(or {})", groups);
+}
+
+std::string SharedObjects::same_function(std::string_view one, std::string_view other) {
+  const Member by = late("#same-function", "is-same-function",
+                         {{}, "(Ljava/lang/Object;Ljava/lang/Object;)V", "bool", [this] {
+                            return same_function_body();
+                          }});
+  return fmt::format("(({0} @ {1} {2} {3}) or ({0} @ {1} {3} {2}))", by.owner, by.name, one, other);
+}
+
+/// p0 is a function that the program has created; p1 is an input, or comes from the same call site.
+std::string SharedObjects::same_function_body() {
+  std::string is_function, are_alike;
+  for (const std::string& of : classes_.order()) {
+    if (!is_shared_function(hierarchy_, classes_.klass(of))) continue;
+    const std::string& type = classes_.home(of).name;
+    is_function += fmt::format("(p0 instanceof {}) ", type);
+    are_alike += fmt::format("((p0 instanceof {0}) and (p1 instanceof {0})) ", type);
+  }
+  if (is_function.empty()) return "false";
+  return fmt::format(
+      "(and (p0 instanceof {0}) ((cast {0} p0) $ {1}) (or {2}false) (p1 instanceof {0}) "
+      "(if ((cast {0} p1) $ {1}) (or {3}false) else (and ((cast {0} p1) $ {4}) "
+      "(unsupported \"an input that is a function which a JVM creates only once\"))))",
+      classes_.class_of_objects(), fitting_.made_by_program(), is_function, are_alike,
+      fields_.added(std::string(kObjectMethods), "is-cached-function", "Z", false));
 }
 
 bool SharedObjects::settle() {

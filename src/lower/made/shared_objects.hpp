@@ -9,6 +9,7 @@
 
 #include "constants.hpp"
 #include "initialisers.hpp"
+#include "program/fitting.hpp"
 
 namespace heapsum::lower {
 
@@ -17,8 +18,9 @@ const classfile::Field* values_of(const Klass& k);
 
 class SharedObjects : Part {
  public:
-  SharedObjects(const Part& part, Constants& constants, Initialisers& initialisers)
-      : Part(part), constants_(constants), initialisers_(initialisers) {}
+  SharedObjects(const Part& part, Constants& constants, Initialisers& initialisers,
+                Fitting& fitting)
+      : Part(part), constants_(constants), initialisers_(initialisers), fitting_(fitting) {}
 
   /// Returns the method that resolves a value of this class; nothing if no such value is a stand-in.
   std::optional<Member> constant_for(const std::string& of);
@@ -30,6 +32,11 @@ class SharedObjects : Part {
   [[nodiscard]] std::string constant_or(const std::string& type, const std::string& variable) const;
   /// Returns the method that compares two references, of which one may be a shared object of these classes.
   Member same(const std::set<std::string>& classes, const std::string& pooled);
+  /// Returns the method that resolves a stand-in for an object of these JDK classes, which have no resolver of their own.
+  Member jdk_resolver(const std::set<std::string>& classes);
+  /// Returns the test whether two objects are one function without state, which a JVM creates only once.
+  /// It ends the path on which an input is such a function, since no witness can name it.
+  std::string same_function(std::string_view one, std::string_view other);
 
   /// Brings the methods up to date with what the program reads. Returns whether one has changed.
   bool settle();
@@ -50,12 +57,15 @@ class SharedObjects : Part {
   std::string constant_body(const Klass& k);
   std::string resolver_body(const std::string& of);
   std::string same_body(const std::set<std::string>& classes, const std::string& pooled);
+  std::string jdk_resolver_body(const std::set<std::string>& classes);
+  std::string same_function_body();
   const std::vector<assumptions::SharedObject>& objects_read();
   std::string stands_for(const std::string& variable, const std::string& of,
                          const JavaNames::Member& object);
 
   Constants& constants_;
   Initialisers& initialisers_;
+  Fitting& fitting_;
   std::map<std::string, Late> late_{};
   std::map<std::string, Member> resolvers_{};  // by class of Javalite
   std::map<std::pair<std::string, std::string>, JavaNames::Member> hidden_{};

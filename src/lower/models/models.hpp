@@ -14,6 +14,7 @@
 //   {coder x}           the coder of the string in a variable; 0 where its `value` has chars
 //   {release}           the version of the JDK, such as 17
 //   {is-concrete}       whether the program has no input
+//   {has-input}         whether objects may come from the input
 //   {class-of}          the static method that gives the class of an array, or of an Object that is nothing else
 //   {copy}              the method that makes an object with the same fields
 //   {like}              the static method that makes an array of the class of another

@@ -78,11 +78,6 @@ void World::note(const MethodPlace& place) {
     object_methods.note_catch();
   if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
   reached_.insert(&m);
-  if (entry.has_input() && assumed.compares_shared_function(m))
-    remarks.doubts.insert(
-        fmt::format("{} compares an input with a function that a JVM creates only once, and no "
-                    "input was that object",
-                    java_name(place)));
   const unsigned pending =
       m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
   if (makes_stubs_ && assumed.is_recursive(m))

@@ -61,7 +61,7 @@ struct World {
   Fitting fitting{part};
   EarlierCalls earlier_calls{part, arrays, kept};
   Initialisers initialisers{part, earlier_calls};
-  SharedObjects shared{part, constants, initialisers};
+  SharedObjects shared{part, constants, initialisers, fitting};
   ObjectMethods object_methods{part, constants};
   ClassFacts facts{part, constants, initialisers, object_methods};
   ModelText models{part, constants, initialisers, object_methods, facts};
