@@ -23,7 +23,7 @@ from pathlib import Path
 from list_cases import CACHE
 
 FIRST_RELEASE = "d20668d8"
-MOST_FILES = 60
+MOST_FILES = 280
 TIDY = "clang-tidy-16" if shutil.which("clang-tidy-16") else "clang-tidy-17"  # Debian 13 begins at 17
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -75,10 +75,11 @@ def nearest(units: Sequence[Unit], file: Path) -> Unit:
     return max(units, key=lambda unit: max(len(os.path.commonpath([module, other])) for other in unit.files))
 
 
-def private_headers(unit: Unit) -> set[Path]:
-    """Returns the names by which the unit's modules can include their own headers."""
-    folders = {Path(flag[2:]) for flag in unit.flags if flag.startswith("-I")} - {ROOT / "include"}
-    return {header.relative_to(folder) for folder in folders for header in folder.rglob("*.hpp")}
+def is_ambiguous(flags: Sequence[str]) -> bool:
+    """Tells whether two of the modules' include folders have a header of the same name."""
+    folders = {Path(flag[2:]) for flag in flags if flag.startswith("-I")} - {ROOT / "include"}
+    names = [header.relative_to(folder) for folder in folders for header in folder.rglob("*.hpp")]
+    return len(set(names)) < len(names)
 
 
 def joined(units: Sequence[Unit]) -> list[Unit]:
@@ -86,7 +87,7 @@ def joined(units: Sequence[Unit]) -> list[Unit]:
     groups: list[Unit] = []
     for unit in units:
         for group in groups:
-            if len(group.files + unit.files) <= MOST_FILES and not private_headers(group) & private_headers(unit):
+            if len(group.files + unit.files) <= MOST_FILES and not is_ambiguous(group.flags + unit.flags):
                 group.flags = list(dict.fromkeys(group.flags + unit.flags))
                 group.files += unit.files
                 break
@@ -159,7 +160,7 @@ def passes(command: list[str]) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--build", type=Path, default=ROOT / "build/release", help="a build that is configured with tests")
+    parser.add_argument("--build", type=Path, default=ROOT / "build/lint", help="a build that is configured with tests")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("paths", type=Path, nargs="*", default=[ROOT], help="lint only the new files below these")
     options = parser.parse_args()

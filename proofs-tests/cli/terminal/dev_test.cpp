@@ -35,8 +35,8 @@ class Dev {
  public:
   Dev() {
     shell("cp dev " + folder_.path());
-    for (const char* tool :
-         {"bash", "dirname", "nproc", "grep", "mktemp", "cat", "rm", "mkdir", "touch", "seq", "sh"})
+    for (const char* tool : {"bash", "dirname", "nproc", "grep", "mktemp", "flock", "cat", "rm",
+                             "mkdir", "touch", "seq", "sh"})
       shell(fmt::format("mkdir -p {0}/bin && ln -s $(command -v {1}) {0}/bin/{1}", folder_.path(),
                         tool));
     put("id", kUser);

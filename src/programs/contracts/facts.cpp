@@ -33,15 +33,16 @@ bool runs(const lower::Lowered& lowered, const Contracted& source, const jml::No
          });
 }
 
-struct Gap {
+struct ContractGap {
   const jml::NotChecked* what;
   bool is_assumed;  // the entry would have assumed it
 };
 
-std::vector<Gap> gaps_of(const std::vector<Contracted>& sources, const lower::Lowered& lowered) {
+std::vector<ContractGap> gaps_of(const std::vector<Contracted>& sources,
+                                 const lower::Lowered& lowered) {
   const lower::JavaNames& names = lowered.names;
   const std::string entry = shown_method(names.entry_method, names.entry_owner);
-  std::vector<Gap> all;
+  std::vector<ContractGap> all;
   for (const Contracted& source : sources) {
     const bool is_own = std::ranges::count(source.classes, names.entry_owner) > 0;
     for (const jml::NotChecked& n : source.woven.not_checked) {
@@ -120,7 +121,7 @@ void add_invariants(const Contracted& source, const lower::Lowered& lowered,
 
 std::vector<std::string> JavaSubject::not_checked(const lower::Lowered& lowered) const {
   std::vector<std::string> all;
-  for (const Gap& gap : gaps_of(contracted_, lowered))
+  for (const ContractGap& gap : gaps_of(contracted_, lowered))
     if (std::ranges::count(all, gap.what->what) == 0) all.push_back(gap.what->what);
   return all;
 }
@@ -128,7 +129,7 @@ std::vector<std::string> JavaSubject::not_checked(const lower::Lowered& lowered)
 ContractFacts JavaSubject::contract_facts(const lower::Lowered& lowered) const {
   ContractFacts facts;
   if (contracted_.empty()) return facts;
-  for (const Gap& gap : gaps_of(contracted_, lowered))
+  for (const ContractGap& gap : gaps_of(contracted_, lowered))
     if (gap.is_assumed && facts.dropped_assumption.empty())
       facts.dropped_assumption = gap.what->location;
   facts.primitives = primitives_of(lowered);
