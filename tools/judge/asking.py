@@ -46,6 +46,7 @@ class Request:
     selection: tuple[str, ...] = ()
     method: str = ""  # one that the selection includes
     properties: tuple[str, ...] = ()
+    included: str = ""  # the name of the methods that the program's own options select
 
     def arguments(self) -> list[str]:
         return [self.target, *(["-cp", CLASSES] if self.target == CLASS_NAME else []), *self.selection,
@@ -53,6 +54,7 @@ class Request:
 
     def covers(self, failure: Failure) -> bool:
         return ((is_whole(self.target) or not ELSEWHERE.search(failure.owner)) and self.method in ("", failure.name())
+                and self.included in ("", failure.method)
                 and (not self.properties or properties_of(failure) <= set(self.properties)))
 
 

@@ -31,7 +31,8 @@ class CheckSession:
     def judge(self, program: Program, seed: int) -> Judgement:
         self.jvm.begin(program)
         choices = random.Random(f"requests {seed}")
-        whole = self._check(program, Request(random_target(program, choices)))
+        included = program.options[program.options.index("--include") + 1] if "--include" in program.options else ""
+        whole = self._check(program, Request(random_target(program, choices), included=included))
         seen = self.jvm.search(seed, SEQUENCES, whole.facts())
         parts = [self._check(program, one) for one in narrowed(whole.request.target, list(seen.failures), choices)]
         result = Judgement(notes=sorted(f"cannot evaluate the {one}" for one in seen.unevaluated))
