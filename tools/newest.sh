@@ -26,6 +26,8 @@ expect() {
 
 inside ./dev test
 inside build/release/heapsum --version
+z3="$(sed -n 's/.*Z3_FULL_VERSION.*"\(.*\)".*/\1/p' "$folder/env/include/z3_version.h")"
+[[ $(inside build/release/heapsum --version) == *"Z3 $z3"* ]] || { echo "newest: error: the build does not name Z3 $z3" >&2; exit 1; }
 inside javac -version
 rows="$(grep -E '^(lazy|summary),[0-9]+,[0-9]+$' README.md)"
 for row in $rows; do
