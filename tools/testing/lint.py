@@ -109,13 +109,17 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     commands = []
+    old_headers = sorted({ROOT / name for name in git("ls-files", "-z", "*.hpp")} - set(new_files()))
     tests = [chosen.pop(0)] if 0 in chosen else []
     for number, unit in enumerate(tests + joined(list(chosen.values()))):
         source = folder / f"unit_{number}.cpp"
         source.write_text("".join(f'#include "{file}"\n' for file in unit.files))
         # A header may be reached by a path with "..", so the filter has the file's name and not its whole path.
         names = "|".join(re.escape(file.name) for file in unit.files)
-        lines = json.dumps([{"name": file.name} for file in unit.files])
+        # The first entry that fits a file decides, and no old header of the same name has so many lines.
+        left_out = [{"name": str(old.relative_to(ROOT)), "lines": [[10**9, 10**9]]}
+                    for old in old_headers if re.fullmatch(names, old.name)]
+        lines = json.dumps([*left_out, *({"name": file.name} for file in unit.files)])
         commands.append([TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--line-filter={lines}",
                          f"--header-filter=/({names})$", str(source), "--", *unit.flags])
     return commands
