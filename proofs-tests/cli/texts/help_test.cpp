@@ -4,6 +4,8 @@
 
 #include <heapsum/base/lines.hpp>
 
+#include <z3_version.h>
+
 #include "java/java_tools.hpp"
 #include "pages.hpp"
 
@@ -98,8 +100,9 @@ TEST(Version, SaysWhatItIsBuiltWith) {
   const ToolRun run = heapsum({"--version"});
   EXPECT_EQ(run.exit_code, 0);
   EXPECT_TRUE(run.out.starts_with("heapsum ")) << run.out;
-  for (const char* part : {"(Z3 4.", "fmt ", "CLI11 2.", "nlohmann-json 3.", "Boost 1.",
-                           "libzip 1.", "zlib 1.", "libseccomp 2.", "released 20", "built by "})
+  for (const char* part :
+       {"(Z3 " Z3_FULL_VERSION ")", "fmt ", "CLI11 2.", "nlohmann-json 3.", "Boost 1.", "libzip 1.",
+        "zlib 1.", "libseccomp 2.", "released 20", "built by "})
     EXPECT_NE(run.out.find(part), std::string::npos) << part << "\n" << run.out;
   EXPECT_EQ(run.out.find("  "), std::string::npos) << run.out;
 }
