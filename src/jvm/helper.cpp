@@ -3,6 +3,7 @@
 
 #include <array>
 #include <filesystem>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <string_view>
@@ -183,14 +184,8 @@ Result<Helper, std::string> built(const Variant& variant, const std::string& hom
   return Helper{std::move(*classes), variant.options};
 }
 
-}  // namespace
-
-std::string_view reflection_source() { return kReflection; }
-
-Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
-  // With a cold cache, the first of several JVMs compiles for all.
-  static std::mutex one_at_a_time;
-  const std::lock_guard lock(one_at_a_time);
+Result<Helper, std::string> loaded_or_built(const std::string& home,
+                                            const cage::Patience& patience) {
   const Variant by_asm(kByAsm, kProbingByAsm, kBranchingByAsm,
                        {"--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"});
   const Variant by_classfile(kByClassfile, kProbingByClassfile, kBranchingByClassfile, {});
@@ -202,6 +197,22 @@ Result<Helper, std::string> helper_for(const std::string& home, const cage::Pati
         return Helper{std::move(*classes), variant->options};
   if (auto helper = built(by_asm, home, cache, patience)) return helper;
   return built(by_classfile, home, cache, patience);
+}
+
+}  // namespace
+
+std::string_view reflection_source() { return kReflection; }
+
+Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
+  // The first of several JVMs compiles for all, also without a cache. The JDK may be updated under --watch.
+  static std::mutex one_at_a_time;
+  static std::map<std::string, Helper> by_jdk;
+  const std::lock_guard lock(one_at_a_time);
+  const std::string jdk = home + jdk_key(home, "helper");
+  if (const auto known = by_jdk.find(jdk); known != by_jdk.end()) return known->second;
+  auto helper = loaded_or_built(home, patience);
+  if (helper) by_jdk.emplace(jdk, helper.value());
+  return helper;
 }
 
 }  // namespace heapsum::jvm

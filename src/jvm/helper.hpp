@@ -17,7 +17,7 @@ struct Helper {
   std::vector<std::string> options;  // for the JVM that runs it
 };
 
-/// Loads the helper from the cache, or compiles it. Fails with the reason.
+/// Loads the helper from the cache, or compiles it, once in a process. Fails with the reason.
 Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience);
 
 }  // namespace heapsum::jvm

@@ -78,6 +78,21 @@ TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
   EXPECT_EQ(check("/dev/null"), cold);
 }
 
+TEST_F(ReplayHelper, WithoutACacheAllJvmsShareOneCompilation) {
+  folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));
+  const ToolRun run = shell(fmt::format(
+      "cd {} && XDG_CACHE_HOME=/dev/null ASAN_OPTIONS=detect_leaks=0 "
+      "strace --seccomp-bpf -f -s 999 -e trace=execve -o log heapsum check T.java --timeout 0",
+      folder_.path("")));
+  EXPECT_TRUE(says(run, "reproduced on a JVM")) << run.out << run.err;
+  const auto starts = [&](const std::string& pattern) {
+    return std::stoi(shell(fmt::format("grep -c '{}' {}", pattern, folder_.path("log"))).out);
+  };
+  EXPECT_EQ(starts("objectweb.*/Replay.java"), 1);
+  EXPECT_GE(starts(R"("Fuzzer")"), 1);
+  EXPECT_GE(starts(R"("Replay")"), 1);
+}
+
 TEST_F(ReplayHelper, OneJvmServesMethodsAndCallSequencesWithFreshStaticFields) {
   const std::string log = folder_.path("log");
   const std::string jvm = fmt::format(R"(private static int calls;
