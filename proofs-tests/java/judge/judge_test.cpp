@@ -70,6 +70,14 @@ TEST(JvmJudge, AFailureOnAValueThatTheJdkReturnsIsNeverSafe) {
   EXPECT_GE(count_of(run, "JDK methods"), 24);
 }
 
+TEST(JvmJudge, ExpectsNoVerdictOnAFailingConstructorThatIncludeLeavesOut) {
+  HS_NEEDS_JDK();
+  const ToolRun run = run_judge("--binary heapsum --seed 152626659 --programs 1 --shrink 1");
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_GE(count_of(run, "failing methods"), 1);
+  EXPECT_GE(count_of(run, "JDK methods"), 1);
+}
+
 TEST(JvmJudge, FindsTheWrongClaimsOfACheckerThatBelievesEverything) {
   HS_NEEDS_JDK();
   const ToolRun run = run_judge(
