@@ -81,7 +81,7 @@ TEST_F(ReplayHelper, AColdAWarmADamagedAndNoCacheGiveTheSameBytes) {
 TEST_F(ReplayHelper, WithoutACacheAllJvmsShareOneCompilation) {
   folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));
   const ToolRun run = shell(fmt::format(
-      "cd {} && XDG_CACHE_HOME=/dev/null ASAN_OPTIONS=detect_leaks=0 "
+      "cd {} && HEAPSUM_SECOND_OPINION=on XDG_CACHE_HOME=/dev/null ASAN_OPTIONS=detect_leaks=0 "
       "strace --seccomp-bpf -f -s 999 -e trace=execve -o log heapsum check T.java --timeout 0",
       folder_.path("")));
   EXPECT_TRUE(says(run, "reproduced on a JVM")) << run.out << run.err;
