@@ -88,14 +88,25 @@ class Search {
   }
 
   Found solve() {
-    if (by_bits_) {
-      Found found = bits_.solve(question_, nullptr, bounds_);
-      by_bits_ = found.answer != Answer::unknown;
-      if (by_bits_) return found;
-    }
-    if (by_orders_) return sat_.solve(question_, nullptr, bounds_);
-    Found linear = integers_.solve(question_, bounds_);
-    return linear.answer == Answer::unsat ? linear : z3_.solve(question_, bounds_);
+    constexpr unsigned kFirstTurn = 25;
+    if (Found found = solve_by_bits(kFirstTurn); found.answer != Answer::unknown) return found;
+    if (!by_orders_)
+      if (Found linear = integers_.solve(question_, bounds_); linear.answer == Answer::unsat)
+        return linear;
+    if (Found found = solve_by_bits(0); found.answer != Answer::unknown) return found;
+    by_bits_ = false;
+    if (by_orders_)
+      if (Found found = sat_.solve(question_, nullptr, bounds_); found.answer != Answer::unknown)
+        return found;
+    return z3_.solve(question_, bounds_);
+  }
+
+  Found solve_by_bits(unsigned turn) {
+    if (!by_bits_) return {};
+    question_.turn = turn;
+    Found found = bits_.solve(question_, nullptr, bounds_);
+    question_.turn = 0;
+    return found;
   }
 
   /// Is there a value between two ranks (on one side of zero)? If so, takes it.

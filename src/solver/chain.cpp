@@ -43,6 +43,8 @@ class Chain : public Solver {
     table_ = layer.get();
     add(std::move(layer), &Stats::model);
   }
+  /// The layers from the next one on take turns, until the last one has had its last.
+  void begin_turns() { first_of_turn_ = steps_.size(); }
   /// By what a question speaks of it is told who of the layer answered.
   void add_sat(const ChainOptions& options) {
     add(sat_layer(*terms_, options, stats_), &Stats::sat, &Stats::sat_seconds);
@@ -55,13 +57,12 @@ class Chain : public Solver {
     begin(path, goal);
     ++stats_.queries;
     double spent = 0;
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
+    for (std::size_t i = 0;; i = i + 1 < steps_.size() ? i + 1 : first_of_turn_) {
       std::optional<Verdict> verdict = timed(steps_[i], spent);
       if (!verdict) continue;
       record(i, *verdict, spent);
       return std::move(*verdict);
     }
-    HS_CHECK(false);
   }
 
   void about(std::uint32_t place) override { place_ = place; }
@@ -109,6 +110,7 @@ class Chain : public Solver {
     question_.path = &path;
     question_.goal = goal;
     question_.in_doubt = !path.model();
+    question_.turn = 0;
   }
 
   std::optional<Verdict> timed(const Step& step, double& all) {
@@ -177,6 +179,7 @@ class Chain : public Solver {
   Arithmetic arithmetic_;
   Stats stats_;
   std::vector<Step> steps_;
+  std::size_t first_of_turn_ = 0;
   TableLayer* table_ = nullptr;
   Question question_;
   std::uint32_t place_ = 0;
@@ -230,6 +233,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   if (o.sat) chain->add(propagation_layer(terms, o), &Stats::sat, &Stats::sat_seconds);
   if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
+  chain->begin_turns();
   chain->add(limits_layer(o.limits));
   if (o.sat) chain->add_sat(o);
   chain->add_z3(o);

@@ -90,6 +90,11 @@ struct Question {
   std::vector<Unknown> unknowns;              // exactly those of `sent` and `goal`
   std::span<const guard::Formula> conjuncts;  // of the path, all, oldest first
   bool in_doubt = false;  // nobody could say whether the path, or a part, may hold
+  /// The stages that search take turns. This is the effort that each may spend before it hands the query on; 0 stands for all of
+  /// Limits::effort, in a turn that is the last.
+  unsigned turn = 0;
+
+  [[nodiscard]] unsigned effort(unsigned limit) const { return turn != 0 ? turn : limit; }
 };
 
 /// Z3 has ways of its own with those, and takes long.

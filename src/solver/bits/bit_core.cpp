@@ -67,8 +67,7 @@ std::int64_t BitCore::value(Unknown u) {
 Found BitCore::solve(const Question& q, const guard::ModelPtr& near,
                      std::span<const Bound> bounds) {
   constexpr std::size_t kSpareNodes = 300;  // the gates of earlier queries are propagated too
-  constexpr std::uint64_t kAssignmentsOfEffort = 10'000, kMostAssignments = 50'000'000,
-                          kAssignmentsOfGate = 20;
+  constexpr std::uint64_t kAssignmentsOfEffort = 10'000, kAssignmentsOfGate = 20;
   if (!is_about_strings(q) || !collect_nodes(q)) return {guard::Answer::unknown, {}, {}};
   if (!blaster_ || blaster_->nodes() > 3 * nodes_.size() + kSpareNodes)
     blaster_ = std::make_unique<bits::Blaster>(terms_);
@@ -78,9 +77,11 @@ Found BitCore::solve(const Question& q, const guard::ModelPtr& near,
            kAssignmentsOfGate * static_cast<std::uint64_t>(solver.variables());
   };
   const std::uint64_t before = spent();
-  const std::uint64_t most = limits_.effort > 0
-                                 ? std::min(limits_.effort * kAssignmentsOfEffort, kMostAssignments)
-                                 : kMostAssignments;
+  const auto allowed = [&](unsigned effort) {
+    return kAssignmentsOfEffort * (effort > 0 ? std::min(effort, kMostEffort) : kMostEffort);
+  };
+  // Any solver has to build the circuit, so that takes nothing from a turn.
+  const std::uint64_t most = allowed(limits_.effort);
   for (const guard::NodeRef n : nodes_) {
     blaster_->add(n);
     if (spent() - before > most)
@@ -88,8 +89,9 @@ Found BitCore::solve(const Question& q, const guard::ModelPtr& near,
   }
   const std::vector<int> assumed = assumptions(q, bounds), decided = decisions(q, near);
   const Allowance allowance(limits_);
+  const std::uint64_t end = std::min(before + most, spent() + allowed(q.effort(limits_.effort)));
   const Cdcl::Status status =
-      solver.solve(assumed, decided, [&] { return spent() - before > most || allowance.over(); });
+      solver.solve(assumed, decided, [&] { return spent() > end || allowance.over(); });
   Found found{guard::Answer::unknown, {}, {}, spent() - before + nodes_.size()};
   if (status == Cdcl::Status::unsat) found.answer = guard::Answer::unsat;
   if (status != Cdcl::Status::sat) return found;

@@ -16,9 +16,12 @@ namespace heapsum::solver {
 
 class BitCore {
  public:
+  static constexpr unsigned kMostEffort = 5000;
+
   BitCore(const guard::Terms& terms, const Limits& limits) : terms_(terms), limits_(limits) {}
 
-  /// Returns unknown for any other query, and for one that needs more than a part of the effort.
+  /// Returns unknown for a query that needs more than its effort or kMostEffort. For any other kind of query, it does so without
+  /// an assignment.
   Found solve(const Question& q, const guard::ModelPtr& near, std::span<const Bound> bounds = {});
 
  private:

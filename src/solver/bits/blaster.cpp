@@ -61,7 +61,9 @@ void Blaster::add(guard::NodeRef n) {
   if (!n.is_number) return void(formulas_.emplace(n.index, of(terms_.node(n.index))));
   const auto [least, greatest] = terms_.range(terms_.number_term(n.index));
   const std::size_t width = std::max(word_of(least).size(), word_of(greatest).size());
-  Word w = of(terms_.number_node(n.index), width);
+  const std::optional<LinearForm> form = cancelled(terms_, terms_.number_term(n.index));
+  Word w = form ? sum(form->plus, form->constant, width) : of(terms_.number_node(n.index), width);
+  if (form) w = circuit_.difference(w, sum(form->minus, 0, width), width);
   numbers_.emplace(n.index, cut(least >= 0 ? without_sign(std::move(w), width - 1) : w, width));
 }
 
@@ -93,12 +95,29 @@ int Blaster::of(const guard::FormulaNode& n) {
     case Kind::conjunction: return circuit_.both(literal(n.left_child()), literal(n.right_child()));
     case Kind::less: return circuit_.less(word(n.left), word(n.right));
     case Kind::same:
-    case Kind::equal: return circuit_.equal(word(n.left), word(n.right));
+    case Kind::equal: return equation(n.left, n.right);
     case Kind::pick: break;
   }
   const Word& choice = word(Unknown(UnknownKind::choice, n.a));
   const bool is_last = n.b + 1 == terms_.values(guard::ChoiceId(std::size_t{n.a}));
   return is_last ? -circuit_.less(choice, word_of(n.b)) : circuit_.equal(choice, word_of(n.b));
+}
+
+int Blaster::equation(guard::NumberTerm a, guard::NumberTerm b) {
+  const std::optional<LinearForm> form = cancelled(terms_, a, b);
+  if (!form) return circuit_.equal(word(a), word(b));
+  const Word plus = sum(form->plus, form->constant, bits_of(a.width()));
+  return circuit_.equal(plus, sum(form->minus, 0, bits_of(a.width())));
+}
+
+Word Blaster::sum(std::span<const LinearForm::Summand> summands, std::int64_t constant,
+                  std::size_t width) {
+  Word all = cut(word_of(constant), width);
+  for (const auto& [term, factor] : summands)
+    all = circuit_.sum(
+        all, factor == 1 ? word(term) : circuit_.product(word_of(factor), word(term), width),
+        width);
+  return all;
 }
 
 Word Blaster::bitwise(const Word& a, const Word& b, int (Circuit::*gate)(int, int)) {

@@ -2,11 +2,13 @@
 // Translates formulas over integers to one growing circuit. A term gets only as many bits as its range needs.
 #pragma once
 
+#include <span>
 #include <unordered_map>
 
 #include <heapsum/guard/walk.hpp>
 
 #include "bits/circuit.hpp"
+#include "linear_form.hpp"
 #include "question.hpp"
 
 namespace heapsum::solver::bits {
@@ -30,6 +32,8 @@ class Blaster {
   [[nodiscard]] Word word(guard::NumberTerm t) const;
   int of(const guard::FormulaNode& n);
   Word of(const guard::NumberNode& n, std::size_t width);
+  int equation(guard::NumberTerm a, guard::NumberTerm b);
+  Word sum(std::span<const LinearForm::Summand> summands, std::int64_t constant, std::size_t width);
   Word bitwise(const Word& a, const Word& b, int (Circuit::*gate)(int, int));
 
   const guard::Terms& terms_;

@@ -23,12 +23,13 @@ constexpr std::size_t kMostNodes = 200'000, kMostAnswers = 20'000;
 constexpr std::size_t kMostIntegerNodes = 2000;  // larger sets have lookup tables
 constexpr std::size_t kMostEvaluations =
     3'000'000;  // of nodes: about the time of a hard bit-vector query
-constexpr std::size_t kLargestCoreToShrink = 12;
+constexpr std::size_t kLargestCoreToShrink = 12, kMostNodesToEnumerateFirst = 128;
 
 }  // namespace
 
 PartTable::PartTable(const Limits& limits, Stats& stats)
     : stats_(&stats.of_parts),
+      counted_work_(&stats.counted_work),
       supports_(terms_),
       arithmetic_(terms_),
       evaluator_(terms_),
@@ -47,7 +48,8 @@ const std::vector<Unknown>& PartTable::unknowns(Formula f) {
   return known->second;
 }
 
-const PartAnswer& PartTable::ask(std::span<const Formula> formulas, const ModelPtr& base) {
+const PartAnswer& PartTable::ask(std::span<const Formula> formulas, const ModelPtr& base,
+                                 unsigned turn) {
   Key key;
   for (const Formula f : formulas) key.push_back(f.code());
   std::ranges::sort(key);
@@ -56,25 +58,30 @@ const PartAnswer& PartTable::ask(std::span<const Formula> formulas, const ModelP
   std::vector<Formula> sorted;
   for (const std::uint32_t code : key) sorted.push_back(Formula::from_code(code));
   const auto begin = std::chrono::steady_clock::now();
-  PartAnswer found = answer(sorted, base);
+  PartAnswer found = answer(sorted, base, turn);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
   stats_->seconds += spent.count();
   if (found.answer == Answer::unknown) return open_ = std::move(found);
   return known_.emplace(std::move(key), std::move(found)).first->second;
 }
 
-PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& base) {
+PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& base,
+                             unsigned turn) {
   Question q;
   q.goal = guard::yes();
   q.sent.assign(formulas.begin(), formulas.end());
   q.in_doubt = !base;
+  q.turn = turn;
   q.unknowns = supports_.unknowns(q.sent, guard::yes());
   PartAnswer a;
   if (base && fits(q, base, a)) {
     ++stats_->guessed;
     return a;
   }
-  if (enumerate(q, base, a)) {
+  // Enumeration can evaluate the formulas 65 536 times, so on large ones the quicker stages come first.
+  const std::size_t nodes = nodes_of(q.sent);
+  const bool is_small = nodes <= kMostNodesToEnumerateFirst;
+  if (is_small && enumerate(q, base, a)) {
     ++stats_->enumerated;
     return a;
   }
@@ -86,9 +93,12 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->guessed;
     return a;
   }
-  const std::size_t nodes = nodes_of(q.sent);
   if (nodes <= kMostIntegerNodes && solve_in_integers(q, a)) {
     ++stats_->integers;
+    return a;
+  }
+  if (!is_small && enumerate(q, base, a)) {
+    ++stats_->enumerated;
     return a;
   }
   if (solve_in_ranges(q, kMostEvaluations / (nodes + 1), a)) {
@@ -98,7 +108,11 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
   const Found found = z3_.solve_apart(q, a.core);
   a.answer = found.answer;
   a.reason = found.reason;
-  ++(a.answer == Answer::unknown ? stats_->unknown : stats_->z3);
+  if (a.answer == Answer::unknown && turn != 0) {
+    *counted_work_ += work_of_lost_turn(turn);
+  } else {
+    ++(a.answer == Answer::unknown ? stats_->unknown : stats_->z3);
+  }
   return found.answer != Answer::sat || fits(q, model_of(q.unknowns, found.values), a)
              ? a
              : PartAnswer{};

@@ -43,11 +43,13 @@ class PartTable {
   [[nodiscard]] bool is_full() const;
   const std::vector<Unknown>& unknowns(guard::Formula f);
   bool has_arithmetic(guard::Formula f) { return arithmetic_.needed(f) != Reasoning::orders; }
-  /// Until the next question. `base`, the model of the path, is guessed first.
-  const PartAnswer& ask(std::span<const guard::Formula> formulas, const guard::ModelPtr& base);
+  /// Until the next question. `base`, the model of the path, is guessed first. `turn` is that of Question, for Z3.
+  const PartAnswer& ask(std::span<const guard::Formula> formulas, const guard::ModelPtr& base,
+                        unsigned turn = 0);
 
  private:
-  PartAnswer answer(std::span<const guard::Formula> formulas, const guard::ModelPtr& base);
+  PartAnswer answer(std::span<const guard::Formula> formulas, const guard::ModelPtr& base,
+                    unsigned turn);
   bool guess(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool enumerate(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
@@ -58,6 +60,7 @@ class PartTable {
 
   guard::Terms terms_;
   PartStats* stats_;
+  std::uint64_t* counted_work_;
   Supports supports_;
   Arithmetic arithmetic_;
   guard::Evaluator evaluator_;

@@ -25,7 +25,7 @@ constexpr std::uint32_t kMostRounds = 256;
 Parts::Parts(const guard::Terms& terms, const Limits& limits, Stats& stats)
     : terms_(&terms), limits_(limits), stats_(&stats) {}
 
-void Parts::begin(const Question& q, const guard::ModelPtr& base) {
+void Parts::begin(const Question& q, const guard::ModelPtr& base, unsigned turn_of_z3) {
   if (!table_ || table_->is_full()) {
     table_ = std::make_unique<PartTable>(limits_, *stats_);
     reasons_ = std::make_unique<Reasons>(*terms_, table_->terms());
@@ -33,14 +33,24 @@ void Parts::begin(const Question& q, const guard::ModelPtr& base) {
   question_ = &q;
   base_ = base;
   rounds_ = 0;
-  gave_up_ = met_too_much_work_ = false;
+  turn_of_z3_ = turn_of_z3;
+  effort_before_ = effort_so_far();
+  gave_up_ = met_too_much_work_ = wants_another_turn_ = false;
+}
+
+/// An estimate from the stages that have answered.
+std::uint64_t Parts::effort_so_far() const {
+  const PartStats& by = stats_->of_parts;
+  return by.guessed / 4 + by.enumerated + 2 * by.integers + 6 * (by.ranges + by.z3);
 }
 
 std::span<const int> Parts::refute(const Proposal& proposal) {
   conflict_.clear();
   values_.clear();
   const auto reasons = reasons_->of(*question_, proposal);
-  gave_up_ = !reasons || ++rounds_ > kMostRounds;
+  // The first proposal is always looked at, since its sets may be many and easy.
+  wants_another_turn_ = question_->turn != 0 && effort_so_far() - effort_before_ > question_->turn;
+  gave_up_ = !reasons || ++rounds_ > kMostRounds || wants_another_turn_;
   if (gave_up_) return {};
   for (const Reason& r : *reasons) {
     if (!r.residual.is_false()) continue;
@@ -82,7 +92,7 @@ std::vector<std::vector<const Reason*>> Parts::parts_of(const std::vector<Reason
 bool Parts::refute_part(std::span<const Reason* const> part, const Proposal& proposal) {
   std::vector<Formula> formulas;
   for (const Reason* r : part) formulas.push_back(r->residual);
-  const PartAnswer& answer = table_->ask(formulas, base_);
+  const PartAnswer& answer = table_->ask(formulas, base_, turn_of_z3_);
   gave_up_ = answer.answer == Answer::unknown;
   met_too_much_work_ = gave_up_ && answer.reason == Allowance::kTooMuchWork;
   if (answer.answer == Answer::sat)

@@ -29,19 +29,22 @@ class Parts {
  public:
   Parts(const guard::Terms& terms, const Limits& limits, Stats& stats);
 
-  /// The next proposals are for this question.
-  void begin(const Question& q, const guard::ModelPtr& base);
+  /// The next proposals are for this question. A set that only Z3 can decide gets `turn_of_z3`, as in Question.
+  void begin(const Question& q, const guard::ModelPtr& base, unsigned turn_of_z3 = 0);
   /// Literals that are true in the proposal and cannot be so together. None where all numbers have values
   /// under which the question is true, or where it gives up.
   std::span<const int> refute(const Proposal& proposal);
   /// A part that nobody can answer, or too many rounds: the proposal is open.
   [[nodiscard]] bool gave_up() const { return gave_up_; }
+  /// It gave up only because its turn was over. What it has learnt stays.
+  [[nodiscard]] bool wants_another_turn() const { return wants_another_turn_; }
   /// So it was a part: whoever is asked the whole question has more to do.
   [[nodiscard]] bool met_too_much_work() const { return met_too_much_work_; }
   /// Of the proposal that was not refuted: what a part gave the number.
   [[nodiscard]] std::optional<std::int64_t> value(Unknown u) const;
 
  private:
+  [[nodiscard]] std::uint64_t effort_so_far() const;
   bool refute_part(std::span<const Reason* const> part, const Proposal& proposal);
   std::vector<std::vector<const Reason*>> parts_of(const std::vector<Reason>& reasons);
   void contradict(std::span<const Reason* const> core, const Proposal& proposal);
@@ -55,7 +58,9 @@ class Parts {
   const Question* question_ = nullptr;
   guard::ModelPtr base_;
   std::uint32_t rounds_ = 0;
-  bool gave_up_ = false, met_too_much_work_ = false;
+  unsigned turn_of_z3_ = 0;
+  std::uint64_t effort_before_ = 0;
+  bool gave_up_ = false, met_too_much_work_ = false, wants_another_turn_ = false;
   std::vector<int> conflict_;
   std::map<Unknown, std::int64_t> values_;
 };

@@ -2,6 +2,8 @@
 // Operands before operations, with a stack of its own; of cases only the one that is proposed.
 #include "parts/residuals.hpp"
 
+#include "linear_form.hpp"
+
 namespace heapsum::solver {
 
 using guard::Formula;
@@ -41,7 +43,8 @@ bool Residuals::is_of_table(const guard::NumberNode& n) const {
 
 Formula Residuals::made(FormulaKind kind, NumberTerm left, NumberTerm right) {
   if (kind == FormulaKind::less) return own_->less(left, right);
-  return kind == FormulaKind::same ? own_->same(left, right) : own_->equal(left, right);
+  return kind == FormulaKind::same ? own_->same(left, right)
+                                   : normalized_equation(*own_, left, right);
 }
 
 NumberTerm Residuals::of(NumberTerm t, const Proposal& proposal, std::vector<Formula>& conditions) {
@@ -106,7 +109,7 @@ NumberTerm Residuals::made(const guard::NumberNode& n) {
   }
   if (n.kind == NumberKind::convert) return own_->convert(part(n.left), n.type);
   if (operation(n.kind).form == guard::NumberForm::unary) return own_->apply(n.kind, part(n.left));
-  return own_->apply(n.kind, part(n.left), part(n.right));
+  return normalized(*own_, own_->apply(n.kind, part(n.left), part(n.right)));
 }
 
 }  // namespace heapsum::solver

@@ -46,13 +46,6 @@ Encoding::Encoding(const guard::Terms& terms, Reasoning reasoning)
   solver_.clause({kTrue});
 }
 
-int Encoding::literal(Formula f) {
-  if (f.is_constant()) return f.is_true() ? kTrue : -kTrue;
-  if (literals_.size() < terms_->size()) literals_.resize(terms_->size());
-  if (literals_[f.node()] == 0) run({.node = f.node()});
-  return f.negated() ? -literals_[f.node()] : literals_[f.node()];
-}
-
 int Encoding::known(Formula f) const {
   if (f.is_constant()) return f.is_true() ? kTrue : -kTrue;
   const int literal = f.node() < literals_.size() ? literals_[f.node()] : 0;
@@ -63,9 +56,12 @@ int Encoding::at_most(DifferenceGraph::Node symbol, std::int64_t most) {
   return orders_.at_most(solver_, symbol, DifferenceGraph::kZero, most, kTrue);
 }
 
-void Encoding::run(const Task& root) {
-  stack_.push_back(root);
-  while (!stack_.empty()) {
+bool Encoding::add(Formula f, const std::function<bool()>& stop) {
+  constexpr std::size_t kStepsBetweenLooks = 1024;
+  if (literals_.size() < terms_->size()) literals_.resize(terms_->size());
+  need(f);
+  for (std::size_t steps = 1; !stack_.empty(); ++steps) {
+    if (steps % kStepsBetweenLooks == 0 && stop()) return false;
     const Task t = stack_.back();
     if (!done(t)) {
       const std::size_t before = stack_.size();
@@ -75,6 +71,7 @@ void Encoding::run(const Task& root) {
     }
     stack_.pop_back();
   }
+  return true;
 }
 
 bool Encoding::done(const Task& t) const {
@@ -151,7 +148,7 @@ int Encoding::gate() {
   std::vector<int>& inputs = gate_;
   inputs.clear();
   for (const Formula input : inputs_) {
-    const int l = literal(input);
+    const int l = known(input);
     if (l == kTrue || std::ranges::find(inputs, l) != inputs.end()) continue;
     if (l == -kTrue || std::ranges::find(inputs, -l) != inputs.end()) return -kTrue;
     inputs.push_back(l);
@@ -246,7 +243,7 @@ int Encoding::compare(const Task& t) {
   if (const auto parts = split(t)) {
     const int yes = comparisons_.at(parts->yes), no = comparisons_.at(parts->no);
     const int condition =
-        parts->overflow ? comparisons_.at(*parts->overflow) : literal(parts->condition);
+        parts->overflow ? comparisons_.at(*parts->overflow) : known(parts->condition);
     return if_then_else(condition, yes, no);
   }
   if (t.kind == Kind::less) return less(t, false);

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -44,8 +45,11 @@ class Encoding {
   [[nodiscard]] const std::vector<Truth>& truths() const { return truths_; }
   [[nodiscard]] bool holds(int literal) const { return solver_.holds(literal); }
 
-  /// Encodes it, if it is not yet.
-  int literal(guard::Formula f);
+  /// Encodes it, if it is not yet. A comparison of two terms with n cases each has n² parts, so `stop` is asked now and then. If
+  /// that ends it, the result is false, and the encoding is of no further use.
+  bool add(guard::Formula f, const std::function<bool()>& stop);
+  /// How many comparisons were encoded, as formulas or as their parts.
+  [[nodiscard]] std::size_t comparisons() const { return comparisons_.size(); }
   /// Its literal; 0 where it has none.
   [[nodiscard]] int known(guard::Formula f) const;
   int pick(guard::ChoiceId c, std::uint32_t value);
@@ -85,7 +89,6 @@ class Encoding {
     std::size_t operator()(const Task& t) const;
   };
 
-  void run(const Task& root);
   [[nodiscard]] bool done(const Task& t) const;
   void need(const Task& t);
   void need(guard::Formula f);

@@ -21,6 +21,8 @@ constexpr std::int64_t kRoomToGrow = 4'000;  // variables beyond those of the fi
 constexpr std::int64_t kGrowth = 2;          // one more for so many of those
 constexpr unsigned kEffortOfLook = 5;        // what is done between two looks
 constexpr unsigned kMostLooksWithObjections = 8;  // then it is time to ask somebody else
+constexpr std::size_t kComparisonsOfEffort = 1000, kMostComparisons = 500'000;
+constexpr std::uint64_t kAssignmentsOfComparison = 25;
 
 }  // namespace
 
@@ -31,38 +33,54 @@ SatCore::SatCore(const guard::Terms& terms, const Limits& limits, Reasoning reas
       encoding_(std::make_unique<Encoding>(terms, reasoning)),
       of_base_(terms) {}
 
-void SatCore::assume(const Question& q) {
+/// Returns false if the query needs more comparisons than its effort allows.
+bool SatCore::assume(const Question& q, std::uint64_t& assignments) {
   if (encoding_->solver().variables() > needed_ + needed_ / kGrowth + kRoomToGrow) {
     encoding_ = std::make_unique<Encoding>(*terms_, reasoning_);
     needed_ = 0;
   }
+  const std::size_t effort = q.effort(limits_.effort), before = encoding_->comparisons();
+  const std::size_t most =
+      effort > 0 ? std::min(effort * kComparisonsOfEffort, kMostComparisons) : kMostComparisons;
+  const Allowance allowance(limits_);
+  const std::function<bool()> stop = [&] {
+    return encoding_->comparisons() - before > most || allowance.over();
+  };
   assumptions_.clear();
-  for (const Formula f : q.conjuncts) assumptions_.push_back(encoding_->literal(f));
-  const int goal = encoding_->literal(q.goal);
-  if (needed_ == 0) needed_ = encoding_->solver().variables();
-  assumptions_.push_back(goal);
+  const auto encodes = [&](Formula f) {
+    if (encoding_->known(f) == 0 && !encoding_->add(f, stop)) return false;
+    assumptions_.push_back(encoding_->known(f));
+    return true;
+  };
+  const bool is_whole = std::ranges::all_of(q.conjuncts, encodes) && encodes(q.goal);
+  assignments = kAssignmentsOfComparison * (encoding_->comparisons() - before);
+  if (!is_whole) encoding_ = std::make_unique<Encoding>(*terms_, reasoning_);
+  if (!is_whole || needed_ == 0) needed_ = is_whole ? encoding_->solver().variables() : 0;
+  return is_whole;
 }
 
 Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bound> bounds,
                      const Objection& objection) {
-  assume(q);
+  const Allowance allowance(limits_);
+  std::uint64_t made = 0;
+  if (!assume(q, made)) return {guard::Answer::unknown, {}, allowance.reason(), made};
   for (const Bound& b : bounds) assume(b);
   const ModelPtr known = base ? base : std::make_shared<const guard::Model>();
   order_inputs(q, known);
   order_atoms(q, known);
 
-  const Allowance allowance(limits_);
+  const unsigned effort = q.effort(limits_.effort);
   unsigned looks = 0;
   const auto stop = [&] {
     ++looks;
-    const bool all_done = limits_.effort > 0 && looks > limits_.effort / kEffortOfLook;
+    const bool all_done = effort > 0 && looks > effort / kEffortOfLook;
     return all_done || (objection && looks > kMostLooksWithObjections) || allowance.over();
   };
   Cdcl::Objection of_proposal;
   if (objection) of_proposal = [&] { return objection(*encoding_); };
   const std::uint64_t before = encoding_->solver().assignments();
   const Cdcl::Status status = encoding_->solver().solve(assumptions_, decided_, stop, of_proposal);
-  const std::uint64_t made = encoding_->solver().assignments() - before;
+  made += encoding_->solver().assignments() - before;
   if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}, made};
   if (status == Cdcl::Status::stopped)
     return {guard::Answer::unknown, {}, allowance.reason(), made};

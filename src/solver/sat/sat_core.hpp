@@ -36,7 +36,7 @@ struct Found {
   guard::Answer answer = guard::Answer::unknown;
   std::vector<std::int64_t> values;
   std::string reason;
-  std::uint64_t assignments = 0;  // that the SAT core made
+  std::uint64_t assignments = 0;  // that the SAT core made, or could have made while it encoded
 };
 
 class SatCore {
@@ -54,7 +54,7 @@ class SatCore {
               const Objection& objection = {});
 
  private:
-  void assume(const Question& q);
+  bool assume(const Question& q, std::uint64_t& assignments);
   void assume(const Bound& b);
   void assume_choice(const Bound& b);
   void order_inputs(const Question& q, const guard::ModelPtr& base);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The sat layer. Without arithmetic the core's answer is the answer. With it its unsat still is, and its
 // sat is a proposal, of which the parts that speak of numbers are asked one by one (parts/parts.hpp).
+//
+// No stage is the best on all queries, so the bits, the core and Z3 take turns of growing length (docs/decisions/0023).
 #include <algorithm>
 #include <utility>
 
@@ -32,44 +34,82 @@ class SatLayer : public Layer {
   }
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    Found found = bits_ ? bits_->solve(q, q.path->model()) : Found{guard::Answer::unknown, {}, {}};
-    count(found);
-    if (found.answer == guard::Answer::unknown) {
-      const Reasoning needed = arithmetic_.needed(q);
-      if (needed == Reasoning::arithmetic) return answer_by_parts(q);
-      found = (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
-      count(found);
-    }
-    if (found.answer == guard::Answer::unsat) return unsat_verdict();
-    if (found.answer == guard::Answer::unknown) return unknown_verdict(found.reason);
-    guard::ModelPtr model = extended(q, found.values);
-    HS_DCHECK(satisfies(model, q));
-    return sat_verdict(std::move(model));
+    const bool is_first = q.turn == 0;
+    const unsigned turn = is_first ? first_turn_ : kGrowth * q.turn;
+    q.turn = turn <= longest_turn(q) ? turn : 0;
+    if (is_first) bits_go_on_ = bits_.has_value();
+    const Found of_bits = bits_go_on_ ? bits_->solve(q, q.path->model()) : Found{};
+    count(of_bits);
+    if (of_bits.answer != guard::Answer::unknown) return won(turn), verdict_of(q, of_bits);
+    if (is_first) is_for_bits_ = of_bits.assignments > 0;
+    bits_go_on_ = is_for_bits_ && q.turn != 0 && turn < BitCore::kMostEffort;
+    const Reasoning needed = arithmetic_.needed(q);
+    std::optional<guard::Verdict> verdict =
+        needed == Reasoning::arithmetic ? answer_by_parts(q) : answer_by_orders(q, needed);
+    if (verdict) is_for_bits_ ? lost() : won(turn);
+    return verdict;
   }
 
+  void told(const Question&, const guard::Verdict&) override { lost(); }
+
  private:
+  static constexpr unsigned kShortestTurn = 25, kLongestTurn = 100'000'000, kGrowth = 4;
+  static constexpr unsigned kLongestTurnOfProposals = 400;
+
+  /// After it comes the last turn, which has the whole effort.
+  [[nodiscard]] unsigned longest_turn(const Question& q) const {
+    if (limits_.effort == 0) return kLongestTurn;
+    return limits_.effort / (q.in_doubt ? 8 * kGrowth : kGrowth);
+  }
+
+  /// The first turn is as long as the first stage has lately needed. So where that is the best, the others waste few turns.
+  void won(unsigned turn) { first_turn_ = std::min(turn, BitCore::kMostEffort / kGrowth); }
+  void lost() { first_turn_ = std::max(first_turn_ / kGrowth, kShortestTurn); }
+
   /// The work counter has a flat rate for each search, which covers the short ones.
   void count(const Found& found) {
     constexpr std::uint64_t kAssignmentsOfUnit = 50, kCovered = 4000;
     *counted_work_ += (std::max(found.assignments, kCovered) - kCovered) / kAssignmentsOfUnit;
   }
 
+  guard::Verdict verdict_of(const Question& q, const Found& found) {
+    if (found.answer == guard::Answer::unsat) return unsat_verdict();
+    guard::ModelPtr model = extended(q, found.values);
+    HS_DCHECK(satisfies(model, q));
+    return sat_verdict(std::move(model));
+  }
+
+  std::optional<guard::Verdict> answer_by_orders(Question& q, Reasoning needed) {
+    const Found found =
+        (needed == Reasoning::orders ? core_ : of_differences_).solve(q, q.path->model());
+    count(found);
+    if (found.answer != guard::Answer::unknown) return verdict_of(q, found);
+    q.in_doubt |= q.turn == 0;  // the last turn of Z3 is a short one
+    return std::nullopt;
+  }
+
+  /// A set that goes to Z3 is easier than the whole query, so only the bits may cut its turn short.
   std::optional<guard::Verdict> answer_by_parts(Question& q) {
-    parts_.begin(q, q.path->model());
+    parts_.begin(q, q.path->model(), bits_go_on_ ? q.turn : 0);
     const auto objection = [&](const Encoding& encoding) {
       return parts_.refute(Proposal(*terms_, encoding));
     };
     Found found = core_.solve(q, q.path->model(), {}, objection);
     count(found);
     if (found.answer == guard::Answer::unsat) return unsat_verdict();
+    if (found.answer == guard::Answer::sat && !parts_.gave_up()) {
+      for (std::size_t i = 0; i < found.values.size(); ++i)
+        found.values[i] = parts_.value(q.unknowns[i]).value_or(found.values[i]);
+      if (guard::ModelPtr model = extended(q, found.values); satisfies(model, q))
+        return sat_verdict(std::move(model));
+    }
+    if (bits_go_on_ || parts_.wants_another_turn()) return std::nullopt;
+    if (found.answer == guard::Answer::unknown && q.turn != 0 && q.turn < kLongestTurnOfProposals)
+      return std::nullopt;
+    q.turn = 0;
     if (parts_.met_too_much_work() && std::exchange(q.in_doubt, true))
       return unknown_verdict(Allowance(limits_).reason());
-    if (found.answer == guard::Answer::unknown || parts_.gave_up()) return std::nullopt;
-    for (std::size_t i = 0; i < found.values.size(); ++i)
-      found.values[i] = parts_.value(q.unknowns[i]).value_or(found.values[i]);
-    guard::ModelPtr model = extended(q, found.values);
-    if (!satisfies(model, q)) return std::nullopt;
-    return sat_verdict(std::move(model));
+    return std::nullopt;
   }
 
   bool satisfies(const guard::ModelPtr& model, const Question& q) {
@@ -86,6 +126,8 @@ class SatLayer : public Layer {
   guard::Evaluator evaluator_;
   const guard::Terms* terms_;
   std::uint64_t* counted_work_;
+  unsigned first_turn_ = kShortestTurn;
+  bool is_for_bits_ = false, bits_go_on_ = false;  // of this query
 };
 
 }  // namespace

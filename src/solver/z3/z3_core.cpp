@@ -295,6 +295,7 @@ std::unique_ptr<Z3Core::Session> Z3Core::new_session(SharedContext* shared) cons
 }
 
 unsigned Z3Core::effort(const Question& q) const {
+  if (q.turn != 0) return q.turn;
   return q.in_doubt ? part_of(limits_.effort, kPartInDoubt) : limits_.effort;
 }
 

@@ -19,6 +19,9 @@
 
 namespace heapsum::solver {
 
+/// The counted work of a turn in which Z3 has found no answer.
+constexpr std::uint64_t work_of_lost_turn(unsigned effort) { return 500 * std::uint64_t{effort}; }
+
 class Z3Core {
  public:
   /// The work of the answered queries with floats or large circuits is added to `counted_work`, as in Stats.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The last layer of the solver chain: Z3 answers the queries that no other layer has answered.
+// The last layer of the solver chain: Z3 answers the queries that no other layer has answered, and has the last turn.
 #include <optional>
 #include <utility>
 
@@ -13,10 +13,14 @@ namespace {
 class Z3Layer : public Layer {
  public:
   Z3Layer(const guard::Terms& terms, const Limits& limits, Stats& stats)
-      : core_(terms, limits, &stats.counted_work) {}
+      : core_(terms, limits, &stats.counted_work), stats_(stats) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     Found found = core_.solve(q);
+    if (found.answer == guard::Answer::unknown && q.turn != 0) {
+      stats_.counted_work += work_of_lost_turn(q.turn);
+      return std::nullopt;
+    }
     switch (found.answer) {
       case guard::Answer::sat: return sat_verdict(extended(q, found.values));
       case guard::Answer::unsat: return unsat_verdict();
@@ -27,6 +31,7 @@ class Z3Layer : public Layer {
 
  private:
   Z3Core core_;
+  Stats& stats_;
 };
 
 }  // namespace
