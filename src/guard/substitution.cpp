@@ -39,6 +39,7 @@ void Substitution::run() {
     if (stack_.size() > waiting) continue;
     stack_.pop_back();
     ++work_;
+    if (observer_) observer_(n);
   }
 }
 

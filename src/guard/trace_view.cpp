@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/guard/trace/view.hpp>
 
+#include <algorithm>
+
 #include <heapsum/base/match.hpp>
 
 namespace heapsum::guard {
@@ -82,20 +84,40 @@ SymbolMask TraceView::collect_symbols(NodeRef root) {
 void TraceView::push(const TraceLink& link) {
   links.push_back(&link);
   sizes_.push_back(
-      {static_cast<std::uint32_t>(changes.size()), static_cast<std::uint32_t>(visited_.size())});
+      {static_cast<std::uint32_t>(changes.size()), static_cast<std::uint32_t>(tests.size())});
   std::visit([this](const auto& entry) { this->add(entry); }, link.entry);
+}
+
+TraceView::Change& TraceView::add_change(Change::Form form, Fact fact) {
+  return changes.emplace_back(Change{form, fact, static_cast<std::uint32_t>(tests.size())});
+}
+
+void TraceView::add_read(const Place& place, const Content& value) {
+  Log& of_field = log(place.access->field);
+  of_field.reads.push_back({place, value, term_count(), static_cast<WriteId>(writes.size())});
+  if (of_field.last() <= place.after) return;
+  Change& miss = add_change(Change::Form::miss, {.a = place.base});
+  miss.from = of_field.last();
+  miss.last = place.after;
 }
 
 void TraceView::add(const Term& t) {
   const TermId id = term_count();
+  const Access* access = t.place.access;
+  if (t.form == Term::Form::read) add_read(t.place, id);
+  // The base equals a fresh term that is no later than itself.
+  const std::uint32_t depth = access != nullptr ? of_term[t.place.base].deepest + access->step : 0;
+  of_term.push_back({static_cast<std::uint32_t>(tests.size()),
+                     of_term.empty() ? 0 : std::max(depth, of_term.back().deepest)});
   terms.push_back(t);
   marks.push_back(kAbsent);
-  changes.push_back({Change::Form::term, {.a = id}});
-  const Access* access = t.place.access;
+  add_change(Change::Form::term, {.a = id});
   if (access != nullptr && (access->is_exclusive || access->by_holder.size() > 1))
     restricted.push_back(id);
-  if (t.form == Term::Form::read) log(access->field).reads.push_back({t.place, id, id});
-  if (t.form == Term::Form::select) selects.push_back(id);
+  if (t.form == Term::Form::select) {
+    selects.push_back(id);
+    tests.push_back({yes(), id, ++serial_});
+  }
   if (t.form != Term::Form::object) return;
   objects.push_back(id);
   if (t.label >= by_label_.size()) by_label_.resize(t.label + 1, kAbsent);
@@ -103,6 +125,9 @@ void TraceView::add(const Term& t) {
 }
 
 void TraceView::add(const Write& w) {
+  const TermId earlier =
+      w.place.after != kAtEntry ? of_write[w.place.after - 1].newest_base : kNullTerm;
+  of_write.push_back({std::max(earlier, w.place.base), ++serial_});
   writes.push_back(&w);
   log(w.place.access->field).writes.push_back(static_cast<WriteId>(writes.size()));
   mark(w.place.base);
@@ -110,8 +135,7 @@ void TraceView::add(const Write& w) {
 
 void TraceView::add(const Symbol& s) {
   symbols_like(s).push_back(&s);
-  if (s.form == Symbol::Form::read)
-    log(s.place.access->field).reads.push_back({s.place, s.value, term_count()});
+  if (s.form == Symbol::Form::read) add_read(s.place, s.value);
   if (s.form == Symbol::Form::atom && s.fact.form == Fact::Form::same && marks[s.fact.a] == kAbsent)
     mark(s.fact.b);
 }
@@ -119,41 +143,27 @@ void TraceView::add(const Symbol& s) {
 void TraceView::add(const Literal& l) {
   if (const auto fact = fact_of(l.formula)) return add(*fact);
   // The other tests imply it. A loop around a cycle would otherwise pay for all its iterations in each query.
-  if (l.role == Literal::Role::forced) return;
-  tests.push_back({l.formula, symbols_of(l.formula)});
-  post_order(
-      formulas_, {false, l.formula.node()}, stack_,
-      [&](NodeRef n) -> bool { return is_visited(n); },
-      [&](NodeRef n) {
-        is_visited(n) = true;
-        visited_.push_back(n);
-        const Symbol* symbol = symbol_at(n);
-        if (symbol != nullptr && symbol->form != Symbol::Form::parameter)
-          tested.push_back({symbol, symbols_of(n)});
-      });
+  if (l.role != Literal::Role::forced) tests.push_back({l.formula, kNullTerm, ++serial_});
 }
 
 void TraceView::mark(TermId t) {
   if (t == kNullTerm || marks[t] != kAbsent) return;
   marks[t] = static_cast<std::uint32_t>(marked.size());
   marked.push_back(t);
-  changes.push_back({Change::Form::mark, {.a = t}});
+  add_change(Change::Form::mark, {.a = t});
 }
 
 void TraceView::pop() {
-  const bool has_changes = changes.size() > sizes_.back().changes;
   for (; changes.size() > sizes_.back().changes; changes.pop_back()) {
     if (changes.back().form != Change::Form::mark) continue;
     marks[marked.back()] = kAbsent;
     marked.pop_back();
   }
-  for (; visited_.size() > sizes_.back().visited; visited_.pop_back()) {
-    is_visited(visited_.back()) = false;
-    if (!tested.empty() && tested.back().symbol == symbol_at(visited_.back())) tested.pop_back();
-  }
+  tests.resize(sizes_.back().tests);
   std::visit(match{[&](const Term&) { remove_term(); },
                    [&](const Write& w) {
                      writes.pop_back();
+                     of_write.pop_back();
                      logs_[w.place.access->field].writes.pop_back();
                    },
                    [&](const Symbol& s) {
@@ -161,10 +171,7 @@ void TraceView::pop() {
                      if (s.form == Symbol::Form::read)
                        logs_[s.place.access->field].reads.pop_back();
                    },
-                   [&](const Literal& l) {
-                     if (!has_changes && l.role != Literal::Role::forced) tests.pop_back();
-                   },
-                   [](const Fact&) {}, [](const Element&) {}},
+                   [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}},
              links.back()->entry);
   links.pop_back();
   sizes_.pop_back();
@@ -175,6 +182,7 @@ void TraceView::remove_term() {
   if (t.form == Term::Form::read) logs_[t.place.access->field].reads.pop_back();
   if (t.form == Term::Form::object) by_label_[t.label] = kAbsent;
   terms.pop_back();
+  of_term.pop_back();
   marks.pop_back();
   for (std::vector<TermId>* index : {&objects, &selects, &restricted})
     if (!index->empty() && index->back() == term_count()) index->pop_back();
@@ -182,12 +190,6 @@ void TraceView::remove_term() {
 
 std::vector<const Symbol*>& TraceView::symbols_like(const Symbol& s) {
   return std::holds_alternative<Formula>(s.value) ? bools : numbers;
-}
-
-std::vector<bool>::reference TraceView::is_visited(NodeRef n) {
-  const std::size_t at = 2 * std::size_t{n.index} + (n.is_number ? 1 : 0);
-  if (at >= is_visited_.size()) is_visited_.resize(2 * at + 1);
-  return is_visited_[at];
 }
 
 }  // namespace heapsum::guard

@@ -15,6 +15,8 @@ Stats added(Stats a, const Stats& b, int times) {
         &Stats::parts, &Stats::z3, &Stats::unknown, &Stats::glances, &Stats::counted_work,
         &Stats::closure, &Stats::cases, &Stats::search, &Stats::relaxation})
     a.*c += more * (b.*c);
+  for (std::size_t kind = 0; kind < a.splits.size(); ++kind)
+    a.splits[kind] += more * b.splits[kind];
   using PartCounter = std::uint64_t PartStats::*;
   for (const PartCounter c :
        {&PartStats::guessed, &PartStats::enumerated, &PartStats::congruence, &PartStats::integers,

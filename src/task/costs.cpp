@@ -27,6 +27,8 @@ report::Stats costs_of(const syntax::Program& program, const solver::Stats& aske
                    {"relaxation", asked.relaxation}};
   for (std::size_t rule = 0; rule < semantics::kRules.size(); ++rule)
     if (fired[rule] > 0) stats.rules[std::string(semantics::kRules[rule].id)] = fired[rule];
+  for (std::size_t kind = 0; kind < asked.splits.size(); ++kind)
+    if (asked.splits[kind] > 0) stats.splits[solver::kSplitNames[kind]] = asked.splits[kind];
   stats.solver_seconds = asked.sat_seconds + asked.of_parts.seconds + asked.z3_seconds;
   stats.seconds_by = {{"sat and orders", asked.sat_seconds},
                       {"parts of numbers", asked.of_parts.seconds},
@@ -51,6 +53,7 @@ void add_costs(report::Stats& sum, const report::Stats& part) {
   add(sum.rules, part.rules);
   add(sum.seconds_by, part.seconds_by);
   add(sum.parts, part.parts);
+  add(sum.splits, part.splits);
   sum.solver_seconds += part.solver_seconds;
   for (const report::SlowQuestion& slow : part.slowest)
     if (std::ranges::count(sum.slowest, slow.seconds, &report::SlowQuestion::seconds) == 0)

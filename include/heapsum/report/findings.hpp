@@ -248,6 +248,7 @@ struct Stats {
   std::map<std::string, std::uint64_t> parts;  // of numbers, by who answered them; for people only
   std::vector<SlowQuestion> slowest;           // to the solver, the slowest first; for people only
   std::uint64_t peak_memory_bytes = 0;
+  std::map<std::string, std::uint64_t> splits{};  // of aliases, by kind; for people only
 };
 
 /// What is known before the first path.

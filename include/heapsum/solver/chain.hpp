@@ -12,7 +12,7 @@
 //   parts       other numbers too: what the core proposes for choices, booleans and orders leaves parts of
 //               pure numbers, each of which is guessed, enumerated where its unknowns have few values, refuted by congruence,
 //               or asked of Z3 by itself, as integers and then as bit vectors (parts/parts.hpp)
-//   z3          the whole question, where a part has no answer or there are too many proposals
+//   z3          the whole question; it takes turns of growing length with the three before it (docs/decisions/0023)
 //
 // What is refuted at sight (guard::Oracle::refutes) is found in the case table, or else by syntax and by propagation over the
 // path's own formulas (propagator.hpp): it depends on the path and the goal, not on earlier
@@ -25,6 +25,7 @@
 // Read next: src/solver/chain.cpp, where the chain is wired.
 #pragma once
 
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <cstdint>
@@ -75,11 +76,16 @@ struct SlowQuestion {
 };
 inline constexpr std::size_t kSlowest = 5;
 
+/// The kinds of case splits on aliases (docs/decisions/0022).
+inline constexpr std::array kSplitNames{"read over write", "select", "alias",
+                                        "depth",           "atom",   "implied"};
+
 /// Questions by who answered them, and where the time went.
 struct Stats {
   std::uint64_t queries = 0;
   std::uint64_t syntactic = 0, model = 0, sat = 0, orders = 0, parts = 0, z3 = 0;
   std::uint64_t closure = 0, cases = 0, search = 0, relaxation = 0;  // of deferred sets
+  std::array<std::uint64_t, kSplitNames.size()> splits{};
   std::uint64_t unknown = 0;
   std::uint64_t glances = 0;       // goals looked at without search (Oracle::refutes)
   std::uint64_t counted_work = 0;  // of the case table and of long searches; about microseconds

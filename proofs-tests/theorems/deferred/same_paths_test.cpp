@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deferred and listed sets have the same paths in the same order, with the same outcomes and the same heaps left out.
+#include <array>
 #include <filesystem>
+#include <random>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -65,6 +67,42 @@ TEST(DeferredSets, ALoopAroundACycleTakesWorkInProportionToItsIterations) {
   const Effort effort{.most_paths = 100, .most_steps = 1'000'000, .most_work = 400'000};
   EXPECT_EQ(explored(program, kDeferred, {.k = 2, .unwind = 2000, .scope = {}}, effort).result.stop,
             explore::Stop::finished);
+}
+
+/// A walk that tests one field and writes some, and then tests what it has left in the first node.
+std::string random_walk(std::uint32_t seed) {
+  constexpr std::array kTests{"(not (n $ seen))", "((n $ key) > 0)",      "((n $ key) != v)",
+                              "((n $ key) < v)",  "((n $ other) = null)", "((n $ other) != this)",
+                              "((n $ key) != i)", "((n $ next) != this)"};
+  constexpr std::array kWrites{"(n $ seen := true)",   "(n $ key := (0 - (n $ key)))",
+                               "(n $ key := v)",       "(n $ key := ((n $ key) - 1))",
+                               "(n $ other := this)",  "(n $ other := n)",
+                               "(n $ key := (i + 1))", "(n $ other := (new N))"};
+  constexpr std::array kResults{"true", "((this $ key) = v)", "((this $ other) = this)",
+                                "((this $ key) > 0)"};
+  std::mt19937 random(seed);
+  const auto one_of = [&](const auto& all) { return all[random() % all.size()]; };
+  const char *test = one_of(kTests), *first = one_of(kWrites), *second = one_of(kWrites);
+  return fmt::format(
+      "(((class N ([N next] [N other] [int key] [bool seen]) ((int m [int v]"
+      " (var N n := this in (var int i := 0 in (begin"
+      " (while ((n != null) and {}) (begin {} {} (i := (i + 1)) (n := (n $ next))))"
+      " (if ((i > 64) and {}) 1 else 0)))))))) (N m))",
+      test, first, second, one_of(kResults));
+}
+
+// From about 64 terms, marks or tests on, closures have wide sets, follow from afar and split one branch at a time.
+TEST(BothSets, HaveTheSamePathsOnLongWalks) {
+  constexpr Effort kEffort{.most_paths = 2000, .most_steps = 500'000, .most_work = 1'500'000};
+  Tally tally;
+  for (std::uint32_t seed = 0; seed < sampled(150U) && !HasFailure(); ++seed) {
+    const std::string text = random_walk(seed);
+    SCOPED_TRACE(text);
+    expect_same_paths(loaded(text), {.k = 68, .unwind = 69 + seed % 3, .scope = {}}, kEffort,
+                      tally);
+  }
+  report(tally);
+  EXPECT_LT(tally[kSkipped] * 2, tally["programs"]);
 }
 
 TEST(BothSets, HaveTheSamePathsOnGeneratedPrograms) {

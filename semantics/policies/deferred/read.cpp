@@ -21,7 +21,6 @@ std::optional<Location> Store::private_holder(Location base, FieldSlot f) {
 }
 
 bool Store::may_be_same(TermId a, TermId b) {
-  if (oracle_.are_apart(c_.trace, a, b)) return false;
   return oracle_.representative(c_.trace, b) == a ||
          !oracle_.contradicts(c_.trace, std::array{Fact{Fact::Form::same, a, b}});
 }
@@ -31,7 +30,11 @@ guard::Place Store::place(Location base, FieldSlot f) {
   const guard::Access& field = access(t, f);
   publish(field, t);
   WriteId w = view_.log(field.field).last();
-  while (w != guard::kAtEntry && !may_be_same(t, view_.write(w).place.base)) w = view_.before(w);
+  while (w != guard::kAtEntry) {
+    w = oracle_.next_hit(c_.trace, t, w);
+    if (w == guard::kAtEntry || may_be_same(t, view_.write(w).place.base)) break;
+    w = view_.before(w);
+  }
   return {&field, t, w};
 }
 

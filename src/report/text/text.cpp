@@ -128,6 +128,8 @@ void write_stats(const Tail& tail, const Ink& ink, std::ostream& out) {
     table.title("numeric constraint sets, by stage");
     table.rows(stats.parts);
   }
+  if (!stats.splits.empty()) table.title("case splits, by kind");
+  table.rows(stats.splits);
   if (!stats.slowest.empty()) table.title("slowest queries: seconds, stage, conjuncts, location");
   for (const SlowQuestion& q : stats.slowest)
     out << fmt::format("    {:7.3f}  {:9} {:5}  {}\n", q.seconds, q.answerer, q.conjuncts, q.where);

@@ -1,111 +1,86 @@
 // SPDX-License-Identifier: Apache-2.0
+// Equalities, disequalities and kinds. closure_reads.cpp has the rules for reads.
 #include "aliases/closure.hpp"
 
 #include <algorithm>
-#include <bit>
 
 namespace heapsum::solver::aliases {
 
-void Workspace::undo(const Checkpoint& to) {
-  for (; narrow_.size() > to.narrow; narrow_.pop_back())
-    *narrow_.back().first = narrow_.back().second;
-  for (; wide_.size() > to.wide; wide_.pop_back()) *wide_.back().first = wide_.back().second;
-  is_trailed_ = to.was_trailed;
-}
-
-Closure::Closure(const Closure& other)
+Closure::Closure(const Closure& other, const Account& account)
     : followed(other.followed),
       bounded(other.bounded),
       checked(other.checked),
-      settled(other.settled),
+      images(other.images, account),
       ws_(other.ws_),
-      count_(other.count_),
-      words_(other.words_),
-      changes_(other.changes_) {
-  constexpr std::size_t kSpareTerms = 4;
-  const std::size_t room = ws_.view.terms.size() + kSpareTerms;
-  nodes.reserve(room);
-  nodes = other.nodes;
-  bits_.reserve(2 * words_ * room);
-  bits_ = other.bits_;
-  ++*count_;
-  ws_.work += 10 + nodes.size() / 2;
+      nodes_(other.nodes_, account),
+      size_(other.size_),
+      changes_(other.changes_),
+      missed_(other.missed_) {
+  ws_.work += 8;
 }
 
-bool Closure::catch_up() {
-  using enum guard::TraceView::Change::Form;
-  make_room();
-  bool holds = true;
-  while (holds && !is_current()) {
-    const auto& [form, f] = ws_.view.changes[changes_++];
+bool Closure::catch_up(TermId end) {
+  ws_.make_room();
+  while (!is_current()) {
+    const guard::TraceView::Change& change = ws_.view.changes[changes_];
+    if (change.form == guard::TraceView::Change::Form::term && change.fact.a >= end) break;
+    ++changes_;
     ws_.work += 2;
-    switch (form) {
-      case term: holds = add_term(f.a); break;
-      case mark:
-        bits_[has(find(f.a)) + ws_.view.marks[f.a] / 64] |= std::uint64_t{1}
-                                                            << ws_.view.marks[f.a] % 64;
-        break;
-      case fact: holds = assume(f, 0); break;
-    }
+    if (!take_in(change)) return false;
   }
-  return holds;
+  return true;
 }
 
-void Closure::make_room() {
-  const std::size_t terms = ws_.view.terms.size(), words = (ws_.view.marked.size() + 63) / 64;
-  if (ws_.why.size() < terms) ws_.why.resize(terms);
-  if (words > words_) {
-    std::vector<std::uint64_t> wider(2 * words * terms);
-    for (std::size_t row = 0; row < 2 * nodes.size(); ++row)
-      std::copy_n(bits_.data() + row * words_, words_, wider.data() + row * words);
-    bits_.swap(wider);
-    words_ = words;
+bool Closure::take_in(const guard::TraceView::Change& change) {
+  using Form = guard::TraceView::Change::Form;
+  const TermId t = change.fact.a;
+  switch (change.form) {
+    case Form::term: return add_term(t);
+    case Form::mark:
+      ws_.add(nodes_.edit(find(t)).has, MarkSet::only(ws_.view.marks[t]));
+      return true;
+    case Form::fact: return assume(change.fact, 0);
+    case Form::miss: return miss_until(t, change.from, change.last, 0);
   }
-  bits_.resize(2 * words_ * terms);
+  HS_CHECK(false);
 }
 
 bool Closure::add_term(TermId t) {
   const Term& term = ws_.view.terms[t];
-  Node& node = nodes.emplace_back(Node{t, term.kinds, kResolved});
+  nodes_.reserve(++size_);
+  Node& node = nodes_.edit(t) = {t, term.kinds, kResolved};
   switch (term.form) {
-    case Term::Form::object: node.flags = kFresh; return true;
+    case Term::Form::object: node.is_fresh = 1; return true;
     case Term::Form::select: break;
     case Term::Form::parameter: node.position = kInitial; break;
     case Term::Form::read: node.position = term.place.after; break;
   }
   if (term.kinds == kNoKind) return ws_.fail(0);
-  return (term.kinds != kOnlyNull || merge(t, kNullTerm, 0)) && (!is_open_read(t) || advance(t));
+  if (term.kinds == kOnlyNull && !merge(t, kNullTerm, 0)) return false;
+  return is_open_read(t) ? advance(t) : derive_freshness(t);
 }
 
 bool Closure::are_apart(TermId x, TermId y, Why& why) const {
   ++ws_.work;
-  for (std::size_t w = 0; w < words_; ++w) {
-    const std::uint64_t in_x = bits_[has(x) + w] & bits_[lacks(y) + w],
-                        in_y = bits_[has(y) + w] & bits_[lacks(x) + w];
-    if ((in_x | in_y) == 0) continue;
-    find(ws_.view
-             .marked[64 * w + static_cast<std::size_t>(std::countr_zero(in_x != 0 ? in_x : in_y))],
-         why);
-    why |= ws_.why[in_x != 0 ? y : x].apart;
+  const Node &a = nodes_[x], &b = nodes_[y];
+  // A disequality is stored on one side only, as a mark that the other side has.
+  if (const std::uint32_t mark = a.has.common(b.lacks); mark != kAbsent) {
+    find(ws_.view.marked[mark], why);
+    why |= ws_.why[y].apart;
     return true;
   }
-  if (!ws_.kinds.overlap(nodes[x].kinds, nodes[y].kinds)) {
+  if (const std::uint32_t mark = b.has.common(a.lacks); mark != kAbsent) {
+    find(ws_.view.marked[mark], why);
+    why |= ws_.why[x].apart;
+    return true;
+  }
+  if (!ws_.kinds.overlap(a.kinds, b.kinds)) {
     why |= ws_.why[x].kinds | ws_.why[y].kinds;
     return true;
   }
-  if (!is_fresh(std::max(x, y))) return false;
+  if ((x > y ? a : b).is_fresh == 0) return false;
   why |= ws_.why[std::max(x, y)].fresh;
   return true;
-}
-
-WriteId Closure::next_hit(TermId x, WriteId w, WriteId last, Why& why) const {
-  for (; w > last; w = ws_.view.before(w)) {
-    Why passed = 0;
-    const TermId y = find(ws_.view.write(w).place.base, passed);
-    if (x == y || !are_apart(x, y, passed)) return w;
-    why |= passed;
-  }
-  return last;
 }
 
 bool Closure::assume(Fact f, Why why) {
@@ -126,92 +101,70 @@ bool Closure::merge(TermId a, TermId b, Why why) {
   return propagate();
 }
 
+/// Breadth first: congruence can run through a whole list in one direction, while the conflict is one step away in the other.
 bool Closure::propagate() {
-  while (!ws_.pending.empty()) {
-    auto [a, b, why] = ws_.pending.back();
-    ws_.pending.pop_back();
+  for (std::size_t next = 0; next < ws_.pending.size();) {
+    auto [a, b, why] = ws_.pending[next++];
     const TermId x = find(a, why), y = find(b, why);
     if (x != y && !unite(std::min(x, y), std::max(x, y), why)) return false;
   }
+  ws_.pending.clear();
   return true;
 }
 
+/// The later class y joins x.
 bool Closure::unite(TermId x, TermId y, Why why) {
   if (are_apart(x, y, why)) return ws_.fail(why);
   ws_.work += 4;
-  ws_.set(nodes[y].parent, x);
+  Node& later = nodes_.edit(y);
+  ws_.set(later.parent, x);
   ws_.add(ws_.why[y].link, why);
-  for (std::size_t w = 0; w < words_; ++w) {
-    ws_.add(bits_[has(x) + w], bits_[has(y) + w]);
-    if ((bits_[lacks(y) + w] & ~bits_[lacks(x) + w]) == 0) continue;
-    ws_.add(bits_[lacks(x) + w], bits_[lacks(y) + w]);
+  if (!later.has.empty()) ws_.add(nodes_.edit(x).has, later.has);
+  if (!nodes_[x].lacks.includes(later.lacks)) {
+    ws_.add(nodes_.edit(x).lacks, later.lacks);
     ws_.add(ws_.why[x].apart, why | ws_.why[y].apart);
   }
-  if ((nodes[x].flags & nodes[y].flags & kHoldsNumbers) != 0) ws_.set(checked, kAbsent);
-  ws_.set(nodes[x].flags, nodes[x].flags | nodes[y].flags);
-  ws_.set(followed, std::min(followed, y));
-  ws_.set(bounded, std::min(bounded, y));
-  if (!restrict(x, nodes[y].kinds, why | ws_.why[y].kinds)) return false;
-  for (TermId read = nodes[y].first_read; read != kNullTerm;)
-    add_initial(std::exchange(read, TermId{nodes[read].next_read}));
+  // A test from before y names its reads by earlier ones, which stay. But if it is open, it may profit from what y brings.
+  note_merged(class_bit(x) | class_bit(y), y);
+  note_narrowed(class_bit(x), x);
+  ws_.lower(followed, y);
+  ws_.lower(bounded, y);
+  if (!restrict(x, later.kinds, why | ws_.why[y].kinds)) return false;
+  for (TermId read = later.first_read; read != kNullTerm;)
+    add_initial(std::exchange(read, TermId{nodes_[read].next_read}));
   return ws_.view.restricted.empty() || exclude(x, y, why);
-}
-
-/// An exclusive field shares only null with any other field.
-bool Closure::exclude(TermId earlier, TermId later, Why why) {
-  const Term &first = ws_.view.terms[earlier], &second = ws_.view.terms[later];
-  if (nodes[later].position != kInitial || !second.place.access->is_exclusive ||
-      (nodes[earlier].position != kInitial && first.form != Term::Form::object))
-    return true;
-  why |= ws_.why[earlier].position | ws_.why[later].position;
-  if (first.form != Term::Form::read || first.place.access->field != second.place.access->field)
-    return restrict(earlier, kOnlyNull, why);
-  if (!ws_.kinds.overlap(nodes[earlier].kinds, kOnlyNull))
-    ws_.pending.push_back({first.place.base, second.place.base, why | ws_.why[earlier].kinds});
-  return true;
 }
 
 bool Closure::restrict(TermId t, KindSet kinds, Why why) {
   const TermId x = find(t, why);
-  kinds = ws_.kinds.meet(nodes[x].kinds, kinds);
-  if (kinds == nodes[x].kinds) return true;
+  kinds = ws_.kinds.meet(nodes_[x].kinds, kinds);
+  if (kinds == nodes_[x].kinds) return true;
   if (kinds == kNoKind) return ws_.fail(why | ws_.why[x].kinds);
-  ws_.set(nodes[x].kinds, kinds);
+  ws_.set(nodes_.edit(x).kinds, kinds);
   ws_.add(ws_.why[x].kinds, why);
-  ws_.set(bounded, std::min(bounded, x));
+  ws_.lower(bounded, x);
+  note_narrowed(class_bit(x), x);
   if (kinds == kOnlyNull) ws_.pending.push_back({x, kNullTerm, ws_.why[x].kinds});
-  return true;
-}
-
-/// Congruence: initial reads of one field of one object are equal.
-void Closure::add_initial(TermId read) {
-  const guard::Place& place = ws_.view.terms[read].place;
-  Why why = ws_.why[read].position;
-  Node& holder = nodes[find(place.base, why)];
-  for (TermId other = holder.first_read; other != kNullTerm; other = nodes[other].next_read) {
-    const guard::Place& known = ws_.view.terms[other].place;
-    if (known.access->field != place.access->field) continue;
-    find(known.base, why);
-    ws_.pending.push_back({other, read, why | ws_.why[other].position});
-    return;
-  }
-  ws_.set(nodes[read].next_read, holder.first_read);
-  ws_.set(holder.first_read, read);
+  return derive_freshness(x);
 }
 
 bool Closure::separate(TermId a, TermId b, Why why) {
   if (b == kNullTerm) return narrow(a, ws_.kinds.minus(ws_.view.terms[a].kinds, kOnlyNull), why);
   HS_DCHECK(ws_.view.marks[b] != kAbsent);
-  const TermId x = find(a, why);
-  const std::size_t word = ws_.view.marks[b] / 64;
-  const std::uint64_t bit = std::uint64_t{1} << ws_.view.marks[b] % 64;
-  if ((bits_[has(x) + word] & bit) != 0) {
-    find(b, why);
+  return lack(a, MarkSet::only(ws_.view.marks[b]), why);
+}
+
+bool Closure::lack(TermId t, const MarkSet& marks, Why why) {
+  ++ws_.work;
+  const TermId x = find(t, why);
+  if (const std::uint32_t mark = nodes_[x].has.common(marks); mark != kAbsent) {
+    find(ws_.view.marked[mark], why);
     return ws_.fail(why);
   }
-  if ((bits_[lacks(x) + word] & bit) != 0) return true;
-  ws_.add(bits_[lacks(x) + word], bit);
+  if (nodes_[x].lacks.includes(marks)) return true;
+  ws_.add(nodes_.edit(x).lacks, marks);
   ws_.add(ws_.why[x].apart, why);
+  note_narrowed(class_bit(x), x);
   return true;
 }
 
@@ -220,42 +173,33 @@ bool Closure::make_fresh(TermId t, Why why) {
   if (is_fresh(t)) return true;
   const guard::Access* access = ws_.view.terms[t].place.access;
   if (access == nullptr) return ws_.fail(why);  // a select equals one of its cases
-  ws_.set(nodes[t].flags, nodes[t].flags | kFresh);
+  ws_.set(nodes_.edit(t).is_fresh, 1);
   ws_.add(ws_.why[t].fresh, why);
+  // A field may admit fewer classes for a new object than for an alias.
+  if (access->by_holder.size() > 1) ws_.lower(bounded, t);
+  note_narrowed(class_bit(t), t);
   return restrict(t, access->all.fresh, why);
 }
 
-bool Closure::advance(TermId read) {
-  const Term& term = ws_.view.terms[read];
-  Why why = ws_.why[read].position;
-  const TermId x = find(term.place.base, why);
-  if (x == kNullTerm) return resolve(read, kNullTerm, why);
-  if (ws_.view.terms[term.place.base].form == Term::Form::select) {
-    if (ws_.kinds.overlap(nodes[x].kinds, kOnlyNull)) return true;
-    why |= ws_.why[x].kinds;
-  }
-  const WriteId last = ws_.view.terms[term.earlier].place.after;
-  const WriteId hit = next_hit(x, nodes[read].position, last, why);
-  if (Why same = why; hit != last && find(ws_.view.write(hit).place.base, same) == x)
-    return resolve(read, std::get<TermId>(ws_.view.write(hit).value), same);
-  if (hit == last && term.earlier != kNullTerm) return resolve(read, term.earlier, why);
-  ws_.set(nodes[read].position, hit == last ? kInitial : hit);
-  ws_.add(ws_.why[read].position, why);
-  if (hit != last) return true;
-  add_initial(read);
-  return narrow(read, term.place.access->all.admitted, why);
-}
-
-bool Closure::resolve(TermId read, TermId value, Why why) {
-  ws_.set(nodes[read].position, kResolved);
-  return merge(read, value, why);
-}
-
 bool Closure::choose(TermId select, std::uint32_t one, Why why) {
-  ws_.set(nodes[select].position, one);
+  ws_.set(nodes_.edit(select).position, one);
   ws_.add(ws_.why[select].position, why);
-  ws_.set(checked, kAbsent);
+  note_merged(class_bit(select), select);  // the image of its guard waits for this
   return merge(select, (*ws_.view.terms[select].cases)[one].value, why);
+}
+
+void Closure::note_merged(ClassMask classes, TermId since) {
+  const std::uint32_t first = ws_.view.of_term[since].tests_before;
+  if (first >= checked.count) return;
+  ws_.add(checked.merged, classes);
+  ws_.lower(checked.merged_from, first);
+}
+
+void Closure::note_narrowed(ClassMask classes, TermId since) {
+  const std::uint32_t first = ws_.view.of_term[since].tests_before;
+  if (first >= checked.open_end) return;
+  ws_.add(checked.narrowed, classes);
+  ws_.lower(checked.narrowed_from, first);
 }
 
 }  // namespace heapsum::solver::aliases

@@ -24,13 +24,14 @@ class Attempt {
   const guard::Trace* with_test_;
 };
 
-void note_hard(Advice& advice, const Debt& debt) {
+void note_hard(Advice& advice, const Split& split) {
   constexpr std::size_t kMostHard = 16;
-  if (debt.cause == kNullTerm) return;
-  std::erase_if(advice.hard,
-                [&](const Debt& old) { return old.form == debt.form && old.cause == debt.cause; });
+  if (split.cause == kNullTerm) return;
+  std::erase_if(advice.hard, [&](const Split& old) {
+    return old.kind == split.kind && old.cause == split.cause;
+  });
   if (advice.hard.size() == kMostHard) advice.hard.erase(advice.hard.begin());
-  advice.hard.push_back(debt);
+  advice.hard.push_back(split);
 }
 
 }  // namespace
@@ -57,66 +58,85 @@ Outcome ModelSearch::run(Closure& c, const Goal& goal, std::uint64_t work, Advic
   const Attempt attempt(ws_, goal);
   Advice none;
   levels_.clear();
-  ways_.clear();
+  branches_.clear();
   if (!assume(c, goal)) return {Outcome::Form::nothing};
-  return descend(c, goal, ws_.work + work, advice != nullptr ? *advice : none);
+  end_ = ws_.work + work;
+  return descend(c, goal, advice != nullptr ? *advice : none);
 }
 
-Outcome ModelSearch::descend(Closure& c, const Goal& goal, std::uint64_t end, Advice& advice) {
+Outcome ModelSearch::descend(Closure& c, const Goal& goal, Advice& advice) {
+  Branches of_closure = branches(c, advice.like);
   do {
-    const Debt debt = next_debt(c, goal, advice);
-    if (!debt)
-      return {numbers_->is_in_doubt ? Outcome::Form::doubtful_model : Outcome::Form::model,
-              ClosurePtr::make(c)};
-    if (debt.is_conflict()) {
+    const Split split = next_split(c, goal, advice);
+    if (!split)
+      return {c.checked.is_unverified != 0 ? Outcome::Form::doubtful_model : Outcome::Form::model,
+              ClosurePtr::make(c, Account{})};
+    if (split.is_conflict()) {
       jump_back();
       continue;
     }
-    if (ws_.work > end || is_stopped()) return {};
-    levels_.push_back({debt, ws_.checkpoint(), ways_.size(), 0});
-    levels_.back().why = ways(c).list(debt, advice.like, ways_);
-  } while (take_next_way(c, advice));
+    if (ws_.work > end_ || is_stopped()) return {};
+    push_level(of_closure, split);
+  } while (take_next_branch(of_closure, advice));
   return {Outcome::Form::nothing};
 }
 
-Debt ModelSearch::debt_of_references(Closure& c, const Goal& goal, const Advice& advice) {
-  Debts debts(ws_, c);
+Split ModelSearch::split_of_references(Closure& c, const Goal& goal, const Advice& advice) {
+  Splits of_closure(ws_, c, end_);
   if (goal.beyond != Goal::Beyond::nothing) {
-    if (const Debt debt = debts.of_definition(ws_.view.term_count() - 1)) return debt;
-    if (const Debt debt = goal.beyond == Goal::Beyond::k ? overflow_.of_depth(c)
-                                                         : overflow_.of_scope(c, goal.scope))
-      return debt;
+    if (const Split split = of_closure.of_definition(ws_.view.term_count() - 1)) return split;
+    if (const Split split = goal.beyond == Goal::Beyond::k ? overflow_.of_depth(c)
+                                                           : overflow_.of_scope(c, goal.scope))
+      return split;
   }
   for (std::size_t i = advice.hard.size(); i-- > 0;) {
-    const Debt& old = advice.hard[i];
-    if (const Debt debt = old.form == Debt::Form::identity ? debts.of_depth(old.cause)
-                                                           : debts.of_definition(old.cause))
-      return debt;
+    const Split& old = advice.hard[i];
+    if (const Split split = old.kind == Split::Kind::alias ? of_closure.of_depth(old.cause)
+                                                           : of_closure.of_definition(old.cause))
+      return split;
   }
-  return debts.followed();
+  return of_closure.followed();
 }
 
-Debt ModelSearch::next_debt(Closure& c, const Goal& goal, const Advice& advice) {
-  const Debt debt = debt_of_references(c, goal, advice);
-  if (debt.is_conflict() || !numbers_->holds(c)) return {Debt::Form::conflict};
-  if (numbers_->newest_debt) return numbers_->newest_debt;
-  if (debt) return debt;
-  return Debts(ws_, c).remaining(ws_.view.term_count() -
-                                 (goal.beyond == Goal::Beyond::nothing ? 0 : 1));
+/// The newest test is the goal or is close to it, so its splits are the most likely to end the search. The bounds on references that
+/// the path has not followed come last, since most of those can be null.
+Split ModelSearch::next_split(Closure& c, const Goal& goal, const Advice& advice) {
+  const Split split = split_of_references(c, goal, advice);
+  if (split.kind == Split::Kind::out_of_work) return split;
+  if (split.is_conflict() || !numbers_->holds(c)) return {Split::Kind::conflict};
+  if (const Split of_number = numbers_->images.newest_split(c)) return of_number;
+  if (split) return split;
+  return Splits(ws_, c).remaining(ws_.view.term_count() -
+                                  (goal.beyond == Goal::Beyond::nothing ? 0 : 1));
 }
 
-/// Returns false if no level has a way left.
-bool ModelSearch::take_next_way(Closure& c, Advice& advice) {
+void ModelSearch::push_level(const Branches& of_closure, const Split& split) {
+  count(split);
+  Level& top = levels_.emplace_back(
+      Level{split, ws_.checkpoint(), branches_.size(), of_closure.first(split)});
+  if (top.ahead) return branches_.push_back(*top.ahead);
+  top.why = of_closure.list(split, branches_);
+}
+
+/// Returns false if no level has a branch left.
+bool ModelSearch::take_next_branch(Branches& of_closure, Advice& advice) {
   while (!levels_.empty()) {
-    const Level& top = levels_.back();
-    if (ways_.size() == top.first_way) {
+    Level& top = levels_.back();
+    if (branches_.size() == top.first_branch && top.ahead) {
+      top.why |= of_closure.list(top.split, branches_);
+      const auto own = branches_.begin() + static_cast<std::ptrdiff_t>(top.first_branch);
+      branches_.erase(std::remove(own, branches_.end(), *top.ahead), branches_.end());
+      top.ahead.reset();
+    }
+    if (branches_.size() == top.first_branch) {
+      // The split fails for the reasons of its branches, less its own level. Deep levels share a bit, which has to stay.
       ws_.conflict = levels_.size() > 64 ? top.why : top.why & ~level();
-      note_hard(advice, top.debt);
+      note_hard(advice, top.split);
       pop_level();
     } else {
-      const Way way = ways_.back();
-      ways_.pop_back();
-      if (ways(c).take(top.debt, way, level())) return true;
+      const Branch branch = branches_.back();
+      branches_.pop_back();
+      if (of_closure.take(top.split, branch, level())) return true;
     }
     jump_back();
   }
@@ -132,7 +152,7 @@ void ModelSearch::jump_back() {
 }
 
 void ModelSearch::pop_level() {
-  ways_.resize(levels_.back().first_way);
+  branches_.resize(levels_.back().first_branch);
   levels_.pop_back();
 }
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// The search for a model of a closure: depth first over the ways to pay its debts, with backjumping. Debts that could not be paid
-// come first from then on.
+// The search for a model of a closure: depth first over its case splits, with conflict-directed backjumping. Splits of which all
+// branches failed come first from then on.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
+#include "aliases/branches.hpp"
 #include "aliases/number_check.hpp"
-#include "aliases/ways.hpp"
 #include "limits.hpp"
 
 namespace heapsum::solver::aliases {
@@ -33,7 +35,7 @@ struct Outcome {
 /// What one search learns for the next one with the same goal.
 struct Advice {
   const Closure* like = nullptr;  // a model of the path
-  std::vector<Debt> hard{};       // the hardest last
+  std::vector<Split> hard{};      // the hardest last
 };
 
 /// Each function leaves the closure and the view as they were.
@@ -45,26 +47,32 @@ class ModelSearch {
   /// True after the deadline, an interrupt or the limit on memory. It looks at those only now and then.
   bool is_stopped();
   [[nodiscard]] NumberCheck& numbers() const { return *numbers_; }
-  Ways ways(Closure& c) { return {ws_, c, overflow_}; }
+  Branches branches(Closure& c, const Closure* like = nullptr) { return {ws_, c, overflow_, like}; }
   bool may_exceed_k(const Closure& c) { return overflow_.may_exceed_k(c); }
+  void count(const Split& split) { ++splits[static_cast<std::size_t>(split.kind)]; }
 
   /// True if the goal fails without a split.
   bool refutes(Closure& c, const Goal& goal);
   Outcome run(Closure& c, const Goal& goal, std::uint64_t work, Advice* advice = nullptr);
 
+  static_assert(kSplitNames.size() == Split::kKinds);
+  std::array<std::uint64_t, Split::kKinds> splits{};  // how many were made, by kind
+
  private:
   struct Level {
-    Debt debt;
+    Split split;
     Workspace::Checkpoint before;
-    std::size_t first_way;
-    Why why;  // the ways so far have failed
+    std::size_t first_branch;     // in branches_
+    std::optional<Branch> ahead;  // is tried before the others are listed
+    Why why = 0;                  // the branches so far have failed
   };
 
   bool assume(Closure& c, const Goal& goal);
-  Outcome descend(Closure& c, const Goal& goal, std::uint64_t end, Advice& advice);
-  Debt next_debt(Closure& c, const Goal& goal, const Advice& advice);
-  Debt debt_of_references(Closure& c, const Goal& goal, const Advice& advice);
-  bool take_next_way(Closure& c, Advice& advice);
+  Outcome descend(Closure& c, const Goal& goal, Advice& advice);
+  Split next_split(Closure& c, const Goal& goal, const Advice& advice);
+  Split split_of_references(Closure& c, const Goal& goal, const Advice& advice);
+  void push_level(const Branches& of_closure, const Split& split);
+  bool take_next_branch(Branches& of_closure, Advice& advice);
   void jump_back();
   void pop_level();
   [[nodiscard]] Why level() const {
@@ -75,9 +83,9 @@ class ModelSearch {
   NumberCheck* numbers_;
   Overflow overflow_;
   Allowance allowance_;
-  std::uint64_t next_look_ = 0;
+  std::uint64_t next_look_ = 0, end_ = 0;  // of the workspace's work
   std::vector<Level> levels_;
-  std::vector<Way> ways_;
+  std::vector<Branch> branches_;  // those that the levels have left
 };
 
 }  // namespace heapsum::solver::aliases

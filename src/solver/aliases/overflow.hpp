@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "aliases/debts.hpp"
+#include "aliases/splits.hpp"
 
 namespace heapsum::solver::aliases {
 
@@ -17,9 +17,9 @@ class Overflow {
   /// Bounds the depth of each class from above. Returns false if that shows the newest term to be within k.
   bool may_exceed_k(const Closure& c);
   /// Returns what keeps the newest term from exceeding k. Requires `may_exceed_k` at the start of the search.
-  Debt of_depth(Closure& c);
+  Split of_depth(Closure& c);
   /// Returns what keeps the other terms from filling the scope.
-  Debt of_scope(const Closure& c, guard::Signature::Scope scope);
+  Split of_scope(const Closure& c, guard::Signature::Scope scope);
   [[nodiscard]] std::uint32_t deepest_if_fresh(TermId t) const { return deepest_[t].if_fresh; }
 
  private:
@@ -34,6 +34,10 @@ class Overflow {
   Workspace& ws_;
   std::vector<Deepest> deepest_;  // by term
   std::vector<Record> records_;   // the deepest fresh term so far, by its kinds
+  // The search has made the chain of bases fresh up to this term, which needs this depth. They are on the trail.
+  TermId at_ = kNullTerm;
+  std::uint32_t need_ = 0;
+  Why why_ = 0;
 };
 
 }  // namespace heapsum::solver::aliases

@@ -13,7 +13,7 @@ Portfolio::Portfolio(Workspace& ws, guard::Terms& terms, const ChainOptions& opt
       chain_(make_chain(terms, options)),
       numbers_(ws, terms, *chain_),
       search_(ws, numbers_, options.limits),
-      sweep_(ws, search_) {}
+      sweep_(ws, search_, options.limits) {}
 
 Outcome Portfolio::counted(std::uint64_t Stats::*stage, Outcome found) {
   ++stats_.queries;
@@ -23,20 +23,26 @@ Outcome Portfolio::counted(std::uint64_t Stats::*stage, Outcome found) {
 
 Outcome Portfolio::at_once(Memo& memo, const Goal& goal) {
   if (memo.is_contradictory) return counted(&Stats::closure, {Outcome::Form::nothing});
+  // The last model has made its choices for all but the newest entries, so it mostly needs only a few more.
   if (!bring_up(memo.witness)) memo.witness = memo.root;
   if (Outcome found = search_.run(*memo.witness, goal, 4 * first_budget()); found.model)
     return counted(&Stats::model, found);
-  return search_.refutes(*memo.root, goal) ? counted(&Stats::closure, {Outcome::Form::nothing})
-                                           : Outcome{};
+  return refutes(memo, goal) ? counted(&Stats::closure, {Outcome::Form::nothing}) : Outcome{};
+}
+
+bool Portfolio::refutes(Memo& memo, const Goal& goal) {
+  // The images are made outside the attempt, so that the path keeps them.
+  return !numbers_.holds(memo.root) || search_.refutes(*memo.root, goal);
 }
 
 /// The budgets double. The sweep gets the larger share, because its work lasts.
-Outcome Portfolio::in_turns(Memo& memo, const Goal& goal, std::vector<ClosurePtr>& passed) {
+Outcome Portfolio::in_turns(Memo& memo, const Goal& goal, std::vector<Case>& passed) {
   constexpr std::uint64_t kShareOfSweep = 4;
   Advice advice{memo.witness.get()};
+  // The definitions of the goal's own terms are split first.
   for (const Fact& f : goal.facts)
     for (const TermId t : {f.form == Fact::Form::among ? f.a : f.b, f.a})
-      advice.hard.push_back({.form = Debt::Form::read, .cause = t});
+      advice.hard.push_back({.kind = Split::Kind::read_over_write, .cause = t});
   const std::uint64_t least = first_budget(),
                       most = std::uint64_t{limits_.effort} * 1000 * kWorkOfUnit;
   std::uint64_t relaxed_at = 0;
@@ -85,6 +91,7 @@ Outcome Portfolio::relaxed(Memo& memo, const Goal& goal, std::uint64_t work) {
         ask_learner(f, static_cast<unsigned>(kLeastEffort + work / kWorkOfEffort));
     if (!verdict.may_hold()) return {Outcome::Form::nothing};
     if (!verdict.model) break;
+    // The model ignores bounds and classes, so its aliases are only where a short search starts.
     guard::Evaluator evaluator(terms_);
     Closure near(*memo.root);
     for (const auto& [atom, alias] : query.aliases)
@@ -96,12 +103,19 @@ Outcome Portfolio::relaxed(Memo& memo, const Goal& goal, std::uint64_t work) {
   return {};
 }
 
+void Portfolio::before_fork(Memo& memo) {
+  // Many paths never need the images of their root, so those are made in batches.
+  constexpr std::size_t kBatch = 16;
+  if (memo.root->checked.count + kBatch <= ws_.view.tests.size()) numbers_.holds(memo.root);
+  sweep_.refine(memo.cases, first_budget());
+}
+
 Outcome Portfolio::solve(Memo& memo, const Goal& goal) {
   Outcome found = at_once(memo, goal);
   if (found.is_decided()) return found;
   found = search_.run(*memo.root, goal, 4 * first_budget());
   if (found.is_decided()) return counted(&Stats::search, found);
-  std::vector<ClosurePtr> passed;
+  std::vector<Case> passed;
   found = in_turns(memo, goal, passed);
   memo.cases.push_all(passed);
   return found;

@@ -25,20 +25,29 @@ class Portfolio {
  public:
   Portfolio(Workspace& ws, guard::Terms& terms, const ChainOptions& options);
 
+  /// True if the closure of the literals fails with the goal.
+  bool refutes(Memo& memo, const Goal& goal);
   /// Tries the closure and the last model.
   Outcome at_once(Memo& memo, const Goal& goal);
   /// Moves the cases that are seen not to admit the goal from the memo to `passed`.
-  Outcome in_turns(Memo& memo, const Goal& goal, std::vector<ClosurePtr>& passed);
+  Outcome in_turns(Memo& memo, const Goal& goal, std::vector<Case>& passed);
   /// Does both, and keeps all cases.
   Outcome solve(Memo& memo, const Goal& goal);
-  void before_fork(Memo& memo) { sweep_.refine(memo.cases, first_budget()); }
+  /// Does once what both sides would do for themselves.
+  void before_fork(Memo& memo);
 
   ModelSearch& search() { return search_; }
-  [[nodiscard]] Stats stats() const { return stats_ + chain_->stats(); }
+  [[nodiscard]] Stats stats() const {
+    Stats all = stats_ + chain_->stats();
+    all.splits = search_.splits;
+    return all;
+  }
 
  private:
+  /// About the work of a search that never backtracks.
   [[nodiscard]] std::uint64_t first_budget() const {
-    return 200 + 10 * (ws_.view.terms.size() + ws_.view.tested.size());
+    return 200 +
+           10 * (ws_.view.terms.size() + std::max(ws_.view.numbers.size(), ws_.view.tests.size()));
   }
   Outcome relaxed(Memo& memo, const Goal& goal, std::uint64_t work);
   guard::Verdict ask_learner(Formula f, unsigned effort);
@@ -57,8 +66,5 @@ class Portfolio {
   std::uint64_t patience_ =
       50;  // first budgets before a relaxation; it doubles after each one that fails
 };
-
-/// So many units of Workspace::work are one of Stats::counted_work.
-inline constexpr std::uint64_t kWorkOfUnit = 100;
 
 }  // namespace heapsum::solver::aliases

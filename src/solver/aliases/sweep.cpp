@@ -1,10 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "aliases/sweep.hpp"
 
+#include <algorithm>
+
 namespace heapsum::solver::aliases {
+namespace {
+
+constexpr std::uint64_t kFirstBytes = std::uint64_t{24} << 20U, kMostBytes = 16 * kFirstBytes;
+constexpr std::size_t kFewBranches = 16;
+
+}  // namespace
+
+Sweep::Sweep(Workspace& ws, ModelSearch& search, const Limits& limits)
+    : ws_(ws), search_(search), most_bytes_(kMostBytes) {
+  if (limits.memory != nullptr && limits.memory->bytes() != 0)
+    most_bytes_ = std::clamp(limits.memory->bytes() / 4, kFirstBytes, kMostBytes);
+}
+
+/// Cases can be exponentially many. They get more memory only as fast as the lack of it wastes time.
+bool Sweep::has_room() const {
+  return *ws_.bytes_of_cases < std::min(kFirstBytes + repeated_, most_bytes_);
+}
 
 Outcome Sweep::run(CaseList& cases, const Goal& goal, std::uint64_t work,
-                   std::vector<ClosurePtr>& passed) {
+                   std::vector<Case>& passed) {
   const std::uint64_t before = ws_.work;
   Outcome found{Outcome::Form::nothing};
   while (!cases.empty() && found.form == Outcome::Form::nothing)
@@ -14,67 +33,124 @@ Outcome Sweep::run(CaseList& cases, const Goal& goal, std::uint64_t work,
   return found;
 }
 
+/// Takes one step on the first case. `nothing` means that the sweep goes on.
 Outcome Sweep::visit(CaseList& cases, const Goal& goal, std::uint64_t work,
-                     std::vector<ClosurePtr>& passed) {
-  ClosurePtr c = cases.pop();
-  if (!is_alive(c)) return {Outcome::Form::nothing};
-  if (!search_.refutes(*c, goal)) {
-    if (split(c, cases)) return {Outcome::Form::nothing};
-    if (Outcome found = search_.run(*c, goal, work); found.form != Outcome::Form::nothing) {
-      cases.push(std::move(c));
-      return found;
-    }
-    if (goal.beyond == Goal::Beyond::nothing &&
-        search_.run(*c, {}, work).form == Outcome::Form::nothing)
-      return {Outcome::Form::nothing};
+                     std::vector<Case>& passed) {
+  Case c = cases.pop();
+  if (c.rest && has_room()) {
+    take_branches(c.closure, *c.rest, cases);
+    return {Outcome::Form::nothing};
   }
-  passed.push_back(std::move(c));
-  return {Outcome::Form::nothing};
+  // Without room, the rest of a split is searched as its parent, which must stay as it was.
+  const ClosurePtr parent = c.rest ? c.closure : ClosurePtr{};
+  if (follows_from_afar(c, cases) || !is_alive(c.closure)) return {Outcome::Form::nothing};
+  Outcome found{Outcome::Form::nothing};
+  if (!search_.refutes(*c.closure, goal)) {
+    if (!parent && split(c.closure, cases)) return found;
+    found = search_whole(c, goal, work);
+    // A case without any input would cost each later query a search.
+    if (found.form == Outcome::Form::nothing && goal.beyond == Goal::Beyond::nothing &&
+        search_whole(c, {}, work).form == Outcome::Form::nothing)
+      return found;
+  }
+  if (parent) c.closure = parent;
+  found.form == Outcome::Form::nothing ? passed.push_back(std::move(c)) : cases.push(std::move(c));
+  return found;
+}
+
+Outcome Sweep::search_whole(Case& c, const Goal& goal, std::uint64_t work) {
+  const bool lacks_room = !has_room();
+  const std::uint64_t before = ws_.work;
+  Outcome found = search_.run(*c.closure, goal, work);
+  if (lacks_room && std::exchange(c.was_searched, true)) repeated_ += ws_.work - before;
+  return found;
 }
 
 void Sweep::refine(CaseList& cases, std::uint64_t least_work) {
   if (refined_ + least_work >= swept_) return;
   const std::uint64_t before = ws_.work;
-  std::vector<ClosurePtr> done;
-  while (!cases.empty() && ws_.work - before < swept_ - refined_ && !search_.is_stopped())
-    if (ClosurePtr c = cases.pop(); is_alive(c) && !split(c, cases)) done.push_back(std::move(c));
+  std::vector<Case> done;
+  while (!cases.empty() && ws_.work - before < swept_ - refined_ && !search_.is_stopped()) {
+    Case c = cases.pop();
+    if (c.rest || (!follows_from_afar(c, cases) && is_alive(c.closure) && !split(c.closure, cases)))
+      done.push_back(std::move(c));
+  }
   cases.push_all(done);
   refined_ += ws_.work - before;
 }
 
-bool Sweep::is_alive(ClosurePtr& c) {
-  ws_.work += 10;
-  return bring_up(c) && (c->checked == ws_.view.tests.size() || search_.numbers().holds(own(c)));
+/// On a long path, a case takes in one term at a time, and is split before it takes in the next. An alias that the next test refutes
+/// then costs a few merges, where congruence would run through the rest of the path. Returns false if the case may take in all.
+bool Sweep::follows_from_afar(Case& c, CaseList& cases) {
+  constexpr TermId kShortPath = 64, kNear = 2;
+  const TermId terms = ws_.view.term_count();
+  if (terms <= kShortPath || terms <= c.closure->size() + kNear || !has_room()) return false;
+  if (c.closure->size() > 0 && split(c.closure, cases)) return true;
+  if (own(c.closure).catch_up(c.closure->size() + 1)) cases.push(std::move(c));
+  return true;
 }
 
-/// The bounds on a reference that the path has not followed are left to the search: most such references can be null.
-Debt Sweep::lasting_debt(Closure& c) {
-  Debts debts(ws_, c);
-  const Debt debt = debts.followed();
-  if (debt.is_conflict() || !search_.numbers().holds(c)) return {Debt::Form::conflict};
-  if (const Debt& of_number = search_.numbers().oldest_debt;
-      of_number && (!debt || of_number.term < debt.cause))
+bool Sweep::is_alive(ClosurePtr& c) {
+  ws_.work += 10;
+  return bring_up(c) && search_.numbers().holds(c);
+}
+
+/// Returns the oldest split, which is the one that lazy initialization would have made. The bounds on a reference that the path has
+/// not followed are left to the search: most such references can be null.
+Split Sweep::lasting_split(Closure& c) {
+  Splits splits(ws_, c);
+  const Split split = splits.followed();
+  if (split.is_conflict() || !search_.numbers().holds(c)) return {Split::Kind::conflict};
+  if (const Split of_number = search_.numbers().images.oldest_split(c);
+      of_number && (!split || of_number.term < split.cause))
     return of_number;
-  return debt ? debt : debts.of_scopes(ws_.view.terms.back().place.base + 1);
+  return split ? split : splits.of_scopes(ws_.view.terms[c.size() - 1].place.base + 1);
 }
 
 /// Returns false if the case stays whole. Else its parts are on the list.
 bool Sweep::split(ClosurePtr& c, CaseList& cases) {
-  constexpr std::size_t kMostBytes = std::size_t{24} << 20U;
-  if (*ws_.closures * c->bytes() > kMostBytes) return false;
-  const Debt debt = lasting_debt(own(c));
-  if (!debt || debt.is_conflict()) return debt.is_conflict();
-  Ways ways = search_.ways(*c);
-  ways_.clear();
-  ways.list(debt, nullptr, ways_);
-  for (const Way way : ways_) {
-    const Workspace::Checkpoint before = ws_.checkpoint();
-    if (ways.take(debt, way, 0) && !Debts(ws_, *c).followed().is_conflict() &&
-        search_.numbers().holds(*c))
-      cases.push(ClosurePtr::make(*c));
-    ws_.undo(before);
-  }
+  if (!has_room()) return false;
+  const Split split = lasting_split(own(c));
+  if (!split || split.is_conflict()) return split.is_conflict();
+  search_.count(split);
+  take_branches(c, {split}, cases);
   return true;
+}
+
+/// Of many branches only the next one with an input becomes a case. A satisfiable query mostly needs no other.
+void Sweep::take_branches(const ClosurePtr& parent, Case::Rest rest, CaseList& cases) {
+  const auto push_with_rest = [&](ClosurePtr next) {
+    cases.push({parent, Counted<Case::Rest>::make(rest)});
+    if (next) cases.push({std::move(next)});
+  };
+  const Branches of_parent = search_.branches(*parent);
+  if (!rest.listed && !rest.has_taken_first && ws_.view.writes.size() > 4 * kFewBranches) {
+    if (const std::optional<Branch> first = of_parent.first(rest.split)) {
+      rest.has_taken_first = true;
+      return push_with_rest(child(*parent, rest.split, *first));
+    }
+  }
+  if (!rest.listed) {
+    rest.listed = Counted<std::vector<Branch>>::make();
+    of_parent.list(rest.split, *rest.listed);
+    rest.left = rest.listed->size() - (rest.has_taken_first ? 1 : 0);
+  }
+  while (rest.left > kFewBranches)
+    if (ClosurePtr next = child(*parent, rest.split, (*rest.listed)[--rest.left]))
+      return push_with_rest(std::move(next));
+  for (const Branch branch : std::span(*rest.listed).first(rest.left))
+    if (ClosurePtr next = child(*parent, rest.split, branch)) cases.push({std::move(next)});
+}
+
+/// Returns null if the branch has no input.
+ClosurePtr Sweep::child(Closure& parent, const Split& split, Branch branch) {
+  const Workspace::Checkpoint before = ws_.checkpoint();
+  const bool holds = search_.branches(parent).take(split, branch, 0) &&
+                     !Splits(ws_, parent).followed().is_conflict() &&
+                     search_.numbers().holds(parent);
+  ClosurePtr made = holds ? ClosurePtr::make(parent) : ClosurePtr{};
+  ws_.undo(before);
+  return made;
 }
 
 }  // namespace heapsum::solver::aliases

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cases of a path: closures that exclude each other and cover its inputs. Forks share the list. A case catches up and is split
-// only when a query gets to it. Splits do not assume the goal, so they serve all later queries on the path.
+// The cases of a path: closures that together cover its inputs. Forks share the list. A case catches up and is split only when a
+// query gets to it. Splits do not assume the goal, so they serve all later queries on the path, as learnt lemmas would.
 #pragma once
 
 #include <cstdint>
@@ -10,26 +10,39 @@
 
 namespace heapsum::solver::aliases {
 
+struct Case {
+  /// A split with many branches, of which the first ones have become cases.
+  struct Rest {
+    Split split;
+    bool has_taken_first = false;           // before they were listed
+    Counted<std::vector<Branch>> listed{};  // the next one last
+    std::size_t left = 0;                   // of those
+  };
+  ClosurePtr closure;
+  Counted<Rest> rest{};       // if it is not null, the case stands only for the other branches
+  bool was_searched = false;  // as a whole, for lack of memory
+};
+
 class CaseList {
  public:
   [[nodiscard]] bool empty() const { return !first_; }
-  void push(ClosurePtr c) { first_ = Counted<Link>::make(std::move(c), std::move(first_)); }
+  void push(Case c) { first_ = Counted<Link>::make(std::move(c), std::move(first_)); }
   /// Takes all of them, and keeps their order.
-  void push_all(std::vector<ClosurePtr>& cases) {
+  void push_all(std::vector<Case>& cases) {
     for (; !cases.empty(); cases.pop_back()) push(std::move(cases.back()));
   }
-  ClosurePtr pop() {
-    ClosurePtr c = first_->closure;
+  Case pop() {
+    Case c = first_->item;
     first_ = first_->next;
     return c;
   }
 
  private:
   struct Link {
-    ClosurePtr closure;
+    Case item;
     Counted<Link> next;
 
-    Link(ClosurePtr c, Counted<Link> n) : closure(std::move(c)), next(std::move(n)) {}
+    Link(Case c, Counted<Link> n) : item(std::move(c)), next(std::move(n)) {}
     Link(const Link&) = delete;
     Link& operator=(const Link&) = delete;
     ~Link() {
@@ -41,25 +54,29 @@ class CaseList {
 
 class Sweep {
  public:
-  Sweep(Workspace& ws, ModelSearch& search) : ws_(ws), search_(search) {}
+  Sweep(Workspace& ws, ModelSearch& search, const Limits& limits);
 
   /// Looks for a case that admits the goal. Those that do not go from the list to `passed`, unless they have no input.
-  Outcome run(CaseList& cases, const Goal& goal, std::uint64_t work,
-              std::vector<ClosurePtr>& passed);
+  Outcome run(CaseList& cases, const Goal& goal, std::uint64_t work, std::vector<Case>& passed);
   /// Splits before a fork what each side would split for itself. In all, it works at most as much as the sweeps have.
   void refine(CaseList& cases, std::uint64_t least_work);
 
  private:
-  Outcome visit(CaseList& cases, const Goal& goal, std::uint64_t work,
-                std::vector<ClosurePtr>& passed);
+  Outcome visit(CaseList& cases, const Goal& goal, std::uint64_t work, std::vector<Case>& passed);
+  Outcome search_whole(Case& c, const Goal& goal, std::uint64_t work);
+  bool follows_from_afar(Case& c, CaseList& cases);
   bool is_alive(ClosurePtr& c);
   bool split(ClosurePtr& c, CaseList& cases);
-  Debt lasting_debt(Closure& c);
+  void take_branches(const ClosurePtr& parent, Case::Rest rest, CaseList& cases);
+  ClosurePtr child(Closure& parent, const Split& split, Branch branch);
+  Split lasting_split(Closure& c);
+  [[nodiscard]] bool has_room() const;
 
   Workspace& ws_;
   ModelSearch& search_;
   std::uint64_t swept_ = 0, refined_ = 0;
-  std::vector<Way> ways_;
+  std::uint64_t repeated_ = 0;  // the work of searching whole cases again
+  std::uint64_t most_bytes_;
 };
 
 }  // namespace heapsum::solver::aliases

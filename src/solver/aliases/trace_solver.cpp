@@ -40,7 +40,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   TermId representative(Trace& trace, TermId t) override { return memo_of(trace).root->find(t); }
   KindSet kinds(Trace& trace, TermId t) override {
     const Closure& root = *memo_of(trace).root;
-    return root.nodes[root.find(t)].kinds;
+    return root[root.find(t)].kinds;
   }
   bool are_apart(Trace& trace, TermId a, TermId b) override {
     const Closure& root = *memo_of(trace).root;
@@ -48,8 +48,13 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     Why why = 0;
     return x != y && root.are_apart(x, y, why);
   }
+  WriteId next_hit(Trace& trace, TermId t, WriteId w) override {
+    const Closure& root = *memo_of(trace).root;
+    Why why = 0;
+    return root.next_hit(root.find(t), w, kAtEntry, why);
+  }
   bool contradicts(Trace& trace, std::span<const Fact> facts) override {
-    return portfolio().search().refutes(*memo_of(trace).root, {facts});
+    return portfolio().refutes(memo_of(trace), {facts});
   }
 
   std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) override {
@@ -61,6 +66,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
         side.fact = side.formula == f ? *fact : ws_.view.negation(*fact);
         continue;
       }
+      // Aliases only add constraints, so a side that fails with each read as a value of its own needs no closure.
       guard::Verdict alone = ask(path, side.formula);
       if (!alone.may_hold()) return only(side.formula != f, {Answer::sat, std::move(trace), path});
       side.is_in_doubt = alone.answer == Answer::unknown;
@@ -107,7 +113,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   std::optional<Numbers> numbers(Trace& trace) override {
     const Outcome found = portfolio().solve(memo_of(trace), {});
     if (!found.model) return std::nullopt;
-    return portfolio().search().numbers().substituted(*found.model);
+    return portfolio().search().numbers().images.substituted(*found.model);
   }
 
   void set_reporting(bool is_reporting) override {
@@ -136,7 +142,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     Trace trace{};
     bool is_in_doubt = false;
     Outcome found{};
-    std::vector<ClosurePtr> cases{};  // that admit only this side
+    std::vector<Case> cases{};  // that admit only this side
 
     [[nodiscard]] Goal goal() const {
       return fact ? Goal{.facts = {&*fact, 1}} : Goal{.with_test = &trace};
@@ -148,10 +154,15 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
 
   Memo& memo_of(Trace& trace) {
     ws_.view.follow(trace);
+    auto* memo = static_cast<Memo*>(trace.memo.get());
+    return trace.memo.use_count() == 1 && memo->root->is_current() ? *memo : renewed_memo(trace);
+  }
+
+  [[gnu::noinline]] Memo& renewed_memo(Trace& trace) {
     if (!trace.memo) {
       const auto all = ClosurePtr::make(ws_);
       Memo first{all, all};
-      first.cases.push(all);
+      first.cases.push({ClosurePtr::make(*all, ws_.bytes_of_cases)});
       trace.memo = std::make_shared<Memo>(std::move(first));
     }
     if (trace.memo.use_count() > 1)
@@ -164,8 +175,8 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   /// The view does not list a forced test, so a model of it must not count it.
   void forget_goal(Closure& model) const {
     const auto count = static_cast<std::uint32_t>(ws_.view.tests.size());
-    if (model.checked != kAbsent) model.checked = std::min(model.checked, count);
-    model.settled = std::min(model.settled, count);
+    model.checked.count = std::min(model.checked.count, count);
+    model.checked.open_end = std::min(model.checked.open_end, count);
   }
 
   /// Returns the other side if one has no input.

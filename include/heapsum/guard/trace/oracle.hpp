@@ -36,6 +36,8 @@ class TraceOracle {
   virtual TermId representative(Trace& trace, TermId t) = 0;
   virtual KindSet kinds(Trace& trace, TermId t) = 0;
   virtual bool are_apart(Trace& trace, TermId a, TermId b) = 0;
+  /// Returns the newest write, from `w` back through its log, whose base is not apart from t.
+  virtual WriteId next_hit(Trace& trace, TermId t, WriteId w) = 0;
   /// Sees more than `are_apart`, since it also propagates the facts to the tests on numbers.
   virtual bool contradicts(Trace& trace, std::span<const Fact> facts) = 0;
 

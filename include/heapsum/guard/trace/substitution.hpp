@@ -24,9 +24,11 @@ class Substitution {
         true;  // else the value is in the first table, and its own symbols are replaced too
   };
   using Leaf = std::function<Image(NodeRef symbol)>;
+  /// Is told of each node that has got its image, after the nodes from which that was made.
+  using Observer = std::function<void(NodeRef)>;
 
-  Substitution(const Terms& from, Terms& to, Leaf leaf)
-      : from_(from), to_(to), leaf_(std::move(leaf)) {}
+  Substitution(const Terms& from, Terms& to, Leaf leaf, Observer observer = {})
+      : from_(from), to_(to), leaf_(std::move(leaf)), observer_(std::move(observer)) {}
 
   void start_over() { ++round_; }
   Formula operator()(Formula f);
@@ -62,6 +64,7 @@ class Substitution {
   const Terms& from_;
   Terms& to_;
   Leaf leaf_;
+  Observer observer_;
   std::uint64_t round_ = 1, work_ = 0;
   std::vector<Memo<Formula>> formulas_;
   std::vector<Memo<NumberTerm>> numbers_;

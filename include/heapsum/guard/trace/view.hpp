@@ -30,22 +30,32 @@ class TraceView {
  public:
   /// A change that concerns references. A term gets a mark before anything must differ from it.
   struct Change {
-    enum class Form : std::uint8_t { term, mark, fact };
+    /// miss: a read has skipped the writes from `from` down to `last`, exclusive, so its base differs from theirs.
+    enum class Form : std::uint8_t { term, mark, fact, miss };
     Form form;
-    Fact fact;  // term, mark: `a` is the term
+    Fact fact;  // term, mark, miss: `a` is the term
+    std::uint32_t tests_before;
+    WriteId from = kAtEntry, last = kAtEntry;
   };
   struct Read {
     Place place;
     Content value;
     TermId terms_before;
+    WriteId writes_before;
   };
+  /// A conjunct that is not a fact, or the guard of the case that a select takes.
   struct Test {
-    Formula formula;
-    SymbolMask symbols;
+    Formula formula;  // `true` for a select
+    TermId select;    // null for a conjunct
+    std::uint64_t serial;
   };
-  struct Tested {
-    const Symbol* symbol;
-    SymbolMask bit;
+  struct TermIndex {
+    std::uint32_t tests_before;
+    std::uint32_t deepest;  // no input gives this term or an earlier one a greater depth
+  };
+  struct WriteIndex {
+    TermId newest_base;  // of this write and those before it in its log
+    std::uint64_t serial;
   };
   struct Log {
     std::vector<WriteId> writes;
@@ -84,10 +94,11 @@ class TraceView {
   std::vector<const Write*> writes;
   std::vector<const Symbol*> bools, numbers;
 
-  // Indices for the solver.
+  // Indices for the solver. No serial number is used twice, so it tells whether a cache is about this trace.
   std::vector<Change> changes;
-  std::vector<Test> tests;     // the conjuncts that are not facts
-  std::vector<Tested> tested;  // their reads and atoms
+  std::vector<Test> tests;
+  std::vector<TermIndex> of_term;
+  std::vector<WriteIndex> of_write;  // by write, from 0
   std::vector<TermId> objects, selects, marked;
   std::vector<TermId>
       restricted;  // terms that are exclusive, or whose targets depend on the holder
@@ -95,7 +106,7 @@ class TraceView {
 
  private:
   struct Sizes {
-    std::uint32_t changes, visited;
+    std::uint32_t changes, tests;
   };
 
   void move_to(const Trace& trace);
@@ -105,8 +116,10 @@ class TraceView {
   void add(const Write& w);
   void add(const Symbol& s);
   void add(const Literal& l);
-  void add(const Fact& f) { changes.push_back({Change::Form::fact, f}); }
+  void add(const Fact& f) { add_change(Change::Form::fact, f); }
   void add(const Element&) {}
+  Change& add_change(Change::Form form, Fact fact);
+  void add_read(const Place& place, const Content& value);
   void remove_term();
   void mark(TermId t);
   SymbolMask symbols_of(NodeRef n) {
@@ -115,15 +128,14 @@ class TraceView {
   }
   SymbolMask collect_symbols(NodeRef root);
   std::vector<const Symbol*>& symbols_like(const Symbol& s);
-  std::vector<bool>::reference is_visited(NodeRef n);
 
   const Terms& formulas_;
   std::shared_ptr<TraceLink> newest_;
   std::vector<Sizes> sizes_;  // before each link
   std::vector<Log> logs_;
   std::vector<TermId> by_label_;
-  std::vector<NodeRef> visited_, stack_;  // the nodes of the tests
-  std::vector<bool> is_visited_;
+  std::uint64_t serial_ = 0;
+  std::vector<NodeRef> stack_;
   std::array<std::vector<SymbolMask>, 2> supports_;  // by node, of formulas and of numbers
   std::vector<const TraceLink*> ahead_;
 };

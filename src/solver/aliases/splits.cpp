@@ -1,32 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "aliases/debts.hpp"
+#include "aliases/splits.hpp"
 
 #include <algorithm>
 
 namespace heapsum::solver::aliases {
 
-Debt Debts::conflict(Why why) {
+Split Splits::conflict(Why why) {
   ws_.fail(why);
-  return {Debt::Form::conflict};
+  return {Split::Kind::conflict};
 }
 
-Debt Debts::of_definition(TermId t) {
+Split Splits::of_definition(TermId t) {
   const Term& term = view_.terms[t];
   if (term.form == Term::Form::select)
-    return c_.nodes[t].position == kAbsent ? Debt{Debt::Form::select, t, t} : Debt{};
-  if (c_.is_open_read(t) && !c_.advance(t)) return {Debt::Form::conflict};
+    return c_[t].position == kAbsent ? Split{Split::Kind::select, t, t} : Split{};
+  if (c_.is_open_read(t) && !c_.advance(t)) return {Split::Kind::conflict};
   if (!c_.is_open_read(t)) return {};
+  // A select may be null, and then the read meets no write.
   if (view_.terms[term.place.base].form == Term::Form::select)
-    if (const Debt of_base = of_definition(term.place.base)) return of_base;
-  return {.form = Debt::Form::read,
+    if (const Split of_base = of_definition(term.place.base)) return of_base;
+  return {.kind = Split::Kind::read_over_write,
           .term = term.place.base,
           .cause = t,
-          .from = c_.nodes[t].position,
+          .from = c_[t].position,
           .last = view_.terms[term.earlier].place.after};
 }
 
-/// One of the first classes on the way to t must be an alias. The debt is that of the last one that may be.
-Debt Debts::of_depth(TermId t) {
+/// Depth:  fresh(t.f) ⇒ depth(t.f) = depth(t) + 1 ≤ k. If the chain of bases that leads to t is too long, one of its first k + 1
+/// classes is an alias. The split is on the last of them that can be.
+Split Splits::of_depth(TermId t) {
   std::uint32_t depth = 0;
   TermId x = c_.find(t);
   for (; view_.terms[x].place.access != nullptr; x = c_.find(view_.terms[x].place.base))
@@ -42,56 +44,61 @@ Debt Debts::of_depth(TermId t) {
       x = c_.find(place.base);
       continue;
     }
-    if (!c_.is_fresh(x)) return {Debt::Form::identity, x, t};
+    if (!c_.is_fresh(x)) return {Split::Kind::alias, x, t};
     why |= ws_.why[x].fresh;
     x = c_.find(place.base, why);
   }
   return conflict(why);
 }
 
-Debt Debts::followed() {
+Split Splits::followed() {
   TermId t = c_.followed;
-  while (t < c_.nodes.size()) {
+  while (t < c_.size()) {
     ++ws_.work;
     const Term& term = view_.terms[t];
     const TermId base = c_.find(term.place.base);
-    const bool is_too_deep = c_.nodes[base].depth > view_.signature.k;
+    const bool is_too_deep = c_[base].depth > view_.signature.k;
     if (is_too_deep || c_.is_open_read(t) ||
-        (term.form == Term::Form::select && c_.nodes[t].position == kAbsent)) {
+        (term.form == Term::Form::select && c_[t].position == kAbsent)) {
       ws_.set(c_.followed, t);
-      if (const Debt debt = is_too_deep ? of_depth(base) : of_definition(t)) return debt;
+      // One alias can decide all later reads, each by a walk over its log.
+      if (ws_.work > end_) return {Split::Kind::out_of_work};
+      if (const Split split = is_too_deep ? of_depth(base) : of_definition(t)) return split;
       t = c_.followed;  // a merge may have moved it back
       continue;
     }
     if (term.place.access != nullptr && c_.is_representative(t))
-      ws_.set(c_.nodes[t].depth, c_.nodes[base].depth + term.place.access->step);
+      c_.set_depth(t, c_[base].depth + term.place.access->step);
     ++t;
   }
   ws_.set(c_.followed, t);
   return {};
 }
 
-Debt Debts::remaining(TermId end) {
-  for (const TermId t : view_.restricted)
-    if (const Debt debt = of_restriction(t)) return debt;
+Split Splits::remaining(TermId end) {
+  for (auto t = std::ranges::lower_bound(view_.restricted, c_.bounded); t != view_.restricted.end();
+       ++t)
+    if (const Split split = of_restriction(*t)) return split;
   for (TermId t = c_.bounded; t < end; ++t) {
     const guard::Access* access = view_.terms[t].place.access;
     if (access == nullptr || !c_.is_representative(t)) continue;
-    const bool is_too_deep = c_.nodes[t].depth > view_.signature.k;
-    if (!is_too_deep && ws_.kinds.overlap(c_.nodes[t].kinds, access->all.fresh)) continue;
+    // In the model the class would be a new object, which k and the field must admit.
+    const bool is_too_deep = c_[t].depth > view_.signature.k;
+    if (!is_too_deep && ws_.kinds.overlap(c_[t].kinds, access->all.fresh)) continue;
     ws_.set(c_.bounded, t);
-    return is_too_deep ? of_depth(t) : Debt{Debt::Form::identity, t};
+    return is_too_deep ? of_depth(t) : Split{Split::Kind::alias, t};
   }
   ws_.set(c_.bounded, end);
   return of_scopes(end);
 }
 
-Debt Debts::of_restriction(TermId t) {
+/// Completes Closure::exclude, which does not see that a term became initial, or ceased to admit null, after it was merged.
+Split Splits::of_restriction(TermId t) {
   ++ws_.work;
-  if (c_.nodes[t].position != Closure::kInitial) return {};
+  if (c_[t].position != Closure::kInitial) return {};
   const guard::Place& place = view_.terms[t].place;
   if (place.access->by_holder.size() > 1)
-    if (const Debt debt = of_holder(t)) return debt;
+    if (const Split split = of_holder(t)) return split;
   Why why = ws_.why[t].position;
   const TermId x = c_.find(t, why);
   if (!place.access->is_exclusive || x == t || x == kNullTerm) return {};
@@ -99,56 +106,55 @@ Debt Debts::of_restriction(TermId t) {
   const bool is_same_field =
       first.form == Term::Form::read && first.place.access->field == place.access->field;
   if (is_same_field && c_.find(first.place.base) == c_.find(place.base)) return {};
-  if (ws_.kinds.overlap(c_.nodes[x].kinds, kOnlyNull)) return debt_of_kinds(x, kOnlyNull);
+  if (ws_.kinds.overlap(c_[x].kinds, kOnlyNull)) return split_on_kinds(x, kOnlyNull);
   why |= ws_.why[x].position | ws_.why[x].kinds;
   if (!is_same_field) return conflict(why);
-  return {.form = Debt::Form::consequence,
+  return {.kind = Split::Kind::implied,
           .fact = {Fact::Form::same, place.base, first.place.base},
           .why = why};
 }
 
 /// The kind of the holder decides what its field may hold.
-Debt Debts::of_holder(TermId t) {
+Split Splits::of_holder(TermId t) {
   const guard::Place& place = view_.terms[t].place;
   Why why = ws_.why[t].position;
   const TermId holder = c_.find(place.base, why), x = c_.find(t);
   why |= ws_.why[holder].kinds;
-  const KindSet holders = c_.nodes[holder].kinds;
+  const KindSet holders = c_[holder].kinds;
   const auto targets = std::ranges::find_if(place.access->by_holder, [&](const auto& one) {
     return ws_.kinds.overlap(holders, one.holders);
   });
   if (targets == place.access->by_holder.end()) return conflict(why);
   if (ws_.kinds.minus(holders, targets->holders) != kNoKind)
-    return debt_of_kinds(holder, targets->holders);
-  const KindSet kinds = c_.nodes[x].kinds,
-                admitted = c_.is_fresh(t) ? targets->fresh : targets->admitted;
+    return split_on_kinds(holder, targets->holders);
+  const KindSet kinds = c_[x].kinds, admitted = c_.is_fresh(t) ? targets->fresh : targets->admitted;
   if (ws_.kinds.minus(kinds, admitted) != kNoKind)
-    return {.form = Debt::Form::consequence,
+    return {.kind = Split::Kind::implied,
             .fact = {Fact::Form::among, t, admitted},
             .why = why | ws_.why[t].fresh};
-  return x == t && !ws_.kinds.overlap(kinds, targets->fresh) ? Debt{Debt::Form::identity, t}
-                                                             : Debt{};
+  return x == t && !ws_.kinds.overlap(kinds, targets->fresh) ? Split{Split::Kind::alias, t}
+                                                             : Split{};
 }
 
-Debt Debts::of_scopes(TermId end) {
+Split Splits::of_scopes(TermId end) {
   for (const guard::Signature::Scope scope : view_.signature.scopes)
-    if (const Debt debt = scope.most < end ? of_scope(scope, end) : Debt{}) return debt;
+    if (const Split split = scope.most < end ? of_scope(scope, end) : Split{}) return split;
   return {};
 }
 
-/// Of the first classes that exceed the scope, one must be an alias or an object of another class.
-Debt Debts::of_scope(guard::Signature::Scope scope, TermId end) {
-  Debt last_open;
+/// Scope: at most `most` fresh terms are of the class. Of the first classes that exceed it, one is an alias or of another class.
+Split Splits::of_scope(guard::Signature::Scope scope, TermId end) {
+  Split last_open;
   Why why = 0;
   std::uint32_t count = 0;
   for (TermId t = 0; t < end; ++t, ++ws_.work) {
     if (!c_.is_representative(t)) continue;
-    const KindSet counted = ws_.kinds.inputs_of_class(c_.nodes[t].kinds, scope.of);
+    const KindSet counted = ws_.kinds.inputs_of_class(c_[t].kinds, scope.of);
     if (counted == kNoKind) continue;
     if (!c_.is_fresh(t)) {
-      last_open = {Debt::Form::identity, t};
-    } else if (counted != c_.nodes[t].kinds) {
-      last_open = debt_of_kinds(t, counted);
+      last_open = {Split::Kind::alias, t};
+    } else if (counted != c_[t].kinds) {
+      last_open = split_on_kinds(t, counted);
     }
     why |= ws_.why[t].fresh | ws_.why[t].kinds;
     if (++count > scope.most && view_.terms[t].form != Term::Form::object)

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Long paths and simple sums end within little counted work. The counts of paths are those of lazy initialization's flows.
+#include <filesystem>
+
+#include <gtest/gtest.h>
+
+#include "tool_run.hpp"
+
+namespace heapsum::testing::cliffs_test {
+namespace {
+
+const std::string kLoops = "proofs-tests/bench/one-pass/";
+
+ToolRun within(const std::string& work, std::vector<std::string> words) {
+  words.insert(words.begin(), "run");
+  words.insert(words.end(), {"-q", "--max-work", work});
+  return heapsum(words);
+}
+
+TEST(Cliffs, EachOnePassLoopEndsOnThreeHundredNodes) {
+  int loops = 0;
+  for (const auto& file : std::filesystem::directory_iterator(root() / kLoops)) {
+    const ToolRun run =
+        within("400000", {file.path().string(), "--k", "300", "--max-array-length", "300"});
+    EXPECT_TRUE(says(run, "complete paths")) << file.path();
+    EXPECT_FALSE(says(run, "INCOMPLETE")) << file.path() << run.out;
+    ++loops;
+  }
+  EXPECT_EQ(loops, 30);
+}
+
+TEST(Cliffs, AMarkingLoopEndsOnEachNodeByNullOrByAMark) {
+  const ToolRun run = within("100000", {kLoops + "tree-mark-spine.javalite", "--k", "200"});
+  EXPECT_TRUE(says(run, "403 complete paths (403 returned)")) << run.out;
+}
+
+TEST(Cliffs, WithoutAliasesAReadSkipsAllWritesAtOnce) {
+  const ToolRun run = within("400000", {kLoops + "tree-grow-sizes.javalite", "--k", "4005",
+                                        "--unwind", "4000", "--no-symbolic-alias"});
+  EXPECT_TRUE(says(run, "8001 complete paths (8001 returned), 1 cut")) << run.out;
+}
+
+TEST(Cliffs, AStepAfterThousandsOfWritesCostsLittle) {
+  const ScratchFile program(
+      "(((class N ([N next] [N owner]) ((N m (var N n := this in (var int i := 0 in (begin"
+      " (while (i < 8000) (begin (n $ owner := this) (n := (n $ next)) (assume (n != null)) (i := "
+      "(i + 1))))"
+      " n))))))) (N m))");
+  const ToolRun run = within("400000", {program.name(), "--k", "8001", "--unwind", "8001"});
+  EXPECT_TRUE(says(run, "1 complete path (1 returned)")) << run.out;
+  EXPECT_FALSE(says(run, "INCOMPLETE")) << run.out;
+}
+
+TEST(Cliffs, CasesThatOutgrowTheirFirstMemoryAreStillSplit) {
+  const ToolRun run =
+      within("2500000", {"proofs-tests/bench/textbook/ring-josephus.javalite", "--k", "180"});
+  EXPECT_TRUE(says(run, "362 complete paths")) << run.out;
+  EXPECT_FALSE(says(run, "INCOMPLETE")) << run.out;
+}
+
+TEST(Cliffs, ClaimsAboutCompareToNeverFail) {
+  for (const char* claim : {"opposite", "additive"}) {
+    const ToolRun run =
+        within("400000", {"proofs-tests/bench/numbers/Comparisons.java", "--entry", claim});
+    EXPECT_TRUE(says(run, "complete paths")) << run.out;
+    for (const char* unwanted : {"INCOMPLETE", "assertion", "undecided"})
+      EXPECT_FALSE(says(run, unwanted)) << claim << run.out;
+  }
+}
+
+TEST(Cliffs, StatisticsCountTheCaseSplitsByKind) {
+  const ToolRun run =
+      heapsum({"run", kLoops + "tree-mark-spine.javalite", "--k", "5", "-q", "--stats"});
+  EXPECT_TRUE(says(run, "case splits, by kind")) << run.out;
+  EXPECT_TRUE(says(run, "read over write")) << run.out;
+  EXPECT_FALSE(
+      says(heapsum({"run", kLoops + "list-length.javalite", "-q", "--stats", "--mode", "lazy"}),
+           "case splits"));
+}
+
+}  // namespace
+}  // namespace heapsum::testing::cliffs_test

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "aliases/branches.hpp"
+
+#include <algorithm>
+
+namespace heapsum::solver::aliases {
+
+Why Branches::list(const Split& split, std::vector<Branch>& branches) const {
+  using enum Split::Kind;
+  const std::ptrdiff_t begin = std::ssize(branches);
+  Why why = split.why;
+  switch (split.kind) {
+    case read_over_write: why |= list_writes(split, branches); break;
+    case alias: why |= list_aliases(split, branches); break;
+    case depth: return why | list_aliases(split, branches);  // a later term can be deeper
+    case select:
+      for (Branch one = 0; one < ws_.view.terms[split.term].cases->size(); ++one)
+        branches.push_back(one);
+      break;
+    case atom: branches.insert(branches.end(), {1, 0}); break;
+    case implied: branches.push_back(1); break;
+    case none:
+    case conflict:
+    case out_of_work: HS_CHECK(false);
+  }
+  const auto liked = like_ == nullptr
+                         ? branches.end()
+                         : std::find_if(branches.begin() + begin, branches.end(),
+                                        [&](Branch branch) { return is_liked(split, branch); });
+  if (liked != branches.end()) std::rotate(branches.begin() + begin, liked, liked + 1);
+  std::reverse(branches.begin() + begin, branches.end());
+  return why;
+}
+
+std::optional<Branch> Branches::first(const Split& split) const {
+  if (split.kind == Split::Kind::depth && overflow_.deepest_if_fresh(split.term) >= split.from)
+    return split.term;
+  if (split.kind != Split::Kind::read_over_write || split.last != kAtEntry) return std::nullopt;
+  const auto is_written = [&](const Closure& c) {
+    return c[c.find(split.term)].has.intersects(ws_.bases(split.from));
+  };
+  if (is_written(c_) || (like_ != nullptr && is_written(*like_))) return std::nullopt;
+  return kAtEntry;
+}
+
+/// The first branch passes all writes that it can, since keeping objects apart constrains nothing else.
+Why Branches::list_writes(const Split& split, std::vector<Branch>& branches) const {
+  Why why = 0;
+  const TermId x = c_.find(split.term, why);
+  const std::size_t begin = branches.size();
+  branches.push_back(split.last);
+  for (WriteId w = split.from; (w = c_.next_hit(x, w, split.last, why)) != split.last;
+       w = ws_.view.before(w)) {
+    if (Why same = 0; c_.find(ws_.view.write(w).place.base, same) == x) {
+      branches[begin] = w;
+      return why | same;
+    }
+    branches.push_back(w);
+  }
+  return why;
+}
+
+Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) const {
+  Why why = 0;
+  for (TermId y = 0; y <= split.term; ++y) {
+    if (!ws_.kinds.overlap(ws_.view.terms[y].kinds, ws_.view.terms[split.term].kinds)) continue;
+    if (split.from > 0 && overflow_.deepest_if_fresh(y) < split.from) continue;
+    if (!c_.is_representative(y)) {
+      why |= ws_.why[y].link;
+    } else if (y == split.term || !c_.are_apart(y, split.term, why)) {
+      branches.push_back(y);
+    }
+  }
+  return why;
+}
+
+bool Branches::is_liked(const Split& split, Branch branch) const {
+  if (split.kind == Split::Kind::select) return (*like_)[split.term].position == branch;
+  if (split.kind == Split::Kind::alias)
+    return branch != split.term && like_->find(split.term) == branch;
+  return split.kind == Split::Kind::read_over_write && branch != split.last &&
+         like_->find(split.term) == like_->find(ws_.view.write(branch).place.base);
+}
+
+bool Branches::take(const Split& split, Branch branch, Why level) {
+  using enum Split::Kind;
+  ws_.work += 2;
+  switch (split.kind) {
+    case read_over_write: return meet(split, branch, level);
+    case select: return c_.choose(split.term, branch, level);
+    case alias:
+    case depth: return c_.assume({Fact::Form::is, split.term, branch}, level);
+    case atom:
+    case implied: return c_.assume(branch == 1 ? split.fact : ws_.view.negation(split.fact), level);
+    case none:
+    case conflict:
+    case out_of_work: break;
+  }
+  HS_CHECK(false);
+}
+
+/// The read misses the writes after `hit`, and meets that one unless it is the end of the split's range.
+bool Branches::meet(const Split& split, WriteId hit, Why level) {
+  const bool is_reference = split.cause != kNullTerm;
+  if (hit == split.last)
+    return c_.miss(split.term, split.from, hit, level) &&
+           (!is_reference || c_.advance_to(split.cause, hit, level));
+  // The value comes first: the path has often tested it, and merging the bases can merge two whole lists.
+  const guard::Write& write = ws_.view.write(hit);
+  if (is_reference && !c_.resolve(split.cause, std::get<TermId>(write.value),
+                                  level | ws_.why[split.cause].position))
+    return false;
+  return c_.merge(split.term, write.place.base, level) &&
+         c_.miss_until(split.term, split.from, hit, level);
+}
+
+}  // namespace heapsum::solver::aliases
