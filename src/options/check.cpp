@@ -18,6 +18,7 @@ namespace heapsum::options {
 namespace {
 
 constexpr const char* kCheckExamples = R"(Examples:
+  heapsum check List.java --assume-method repOK               check each method on valid lists
   heapsum check list.javalite                                 check the methods of the entry's class
   heapsum check list.javalite --class Node -v                 check Node, and list every property
   heapsum check shop --exclude generated                      check a folder, jar or built project

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parser of the command line.
+#include <algorithm>
 #include <cstdio>
 #include <functional>
 #include <string_view>
@@ -185,8 +186,13 @@ Commands add_commands(CLI::App& app, All& all, std::string_view only) {
 
 Invocation read(int argc, char** argv) {
   CLI::App app("Symbolic execution of heap programs with exact heap summaries.", "heapsum");
-  app.formatter_fn(
-      [](const CLI::App* command, std::string, CLI::AppFormatMode) { return help_of(*command); });
+  app.set_help_flag("-h,--help", "Print the help: with -h only the usual options, with --help all");
+  // The parser does not record which name of a flag was given.
+  const bool is_whole = std::any_of(
+      argv + 1, argv + argc, [](std::string_view word) { return word.starts_with("--help"); });
+  app.formatter_fn([is_whole](const CLI::App* command, std::string, CLI::AppFormatMode) {
+    return is_whole ? help_of(*command) : short_help_of(*command);
+  });
   std::string versions = version();
   if constexpr (kIsFullBuild) versions += ", " + java_libraries();
   app.set_version_flag("--version", versions);

@@ -96,6 +96,50 @@ TEST(Help, KeepsAMeaningInItsColumn) {
   EXPECT_NE((at + 1)->at(30), ' ');
 }
 
+std::string short_help_of(const std::string& command) {
+  const ToolRun run = command.empty() ? heapsum({"-h"}) : heapsum({command, "-h"});
+  EXPECT_EQ(run.exit_code, 0) << command;
+  return run.out;
+}
+
+TEST(ShortHelp, FitsOneScreenAndNamesTheWholeHelp) {
+  for (const std::string& command : pages()) {
+    const std::string help = short_help_of(command);
+    EXPECT_LE(lines_in(help).size(), 24U) << help;
+    for (const std::string& line : lines_in(help)) EXPECT_LE(columns(line), kLineWidth) << line;
+    EXPECT_NE(help.find(command + " --help "), std::string::npos) << help;
+  }
+}
+
+TEST(ShortHelp, HasTheTenUsualOptionsAndAtMostTwoExamples) {
+  for (const std::string& command : commands()) {
+    const std::string help = short_help_of(command);
+    const std::string whole = help_of(command);
+    if (whole.find("\nOther options:") != std::string::npos) {
+      EXPECT_EQ(rows_below("Usual options:", help), rows_below("Options:", whole)) << command;
+    }
+    EXPECT_EQ(rows_below("Examples:", help).size(),
+              std::min<std::size_t>(2, rows_below("Examples:", whole).size()))
+        << help;
+  }
+}
+
+TEST(ShortHelp, GivesTheDefaultOfTheWholeHelp) {
+  EXPECT_NE(short_help_of("run").find("input heap (default 3)\n"), std::string::npos);
+  EXPECT_NE(short_help_of("compare").find("heap depths (default 1..3)\n"), std::string::npos);
+}
+
+TEST(ShortHelp, OfTheToolDescribesTheMainCommandsAndNamesTheOthers) {
+  const std::string help = short_help_of("");
+  EXPECT_EQ(rows_below("Main commands:", help), rows_below("Main commands:", help_of("")));
+  for (const std::string& command : commands())
+    EXPECT_NE(help.find(command), std::string::npos) << command;
+}
+
+TEST(ShortHelp, YieldsToTheWholeHelpIfBothAreAskedFor) {
+  EXPECT_EQ(heapsum({"check", "-h", "--help"}).out, help_of("check"));
+}
+
 TEST(Version, SaysWhatItIsBuiltWith) {
   const ToolRun run = heapsum({"--version"});
   EXPECT_EQ(run.exit_code, 0);

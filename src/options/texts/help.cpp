@@ -8,11 +8,14 @@
 
 #include <heapsum/base/lines.hpp>
 
+#include "usual.hpp"
+
 namespace heapsum::options {
 
 namespace {
 
 constexpr std::size_t kSecondColumn = 30, kCommandColumn = 16, kWidestExample = 60;
+constexpr std::size_t kWidestUsualHeading = 40, kUsualExamples = 2;
 constexpr std::string_view kBreak = " \\\n      ";  // in a command that is too long for a line
 
 /// The meaning beside the heading, or below one that is too long for that.
@@ -38,9 +41,10 @@ std::string paragraph(const std::string& text) {
   return lines;
 }
 
-std::string rows(const std::string& title, const std::vector<Flag>& flags) {
+std::string rows(const std::string& title, const std::vector<Flag>& flags,
+                 std::size_t column = kSecondColumn) {
   std::string text = fmt::format("\n{}:\n", title);
-  for (const Flag& flag : flags) text += row(flag.heading(), flag.meaning, kSecondColumn);
+  for (const Flag& flag : flags) text += row(flag.heading(), flag.meaning, column);
   return text;
 }
 
@@ -60,11 +64,49 @@ std::string examples(const std::vector<Example>& all) {
   return text;
 }
 
+std::string opening(const Page& page) {
+  return paragraph(page.meaning) + fmt::format("Usage: {} {}\n", page.name, page.usage());
+}
+
+/// The commands of the first section get a row each, and the others only their names.
+std::string main_commands(const std::vector<Page>& commands) {
+  const std::string& first = commands.front().section;
+  std::string text = fmt::format("\n{}:\n", first);
+  std::vector<std::string> others;
+  for (const Page& command : commands) {
+    if (command.section == first)
+      text += row(command.command(), command.meaning, kCommandColumn);
+    else
+      others.push_back(command.command());
+  }
+  if (others.empty()) return text;
+  return text + "\n" + paragraph(fmt::format("Further commands: {}", fmt::join(others, ", ")));
+}
+
+std::string usual_options(const std::vector<Flag>& flags) {
+  if (flags.empty()) return {};
+  std::size_t widest = 0;
+  for (const Flag& flag : flags)
+    if (const std::size_t width = columns(flag.heading()); width <= kWidestUsualHeading)
+      widest = std::max(widest, width);
+  return rows("Usual options", flags, widest + 4);
+}
+
 }  // namespace
 
+std::string short_help(const Page& page) {
+  if (!page.commands.empty())
+    return opening(page) + main_commands(page.commands) +
+           "\nheapsum COMMAND -h shows a command's usual options, and heapsum --help describes "
+           "every command.\n";
+  std::vector<Example> first = page.examples;
+  first.resize(std::min(first.size(), kUsualExamples));
+  return opening(page) + usual_options(usual_flags(page)) + examples(first) +
+         fmt::format("\n{} --help shows all options and the exit codes.\n", page.name);
+}
+
 std::string help(const Page& page) {
-  std::string text = paragraph(page.meaning);
-  text += fmt::format("Usage: {} {}\n", page.name, page.usage());
+  std::string text = opening(page);
   if (!page.arguments.empty()) text += rows("Arguments", page.arguments);
   std::string section;
   for (const Page& command : page.commands) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What --help prints: a page in lines that fit a terminal.
+// What --help and -h print: a page in lines that fit a terminal.
 #pragma once
 
 #include <string>
@@ -9,5 +9,7 @@
 namespace heapsum::options {
 
 std::string help(const Page& page);
+/// Returns the usual options and two examples, in at most 24 lines.
+std::string short_help(const Page& page);
 
 }  // namespace heapsum::options

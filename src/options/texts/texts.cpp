@@ -98,6 +98,8 @@ void add_man(CLI::App& man, ManFlags& into) {
 
 std::string help_of(const CLI::App& app) { return help(page_of(app)); }
 
+std::string short_help_of(const CLI::App& app) { return short_help(page_of(app)); }
+
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags) {
   return {
       {{"heapsum." + flags.shell, kShells.at(flags.shell)(page_of(heapsum))}}, flags.output, {}};

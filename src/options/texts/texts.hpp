@@ -30,6 +30,8 @@ void add_man(CLI::App& man, ManFlags& into);
 
 /// Of the whole parser. Gives what --help prints where `heapsum` is a command of it.
 std::string help_of(const CLI::App& app);
+/// Returns what -h prints.
+std::string short_help_of(const CLI::App& app);
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags);
 Texts texts_of(const CLI::App& heapsum, const ManFlags& flags);
 Texts texts_of(const CLI::App& heapsum, const HelpFlags& flags);
