@@ -104,6 +104,43 @@ TEST(Dev, InstallsTheFirstAlternativeThatTheSystemOffers) {
   EXPECT_TRUE(says(dev.run("lint", "17").err, "recommends clang-tidy-17\n"));
 }
 
+/// Returns the run of a build that lacks all packages. `apt` is the body of apt-get, and waiting takes no time.
+ToolRun built_with_apt(const std::string& apt) {
+  Dev dev;
+  dev.put("id", "#!/bin/sh\necho 0\n");
+  dev.put("dpkg", kMissing);
+  dev.put("env", "#!/bin/sh\nshift; exec \"$@\"\n");
+  dev.put("sleep", "#!/bin/sh\necho slept\n");
+  dev.put("apt-get", "#!/bin/sh\n" + apt);
+  dev.put("cmake", kConfigures);
+  dev.put("ninja", kHasBuilt);
+  return dev.run("build");
+}
+
+constexpr std::string_view kLocked =
+    "echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7' >&2; exit 100";
+
+TEST(Dev, WaitsForAptsLockBeforeUpdatingAndBeforeInstalling) {
+  const ToolRun run = built_with_apt(fmt::format("[ -e $1 ] && exit 0; touch $1; {}", kLocked));
+  EXPECT_EQ(run.exit_code, 0) << run.err;
+  EXPECT_EQ(run.out, "slept\nslept\n");
+  EXPECT_TRUE(says(run.err, "dev: another program is using apt; waiting")) << run.err;
+  EXPECT_FALSE(says(run.err, "E: ")) << run.err;
+}
+
+TEST(Dev, ShowsWhoHoldsAptsLockIfItIsNeverReleased) {
+  const ToolRun run = built_with_apt(std::string(kLocked));
+  EXPECT_EQ(run.exit_code, 1);
+  EXPECT_TRUE(says(run.err, "It is held by process 7")) << run.err;
+}
+
+TEST(Dev, DoesNotWaitAfterAnotherErrorOfApt) {
+  const ToolRun run = built_with_apt("echo 'E: Unable to locate package g++' >&2; exit 100");
+  EXPECT_EQ(run.exit_code, 1);
+  EXPECT_EQ(run.out, "");
+  EXPECT_TRUE(says(run.err, "E: Unable to locate package g++")) << run.err;
+}
+
 TEST(Dev, AWarningFailsOnlyAStrictBuild) {
   Dev dev;
   dev.put("dpkg", kInstalled);
