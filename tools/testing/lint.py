@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Lints the files that the first release did not have: clang-tidy, flake8, mypy (outside the tests) and shellcheck.
+"""Lints the files that the first release did not have. proofs-tests/README.md lists the linters.
 
 A file that git recognises as a moved file of that release is not new. clang-tidy spends most of its time in library
 headers, so the new files of several modules are linted as one unit, and so are all new tests.
@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from lint_java import is_ours, java_commands
 from list_cases import CACHE
 
 FIRST_RELEASE = "d20668d8"
@@ -133,6 +134,15 @@ def script_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     return [[*words, *map(str, chosen)] for words, chosen in linters if chosen]
 
 
+def eslint_command(script: Path) -> list[str]:
+    """The page joins the scripts of a folder, so each may use the top-level names of the others."""
+    others = "".join(other.read_text() for other in sorted(script.parent.glob("*.js")) if other != script)
+    declared = re.findall(r"^(?:async )?(const|let|class|function)[ *]+(\w+)", others, re.M)
+    names = [f"--global={name}:{str(kind == 'let').lower()}" for kind, name in declared]
+    # A node that is not Debian's does not look where Debian's eslint has its modules.
+    return ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--format=unix", *names, str(script)]
+
+
 def record_of(command: list[str]) -> Path | None:
     """Returns the file that exists once clang-tidy has accepted this very input, in any checkout."""
     if "--" not in command:
@@ -168,9 +178,12 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("paths", type=Path, nargs="*", default=[ROOT], help="lint only the new files below these")
     options = parser.parse_args()
-    files = [file for file in new_files() if any(file.is_relative_to(path.resolve()) for path in options.paths)]
+    new = new_files()
+    files = [file for file in new if any(file.is_relative_to(path.resolve()) for path in options.paths)]
     cpp = [file for file in files if file.suffix in {".cpp", ".hpp"}]
     commands = script_commands(files, options.build) + tidy_commands(cpp, options.build)
+    commands += java_commands(list(filter(is_ours, files)), list(filter(is_ours, new)), options.build)
+    commands += [eslint_command(file) for file in files if file.suffix == ".js"]
     with ThreadPoolExecutor(options.jobs) as pool:
         failed = list(pool.map(passes, commands)).count(False)
     print(f"lint: {len(files)} new files, {len(cpp)} of them C++; {failed} of {len(commands)} linter runs have findings")

@@ -10,6 +10,8 @@ public class MathJudge {
       0x1.6ac5b262ca1ffp849, Double.MIN_VALUE, Double.MIN_NORMAL, Double.MAX_VALUE, Double.POSITIVE_INFINITY, Double.NaN};
   private static final Random RANDOM = new Random(1);
 
+  private MathJudge() {}
+
   private static double number() {
     double edge = EDGES[RANDOM.nextInt(EDGES.length)];
     double[] all = {edge, edge, Math.nextUp(edge), Math.nextDown(edge), RANDOM.nextInt(100), Double.longBitsToDouble(RANDOM.nextLong()),
