@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds the glossary's retired words in the prose of a Markdown page, and in the messages of a source file.
+"""Finds the retired words of src/README.md in the prose of a Markdown page, and in the messages of a source file.
 
 Words that also have an ordinary meaning in the manual (place, way, part, text, above) cannot be told mechanically."""
 import re
@@ -27,7 +27,7 @@ TERMS = {
     r"induction(?:\s+on\s[^.]{1,30}?)?\s+shows": "induction proves",
     r"(?<!there\s)(?:is|are)\s+no(?!\s+(?:longer|more|less|larger|smaller))": "is not",
 }
-NOT_PROSE = re.compile(r"^ *```.*?^ *```|`[^`]*`|\]\([^)]*\)|<!--.*?-->|^## Older words$.*?(?=^## |\Z)", re.S | re.M)
+NOT_PROSE = re.compile(r"^ *```.*?^ *```|`[^`]*`|\]\([^)]*\)|<!--.*?-->", re.S | re.M)
 
 COMMENT = r"//[^\n]*|/\*.*?\*/"
 DOUBLE = r'"(?:\\.|[^"\\\n])*"'
@@ -60,7 +60,7 @@ def retired_in_messages(source: str, suffix: str) -> Iterator[tuple[int, str]]:
 
 
 def retired_words(page: str) -> Iterator[tuple[int, str]]:
-    """Yields a line number and a message for each use outside code, link targets and the glossary's table."""
+    """Yields a line number and a message for each use outside code and link targets."""
     return uses_in(NOT_PROSE.sub(lambda skipped: "§" + "\n" * skipped[0].count("\n") + " ", page))
 
 
@@ -68,4 +68,4 @@ def uses_in(prose: str) -> Iterator[tuple[int, str]]:
     for pattern, term in TERMS.items():
         for found in re.finditer(rf"\b{pattern}\b", prose, re.I):
             words = " ".join(found[0].split())
-            yield prose.count("\n", 0, found.start()) + 1, f"'{words}' is retired; write '{term}' (docs/glossary.md)"
+            yield prose.count("\n", 0, found.start()) + 1, f"'{words}' is retired; write '{term}' (src/README.md)"
