@@ -1,13 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
 """The commands that lint Java: checkstyle, and javac with the sources and options that each program is compiled with."""
+import re
 import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MODELS = ROOT / "src/models"
+JAVA_BASE = [ROOT / "src/models/required", ROOT / "src/models/faster", ROOT / "proofs-tests/java/library"]  # they patch it
 HELPER = ROOT / "src/jvm/helper"
+# The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.
+TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
+    ROOT / "proofs-tests/java/library/java/lang": (),
+    ROOT / "proofs-tests/java/models/sequences": (),
+    ROOT / "proofs-tests/java/models/abstract/heapsum/models": ("-sourcepath", f"{ROOT}/src/models/abstract"),
+}
+SEALING = re.compile(r"\b(?:non-)?sealed(?=[\s\w]*\b(?:class|interface)\b)|\bpermits\s+[\w.]+(?:,\s*[\w.]+)*(?=\s*\{)")
 JAVAC = ["javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-encoding", "UTF-8", "-proc:none", "-implicit:none",
          "-Xlint:all", "-Werror"]
 
@@ -21,9 +29,8 @@ class Program:
 
 
 def is_ours(file: Path) -> bool:
-    """Other Java files are inputs of heapsum, or its stored outputs."""
     is_input = any(file.is_relative_to(ROOT / folder) for folder in ("examples", "proofs-tests"))
-    return file.name.endswith("Judge.java" if is_input else ".java")
+    return file.suffix == ".java" and (not is_input or file.parent in TEST_PROGRAMS)
 
 
 def java_release() -> int:
@@ -40,22 +47,32 @@ def helper(release: int) -> Program:
 
 def models(files: Sequence[Path]) -> Program:
     """The models, and the tests that lie in a package of the JDK, are compiled as part of java.base."""
-    folders = {file.parent for file in files if file.is_relative_to(MODELS) or file.parent.match("java/lang")}
-    roots = {MODELS / "required", MODELS / "faster"} | {one.parents[1] for one in folders if not one.is_relative_to(MODELS)}
-    return Program(tuple(sorted(folders)), ("--patch-module", "java.base=" + ":".join(map(str, sorted(roots)))))
+    folders = {file.parent for file in files if any(map(file.is_relative_to, JAVA_BASE))}
+    return Program(tuple(sorted(folders)), ("--patch-module", "java.base=" + ":".join(map(str, JAVA_BASE))))
 
 
 def programs(files: Sequence[Path]) -> list[Program]:
     joined = [models(files), helper(java_release())]
     others = {file.parent for file in files if not file.is_relative_to(HELPER)} - set(joined[0].folders)
-    return joined + [Program((folder,)) for folder in sorted(others)]
+    return joined + [Program((folder,), TEST_PROGRAMS.get(folder, ())) for folder in sorted(others)]
+
+
+def for_checkstyle(file: Path, build: Path) -> str:
+    """Debian's checkstyle 8 cannot parse a sealed class. It gets a copy in which spaces replace those words."""
+    source = file.read_text()
+    if not SEALING.search(source):
+        return str(file)
+    copy = build / "unsealed" / file.relative_to(ROOT)
+    copy.parent.mkdir(parents=True, exist_ok=True)
+    copy.write_text(SEALING.sub(lambda words: re.sub(r"\S", " ", words[0]), source))
+    return str(copy)
 
 
 def java_commands(chosen: Sequence[Path], new: Sequence[Path], build: Path) -> list[list[str]]:
     """javac gets all new files of each program that has a chosen one. It reads older files without checking them."""
     if not chosen:
         return []
-    commands = [["checkstyle", "-c", f"{ROOT}/.checkstyle.xml", *map(str, chosen)]]
+    commands = [["checkstyle", "-c", f"{ROOT}/.checkstyle.xml", *(for_checkstyle(file, build) for file in chosen)]]
     for number, program in enumerate(programs(new)):
         sources = [file for file in new if file.parent in program.folders]
         if set(sources) & set(chosen):
