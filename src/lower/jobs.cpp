@@ -80,6 +80,8 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
   const classfile::Method& m = *job.place.method;
   if (wish.bodies == Bodies::left_out)
     end_at(world, job, java_name(job.place) + ", for which --timeout left no time");
+  else if (job.is_refused)
+    end_at(world, job, "the inherited method " + java_name(job.place));
   else if (const auto answer = world.answers.text(job.place))
     lower_model(world, job, *answer);
   else if (const CalleeContract* contract = contract_of(world, job.place);

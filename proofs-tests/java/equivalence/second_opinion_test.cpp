@@ -13,10 +13,10 @@ ToolRun opinion(const std::string& members, std::vector<std::string> words) {
   return heapsum(words);
 }
 
-// The model of getLogger allocates a logger at each call.
+// The model of intern knows only the program's constants, and a JVM has "java" in its pool.
 const std::string kBeyondModels = R"(
-    static Object logger() { return java.util.logging.Logger.getLogger("t"); }
-    static boolean f(int n) { return logger() != logger(); }
+    static String word() { return "ja".concat("va"); }
+    static boolean f(int n) { String s = word(); return s.intern() == s; }
     static boolean g(int n) { return true; }
     static void h(int n) { assert f(n); })";
 

@@ -1,4 +1,4 @@
-// each violation 12; quiet safe; own safe; guarded inconclusive; commons safe; second safe; jdk safe; supplied inconclusive; suppliedWell safe; Noisy safe
+// each violation 12; quiet safe; own safe; guarded inconclusive; commons safe; second safe; jdk safe; supplied inconclusive; suppliedWell safe; oneForAName safe; Noisy safe
 import java.util.logging.Level;
 
 public class Noisy {
@@ -18,4 +18,7 @@ public class Noisy {
   public static void jdk(Exception e) { if (JDK.isLoggable(Level.FINE)) JDK.log(Level.FINE, "failed", e); }
   public static void supplied(int n) { LOG4J.debug("{}", () -> 1 / n == 0); }
   public static void suppliedWell(int n) { LOG4J.debug("{}", () -> n == 0); }
+  public static void oneForAName() {
+    assert org.slf4j.LoggerFactory.getLogger("Noisy") == org.slf4j.LoggerFactory.getLogger(Noisy.class);
+  }
 }

@@ -29,14 +29,16 @@ void show_state_to_frames(const JavaNames& names, syntax::Program& program) {
   for (syntax::Class& c : program.classes) {
     const auto of = names.classes.find(c.name);
     if (of == names.classes.end()) continue;
-    for (std::size_t n = 0, end = c.fields.size(); n < end; ++n) {
-      const auto java = names.fields.find({c.name, c.fields[n].name});
-      const std::string name = java == names.fields.end() ? c.fields[n].name : java->second.name;
-      if (model(of->second, "cache", name)) c.fields[n].is_ghost = true;
-      if (!model(of->second, "state", name)) continue;
-      c.fields.push_back({{"int", {}}, "writes-of-" + name.substr(0, name.size() - 1), {}});
-      count_writes(program, name, c.fields.back().name);
-    }
+    for (std::vector<syntax::Field>* fields : {&c.fields, &c.of_class})
+      for (std::size_t n = 0, end = fields->size(); n < end; ++n) {
+        syntax::Field& field = (*fields)[n];
+        const auto java = names.fields.find({c.name, field.name});
+        const std::string name = java == names.fields.end() ? field.name : java->second.name;
+        if (model(of->second, "cache", name)) field.is_ghost = true;
+        if (!model(of->second, "state", name)) continue;
+        fields->push_back({{"int", {}}, "writes-of-" + name.substr(0, name.size() - 1), {}});
+        count_writes(program, name, fields->back().name);
+      }
   }
 }
 

@@ -35,6 +35,8 @@ std::string ModelText::named(const std::vector<std::string>& words) {
   if (words[0] == "fact") return class_facts_.fact(words[1]);
   if (words[0] == "start") return initialisers_.started_or_null(words[1]);
   if (words[0] == "call") return called(words[1], words[2], words[3]);
+  if (words[0] == "own")
+    return methods_.request_own(hierarchy_.method(words[1], words[2], words[3]).value()).name;
   return fields_.named(words);
 }
 

@@ -80,6 +80,10 @@ bool model_loses_state(std::string_view internal_name) {
          });
 }
 
+bool excludes_subclasses(const std::string& internal_name) {
+  return model_texts().contains(internal_name + " excludes-subclasses");
+}
+
 std::optional<std::string_view> model(std::string_view owner, std::string_view name,
                                       std::string_view descriptor) {
   const ModelTexts& all = model_texts();

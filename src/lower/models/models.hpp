@@ -9,6 +9,8 @@
 //   {static C name D}   a static field likewise; it is null, false or 0 at the start
 //   {input C name D}    a static field that no class has: any value, which the input says
 //   {call C name D}     a method or constructor
+//   {own C name D}      the method of C itself, even where a subclass overrides it. A model calls a method of `this` this way,
+//                       unless the JDK's code makes the same virtual call
 //   {text T}            the constant "T"
 //   {pool}              the static method that gives the constant that equals a string, or null
 //   {coder x}           the coder of the string in a variable; 0 where its `value` has chars
@@ -25,6 +27,7 @@
 // A model "C open-m D" has all the results that a JVM may choose. It stands for m in a program that gets a verdict.
 // A model "C likely-m D" has one likely result. It stands for m in the drivers of a scan, which prove nothing.
 // A line "C keeps-state" declares that the fields of a new object of C determine all that a caller can observe of it.
+// A line "C excludes-subclasses" declares that the models of C lack the JDK's calls on `this`. They are unsupported in a subclass.
 // The lines "C state f" and "C cache f" say whether a write of the field counts for a frame (contracts/model_state.hpp).
 // A model "C canonical (LC;)LC;" returns the object that an input of C stands for.
 #pragma once
@@ -43,6 +46,8 @@ std::optional<std::string_view> model(std::string_view owner, std::string_view n
 /// The same where nobody asks what is printed. Objects that are printed are still asked for their text.
 std::optional<std::string_view> silent_model(std::string_view owner, std::string_view name,
                                              std::string_view descriptor);
+
+bool excludes_subclasses(const std::string& internal_name);
 
 /// Returns the name and descriptor of each {field C name D} that any model has for the class C.
 std::set<std::pair<std::string, std::string>> model_fields(const std::string& of);

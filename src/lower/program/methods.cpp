@@ -7,7 +7,6 @@
 
 #include <heapsum/classfile/overriding.hpp>
 
-#include "java/left_out.hpp"
 #include "models/graft.hpp"
 #include "models/models.hpp"
 
@@ -42,6 +41,7 @@ Member Methods::request(const MethodPlace& place, const Request& how) {
   if (how.is_missing) program_.methods.back().kind = syntax::Method::Kind::instance;
   jobs_.push_back({place, id, how.is_constructor, place.method->name == "<clinit>", how.is_missing,
                    how.is_own});
+  jobs_.back().is_refused = how.is_refused;
   return {owner, written, {}};
 }
 
@@ -49,6 +49,15 @@ Member Methods::request_constructor(const MethodPlace& place, const std::string&
   return request(place, {fmt::format("{}.<init>{}", of, place.method->descriptor),
                          {"init-" + classes_.home(of).name},
                          true});
+}
+
+Member Methods::request_own(const MethodPlace& place) {
+  const classfile::Method& m = *place.method;
+  const std::string owner = classes_.home(place.owner->name).name;
+  return request(place,
+                 {.key = fmt::format("super {}.{}{}", place.owner->name, m.name, m.descriptor),
+                  .wishes = {member_name(m.name) + "-of-" + owner},
+                  .is_own = true});
 }
 
 Methods::Request Methods::usual(const MethodPlace& place) {
@@ -115,9 +124,11 @@ Methods::Request Methods::overriding(const MethodPlace& resolved, const MethodPl
 
 /// A call that resolves to `resolved` runs `selected` on objects of the class.
 void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
-  const Request call = overriding(resolved, selected);
-  if (call.is_missing && !k.is_abstract()) request({&k, selected.method}, call);
-  if (!call.is_missing && has_body(selected)) request(selected, call);
+  Request call = overriding(resolved, selected);
+  call.is_refused = selected.owner != &k && excludes_subclasses(selected.owner->name);
+  if (call.is_refused || (call.is_missing && !k.is_abstract()))
+    request({&k, selected.method}, call);
+  if (!call.is_missing) request(selected, call);
 }
 
 void Methods::add_function(std::string_view in, const std::string& written,

@@ -29,6 +29,7 @@ struct Job {
   bool is_missing = false;  // the class should have it and has not
   bool is_own = false;      // what the class says, whatever the contract
   bool is_entry = false;    // of a program that is linked from a store
+  bool is_refused = false;  // the class inherits a model that does not hold for subclasses
 };
 
 /// Returns the parameters of a well-formed method descriptor. The result points into it.
@@ -50,6 +51,7 @@ class Methods {
     bool is_constructor = false;
     bool is_missing = false;
     bool is_own = false;
+    bool is_refused = false;
   };
 
   Methods(Hierarchy& hierarchy, Classes& classes, Places& places, syntax::Program& program,
@@ -65,6 +67,8 @@ class Methods {
   /// As a call of its name means it: static and private methods have names of their own.
   Member request(const MethodPlace& place) { return request(place, usual(place)); }
   Member request_constructor(const MethodPlace& place, const std::string& of);
+  /// Requests the method as `super.m()` runs it, whatever the class of the object is.
+  Member request_own(const MethodPlace& place);
   [[nodiscard]] bool is_requested(const Klass& owner, const std::string& key) const {
     return requested_.contains({&owner, key});
   }

@@ -4,18 +4,9 @@
 #include <fmt/format.h>
 
 #include "java/left_out.hpp"
+#include "models/models.hpp"
 
 namespace heapsum::lower {
-
-/// What super.m() runs, whatever the object is.
-Member Calls::call_of_this_class(const MethodPlace& place) {
-  const classfile::Method& m = *place.method;
-  const std::string owner = classes_.home(place.owner->name).name;
-  return methods_.request(
-      place, {.key = fmt::format("super {}.{}{}", place.owner->name, m.name, m.descriptor),
-              .wishes = {member_name(m.name) + "-of-" + owner},
-              .is_own = true});
-}
 
 /// What a method of Object does on an array, by models/texts/system.txt; empty: that has nothing.
 std::string Calls::on_plain(const classfile::Method& m) {
@@ -35,7 +26,9 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
     return wrong;
   const bool is_private = place->method->flags.is_private();
   if (kind == CallKind::of_this_class && !is_private)
-    return has_body(*place) ? call_of_this_class(*place) : wrong;
+    return has_body(*place) && !excludes_subclasses(place->owner->name)
+               ? methods_.request_own(*place)
+               : wrong;
   Member m = methods_.request(*place);
   if (kind != CallKind::on_object || is_private) return m;
   const bool is_class =
@@ -50,7 +43,7 @@ Member Calls::call(const classfile::MethodRef& ref, CallKind kind) {
 std::optional<Member> Calls::own(const classfile::MethodRef& ref) {
   const auto place = hierarchy_.method(ref);
   if (!place || !has_body(*place)) return {};
-  return call_of_this_class(*place);
+  return methods_.request_own(*place);
 }
 
 Member Calls::constructor(const classfile::MethodRef& ref) {

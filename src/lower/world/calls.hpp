@@ -25,7 +25,6 @@ class Calls : Part {
 
  private:
   std::string on_plain(const classfile::Method& m);
-  Member call_of_this_class(const MethodPlace& place);
 
   ObjectMethods& object_methods_;
   ModelText& models_;

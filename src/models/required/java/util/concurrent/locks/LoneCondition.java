@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package java.util.concurrent.locks;
 
+import java.io.Serializable;
 import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
 /** With one thread, a signal wakes nobody. Waiting is unsupported. */
-final class LoneCondition implements Condition {
-  final ReentrantLock lock;
+@SuppressWarnings("serial")
+final class LoneCondition implements Condition, Serializable {
+  final ReentrantLock_Conditions lock;
 
-  LoneCondition(ReentrantLock lock) { this.lock = lock; }
+  LoneCondition(ReentrantLock_Conditions lock) { this.lock = lock; }
 
   public void signal() {
-    if (!lock.isHeldByCurrentThread()) throw new IllegalMonitorStateException();
+    if (!lock.isHeld()) throw new IllegalMonitorStateException();
   }
 
   public void signalAll() { signal(); }
