@@ -1,7 +1,7 @@
 # Compiles the Java models below ROOT with JAVAC, and writes OUT, a C++ file with their class files and the Javalite models.
 set(folder ${ROOT}/src/models)
 get_filename_component(classes ${OUT}.classes ABSOLUTE)
-file(GLOB_RECURSE sources ${folder}/*.java)
+file(GLOB_RECURSE sources ${folder}/required/*.java ${folder}/faster/*.java)
 file(REMOVE_RECURSE ${classes})
 # The classes have no line numbers, which a report would take for lines of the library's source.
 execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
