@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <optional>
 #include <vector>
@@ -93,6 +94,13 @@ bool compiles(const programs::Wanted& version, const fs::path& file) {
          (has_it(version.program) || std::ranges::any_of(version.more, has_it));
 }
 
+/// The tests that heapsum writes say so in their first line. They are not part of a version.
+bool is_generated_test(const fs::path& file) {
+  std::string line;
+  std::getline(std::ifstream(file), line);
+  return line.starts_with("// Made by heapsum ");
+}
+
 /// Returns an error if a source below the target has changed, and neither version has it among its sources.
 std::string unread_change(const fs::path& target, const programs::Wanted& old,
                           const programs::Wanted& now, const Trees& trees) {
@@ -103,7 +111,8 @@ std::string unread_change(const fs::path& target, const programs::Wanted& old,
         !programs::may_be_main_code(to.lexically_relative(target)) || compiles(now, to))
       continue;
     const fs::path was = absolute_path(trees.old_path(from).value_or(from));
-    if (!compiles(old, was) && (has_changed(was, to) || has_changed(to, was)))
+    if (!compiles(old, was) && (has_changed(was, to) || has_changed(to, was)) &&
+        !is_generated_test(to))
       return fmt::format(
           "{}: error: has changed, but is not among the Java sources that are compared\n"
           "  hint: name each source folder in a run of its own, or build both versions\n",

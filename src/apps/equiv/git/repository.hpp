@@ -13,7 +13,7 @@ namespace heapsum::equiv {
 
 /// The working tree of a repository, and the copy of a revision.
 struct Trees {
-  /// A tracked file that may differ from the revision. Both paths are in the working tree, and differ for a renamed file.
+  /// A file that may differ from the revision, unless Git ignores it. Both paths are in the working tree, and differ for a renamed file.
   struct Change {
     std::filesystem::path from, to;
   };
