@@ -7,12 +7,19 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 
+#include "callbacks.hpp"
+
 namespace heapsum::equiv {
 
 namespace {
 
 using classfile::ClassFile;
 using classfile::Opcode;
+
+bool may_call_back(const classfile::MethodRef& ref) {
+  return classfile::is_of_the_runtime(ref.owner.name) &&
+         (ref.name != "<init>" || !ref.type->parameters.empty());
+}
 
 /// Changed methods are affected anyway, and the others have the same calls in both versions. So one version is indexed.
 class CallerIndex {
@@ -75,7 +82,7 @@ class CallerIndex {
     if (!classfile::is_of_the_runtime(ref.owner.name)) {
       calls_[{ref.name, ref.descriptor}].push_back(call);
       initialising_[std::string(ref.owner.name)].push_back(call.caller);
-    } else if (ref.name != "<init>" || !ref.type->parameters.empty()) {
+    } else if (may_call_back(ref)) {
       calling_jdk_[methods_[call.caller].owner].insert(call.caller);
     }
   }
@@ -110,12 +117,29 @@ class CallerIndex {
       }
     for (const Side side : {Side::before, Side::after})
       found_.is_called_back |= !std::ranges::includes(files_.names, overridden_in(files_[side], m));
-    // The JDK may call it back from any method of a class that knows of such objects.
+    // The JDK may call it back from any method that passes it an object, in a class that knows of such objects.
     for (const Side side : {Side::before, Side::after})
       if (std::ranges::any_of(overridden_in(files_[side], m), classfile::is_of_the_runtime) &&
           called_back_.insert(m.owner).second)
         for (const std::string& name : mentioning_[m.owner])
-          for (const std::size_t id : calling_jdk_[name]) reach(methods_[id]);
+          for (const std::size_t id : calling_jdk_[name])
+            if (!found_.methods.contains(methods_[id]) && passes_objects_to_jdk(methods_[id]))
+              reach(methods_[id]);
+  }
+
+  /// A lambda may be a reference to a method of the JDK, which then gets any object.
+  [[nodiscard]] bool passes_objects_to_jdk(const MemberName& method) const {
+    const ClassFile& file = *files_.after->file(method.owner);
+    const classfile::Method& m = *files_.after->declared(method);
+    CallOperands operands(file, m);
+    return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
+      if (i.opcode != Opcode::invokedynamic)
+        return is_call(i.opcode) && may_call_back(called(file, i)) && !operands.are_inert(i);
+      const classfile::MethodRef* linker =
+          bootstrap_of(file, classfile::constant_of<classfile::InvokeDynamic>(file, i));
+      return linker == nullptr || linker->owner.name != "java/lang/invoke/StringConcatFactory" ||
+             !operands.are_inert(i);
+    });
   }
 
   const ClassFiles& files_;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The methods that may run changed code, by class hierarchy analysis over both versions. No method body is analysed.
+// The methods that may run changed code, by class hierarchy analysis over both versions.
+// The JDK may call them back, unless it gets only the values of callbacks.hpp.
 #pragma once
 
 #include <set>
