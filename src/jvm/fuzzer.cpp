@@ -69,7 +69,7 @@ std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
   if (surroundings == Fuzzer::Surroundings::fixed)
     all.insert(all.end(), {"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"});
   else
-    all.insert(all.end(), {"-Dheapsum.clocks=true", "-Duser.language=de",
+    all.insert(all.end(), {"-Dheapsum.varied=true", "-Dline.separator=\r\n", "-Duser.language=de",
                            "-Duser.timezone=Pacific/Marquesas", "-Dfile.encoding=ISO-8859-1"});
   all.emplace_back("Fuzzer");
   return all;
@@ -83,6 +83,7 @@ Fuzzed read_fuzzed(const std::string& reply) {
   Fuzzed all;
   if (word == "late") all.end = Fuzzed::End::late;
   if (word == "blocked") all.end = Fuzzed::End::blocked;
+  if (word == "exited") all.end = Fuzzed::End::exited;
   if (word == "stuck") all.end = Fuzzed::End::stuck;
   words >> all.is_built >> all.is_called >> all.is_saturated >> all.unreached;
   all.witness = read_draws(words);

@@ -72,8 +72,8 @@ constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
 #include <embedded/jvm/helper/fuzzing/Campaign.java.inc>
     },
     {
-        "Clocks.java",
-#include <embedded/jvm/helper/fuzzing/Clocks.java.inc>
+        "Surroundings.java",
+#include <embedded/jvm/helper/fuzzing/Surroundings.java.inc>
     },
     {
         "Fuzzer.java",

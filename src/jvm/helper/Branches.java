@@ -25,6 +25,11 @@ public final class Branches {
     }
   }
 
+  /** A handler of this type is a goal. The type is an internal name, or null for any exception. */
+  static boolean isNamedHandler(String type) {
+    return type != null && !type.equals("java/lang/Throwable");
+  }
+
   /** Returns the name of the default branch. */
   static String addSwitch(String site, int[] keys) {
     Map<Integer, String> cases = new HashMap<>();

@@ -3,7 +3,8 @@ import jdk.internal.org.objectweb.asm.*;
 /** Adds the calls of Branches to a class, with the library that Java has inside up to 24. */
 final class Branching extends MethodVisitor {
   private final String method;
-  private int sites;
+  private final java.util.List<Label> handlers = new java.util.ArrayList<>();
+  private int sites, entered = -1;
 
   private Branching(MethodVisitor next, String method) {
     super(Opcodes.ASM8, next);
@@ -37,6 +38,26 @@ final class Branching extends MethodVisitor {
   public void visitCode() {
     super.visitCode();
     call("takes", "", method);
+  }
+
+  @Override
+  public void visitTryCatchBlock(Label begin, Label end, Label handler, String type) {
+    if (Branches.isNamedHandler(type) && !handlers.contains(handler)) handlers.add(handler);
+    super.visitTryCatchBlock(begin, end, handler, type);
+  }
+
+  @Override
+  public void visitLabel(Label label) {
+    entered = handlers.indexOf(label);
+    super.visitLabel(label);
+  }
+
+  /** A handler begins by storing its exception. No code may stand between its label and its frame. */
+  @Override
+  public void visitVarInsn(int opcode, int local) {
+    if (entered >= 0) call("takes", "", method + "#h" + entered);
+    entered = -1;
+    super.visitVarInsn(opcode, local);
   }
 
   @Override

@@ -74,13 +74,13 @@ final class Probing extends MethodVisitor {
   }
 
   @Override public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+    if (Probes.isExit(owner, name)) super.visitMethodInsn(Opcodes.INVOKESTATIC, "Probes$Hit", "exit", "()V", false);
     super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-    Clocks.Reading reading = Clocks.readingOf(owner, name, descriptor, superclass);
-    if (reading == Clocks.Reading.NONE) return;
-    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Clocks$Shift", "later",
-        reading == Clocks.Reading.MILLIS ? "(J)J" : "(Ljava/lang/Object;)Ljava/lang/Object;", false);
-    if (reading != Clocks.Reading.MILLIS)
-      super.visitTypeInsn(Opcodes.CHECKCAST, reading == Clocks.Reading.RESULT ? Type.getReturnType(descriptor).getInternalName() : owner);
+    Surroundings.Reading reading = Surroundings.readingOf(owner, name, descriptor, superclass);
+    if (reading == Surroundings.Reading.NONE) return;
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Surroundings$Varied", reading.method, reading.descriptor, false);
+    if (reading.needsCast())
+      super.visitTypeInsn(Opcodes.CHECKCAST, reading == Surroundings.Reading.RESULT ? Type.getReturnType(descriptor).getInternalName() : owner);
   }
 
   @Override

@@ -19,6 +19,9 @@ final class Branching {
     MethodModel model = code.parent().orElseThrow();
     String method = owner + "." + model.methodName().stringValue() + model.methodType().stringValue();
     call(to, "takes", "", method);
+    java.util.List<Label> handlers = code.exceptionHandlers().stream()
+        .filter(one -> Branches.isNamedHandler(one.catchType().map(type -> type.asInternalName()).orElse(null)))
+        .map(ExceptionCatch::handler).distinct().toList();
     int sites = 0;
     for (CodeElement part : code) {
       java.util.List<SwitchCase> cases =
@@ -28,6 +31,7 @@ final class Branching {
       boolean isConditional = part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W;
       if (isConditional) call(to, "takes", "", method + "#" + sites + "j");
       to.with(part);
+      if (part instanceof LabelTarget at && handlers.contains(at.label())) call(to, "takes", "", method + "#h" + handlers.indexOf(at.label()));
       if (isConditional) call(to, "falls", "", method + "#" + sites++ + "f");
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));

@@ -27,18 +27,19 @@ final class Probing {
         body.constants.add(c.constantValue());
       if (cases != null || part instanceof BranchInstruction || part instanceof ReturnInstruction || part instanceof ThrowInstruction)
         probe(to, body);
+      if (part instanceof InvokeInstruction call && Probes.isExit(call.owner().asInternalName(), call.name().stringValue()))
+        to.invokestatic(ClassDesc.of("Probes$Hit"), "exit", MethodTypeDesc.ofDescriptor("()V"));
       to.with(part);
-      if (part instanceof InvokeInstruction call) shift(to, call, owner.superclass().orElseThrow().asInternalName());
+      if (part instanceof InvokeInstruction call) vary(to, call, owner.superclass().orElseThrow().asInternalName());
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));
   }
 
-  private static void shift(CodeBuilder to, InvokeInstruction call, String superclass) {
-    Clocks.Reading reading = Clocks.readingOf(call.owner().asInternalName(), call.name().stringValue(), call.type().stringValue(), superclass);
-    if (reading == Clocks.Reading.NONE) return;
-    ClassDesc type = reading == Clocks.Reading.MILLIS ? ConstantDescs.CD_long : ConstantDescs.CD_Object;
-    to.invokestatic(ClassDesc.of("Clocks$Shift"), "later", MethodTypeDesc.of(type, type));
-    if (reading != Clocks.Reading.MILLIS) to.checkcast(reading == Clocks.Reading.RESULT ? call.typeSymbol().returnType() : call.owner().asSymbol());
+  private static void vary(CodeBuilder to, InvokeInstruction call, String superclass) {
+    Surroundings.Reading reading = Surroundings.readingOf(call.owner().asInternalName(), call.name().stringValue(), call.type().stringValue(), superclass);
+    if (reading == Surroundings.Reading.NONE) return;
+    to.invokestatic(ClassDesc.of("Surroundings$Varied"), reading.method, MethodTypeDesc.ofDescriptor(reading.descriptor));
+    if (reading.needsCast()) to.checkcast(reading == Surroundings.Reading.RESULT ? call.typeSymbol().returnType() : call.owner().asSymbol());
   }
 
   private static void probe(CodeBuilder to, Probes.Body body) {

@@ -14,6 +14,7 @@ final class Campaign {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
+  private static final double ODDITY_OF_REPEAT = 0.25, ODDITY_OF_SIGNED_ZERO = 10_000;
   private static final int ORDINARY_RUNS = 200, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
   private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
@@ -30,7 +31,9 @@ final class Campaign {
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
-  private boolean isBuilt, isCalled, isSaturated, isOfLaw;
+  private boolean isBuilt, isCalled, isSaturated, isOfLaw, hasExited;
+  /** The values that are being shrunk broke a law. */
+  private boolean isOfBrokenLaw;
   private long work;
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
@@ -44,8 +47,14 @@ final class Campaign {
     Trial trial = new Trial(main, given, generator, fuel);
     work += WORK_OF_RUN + trial.drawn.size() / 2 + Math.min(Probes.spent, Trial.FUEL) / PROBES_OF_WORK;
     if (!trial.isBuilt || trial.failure != null) work += trial.isWithoutEnd() ? WORK_OF_EXHAUSTION : WORK_OF_THROW;
+    hasExited |= Probes.hasExited;
     Thread.interrupted();
     return trial;
+  }
+
+  /** Runs tried to end the JVM, and no other run came to its end. */
+  boolean onlyExits() {
+    return hasExited && !isBuilt;
   }
 
   /** Runs until the work is done, or nothing new has come for long. Adds a string that the method takes to `accepted`. A law has no method. */
@@ -160,6 +169,7 @@ final class Campaign {
     Trial best = run(given, null, Trial.FUEL);
     if (best.key() == null) return;
     String key = best.key();
+    isOfBrokenLaw = !best.message.isEmpty();
     best = least(best, other -> key.equals(other.key()));
     if (best.isWithoutEnd()) best = run(best.drawn, null, LONG_FUEL);
     // Equal calls of a program that draws random numbers build no equal copies.
@@ -194,20 +204,30 @@ final class Campaign {
   }
 
   private double oddity(Integer slot, Value v) {
-    if (Branches.measured != null) return v.oddityInTest();
+    if (Branches.measured != null || isOfBrokenLaw) return v.oddityInTest();
     return v.oddity() + (positive.contains(slot) && !(v.number() > 0) ? ODDITY_OF_ZERO : 0);
   }
 
   private double oddity(Trial trial) {
-    double all = 0;
+    // Values that break a law only by the sign of a zero make it look harmless.
+    double all = trial.message.contains("-0.0") ? ODDITY_OF_SIGNED_ZERO : 0;
     for (Map.Entry<Integer, Value> one : trial.drawn.entrySet()) all += 1 + oddity(one.getKey(), one.getValue());
+    return isOfBrokenLaw ? all + ODDITY_OF_REPEAT * repeats(trial) : all;
+  }
+
+  /** Equal numbers hide which of them a wrong result came from. */
+  private static int repeats(Trial trial) {
+    Set<Double> seen = new HashSet<>();
+    int all = 0;
+    for (Value v : trial.drawn.values()) if ("BSIJFD".indexOf(v.kind) >= 0 && !seen.add(v.number())) all++;
     return all;
   }
 
   private Trial simplified(Trial trial, Integer slot, Predicate<Trial> isAlike) throws IllegalAccessException {
     Value old = trial.drawn.get(slot);
     for (Value simpler : old == null ? List.<Value>of() : old.simpler()) {
-      if (oddity(slot, simpler) >= oddity(slot, old)) continue;
+      double gain = oddity(slot, old) - oddity(slot, simpler);
+      if (gain < 0 || gain == 0 && !(isOfBrokenLaw && repeats(trial) > 0)) continue;
       // A large number in place of an infinite one would turn an endless run into a long one.
       if (trial.isWithoutEnd() && simpler.isLarge() && !old.isLarge()) continue;
       Map<Integer, Value> alone = new HashMap<>(trial.drawn), together = new HashMap<>(trial.drawn);

@@ -54,7 +54,7 @@ final class Fuzzer implements Runnable {
       if (name.equals(Probes.Hit.class.getName())) return Probes.Hit.class;
       if (name.equals(Trial.Draw.class.getName())) return Trial.Draw.class;
       if (name.equals(Branches.class.getName())) return Branches.class;
-      if (name.equals(Clocks.Shift.class.getName())) return Clocks.Shift.class;
+      if (name.equals(Surroundings.Varied.class.getName())) return Surroundings.Varied.class;
       if (driver.containsKey(name)) return define(name, driver.get(name), null);
       URL file = fileOf(name);
       return define(name, Branches.marked(name, probed(name, file)), file);
@@ -148,6 +148,7 @@ final class Fuzzer implements Runnable {
       campaign.isStopped = !end.equals("done");
       if (campaign.isStopped) thread.interrupt();
     }
+    if (campaign != null && end.equals("done") && campaign.onlyExits()) end = "exited";
     return campaign == null ? "refused " + refusal : (refusal == null ? end : "stuck") + campaign.result();
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 final class Probes {
   private static final int EDGES = 1 << 15;
   private static final int SAMPLES = 24;
-  private static final Error OUT_OF_FUEL = new Error("out of fuel");
+  private static final Error OUT_OF_FUEL = new Error("out of fuel"), EXIT = new Error("exit");
 
   /** A method of the program. Its probes have consecutive numbers. */
   static final class Body {
@@ -56,6 +56,7 @@ final class Probes {
   static volatile long runs;
   static long spent;
   static int edges;
+  static boolean hasExited;
   static final List<Body> ENTERED = new ArrayList<>();
   /** Stacks at several moments after the fuel ran out. */
   static final List<StackTraceElement[]> STACKS = new ArrayList<>();
@@ -74,6 +75,13 @@ final class Probes {
       if (HITS[edge]++ == 0) TAKEN[edges++] = edge;
       if (++spent > fuel) sample();
     }
+
+    /** Comes before a call that would end the JVM, and ends only the run. */
+    public static void exit() {
+      if (Thread.currentThread() != runner) return;
+      hasExited = true;
+      throw EXIT;
+    }
   }
 
   /** A class whose initializer is stopped could not be used again, so that gets more fuel. */
@@ -89,6 +97,10 @@ final class Probes {
     fuel += STACKS.size() * STACKS.size();
   }
 
+  static boolean isExit(String owner, String name) {
+    return (owner.equals("java/lang/System") || owner.equals("java/lang/Runtime")) && (name.equals("exit") || name.equals("halt"));
+  }
+
   static boolean isExhausted() {
     return STACKS.size() == SAMPLES;
   }
@@ -100,6 +112,7 @@ final class Probes {
     runner = Thread.currentThread();
     previous = 0;
     spent = 0;
+    hasExited = false;
     fuel = most;
     runs++;
   }

@@ -22,7 +22,7 @@ final class Trial {
   private final List<Value> data = new ArrayList<>();
   /** By parameter, in the order in which they were drawn. */
   final Map<Integer, Value> drawn = new LinkedHashMap<>();
-  /** The driver built the input, and came to its last call. */
+  /** The driver built the input, and came to its last call. No call tried to end the JVM. */
   boolean isBuilt = true;
   /** The class of the exception, ENDLESS, or null. */
   String failure;
@@ -93,8 +93,9 @@ final class Trial {
     try {
       isBuilt = (Boolean) main.invoke(null);
     } catch (InvocationTargetException e) {
-      if (!Probes.isExhausted()) threw(e.getCause());
+      if (!Probes.isExhausted() && !Probes.hasExited) threw(e.getCause());
     }
+    isBuilt &= !Probes.hasExited;
     if (isBuilt && Probes.isExhausted()) findLoop();
     if (brokenLaw != null) explain();
   }
