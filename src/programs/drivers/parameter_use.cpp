@@ -34,10 +34,25 @@ std::size_t length_written(const classfile::ClassFile& c, const Instruction& i,
              : std::min(static_cast<std::size_t>(constant->value) + 1, kLongestFilled);
 }
 
-}  // namespace
+ParameterUse use_within(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
+                        std::size_t parameter, unsigned calls);
 
-ParameterUse use_of(const classfile::ClassFile& c, const classfile::Method& m,
-                    std::size_t parameter) {
+/// Returns the length that the called method fills of its argument at this depth of the stack, or 0.
+std::size_t length_filled_by(Api& api, const classfile::MethodRef& callee, std::size_t depth,
+                             unsigned calls) {
+  if (calls == 0 || callee.owner.type.is_array() || classfile::is_of_the_runtime(callee.owner.name))
+    return 0;
+  const auto place = api.hierarchy().method(callee);
+  std::size_t below = callee.type->parameter_slots();
+  for (std::size_t n = 0; place && n < callee.type->parameters.size(); ++n)
+    if (below -= callee.type->parameters[n].slots(); below == depth)
+      return use_within(api, *place->owner->file, *place->method, n, calls - 1).filled;
+  return 0;
+}
+
+/// It follows the parameter through so many calls.
+ParameterUse use_within(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
+                        std::size_t parameter, unsigned calls) {
   ParameterUse use;
   if (!m.code || parameter >= Parameters().size()) return use;
   const DataFlow flow(c, m);
@@ -55,13 +70,46 @@ ParameterUse use_of(const classfile::ClassFile& c, const classfile::Method& m,
       continue;
     for (std::size_t depth = 0, words = stack_effect(c, i).takes; depth < words; ++depth) {
       if (flow.operand(i, depth).parameter != parameter) continue;
-      const std::size_t length = depth + 1 == words ? length_written(c, i, flow) : 0;
+      std::size_t length = depth + 1 == words ? length_written(c, i, flow) : 0;
+      if (length == 0 && is_call(i.opcode))
+        length = length_filled_by(api, called(c, i), depth, calls);
       use.filled = std::max(use.filled, length);
       is_read |= length == 0;
     }
   }
   if (is_read) use.filled = 0;
   return use;
+}
+
+bool compares_objects(const classfile::ClassFile& c, const Instruction& i) {
+  if (!is_call(i.opcode)) return is_within(i.opcode, Opcode::if_acmpeq, Opcode::if_acmpne);
+  return (called(c, i).name == "equals" || called(c, i).name == "compareTo") &&
+         stack_effect(c, i).takes == 2;
+}
+
+}  // namespace
+
+ParameterUse use_of(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
+                    std::size_t parameter) {
+  constexpr unsigned kDeepestCall = 3;
+  return use_within(api, c, m, parameter, kDeepestCall);
+}
+
+std::vector<const classfile::FieldRef*> compared_constants(const classfile::ClassFile& c) {
+  std::vector<const classfile::FieldRef*> all;
+  for (const classfile::Method& m : c.methods) {
+    if (!m.code) continue;
+    std::optional<DataFlow> flow;
+    for (const Instruction& i : m.code->instructions) {
+      if (!compares_objects(c, i)) continue;
+      if (!flow) flow.emplace(c, m);
+      for (const Instruction* read : {flow->operand(i, 0).producer, flow->operand(i, 1).producer})
+        if (read != nullptr && read->opcode == Opcode::getstatic &&
+            std::ranges::count(all, &field_of(c, *read)) == 0)
+          all.push_back(&field_of(c, *read));
+    }
+  }
+  return all;
 }
 
 }  // namespace heapsum::programs

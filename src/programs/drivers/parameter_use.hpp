@@ -16,7 +16,11 @@ struct ParameterUse {
       0;  // the method only writes to this array or buffer, and so many elements suffice
 };
 
-ParameterUse use_of(const classfile::ClassFile& c, const classfile::Method& m,
+/// `filled` includes the methods of the program that it passes the parameter to.
+ParameterUse use_of(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
                     std::size_t parameter);
+
+/// Returns the static fields that the code of the class compares a value with, by `==`, `equals` or `compareTo`.
+std::vector<const classfile::FieldRef*> compared_constants(const classfile::ClassFile& c);
 
 }  // namespace heapsum::programs

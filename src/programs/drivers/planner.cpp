@@ -36,13 +36,20 @@ bool has_outer_object(const ClassFile& c) {
   });
 }
 
+/// The class overrides the method with other parameter types, as `compareTo(C)` does that of a Comparable<C>.
+bool is_bridged(const ClassFile& c, const Method& inherited) {
+  const Method* own = declared_method(c, std::string(inherited.name).append(inherited.descriptor));
+  return own != nullptr && own->flags.is_bridge() && !is_visibility_bridge(c, *own);
+}
+
 bool is_overloaded(classfile::Hierarchy& hierarchy, const ClassFile& c, const Method& m) {
   return std::ranges::any_of(hierarchy.above_of(std::string(c.name)), [&](const auto* k) {
     return k->file != nullptr && (m.name != "<init>" || k->file == &c) &&
            std::ranges::any_of(k->file->methods, [&](const Method& other) {
              return other.name == m.name && !other.flags.is_synthetic() &&
                     other.type->parameters != m.type->parameters &&
-                    other.type->parameters.size() == m.type->parameters.size();
+                    other.type->parameters.size() == m.type->parameters.size() &&
+                    !is_bridged(c, other);
            });
   });
 }
@@ -119,6 +126,8 @@ Planner::Value Planner::call(const Member& callee, const Object& on, Effort effo
   }
   if (!is_tested(effort)) require_lengths(callee, arguments);
   if (is_tested(effort) && !arguments.empty()) key_ = arguments[0];
+  if (effort.depth == 1 && on.type == wish_.owner && !on.value.code.empty() && !arguments.empty())
+    note_key(callee, arguments[0]);
   const Method& m = with_contract(*callee.owner, *callee.method);
   // The class that declares an inherited method need not be accessible.
   const std::string owner =
@@ -175,7 +184,7 @@ Planner::Alternatives Planner::other_arguments(const Member& callee, std::size_t
                                  {"java/math/BigInteger"},
                                  {"java/math/BigDecimal"}});
   }
-  Alternatives all;
+  Alternatives all = compared_values(callee, type);
   for (const ValueType& other : types)
     all.emplace_back([this, other, effort] { return value(other, effort); });
   const bool is_tried = wish_.has_null && !is_in_loop_ && effort.depth < 2;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program,
-// planner_values.cpp the values of the language and of the JDK, planner_fitting.cpp what has to fit among them, and
-// planner_results.cpp the calls after the method.
+// planner_values.cpp the values of the language and of the JDK, planner_fitting.cpp what has to fit among them,
+// planner_results.cpp the calls after the method, and planner_observers.cpp the observers of a test.
 #pragma once
 
 #include <optional>
@@ -46,6 +46,11 @@ class Planner {
   struct Object {
     std::string type;
     Expression value{};  // none for the static members of the type
+  };
+
+  struct Key {
+    classfile::FieldType type;
+    Expression value;
   };
 
   [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
@@ -125,13 +130,24 @@ class Planner {
   void require_element(const Object& iterator, const classfile::Method& m);
   /// Gives a variable to an argument that the tested method may change.
   Expression watched(const ValueType& type, Expression argument);
+
+  // planner_observers.cpp
+  /// Notes the first argument of a call that builds the input of a test.
+  void note_key(const Member& callee, const Expression& argument);
+  /// Returns the different values of this type that the test has passed as first arguments.
+  std::vector<Expression> keys_of(const classfile::FieldType& type);
   std::vector<Member> observers_of(const std::string& type);
+  /// Returns the method that shows the contents of the object by changing it, if the pure observers do not show them.
+  std::optional<Member> revealing_method(const std::string& type, const std::vector<Member>& pure);
+  void observe_by(const Member& observer, const Object& object, std::size_t most_keys);
   void observe(const Object& object);
 
   // planner_fitting.cpp
   const ParameterUse& parameter_use(const Member& callee, std::size_t n);
   /// Returns an argument of the class that the method casts it to, or of the length that it fills or assumes.
   Value fitting_value(const Member& callee, std::size_t n, ValueType type, Effort effort);
+  /// Returns the constants of a type of the JDK that the method's class compares values with.
+  Alternatives compared_values(const Member& callee, const ValueType& type);
   /// Returns the sizes of a matrix argument whose rows are as long as the method assumes; none if it assumes nothing.
   std::vector<Lengths> assumed_lengths(const Member& callee, std::size_t n);
   /// The driver gives up if an array is shorter than the method assumes from another argument.
@@ -150,8 +166,10 @@ class Planner {
   std::mt19937 random_;
   ArrayShapes shapes_{api_};
   std::map<std::pair<const classfile::Method*, std::size_t>, ParameterUse> parameter_uses_{};
+  std::map<const classfile::ClassFile*, std::vector<const classfile::FieldRef*>> compared_{};
   std::vector<Expression> watched_{};
-  Value key_{};  // the first argument of the tested call
+  Value key_{};              // the first argument of the tested call
+  std::vector<Key> keys_{};  // of the earlier calls on the receiver
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first

@@ -3,6 +3,8 @@
 // so they pass anything.
 #include <algorithm>
 
+#include <heapsum/classfile/bytecode.hpp>
+
 #include "planner.hpp"
 
 namespace heapsum::programs {
@@ -12,7 +14,7 @@ using classfile::Opcode;
 
 const ParameterUse& Planner::parameter_use(const Member& callee, std::size_t n) {
   const auto [at, is_new] = parameter_uses_.try_emplace({callee.method, n});
-  if (is_new) at->second = use_of(*callee.owner, *callee.method, n);
+  if (is_new) at->second = use_of(api_, *callee.owner, *callee.method, n);
   return at->second;
 }
 
@@ -41,6 +43,26 @@ Planner::Value Planner::fitting_value(const Member& callee, std::size_t n, Value
   if (is_raw && !use.casts.empty() && use.tests.empty() && callee.method->name != "equals")
     if (Value expected = value(use.casts[0], effort)) return expected;
   return value(type, effort);
+}
+
+/// The program's own constants are among the producers of their types, and an enum has all its constants anyway.
+Planner::Alternatives Planner::compared_values(const Member& callee, const ValueType& type) {
+  constexpr std::size_t kMost = 8;
+  const classfile::ClassFile* of = type.is_primitive ? nullptr : api_.find(type.name);
+  if (!is_sampled() || is_in_loop_ || of == nullptr || type.dimensions > 0 || type.is_variable ||
+      of->flags.is_enum() || type.name == classfile::kObject ||
+      !classfile::is_of_the_runtime(type.name) || classfile::is_of_the_runtime(callee.owner->name))
+    return {};
+  const auto [at, is_new] = compared_.try_emplace(callee.owner);
+  if (is_new) at->second = compared_constants(*callee.owner);
+  Alternatives all;
+  for (const classfile::FieldRef* ref : at->second)
+    if (const auto place = api_.hierarchy().field(*ref);
+        place && all.size() < kMost && place->field->flags.is_public() &&
+        place->field->flags.is_final() && api_.is_named(place->owner->name, package_) &&
+        api_.hierarchy().is_below(classfile::name_of(ref->type), type.name))
+      all.emplace_back([this, place] { return static_field(*place->owner->file, *place->field); });
+  return all;
 }
 
 std::vector<Planner::Lengths> Planner::assumed_lengths(const Member& callee, std::size_t n) {

@@ -314,7 +314,13 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
   std::set<std::string_view> needed;
   for (auto at = all.begin(); at != others.begin(); ++at)
     for (const std::string_view name : uses_.of(*at->owner, *at->method).reads) needed.insert(name);
-  if (!wish_.law && !wanted.calls_abstract && !(is_sampled() && file->flags.is_abstract()))
+  // The methods of a returned iterator or view read other fields than the method itself.
+  const bool may_read_all =
+      wanted.calls_abstract ||
+      (is_sampled() && (file->flags.is_abstract() ||
+                        (entry_.method->type->returns &&
+                         !hidden_methods(erased_type(*entry_.method->type->returns)).empty())));
+  if (!wish_.law && !may_read_all)
     all.erase(std::remove_if(others.begin(), all.end(),
                              [&](const Member& m) { return !writes(m, needed); }),
               all.end());

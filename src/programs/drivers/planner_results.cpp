@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Plans what follows the method: calls on the object that it returns, and the observers of a test.
+// Plans what follows the method: calls on the object that it returns, and what a test observes.
 #include <algorithm>
 #include <utility>
 
@@ -16,7 +16,7 @@ using classfile::Opcode;
 namespace {
 
 constexpr unsigned kDeepestResult = 3;  // entrySet().iterator().next().setValue(1)
-constexpr std::size_t kCallsOnResult = 4, kMethodsOfResult = 10, kMostObservers = 6;
+constexpr std::size_t kCallsOnResult = 4, kMethodsOfResult = 10;
 
 /// Building such an argument runs no code of the program, so a failure is that of the call.
 bool takes_only_jdk_types(const Method& m) {
@@ -104,7 +104,8 @@ std::vector<Planner::Member> Planner::hidden_methods(const ValueType& type) {
 /// Each call may be left out.
 void Planner::follow(const ValueType& type, const Expression& result, unsigned depth) {
   std::vector<Member> methods = hidden_methods(type);
-  const bool is_iterator = api_.hierarchy().is_below(type.name, "java/util/Iterator");
+  const bool is_iterator = api_.hierarchy().is_below(type.name, "java/util/Iterator") ||
+                           api_.hierarchy().is_below(type.name, "java/util/Enumeration");
   for (std::size_t n = 0; n < (is_iterator ? kCallsOnResult : 2) && !builder_.is_crowded(); ++n) {
     shuffle(methods, 0);
     std::vector<ScriptBuilder::Option> options{[] { return true; }};
@@ -150,50 +151,6 @@ Expression Planner::watched(const ValueType& type, Expression argument) {
     return argument;
   return watched_.emplace_back(is_collection(type) ? std::move(argument)
                                                    : named(type, std::move(argument)));
-}
-
-/// An observer returns a value of the JDK and changes nothing. It takes no argument, or the first of the tested call. Those that
-/// read what the tested method writes come first. If there is none, one method that changes the object has to do.
-std::vector<Planner::Member> Planner::observers_of(const std::string& type) {
-  const auto& tested = entry_.method->type->parameters;
-  std::vector<Member> pure, others;
-  std::set<std::string_view> names{"hashCode", "clone", "toString", "equals", "compareTo"};
-  for (const auto& [owner, m] : api_.methods(*api_.find(type))) {
-    const auto& [parameters, returns] = std::tie(m->type->parameters, m->type->returns);
-    const bool takes_key = key_ && type == wish_.owner && m != entry_.method &&
-                           owner == entry_.owner && parameters.size() == 1 &&
-                           parameters[0] == tested[0];
-    if (!returns || m->flags.is_static() || !(parameters.empty() || takes_key) ||
-        !api_.is_open(*owner, *m, package_) || returns->class_name.ends_with("Iterator") ||
-        !(returns->class_name.empty() || classfile::is_of_the_runtime(returns->class_name)) ||
-        !names.insert(m->name).second)
-      continue;
-    (uses_.of(*owner, *m).writes.empty() && m->code ? pure : others).push_back({owner, m});
-  }
-  const auto& written = uses_.of(*entry_.owner, *entry_.method).writes;
-  const auto is_affected = [&](const Member& m) {
-    return std::ranges::any_of(uses_.of(*m.owner, *m.method).reads,
-                               [&](std::string_view field) { return written.contains(field); });
-  };
-  const std::size_t most = pure.empty() ? 1 : kMostObservers;
-  if (pure.empty()) pure = std::move(others);
-  if (std::ranges::any_of(pure, is_affected)) std::erase_if(pure, std::not_fn(is_affected));
-  pure.resize(std::min(pure.size(), most));
-  return pure;
-}
-
-/// The object itself shows its string.
-void Planner::observe(const Object& object) {
-  builder_.add(Statement::Kind::action, object.value, 0, Role::observer);
-  for (const Member& observer : observers_of(object.type)) {
-    const Method& m = *observer.method;
-    std::vector<Expression> arguments;
-    if (key_ && !m.type->parameters.empty()) arguments.push_back(unambiguous(observer, *key_));
-    builder_.add(Statement::Kind::action,
-                 invocation({object.type, std::string(m.name), std::string(m.descriptor)},
-                            object.value, arguments),
-                 0, Role::observer);
-  }
 }
 
 }  // namespace heapsum::programs

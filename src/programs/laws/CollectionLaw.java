@@ -1,6 +1,6 @@
 package heapsumlaws;
 
-/** The size, the iterator, contains and remove of a collection agree. An instance is an iterator beside a list of what it should return. */
+/** The size, the iterator, contains, remove and the bulk removals of a collection agree. An instance is an iterator beside a list of what it should return. */
 public final class CollectionLaw {
   private static final int MOST_ELEMENTS = 1000;
 
@@ -73,6 +73,30 @@ public final class CollectionLaw {
     if (after.size() >= before.size()) throw new BrokenLaw("remove(%s) turns %s into %s", element, before, after);
     if (hash == java.util.Objects.hashCode(element) && !after.contains(element) && all.contains(element))
       throw new BrokenLaw("after remove(%s) the iterator returns %s, but contains is still true", element, after);
+  }
+
+  /**
+   * Calls removeAll, retainAll or removeIf, and the same on an ArrayList of the elements. The bits of `chosen` select elements.
+   * The argument has all that equal them, so a bag that counts them and a set that compares identities agree with the list.
+   */
+  public static void removeMany(java.util.Collection<?> all, int way, int chosen) {
+    java.util.List<Object> before = elements(all, all.size()), some = new java.util.ArrayList<>();
+    if (!elements(all, all.size()).containsAll(before)) return;  // the iterator allocates elements that are never equal
+    for (Object element : before)
+      if ((chosen >> before.indexOf(element) & 1) != 0) some.add(element);
+    String name = new String[] {"removeAll", "retainAll", "removeIf"}[Math.floorMod(way, 3)];
+    java.util.List<Object> expected = new java.util.ArrayList<>(before);
+    boolean changes = removeBy(name, expected, some), hasChanged = removeBy(name, all, some);
+    java.util.List<Object> after = elements(all, all.size());
+    boolean isAlike = all instanceof java.util.List ? after.equals(expected) : after.size() == expected.size() && after.containsAll(expected);
+    if (!isAlike) throw new BrokenLaw("%s(%s) turns %s into %s, but an ArrayList into %s", name, some, before, after, expected);
+    if (hasChanged != changes) throw new BrokenLaw("%s(%s) turns %s into %s, and returns %s", name, some, before, after, hasChanged);
+  }
+
+  private static boolean removeBy(String name, java.util.Collection<?> all, java.util.List<Object> some) {
+    java.util.List<Object> argument = new java.util.ArrayList<>(some);
+    if (name.equals("removeIf")) return all.removeIf(argument::contains);
+    return name.equals("removeAll") ? all.removeAll(argument) : all.retainAll(argument);
   }
 
   /** Only a list has to keep its order. */

@@ -106,7 +106,7 @@ LawPlanner::Value LawPlanner::equality(const char* method) {
   const classfile::ClassFile& c = *p_.entry_.owner;
   if (const classfile::Method* equals = declared_method(c, kEquals);
       equals != nullptr && equals->code)
-    for (const ValueType& tested : use_of(c, *equals, 0).tests) add(tested);
+    for (const ValueType& tested : use_of(p_.api_, c, *equals, 0).tests) add(tested);
   if (c.super_name && !classfile::is_of_the_runtime(*c.super_name))
     add({std::string(*c.super_name)});
   for (const Producer& producer : p_.api_.open_producers(own_.name, p_.package_))
@@ -252,8 +252,13 @@ LawPlanner::Value LawPlanner::collection() {
            return act(law_call({"CollectionLaw", "removeElement", "(Ljava/util/Collection;I)V"}, {},
                                {*view, p_.parameter("I")}));
          },
-         [&] { return p_.is_sampled() && walk(*view); }},
-        4);
+         [&] { return p_.is_sampled() && walk(*view); },
+         [&] {
+           return p_.is_sampled() &&
+                  act(law_call({"CollectionLaw", "removeMany", "(Ljava/util/Collection;II)V"}, {},
+                               {*view, p_.parameter("I"), p_.parameter("I")}));
+         }},
+        5);
   }
   return is_a(kCollection)
              ? check(*all)

@@ -311,10 +311,10 @@ Entries Project::declared(const std::string& file) const {
   if (!c.wanted.entry.empty()) return {{{file, c.wanted.entry}}};
   Entries all;
   const auto java = c.of_file(file);
-  if (c.wanted.all_classes && !c.is_one_class)
+  if (!c.wanted.all_classes || c.is_one_class) add_declared(*java, all);
+  // A class without methods of its own stands for the classes inside it.
+  if (!c.is_one_class && all.methods.empty() && all.left_out.empty())
     add_declared_of_file(*java, all);
-  else
-    add_declared(*java, all);
   return c.selected(std::move(all));
 }
 
