@@ -136,7 +136,7 @@ TEST_F(JavaLaws, LongValuesAreShownWhereTheyDiffer) {
   EXPECT_TRUE(ends(run("scan S.java --show law --fail-on law --search concrete"), 10, "0, 7]"));
 }
 
-TEST_F(JavaLaws, ChanceANaNARefusalAndAClassThatIgnoresAliasesBreakNone) {
+TEST_F(JavaLaws, ChanceANaNAndARefusalBreakNone) {
   folder_.write("S.java", R"(public class S {
     public static final class Noisy {
       public int x;
@@ -150,11 +150,6 @@ TEST_F(JavaLaws, ChanceANaNARefusalAndAClassThatIgnoresAliasesBreakNone) {
       public void divide(Ratio o) { r /= o.r; }
       public boolean equals(Object o) { return o instanceof Ratio && ((Ratio) o).r == r; }
       public int hashCode() { return 0; }
-    }
-    public static final class Careless {
-      public int x;
-      public Careless(int x) { this.x = x; }
-      public void take(Careless o) { x = 0; x += o.x; }
     }
   })");
   EXPECT_EQ(broken(""), Names());

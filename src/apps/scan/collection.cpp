@@ -114,7 +114,8 @@ std::set<Location> Collection::bugs() const {
   return all;
 }
 
-const Defect* Collection::add(Failed failed, const programs::Entry& entry) {
+const Defect* Collection::add(Failed failed, const programs::Entry& entry, Rank rank) {
+  constexpr std::size_t kOddityOfLate = 1000;
   Defect& defect = failed.defect;
   const auto at = place(failed);
   if (!at) return nullptr;
@@ -138,6 +139,7 @@ const Defect* Collection::add(Failed failed, const programs::Entry& entry) {
   finding.needs_particular_values = failed.needs_particular_values;
   if (failed.oddity)
     finding.oddity = rank_of(*failed.oddity) + finding.defect.scenario.statements.size();
+  if (rank == Rank::late) finding.oddity += kOddityOfLate;
   return &findings_.insert_or_assign(*at, std::move(finding)).first->second.defect;
 }
 

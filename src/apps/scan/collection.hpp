@@ -25,6 +25,9 @@ struct Failed {
   bool needs_particular_values = false;
 };
 
+/// The place of a finding among those of its label.
+enum class Rank : std::uint8_t { by_input, late };
+
 /// Several threads may call the const methods at once, while no thread adds.
 class Collection {
  public:
@@ -34,7 +37,8 @@ class Collection {
   [[nodiscard]] bool has_bug(const Location& at) const;
 
   /// Returns the finding as it is kept; null if the defect is not the project's, or its location has a better one.
-  const report::Defect* add(Failed failed, const programs::Entry& entry);
+  const report::Defect* add(Failed failed, const programs::Entry& entry,
+                            Rank rank = Rank::by_input);
   void add_unconfirmed(report::Defect defect);
   /// Returns the location if the defect would be a bug once calls lead to it.
   [[nodiscard]] std::optional<Location> suspect(report::Defect defect) const;

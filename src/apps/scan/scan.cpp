@@ -116,7 +116,7 @@ class Scan {
  private:
   enum class Subjects : std::uint8_t { methods, laws };
 
-  /// A class promises the alias law only if at least half of its writing methods keep it.
+  /// A class may not mean to keep the alias law if most of its writing methods break it, so those findings come later.
   void collect_laws(std::vector<Method>& all) {
     std::map<std::string, int> lead;
     for (const Method& m : all) {
@@ -130,9 +130,10 @@ class Scan {
         lead[m.law->owner] += m.broken ? -1 : 1;
     }
     for (Method& m : all)
-      if (m.broken && (m.law->law != programs::Law::alias || lead[m.law->owner] >= 0)) {
+      if (m.broken) {
         locate(m.broken->defect, *m.law);
-        collection_.add(*std::move(m.broken), m.entry);
+        const bool is_usual = m.law->law == programs::Law::alias && lead[m.law->owner] < 0;
+        collection_.add(*std::move(m.broken), m.entry, is_usual ? Rank::late : Rank::by_input);
       }
   }
 
