@@ -85,11 +85,16 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
                             : entry.method.substr(0, entry.method.find('('))};
   std::vector<std::string>& lines = test.statements;
   auto seen = run.seen.begin();
+  std::set<std::string> drained;  // observers that have thrown or returned null
   for (const programs::JavaStatement& s : sequence.statements) {
     if (s.role == Role::setup) {
       lines.push_back(s.text + ";");
     } else if (seen != run.seen.end()) {
-      std::ranges::move(asserted_lines(s, *seen++), std::back_inserter(lines));
+      if (!drained.contains(s.text))
+        std::ranges::move(asserted_lines(s, *seen), std::back_inserter(lines));
+      if (s.role == Role::observer && (seen->kind == Seen::kNothing || seen->kind == Seen::kNull))
+        drained.insert(s.text);
+      ++seen;
     } else {
       const std::string thrown =
           nameable_exception(run.exception, api, programs::package_of(entry.owner));

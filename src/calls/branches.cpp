@@ -63,9 +63,14 @@ void Branches::add(const classfile::ClassFile& c, const classfile::Method& m,
     is_assertion_flag =
         i.opcode == Opcode::getstatic && field_of(c, i).name == classfile::kAssertionsOff;
   }
+  std::set<classfile::Pc> handlers;
+  for (const classfile::ExceptionHandler& h : m.code->handlers)
+    if (h.catch_type.value_or(classfile::kThrowable) != classfile::kThrowable &&
+        handlers.insert(h.handler_pc).second)
+      handlers_.push_back({method, 0, {fmt::format("{}#h{}", method, handlers.size() - 1)}});
 }
 
-std::vector<Branch> Branches::behind(const Goals& goals) const {
+Goals Branches::methods_behind(const Goals& goals) const {
   Goals reached;
   std::vector<std::string> pending(goals.begin(), goals.end());
   while (!pending.empty()) {
@@ -74,6 +79,19 @@ std::vector<Branch> Branches::behind(const Goals& goals) const {
     if (at != callees_.end() && reached.insert(at->first).second)
       pending.insert(pending.end(), at->second.begin(), at->second.end());
   }
+  return reached;
+}
+
+bool Branches::are_all_met(const Goals& goals, const Goals& met) const {
+  const Goals reached = methods_behind(goals);
+  const auto is_met = [&](const Branch& b) {
+    return !reached.contains(b.method) || b.is_among(met);
+  };
+  return std::ranges::all_of(all_, is_met) && std::ranges::all_of(handlers_, is_met);
+}
+
+std::vector<Branch> Branches::behind(const Goals& goals) const {
+  const Goals reached = methods_behind(goals);
   std::vector<Branch> found;
   for (const Branch& branch : all_)
     if (reached.contains(branch.method)) found.push_back(branch);

@@ -56,8 +56,7 @@ bool Pool::is_open(const Entry& entry) const {
   const bool is_inherited =
       programs::declared_method(*api_.find(entry.owner), entry.method) == nullptr;
   return (!is_inherited && !goals_.contains("called returns " + goal_of(entry))) ||
-         !std::ranges::all_of(branches_.behind(roots),
-                              [&](const Branch& b) { return b.is_among(goals_); });
+         !branches_.are_all_met(roots, goals_);
 }
 
 task::Work Pool::extend(const Entry& entry, const Round& round, const cage::Patience& patience) {
@@ -66,9 +65,12 @@ task::Work Pool::extend(const Entry& entry, const Round& round, const cage::Pati
   switch (round.by) {
     case Round::By::chance: return draw(entry, round, patience);
     case Round::By::solver:
-      return solve(
-          {.owner = entry.owner, .method = entry.method, .calls = round.calls, .is_test = true},
-          round.work, patience);
+      return solve({.owner = entry.owner,
+                    .method = entry.method,
+                    .calls = round.calls,
+                    .is_repeated = round.is_repeated,
+                    .is_test = true},
+                   round.work, patience);
     case Round::By::solver_after_chance:
       return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
   }
@@ -120,14 +122,21 @@ task::Work Pool::solve(DriverWish wish, task::Work work, const cage::Patience& p
   return found.work;
 }
 
+std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
+  const auto driver = drivers_.make(wish);
+  if (!driver) return {};
+  return Sequence{
+      {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+}
+
 void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {
   const Entry entry{wish.owner, wish.method};
   wish.values = Values::given;
   for (const jvm::TestRun& run : fuzzed.tests) {
     wish.given = run.draws;
-    const auto driver = drivers_.make(wish);
-    if (!driver) continue;
-    sequences_.push_back({entry, driver.value().classes, driver.value().statements(run.draws)});
+    auto sequence = sequence_of(wish);
+    if (!sequence) continue;
+    sequences_.push_back(*std::move(sequence));
     goals_.insert(run.goals.begin(), run.goals.end());
     methods_[entry].goals.insert(run.goals.begin(), run.goals.end());
   }

@@ -47,29 +47,27 @@ std::optional<std::string> literal_of(const Seen& seen) {
   return java::literal(java::Primitive{type->kind, seen.value.bits}, java::Style::test);
 }
 
-Runs Pool::run(const std::vector<Sequence>& all, const std::string& class_path,
-               const cage::Patience& patience) {
-  fuzzer_.reset(class_path, class_);
+Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience) {
+  fuzzer_.reset(place_.class_path, class_);
   Runs runs(all.size());
   for (std::size_t n = 0; n < all.size() && !is_over(patience); ++n)
-    runs[n] = fuzzer_.repeat(all[n].driver, goal_of(all[n].entry), patience);
+    runs[n] = fuzzer_.repeat(all[n].driver.classes, goal_of(all[n].entry), patience);
   return runs;
 }
 
-Runs Pool::stable_runs(const std::vector<Sequence>& all, const std::string& class_path,
-                       const cage::Patience& patience) {
-  Runs runs = run(all, class_path, patience);
+Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& patience) {
+  Runs runs = run(all, patience);
   std::vector<std::size_t> order(all.size());
   std::iota(order.rbegin(), order.rend(), 0);
   std::mt19937 random(static_cast<std::uint32_t>(all.size()));
   for (int pass = 0; pass < kFurtherRuns; ++pass) {
-    if (pass < 2) other_.reset(class_path, class_);
+    if (pass < 2) other_.reset(place_.class_path, class_);
     for (const std::size_t n : order) {
       std::optional<jvm::TestRun>& run = runs[n];
       if (!run) continue;
-      const auto again = is_over(patience)
-                             ? std::nullopt
-                             : other_.repeat(all[n].driver, goal_of(all[n].entry), patience);
+      const auto again =
+          is_over(patience) ? std::nullopt
+                            : other_.repeat(all[n].driver.classes, goal_of(all[n].entry), patience);
       // When the time is short, two runs have to do.
       if (pass > 0 && !again &&
           is_over({patience.latest - std::chrono::seconds(1), patience.cancel}))

@@ -4,6 +4,9 @@
 // A method is "p/C.m(I)V". Its n-th conditional jump or switch adds "#n", and then "j" for the jump, "f" for the next instruction,
 // "=KEY" for a case or "d" for the default. Cases with one target are one branch. Class initializers, methods that javac adds and
 // the test whether assertions are enabled have no branches.
+//
+// The n-th handler of a method adds "#hn". It is a goal, but is not counted as a branch. Handlers of any Throwable, which javac
+// writes for `finally` and for resources, have no name.
 #pragma once
 
 #include <cstdint>
@@ -35,12 +38,15 @@ class Branches {
   [[nodiscard]] const std::vector<Branch>& all() const { return all_; }
   /// Returns the branches of the methods among the goals, and of those that they may call.
   [[nodiscard]] std::vector<Branch> behind(const Goals& goals) const;
+  /// Those branches, and the handlers of the same methods, are among `met`.
+  [[nodiscard]] bool are_all_met(const Goals& goals, const Goals& met) const;
 
  private:
+  [[nodiscard]] Goals methods_behind(const Goals& goals) const;
   void add(const classfile::ClassFile& c, const classfile::Method& m,
            classfile::Hierarchy& hierarchy);
 
-  std::vector<Branch> all_{};
+  std::vector<Branch> all_{}, handlers_{};
   std::map<std::string, std::set<std::string>> callees_{};
 };
 

@@ -21,7 +21,8 @@ namespace heapsum::calls {
 
 struct Sequence {
   programs::Entry entry{};
-  jvm::DriverClasses driver{};  // its values are given
+  programs::DriverWish wish{};  // its values are given
+  programs::Driver driver{};
   std::vector<programs::JavaStatement> statements{};
 };
 
@@ -56,17 +57,17 @@ class Pool {
   [[nodiscard]] const std::vector<Sequence>& sequences() const { return sequences_; }
   [[nodiscard]] const Goals& goals() const { return goals_; }
   [[nodiscard]] const Branches& branches() const { return branches_; }
-  /// The method has not returned yet, or may lead to a branch that no sequence takes.
+  /// The method has not returned yet, or may lead to a branch or a handler that no sequence takes.
   [[nodiscard]] bool is_open(const programs::Entry& entry) const;
   /// Says why no JVM can run; empty if one can.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 
-  /// Runs each sequence once, on a class path that may have another version of the classes.
-  Runs run(const std::vector<Sequence>& all, const std::string& class_path,
-           const cage::Patience& patience);
+  /// Returns the sequence of a wish whose values are given. It does not join the pool.
+  [[nodiscard]] std::optional<Sequence> sequence_of(const programs::DriverWish& wish) const;
+  /// Runs each sequence once, with fresh static fields before the first. They may come from the pool of another version.
+  Runs run(const std::vector<Sequence>& all, const cage::Patience& patience);
   /// Runs them several times, in other orders and on another JVM. Returns what all runs have in common.
-  Runs stable_runs(const std::vector<Sequence>& all, const std::string& class_path,
-                   const cage::Patience& patience);
+  Runs stable_runs(const std::vector<Sequence>& all, const cage::Patience& patience);
 
  private:
   struct Method {

@@ -54,6 +54,12 @@ OpenedVersions opened(const Sources& sources, const std::vector<std::string>& ig
                        true}};
 }
 
+/// The hierarchy of classes let it call changed code, but its lowered program has none.
+bool reaches_no_change(const report::MethodEquivalence& m) {
+  return m.verdict == report::EquivVerdict::equivalent && m.proof == report::EquivProof::paths &&
+         m.options.mode.empty() && m.reasons.empty();
+}
+
 void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   report::EquivFindings& f = all.findings;
   f.tool_version = task::tool_version();
@@ -96,16 +102,16 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
           fmt::format("heapsum: error: --ignore-field: neither version has a field {}\n", field),
           true}};
   const auto before_calls = task::Clock::now();
-  const std::vector<Row> by_calls = job != nullptr && job->is_helper()
-                                        ? std::vector<Row>()
-                                        : pooled_differences(*all.versions, sources, settings);
+  const Pooled by_calls = job != nullptr && job->is_helper()
+                              ? Pooled{}
+                              : pooled_differences(*all.versions, sources, settings);
   Settings rest = settings;
   rest.spent = task::Clock::now() - before_calls;
-  auto [rows, counterexamples] = rows_of(*all.versions, rest, job);
+  auto [rows, counterexamples, tests] = rows_of(*all.versions, by_calls, rest, job);
   all.counterexamples = std::move(counterexamples);
+  all.tests_by_calls = std::move(tests);
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
-  add_pooled(by_calls, sources, settings, rows);
   for (const programs::LeftOut& code : all.versions->unread) {
     report::MethodEquivalence& open = rows.emplace_back().method;
     open.entry = code.entry;
@@ -113,6 +119,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
     open.reasons = {code.why};
   }
   fill(all, std::move(rows), settings);
+  if (sources.before.entry.empty()) std::erase_if(all.findings.methods, reaches_no_change);
   all.findings.seconds = std::chrono::duration<double>(task::Clock::now() - begin).count();
   return all;
 }

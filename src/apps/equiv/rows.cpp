@@ -21,6 +21,8 @@ namespace heapsum::equiv {
 namespace {
 
 constexpr task::Work kWorkOfLemma = 200'000;
+/// This may still find a plain input with its condition, or prove that the calls differ because of another method.
+constexpr task::Work kWorkIfShown = 300'000;
 /// Beyond so many instructions, further rounds usually cost more than lowering all code.
 constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
 
@@ -53,7 +55,12 @@ class Comparer : public Comparisons {
     reporter_.emplace(settings_.on_progress, all.size());
     task::Scheduler scheduler(budget, end, compare_.workers());
     scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
-      Reply reply = compare_({topics[turn.task], turn.work, paused[turn.task]}, turn.deadline);
+      const Topic& topic = topics[turn.task];
+      const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
+      const auto work =
+          is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
+      Reply reply = compare_({topic, work, paused[turn.task]}, turn.deadline);
+      if (is_brief) reply.row.usage.lack = task::Lack::nothing;
       Row& row = all[turn.task];
       if (row.usage.lack == task::Lack::nothing) reporter_->ended();
       row = std::move(reply.row);

@@ -121,6 +121,8 @@ struct Subject {
   };
   Role role = Role::edited;
   std::optional<classfile::MemberName> method{};  // of Java
+  bool is_shown =
+      false;  // calls show a difference, so it needs only a brief exploration; only rank 0 knows
 };
 
 /// Some call sequences of a class.
@@ -152,6 +154,7 @@ class Versions {
   std::set<std::string> decided{};  // methods whose own edits were proved harmless
   std::vector<std::string> added{}, removed{}, notes{};
   std::optional<programs::JavaPlace> java_before{}, java_after{};
+  std::vector<std::string> classes{};       // of Java, by their internal names
   std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
   std::shared_ptr<const void>
       sources{};  // keeps the temporary files that the old version came from

@@ -203,6 +203,7 @@ void write_section(const MethodEquivalence& m, const VersionDifference& d, std::
   fmt::print(out, "<h2>{}{}: {}</h2>\n<pre>{}</pre>\n", xml_escaped(m.entry),
              d.is_likely_fix ? " (likely fix)" : "", xml_escaped(headline(d)),
              xml_escaped(text.str()));
+  if (!d.scenario.statements.empty()) return;  // calls have no heaps to draw
   for (const HeapPanel& panel : panels_of(d)) {
     fmt::print(out, "<figure><figcaption>{}</figcaption>\n", xml_escaped(panel.title));
     HeapSvg(panel).write(out);

@@ -105,12 +105,18 @@ std::vector<std::string> remarks_on(const EquivFindings& findings) {
 void write_text(const VersionDifference& difference, const EquivStyle& style, std::ostream& out) {
   constexpr std::size_t kLongestCondition = 270;
   const std::string condition = condition_text(difference);
-  write_labelled("call", difference.call, out);
-  write_labelled("when",
-                 style.verbose || columns(condition) <= kLongestCondition
-                     ? condition
-                     : counted(difference.condition.size(), "condition") + " (-v shows them)",
-                 out);
+  const std::vector<std::string>& calls = difference.scenario.statements;
+  for (const std::string& call : calls)
+    write_labelled(&call == calls.data() ? "calls" : "", call + (&call == &calls.back() ? "" : ";"),
+                   out);
+  if (calls.empty()) {
+    write_labelled("call", difference.call, out);
+    write_labelled("when",
+                   style.verbose || columns(condition) <= kLongestCondition
+                       ? condition
+                       : counted(difference.condition.size(), "condition") + " (-v shows them)",
+                   out);
+  }
   write_labelled("old", difference.before.outcome, out);
   write_labelled("new", difference.after.outcome, out);
   write_labelled("replay", "on " + difference.replayed_on, out);

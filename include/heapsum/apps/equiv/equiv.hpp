@@ -16,6 +16,7 @@
 #include <vector>
 
 #include <heapsum/base/result.hpp>
+#include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/equivalence.hpp>
@@ -71,11 +72,18 @@ struct Counterexample {
   std::optional<java::Sequence> sequence{};  // if the entry is generated
 };
 
+/// A test that passes only on the old version.
+struct TestByCalls {
+  std::string of{};  // the internal name of the class that it calls
+  java::TestMethod source{};
+};
+
 class Versions;
 
 struct Comparison {
   report::EquivFindings findings{};
   std::vector<Counterexample> counterexamples{};
+  std::vector<TestByCalls> tests_by_calls{};  // of the differences that have no counterexample
   programs::JavaPlace before{}, after{};
   std::shared_ptr<Versions> versions{};  // owns the folders of these
 };

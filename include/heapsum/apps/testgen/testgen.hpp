@@ -17,6 +17,7 @@
 
 #include <heapsum/apps/testgen/test.hpp>
 #include <heapsum/base/result.hpp>
+#include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/target_list.hpp>
 #include <heapsum/task/methods.hpp>
@@ -78,9 +79,8 @@ std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settin
 std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
                                          programs::Targets& targets, const Settings& settings,
                                          const CallTests* calls);
-/// Returns one test with this body, for `written`.
-std::shared_ptr<CallTests> test_of_calls(const std::string& name,
-                                         const std::vector<std::string>& statements);
+/// Returns these tests in the form that `written` takes.
+std::shared_ptr<CallTests> given_tests(const std::vector<java::TestMethod>& sources);
 
 /// A test of each input that somebody else has found, of a target with these. Where the entry makes so many steps there is none.
 MethodTests tests_of_inputs(const programs::Target& target,

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "java/second_opinion.hpp"
+#include "java/shown_by_calls.hpp"
 #include "ledger/ledger.hpp"
 
 namespace heapsum::equiv {
@@ -21,12 +22,12 @@ class Outward {
   Outward(Versions& versions, Comparisons& comparisons)
       : versions_(versions), subjects_(versions.subjects), comparisons_(comparisons) {}
 
-  Rows all(const Settings& settings) && {
+  Rows all(const Pooled& pooled, const Settings& settings) && {
     compare_methods();
     find_reinterpreted();
     std::vector<Row> of_classes = compare_calls();
     if (wants_second_opinion(settings)) test_lockstep_proofs();
-    Rows all;
+    Rows all{.tests_by_calls = show_by_calls(pooled, settings, rows_, of_classes)};
     for (auto& [n, row] : rows_)
       if (!row.needs_calls) all.rows.push_back(std::move(row));
     std::ranges::move(of_classes, std::back_inserter(all.rows));
@@ -186,8 +187,12 @@ class Outward {
 
 }  // namespace
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
-  return Outward(versions, *comparisons(versions, settings, job)).all(settings);
+Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings,
+             cluster::Job* job) {
+  for (const auto& [n, calls] : pooled.by_subject)
+    versions.subjects[n].is_shown =
+        pooled.are_all_counted && !calls.difference.is_likely_fix && !calls.observer;
+  return Outward(versions, *comparisons(versions, settings, job)).all(pooled, settings);
 }
 
 }  // namespace heapsum::equiv

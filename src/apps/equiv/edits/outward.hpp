@@ -5,6 +5,7 @@
 
 #include <vector>
 
+#include "java/pooled.hpp"
 #include "rows.hpp"
 
 namespace heapsum::equiv {
@@ -12,8 +13,9 @@ namespace heapsum::equiv {
 struct Rows {
   std::vector<Row> rows{};
   std::vector<Counterexample> counterexamples{};
+  std::vector<TestByCalls> tests_by_calls{};
 };
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job);
+Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job);
 
 }  // namespace heapsum::equiv

@@ -29,6 +29,7 @@ class JavaVersions : public Versions {
       : scratch_(std::move(scratch)), files_(std::move(files)), given_(std::move(given)) {
     java_before = files_.before->place;
     java_after = files_.after->place;
+    classes.assign(files_.names.begin(), files_.names.end());
     for (const Side side : {Side::before, Side::after})
       for (const programs::LeftOut& code : files_[side].project->unreadable())
         unread.push_back(code);

@@ -3,227 +3,241 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <heapsum/calls/pool.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/store.hpp>
-#include <heapsum/task/samples.hpp>
+
+#include "differing_calls.hpp"
 
 namespace heapsum::equiv {
 
 namespace {
 
-using report::EquivVerdict;
+using By = calls::Round::By;
 
 /// A wrong value often takes the same branches as the right one, so each round keeps spare runs.
-constexpr auto kPoolRounds = std::to_array<calls::Round>({
+constexpr auto kShortRounds = std::to_array<calls::Round>({
     {.work = 4'000, .spare = 12},
     {.work = 8'000, .calls = 2, .spare = 12},
-    // Only where the verdict depends on calls:
-    {.work = 20'000, .calls = 1, .spare = 40},
-    {.work = 60'000, .calls = 6, .spare = 60},
-    {.work = 20'000, .calls = 2, .is_repeated = true, .spare = 20},
-    {.by = calls::Round::By::solver, .work = 150'000, .calls = 1},
 });
-constexpr std::size_t kRoundsOfOpinion = 2;
-constexpr task::Work kWorkOfPool = 3'000'000;
-constexpr int kPartForPool = 10;  // of the limits
+constexpr auto kLongRounds = std::to_array<calls::Round>({
+    {.work = 20'000, .calls = 1, .spare = 20},
+    {.work = 60'000, .calls = 6, .spare = 40},
+    {.work = 20'000, .calls = 2, .is_repeated = true, .spare = 20},
+});
+/// A method gets these while it may lead to a branch that no sequence takes.
+constexpr auto kRoundsIfOpen = std::to_array<calls::Round>({
+    {.work = 60'000, .calls = 1, .is_repeated = true},
+    {.work = 100'000, .calls = 8},
+    {.by = By::solver, .work = 100'000, .calls = 1},
+    {.by = By::solver_after_chance, .work = 100'000},
+});
+constexpr task::Work kWorkOfPool = 10'000'000;
+constexpr int kPartForPool = 3;   // of the limits
+constexpr int kMostSuspects = 3;  // of one method and search
 
-/// The string of an object may show what is not compared, such as a message or the order of a hash table.
-std::optional<std::string> compared_value(const jvm::Seen& seen) {
-  if (seen.kind == jvm::Seen::kText) return {};
-  return calls::literal_of(seen);
-}
+/// One version, whose constants and branches guide the values.
+struct VersionPool {
+  VersionPool(programs::JavaPlace where, classfile::ClassPath path, const Versions& versions,
+              jvm::Trust trust)
+      : classes(std::make_shared<classfile::ClassPath>(std::move(path))),
+        api(*classes, owners_in(versions), programs::Access::outermost, versions.classes),
+        pool(api, with_store(std::move(where)), trust) {}
 
-std::string outcome_at(const jvm::TestRun& run, std::size_t n) {
-  if (n >= run.seen.size())
-    return "throws " + run.exception.substr(run.exception.find_last_of(".$") + 1);
-  const auto value = compared_value(run.seen[n]);
-  return value ? "returns " + *value : "returns";
-}
-
-/// Returns the calls up to the first that differs.
-std::optional<report::VersionDifference> first_difference(const calls::Sequence& sequence,
-                                                          const std::optional<jvm::TestRun>& was,
-                                                          const std::optional<jvm::TestRun>& now) {
-  if (!was || !now) return {};
-  std::string earlier;
-  std::size_t n = 0;
-  for (const programs::JavaStatement& s : sequence.statements) {
-    if (s.role != programs::Role::setup) {
-      const std::string before = outcome_at(*was, n), after = outcome_at(*now, n);
-      const bool throws = n >= std::min(was->seen.size(), now->seen.size());
-      if (before != after &&
-          (throws || (compared_value(was->seen[n]) && compared_value(now->seen[n]))))
-        return report::VersionDifference{
-            .call = earlier + s.text,
-            .condition = {"the input is this counterexample"},
-            .place = throws ? "outcome" : "result",
-            .before = {before, throws ? before : before.substr(before.find(' ') + 1)},
-            .after = {after, throws ? after : after.substr(after.find(' ') + 1)},
-            .is_likely_fix = throws && n < now->seen.size(),
-            .replayed_on = "a Java virtual machine"};
-      if (throws) break;
-      ++n;
-    }
-    if (s.role != programs::Role::observer) earlier += s.text + "; ";
+  static std::unique_ptr<VersionPool> open(const programs::JavaPlace& place,
+                                           const Versions& versions, jvm::Trust trust) {
+    auto path = classfile::ClassPath::open(place.class_path, place.home);
+    if (!path) return nullptr;
+    return std::make_unique<VersionPool>(place, std::move(path).value(), versions, trust);
   }
-  return {};
+
+  std::shared_ptr<classfile::ClassPath> classes;
+  programs::Api api;
+  calls::Pool pool;
+
+ private:
+  static std::vector<std::string> owners_in(const Versions& versions) {
+    std::set<std::string> all;
+    for (const Subject& s : versions.subjects)
+      if (s.method) all.insert(s.method->owner);
+    return {all.begin(), all.end()};
+  }
+
+  [[nodiscard]] programs::JavaPlace with_store(programs::JavaPlace place) const {
+    place.store = std::make_shared<lower::Store>(classes);
+    return place;
+  }
+};
+
+/// A subject, and a method whose sequences may run it.
+struct CalledSubject {
+  std::size_t subject = 0;
+  programs::Entry entry{};
+  Subject::Role role = Subject::Role::edited;
+  std::string goal{};  // that a run has to meet, if the entry is another method
+};
+
+/// A class that callers cannot name, such as an iterator, is reached through the methods that return its objects.
+std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, programs::Api& api) {
+  const classfile::MemberName& m = *subject.method;
+  const programs::Entry own{m.owner, m.name + m.descriptor};
+  if (api.is_named(m.owner, programs::package_of(m.owner))) return {{n, own, subject.role}};
+  std::vector<CalledSubject> all;
+  for (const programs::Entry& entry : calls::entries_of(api, classfile::top_level(m.owner))) {
+    const auto type = classfile::parse_method_descriptor(
+        std::string_view(entry.method).substr(entry.method.find('(')));
+    if (type && type->returns && type->returns->class_name != classfile::kObject &&
+        !type->returns->class_name.empty() &&
+        api.hierarchy().is_below(m.owner, std::string(type->returns->class_name)))
+      all.push_back({n, entry, subject.role, calls::goal_of(own)});
+  }
+  return all;
 }
 
-/// The pool of one version, whose constants and branches guide the values.
 class PooledComparison {
  public:
-  PooledComparison(const Versions& versions, const Settings& settings, calls::Pool& pool,
-                   task::Deadline end)
-      : versions_(versions),
+  PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
+                   const Settings& settings)
+      : subjects_(subjects),
+        before_(before),
+        after_(after),
         settings_(settings),
-        pool_(pool),
-        end_(end),
+        end_(task::deadline_of(settings.how.budget.timeout_seconds / kPartForPool,
+                               task::Clock::now())),
         left_(std::min(
             kWorkOfPool,
             settings.how.budget.work().value_or(kPartForPool * kWorkOfPool) / kPartForPool)) {}
 
-  std::optional<Row> of_class(programs::Api& api, const std::string& name,
-                              const std::map<programs::Entry, report::PlaceInSource>& methods) {
+  /// The cheap rounds come first for all classes. In each pass, the classes with an edited method come first.
+  std::map<std::size_t, ShownByCalls> differences() && {
+    std::map<std::string, std::vector<CalledSubject>> by_class;
+    for (std::size_t n = 0; n < subjects_.size(); ++n)
+      if (const Subject& s = subjects_[n]; s.method && s.role != Subject::Role::lemma)
+        std::ranges::move(entries_for(s, n, before_.api),
+                          std::back_inserter(by_class[classfile::top_level(s.method->owner)]));
+    std::vector<ClassToCall> classes(by_class.begin(), by_class.end());
+    for (ClassToCall& one : classes)
+      std::ranges::stable_sort(one.second, std::greater(), &CalledSubject::role);
+    std::ranges::stable_partition(classes, [](const ClassToCall& one) {
+      return !one.second.empty() && one.second[0].role == Subject::Role::edited;
+    });
+    for (const Pass pass : {Pass::brief, Pass::thorough})
+      for (const ClassToCall& one : classes)
+        for (VersionPool* guide : {&before_, &after_}) search(one, pass, guide->pool);
+    return std::move(found_);
+  }
+
+ private:
+  enum class Pass : std::uint8_t { brief, thorough };
+  using ClassToCall = std::pair<std::string, std::vector<CalledSubject>>;
+
+  /// Lower is better. The first says that the method may not be the cause, and the second that it is a likely fix.
+  using Weakness = std::pair<bool, bool>;
+
+  [[nodiscard]] bool would_improve(const CalledSubject& method, Weakness weakness) const {
+    const auto at = found_.find(method.subject);
+    return at == found_.end() || weakness < Weakness(at->second.observer.has_value(),
+                                                     at->second.difference.is_likely_fix);
+  }
+
+  [[nodiscard]] std::optional<std::size_t> observer_in(const DifferingCalls& calls,
+                                                       const CalledSubject& method) const {
+    if (calls.observer.empty()) return {};
+    for (std::size_t n = 0; n < subjects_.size(); ++n)
+      if (const auto& m = subjects_[n].method;
+          m && n != method.subject && m->name == calls.observer &&
+          subjects_[n].role != Subject::Role::lemma &&
+          before_.api.hierarchy().is_below(method.entry.owner, m->owner))
+        return n;
+    return {};
+  }
+
+  [[nodiscard]] bool is_over(const cage::Patience& patience) const {
+    return left_ == 0 || task::Clock::now() >= patience.latest ||
+           (patience.cancel != nullptr && *patience.cancel);
+  }
+
+  void search(const ClassToCall& of_class, Pass pass, calls::Pool& guide) {
     const task::Clock::time_point begin = task::Clock::now(),
                                   never = task::Clock::time_point::max();
     const cage::Patience all{end_.value_or(never), settings_.how.budget.cancel};
     const cage::Patience half{end_ ? begin + (*end_ - begin) / 2 : never, all.cancel};
-    pool_.turn_to(name);
-    for (std::size_t n = 0; n < (settings_.needs_calls ? kPoolRounds.size() : kRoundsOfOpinion);
-         ++n)
-      for (const auto& [entry, where] : methods)
-        if (left_ > 0 && task::Clock::now() < half.latest)
-          left_ -= std::min(left_, pool_.extend(entry, kPoolRounds[n], half));
-    const std::vector<calls::Sequence> differing = suspects(all);
-    const calls::Runs was = pool_.stable_runs(differing, versions_.java_before->class_path, all);
-    const calls::Runs now = pool_.stable_runs(differing, versions_.java_after->class_path, all);
-    for (std::size_t n = 0; n < differing.size(); ++n)
-      if (auto found = first_difference(differing[n], was[n], now[n])) {
-        const java::TestMethod test = calls::asserting(
-            differing[n], was[n].value_or(jvm::TestRun{}), api, calls::Thrown::is_expected);
-        found->scenario = {.call = {{name, test.name}}, .statements = test.statements};
-        return Row{{.entry = classfile::java_name(name) + " (seeded calls)",
-                    .where = methods.at(differing[n].entry),
-                    .verdict = EquivVerdict::different,
-
-                    .differences = {*std::move(found)}}};
-      }
-    return {};
+    std::vector<CalledSubject> methods = of_class.second;
+    std::erase_if(methods, [&](const CalledSubject& m) {
+      return !would_improve(m, {}) || (pass == Pass::thorough && m.role == Subject::Role::lockstep);
+    });
+    if (methods.empty() || is_over(all)) return;
+    before_.pool.turn_to(of_class.first);
+    after_.pool.turn_to(of_class.first);
+    std::vector<programs::Entry> entries;
+    for (const CalledSubject& m : methods)
+      if (std::ranges::count(entries, m.entry) == 0) entries.push_back(m.entry);
+    const auto run = [&](std::span<const calls::Round> rounds, const auto& is_taken) {
+      for (const calls::Round& round : rounds)
+        for (const programs::Entry& entry : entries)
+          if (!is_over(half) && is_taken(entry))
+            left_ -= std::min(left_, guide.extend(entry, round, half));
+    };
+    run(pass == Pass::brief ? std::span<const calls::Round>(kShortRounds) : kLongRounds,
+        [](const programs::Entry&) { return true; });
+    if (pass == Pass::thorough)
+      run(kRoundsIfOpen, [&](const programs::Entry& entry) { return guide.is_open(entry); });
+    TwoPools both(before_.pool, after_.pool, all);
+    const std::vector<DifferingCalls> suspects = both.suspects(guide.sequences());
+    for (const CalledSubject& m : methods) examine(m, suspects, both, guide);
   }
 
- private:
-  /// Returns the sequences that differ in one run, the shortest first.
-  std::vector<calls::Sequence> suspects(const cage::Patience& patience) {
-    constexpr std::size_t kMostSuspects = 20;
-    const std::vector<calls::Sequence>& all = pool_.sequences();
-    const calls::Runs was = pool_.run(all, versions_.java_before->class_path, patience);
-    const calls::Runs now = pool_.run(all, versions_.java_after->class_path, patience);
-    std::multimap<std::size_t, std::size_t> by_length;
-    for (std::size_t n = 0; n < all.size(); ++n)
-      if (const auto found = first_difference(all[n], was[n], now[n]);
-          found &&
-          (!settings_.needs_calls || was[n]->exception.empty() || now[n]->exception.empty()))
-        by_length.emplace(found->call.size(), n);
-    std::vector<calls::Sequence> shortest;
-    for (const auto& [length, n] : by_length)
-      if (shortest.size() < kMostSuspects) shortest.push_back(all[n]);
-    return shortest;
+  /// With --fail-on bug, another exception in place of the old one is not a difference that counts.
+  [[nodiscard]] bool shows(const DifferingCalls& calls, const CalledSubject& method) const {
+    return calls.sequence.entry == method.entry &&
+           (method.goal.empty() || calls.before.goals.contains(method.goal)) &&
+           (!settings_.needs_calls || calls.before.exception.empty() ||
+            calls.after.exception.empty());
   }
 
-  const Versions& versions_;
+  void examine(const CalledSubject& method, const std::vector<DifferingCalls>& suspects,
+               TwoPools& both, const calls::Pool& guide) {
+    std::map<Weakness, int> tried;
+    for (const DifferingCalls& suspect : suspects) {
+      if (!shows(suspect, method)) continue;
+      const Weakness weakness(observer_in(suspect, method).has_value(),
+                              suspect.difference.is_likely_fix);
+      if (!would_improve(method, weakness) || ++tried[weakness] > kMostSuspects) continue;
+      if (const auto least = both.confirmed(suspect, guide))
+        found_[method.subject] = {
+            least->difference,
+            {method.entry.owner, calls::asserting(least->sequence, least->before, before_.api,
+                                                  calls::Thrown::is_expected)},
+            observer_in(*least, method)};
+    }
+  }
+
+  const std::vector<Subject>& subjects_;
+  VersionPool &before_, &after_;
   const Settings& settings_;
-  calls::Pool& pool_;
   task::Deadline end_;
   task::Work left_;
+  std::map<std::size_t, ShownByCalls> found_{};
 };
-
-std::vector<Row> differences_from(programs::JavaPlace place, const Versions& versions,
-                                  const Settings& settings) {
-  const task::Deadline end =
-      task::deadline_of(settings.how.budget.timeout_seconds / kPartForPool, task::Clock::now());
-  auto opened = classfile::ClassPath::open(place.class_path, place.home);
-  if (!opened) return {};
-  const auto classes = std::make_shared<classfile::ClassPath>(std::move(opened).value());
-  place.store = std::make_shared<lower::Store>(classes);
-  std::map<std::string, std::map<programs::Entry, report::PlaceInSource>> by_class;
-  std::vector<std::string> own;
-  for (const Subject& s : versions.subjects)
-    if (s.method && s.role != Subject::Role::lemma) {
-      by_class[s.method->owner][{s.method->owner, s.method->name + s.method->descriptor}] = s.where;
-      if (by_class.size() > own.size()) own.push_back(s.method->owner);
-    }
-  programs::Api api(*classes, own, programs::Access::outermost);
-  calls::Pool pool(api, place, settings.trust);
-  PooledComparison comparison(versions, settings, pool, end);
-  std::vector<Row> rows;
-  for (const auto& [name, methods] : by_class)
-    if (auto row = comparison.of_class(api, name, methods)) rows.push_back(*std::move(row));
-  return rows;
-}
-
-/// A caller can write the input down: it has no null argument, no state of the program's objects and no static state.
-bool has_plain_input(const report::VersionDifference& d) {
-  const java::Heap& input = d.scenario.input;
-  const auto is_plain = [&](const java::Object& o) {
-    if (o.as<java::Plain>() == nullptr) return o.as<java::Stub>() == nullptr;
-    const bool has_statics = input.statics && &o == &input.objects[*input.statics];
-    const auto state =
-        has_statics ? java::JavaField::Role::initial_value : java::JavaField::Role::declared;
-    return std::ranges::none_of(o.fields,
-                                [&](const java::Field& f) { return f.member.role == state; });
-  };
-  return std::ranges::all_of(input.objects, is_plain) &&
-         std::ranges::count(d.scenario.call.arguments, java::Value(java::Null{}),
-                            &java::Argument::value) == 0;
-}
-
-/// Every difference of calls counts. The calls that build an input run other methods too, and observers show fields.
-bool counts_all_calls(const Sources& sources, const Settings& settings) {
-  return settings.admits_all_calls && sources.before.entry.empty() && settings.ignored.empty() &&
-         settings.compared == Compared::all;
-}
 
 }  // namespace
 
-std::vector<Row> pooled_differences(const Versions& versions, const Sources& sources,
-                                    const Settings& settings) {
-  if (!versions.java_before || !versions.java_after || settings.trust != jvm::Trust::caged ||
-      !sources.other_entry.empty() ||
-      !(settings.needs_calls ||
-        (settings.has_second_opinion && counts_all_calls(sources, settings))))
+Pooled pooled_differences(const Versions& versions, const Sources& sources,
+                          const Settings& settings) {
+  // Observers show fields, also those that are not to be compared.
+  const bool is_unrestricted =
+      settings.admits_all_calls && settings.ignored.empty() && settings.compared == Compared::all;
+  if (!versions.java_before || !versions.java_after || versions.subjects.empty() ||
+      settings.trust != jvm::Trust::caged || !sources.other_entry.empty() ||
+      !(settings.needs_calls || (settings.has_second_opinion && is_unrestricted)))
     return {};
-  std::vector<Row> rows = differences_from(*versions.java_before, versions, settings);
-  if (rows.empty() && settings.needs_calls)
-    rows = differences_from(*versions.java_after, versions, settings);
-  return rows;
-}
-
-void add_pooled(const std::vector<Row>& pooled, const Sources& sources, const Settings& settings,
-                std::vector<Row>& rows) {
-  const auto count = [&](EquivVerdict verdict) {
-    return std::ranges::count_if(rows,
-                                 [&](const Row& row) { return row.method.verdict == verdict; });
-  };
-  const bool had_difference = count(EquivVerdict::different) > 0;
-  const bool was_proved = count(EquivVerdict::equivalent) == std::ssize(rows);
-  for (Row& row : rows)
-    if (settings.needs_calls && row.method.verdict == EquivVerdict::different &&
-        std::ranges::none_of(row.method.differences, has_plain_input)) {
-      row.method.verdict = EquivVerdict::inconclusive;
-      row.add_reason("its counterexample has a null argument, or a state that calls may not build");
-    }
-  if (count(EquivVerdict::different) > 0) return;
-  for (const Row& row : pooled) {
-    // Calls that may lie outside the user's assumptions only confirm a difference.
-    if (!counts_all_calls(sources, settings) && !had_difference) continue;
-    rows.push_back(row);
-    if (was_proved) rows.back().method.reasons.emplace_back(task::kRefutedProof);
-  }
+  const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
+  const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
+  if (!before || !after) return {};
+  // The calls that build an input run other methods than that of --entry.
+  return {PooledComparison(versions.subjects, *before, *after, settings).differences(),
+          is_unrestricted && sources.before.entry.empty()};
 }
 
 }  // namespace heapsum::equiv

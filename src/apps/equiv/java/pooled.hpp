@@ -1,17 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs a pool of call sequences on both versions. It needs no shared heap and no model, so it is an independent second opinion.
+// Searches for call sequences on which the versions differ. It needs no shared heap and no model, so it is an independent
+// second opinion.
 #pragma once
 
-#include "../rows.hpp"
+#include <map>
+
+#include "../versions.hpp"
 
 namespace heapsum::equiv {
 
-/// Returns a row for each class in which a JVM shows another result or exception. It takes a small part of the limits.
-std::vector<Row> pooled_differences(const Versions& versions, const Sources& sources,
-                                    const Settings& settings);
+/// A difference that a JVM shows by calls.
+struct ShownByCalls {
+  report::VersionDifference difference{};
+  TestByCalls test{};
+  /// Another subject that is the observer with the differing result, and so may be the cause.
+  std::optional<std::size_t> observer{};
+};
 
-/// Applies Settings::needs_calls, and adds the rows of the pool unless the others have a difference already.
-void add_pooled(const std::vector<Row>& pooled, const Sources& sources, const Settings& settings,
-                std::vector<Row>& rows);
+struct Pooled {
+  std::map<std::size_t, ShownByCalls> by_subject{};
+  /// No option rules out any of them. Otherwise they only confirm the differences that the solver finds.
+  bool are_all_counted = false;
+};
+
+/// It takes up to a third of the timeout.
+Pooled pooled_differences(const Versions& versions, const Sources& sources,
+                          const Settings& settings);
 
 }  // namespace heapsum::equiv

@@ -17,24 +17,35 @@ class Additions {
         class_(*targets.java->classes().find(targets.java->name()).value()),
         java_(targets.java->place().home, targets.java->place().class_path, settings.trust),
         patience_{settings.latest.value_or(task::Clock::time_point::max()),
-                  settings.how.budget.cancel} {}
+                  settings.how.budget.cancel} {
+    for (const CallTest& test : calls.tests)
+      if (test.fails_on_null) with_null_test_.insert(test.entry);
+  }
 
   /// A test that cannot be measured is kept for a method that has none.
   bool admit(const programs::Target& target, Test& test) {
     if (!calls_.is_measured) return admit_unmeasured(target, test);
     const bool is_done = calls_.done.contains(entry_of(target));
     if (is_done && (test.is_forged || !test.is_defect())) return false;
-    const auto call = jvm::call_lines(
-        java::scenario_of(java::JavaView(target.program, *target.java), test.input), *target.java);
+    const java::Scenario scenario =
+        java::scenario_of(java::JavaView(target.program, *target.java), test.input);
+    const auto call = jvm::call_lines(scenario, *target.java);
     const auto goals = call && task::Clock::now() < patience_.latest
                            ? jvm::goals_of(java_, call.value(), class_, patience_)
                            : std::nullopt;
     if (!goals) return !met_.contains(calls::goal_of(entry_of(target)));
+    const auto is_of_null = [&](const std::string& goal) {
+      return goal.starts_with(kThrowsOnNull) &&
+             std::ranges::count(scenario.call.arguments, java::Value(java::Null{}),
+                                &java::Argument::value) > 0;
+    };
+    const bool has_null_test = with_null_test_.contains(entry_of(target));
     const bool adds = std::ranges::any_of(*goals, [&](const std::string& goal) {
-      return !met_.contains(goal) &&
+      return !met_.contains(goal) && !(has_null_test && is_of_null(goal)) &&
              (!test.is_forged || !(goal.starts_with("returns ") || goal.starts_with("throws ")));
     });
     if (adds) met_.insert(goals->begin(), goals->end());
+    if (adds && std::ranges::any_of(*goals, is_of_null)) with_null_test_.insert(entry_of(target));
     test.goals = *goals;
     return adds;
   }
@@ -54,6 +65,7 @@ class Additions {
   jvm::Machine java_;
   cage::Patience patience_;
   calls::Goals met_ = calls_.goals();
+  std::set<programs::Entry> with_null_test_{};
 };
 
 }  // namespace

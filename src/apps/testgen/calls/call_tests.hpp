@@ -14,6 +14,8 @@ struct CallTest {
   java::TestMethod source{};
   calls::Goals goals{};
   bool is_defect = false;
+  bool fails_on_null = false;           // it passes null, and expects a NullPointerException
+  std::vector<std::string> suffixes{};  // of case_names.hpp
 };
 
 struct CallTests {
@@ -28,6 +30,9 @@ struct CallTests {
 
   [[nodiscard]] calls::Goals goals() const;
 };
+
+/// The goal of a run that throws a NullPointerException begins with this.
+inline constexpr std::string_view kThrowsOnNull = "throws java.lang.NullPointerException";
 
 programs::Entry entry_of(const programs::Target& target);
 

@@ -97,7 +97,7 @@ std::optional<CallTest> recorded_test(programs::Api& api, const programs::Driver
   const auto run = interpreted(*target, file);
   if (!run || !is_deterministic(api, *target->java)) return {};
   const calls::Sequence sequence{
-      {wish.owner, wish.method}, {}, driver.value().statements(wish.given)};
+      {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
   CallTest test{sequence.entry, calls::asserting(sequence, *run, api, calls::Thrown::is_expected),
                 run->goals};
   const std::string method = calls::goal_of(sequence.entry);

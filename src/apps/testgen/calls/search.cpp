@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 
+#include <heapsum/calls/shared_state.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/selection.hpp>
 
 #include "call_tests.hpp"
+#include "case_names.hpp"
 
 namespace heapsum::testgen {
 
@@ -35,8 +37,10 @@ constexpr auto kSolverRounds = std::to_array<calls::Round>({
     {.by = By::solver, .work = 150'000, .calls = 1},
     {.by = By::solver, .work = 150'000, .calls = 2},
 });
-// In percent of the time: the search ends here, and then the runs with observers.
-constexpr int kEndOfSearch = 45, kEndOfRuns = 70;
+/// A method of another class that may change static state gets this.
+constexpr calls::Round kDisturbingRound{.work = 2'000, .spare = 3};
+// In percent of the time: the search ends here, then the calls of other classes, and then the runs with observers.
+constexpr int kEndOfSearch = 45, kEndOfDisturbing = 52, kEndOfRuns = 70;
 
 /// Calls know nothing of what the user assumes about symbolic inputs.
 bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
@@ -69,6 +73,23 @@ void drop_redundant(std::vector<CallTest>& tests) {
   std::erase_if(tests, [](const CallTest& test) { return test.goals.empty(); });
 }
 
+bool fails_on_null(const calls::Sequence& sequence, const jvm::TestRun& run) {
+  return "throws " + run.exception == kThrowsOnNull && sequence.wish.has_null &&
+         std::ranges::any_of(sequence.statements, [](const programs::JavaStatement& s) {
+           return s.text.find("null)") != std::string::npos ||
+                  s.text.find("null,") != std::string::npos;
+         });
+}
+
+/// The further lines at which a method dereferences a null argument are not worth a test. A branch still is.
+void keep_one_null_test(std::vector<CallTest>& tests) {
+  std::set<Entry> tested;
+  for (CallTest& test : tests)
+    if (test.fails_on_null && !tested.insert(test.entry).second)
+      std::erase_if(test.goals,
+                    [](const std::string& goal) { return goal.starts_with(kThrowsOnNull); });
+}
+
 class CallSearch {
  public:
   CallSearch(const programs::TargetList& list, const Settings& settings)
@@ -96,6 +117,7 @@ class CallSearch {
     for (const calls::Round& round : kSolverRounds) run(round, open_entries());
     by_chance();
     if (!pool_.trouble().empty()) return nullptr;
+    add_disturbers();
     write_tests();
     return std::make_shared<CallTests>(std::move(found_));
   }
@@ -167,14 +189,23 @@ class CallSearch {
     }
   }
 
+  /// Their sequences run among the tests, so that no test asserts what they change. They are not written.
+  void add_disturbers() {
+    const cage::Patience patience = until(kEndOfDisturbing);
+    for (const Entry& entry :
+         calls::disturbers_of(api_, list_.java->name(), list_.project->classes()))
+      if (found_.stop != explore::Stop::interrupted && task::Clock::now() < patience.latest &&
+          std::ranges::count(found_.entries, entry) == 0)
+        pool_.extend(entry, kDisturbingRound, patience);
+  }
+
   void write_tests() {
     constexpr std::chrono::seconds kAfterInterrupt{2};
     const std::vector<calls::Sequence>& all = pool_.sequences();
     const calls::Runs runs =
-        pool_.stable_runs(all, list_.java->place().class_path,
-                          found_.stop == explore::Stop::interrupted
-                              ? cage::Patience{task::Clock::now() + kAfterInterrupt}
-                              : until(kEndOfRuns));
+        pool_.stable_runs(all, found_.stop == explore::Stop::interrupted
+                                   ? cage::Patience{task::Clock::now() + kAfterInterrupt}
+                                   : until(kEndOfRuns));
     for (const Entry& entry : found_.entries)
       for (std::size_t n = 0; n < all.size(); ++n)
         if (const auto& run = runs[n]; run && all[n].entry == entry)
@@ -183,8 +214,11 @@ class CallSearch {
                asserting(all[n], *run, api_,
                          settings_.defects == Expected::success ? calls::Thrown::fails
                                                                 : calls::Thrown::is_expected),
-               run->goals, !run->exception.empty()});
+               run->goals, !run->exception.empty(), fails_on_null(all[n], *run),
+               suffixes_of(all[n], *run)});
+    keep_one_null_test(found_.tests);
     drop_redundant(found_.tests);
+    name_cases(found_.tests);
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();
     for (const Entry& entry : found_.entries)
@@ -212,12 +246,11 @@ calls::Goals CallTests::goals() const {
   return all;
 }
 
-std::shared_ptr<CallTests> test_of_calls(const std::string& name,
-                                         const std::vector<std::string>& statements) {
-  auto one = std::make_shared<CallTests>();
-  one->tests.push_back({.source = {.name = name, .statements = statements}});
-  one->is_measured = false;
-  return one;
+std::shared_ptr<CallTests> given_tests(const std::vector<java::TestMethod>& sources) {
+  auto all = std::make_shared<CallTests>();
+  for (const java::TestMethod& source : sources) all->tests.push_back({.source = source});
+  all->is_measured = false;
+  return all;
 }
 
 Entry entry_of(const programs::Target& target) {

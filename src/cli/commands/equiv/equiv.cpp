@@ -32,19 +32,16 @@ const std::string& tested_class(const equiv::Counterexample& one) {
 struct Differences {
   std::string of{};
   std::vector<const equiv::Counterexample*> inputs{};
-  const java::Scenario* calls = nullptr;
+  std::vector<java::TestMethod> calls{};
 };
 
-/// Seeded calls are reported only where no input counts.
 std::map<std::string, Differences> by_class(const equiv::Comparison& found) {
   std::map<std::string, Differences> all;
   for (const equiv::Counterexample& one : found.counterexamples)
     all.try_emplace(tested_class(one), Differences{tested_class(one)})
         .first->second.inputs.push_back(&one);
-  for (const report::MethodEquivalence& m : found.findings.methods)
-    for (const report::VersionDifference& d : m.differences)
-      if (const std::string& of = d.scenario.call.method.owner; !d.scenario.statements.empty())
-        all[of] = {of, {}, &d.scenario};
+  for (const auto& [of, source] : found.tests_by_calls)
+    all.try_emplace(of, Differences{of}).first->second.calls.push_back(source);
   return all;
 }
 
@@ -69,9 +66,7 @@ Result<testgen::WrittenTests, std::string> tests_on(const programs::JavaPlace& v
       test.sequence = one->sequence;
     }
   }
-  const auto calls = all.calls != nullptr ? testgen::test_of_calls(all.calls->call.method.name,
-                                                                   all.calls->statements)
-                                          : nullptr;
+  const auto calls = all.calls.empty() ? nullptr : testgen::given_tests(all.calls);
   return testgen::written(targets, methods, settings, calls.get());
 }
 

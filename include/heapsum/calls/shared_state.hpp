@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods by which the tests of other classes may change what the tests of one class see, if all run in one JVM.
+//
+// It is an estimate that only chooses calls. Their runs show which results they change.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <heapsum/programs/api.hpp>
+#include <heapsum/programs/project.hpp>
+
+namespace heapsum::calls {
+
+/// Returns entries of `classes` outside the class that lead to a static field which the class may read. The nearest come first.
+std::vector<programs::Entry> disturbers_of(programs::Api& api, const std::string& of_class,
+                                           const std::vector<std::string>& classes);
+
+}  // namespace heapsum::calls

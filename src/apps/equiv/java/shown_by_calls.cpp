@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// A sequence also runs other methods than its subject: those that build the input, and observers. So its difference goes first
+// to a row that the solver found different, then to an open one, and to one that the solver decided only if no row shows it.
+#include "shown_by_calls.hpp"
+
+#include <algorithm>
+
+#include <heapsum/task/samples.hpp>
+
+namespace heapsum::equiv {
+
+namespace {
+
+using report::EquivVerdict;
+using report::VersionDifference;
+
+/// A caller can write the input down: it has no null argument, no state of the program's objects and no static state.
+bool has_plain_input(const VersionDifference& d) {
+  const java::Heap& input = d.scenario.input;
+  const auto is_plain = [&](const java::Object& o) {
+    if (o.as<java::Plain>() == nullptr) return o.as<java::Stub>() == nullptr;
+    const bool has_statics = input.statics && &o == &input.objects[*input.statics];
+    const auto state =
+        has_statics ? java::JavaField::Role::initial_value : java::JavaField::Role::declared;
+    return std::ranges::none_of(o.fields,
+                                [&](const java::Field& f) { return f.member.role == state; });
+  };
+  return std::ranges::all_of(input.objects, is_plain) &&
+         std::ranges::count(d.scenario.call.arguments, java::Value(java::Null{}),
+                            &java::Argument::value) == 0;
+}
+
+class RowsWithCalls {
+ public:
+  RowsWithCalls(const Pooled& pooled, std::map<std::size_t, Row>& by_subject,
+                std::vector<Row>& of_classes)
+      : pooled_(pooled), by_subject_(by_subject) {
+    for (auto& [n, row] : by_subject)
+      if (!row.needs_calls) all_.push_back(&row);
+    for (Row& row : of_classes) all_.push_back(&row);
+  }
+
+  std::vector<TestByCalls> tests(const Settings& settings) && {
+    const bool is_confirming = settings.needs_calls && count(EquivVerdict::different) > 0;
+    const bool was_proved = count(EquivVerdict::equivalent) == std::ssize(all_);
+    for (const auto& [n, calls] : pooled_.by_subject)
+      if (Row& row = by_subject_.at(n);
+          row.method.verdict == EquivVerdict::different && !is_of_observer(calls))
+        replace_forged(row, calls);
+    if (pooled_.are_all_counted) add_to(EquivVerdict::inconclusive);
+    if (settings.needs_calls) reopen_forged();
+    for (const EquivVerdict verdict :
+         {EquivVerdict::inconclusive, EquivVerdict::within_bounds, EquivVerdict::equivalent})
+      if ((pooled_.are_all_counted || is_confirming) && count(EquivVerdict::different) == 0)
+        add_to(verdict);
+    for (Row* row : all_)
+      if (was_proved && row->method.verdict == EquivVerdict::different)
+        row->add_reason(task::kRefutedProof);
+    return std::move(tests_);
+  }
+
+ private:
+  [[nodiscard]] std::ptrdiff_t count(EquivVerdict verdict) const {
+    return std::ranges::count_if(all_,
+                                 [&](const Row* row) { return row->method.verdict == verdict; });
+  }
+
+  /// The observer has calls of its own and is not proved equivalent, so these calls say nothing about their subject.
+  [[nodiscard]] bool is_of_observer(const ShownByCalls& calls) const {
+    const auto own =
+        calls.observer ? pooled_.by_subject.find(*calls.observer) : pooled_.by_subject.end();
+    return own != pooled_.by_subject.end() && !own->second.observer &&
+           by_subject_.at(own->first).method.verdict >= EquivVerdict::inconclusive;
+  }
+
+  /// A plain input is a call already, and has the condition of its path. A likely fix does not hide another difference.
+  void replace_forged(Row& row, const ShownByCalls& calls) {
+    const bool is_fix = calls.difference.is_likely_fix;
+    std::vector<VersionDifference>& known = row.method.differences;
+    if (std::ranges::any_of(known, [&](const VersionDifference& d) {
+          return has_plain_input(d) && (is_fix || !d.is_likely_fix);
+        }))
+      return;
+    std::erase_if(known, [&](const VersionDifference& d) { return !is_fix || d.is_likely_fix; });
+    if (known.empty()) row.witnesses.clear();
+    add(row, calls);
+  }
+
+  void add_to(EquivVerdict verdict) {
+    for (const auto& [n, calls] : pooled_.by_subject)
+      if (Row& row = by_subject_.at(n); row.method.verdict == verdict &&
+                                        !shown_.contains(calls.difference.call) &&
+                                        !is_of_observer(calls))
+        add(row, calls);
+  }
+
+  void add(Row& row, const ShownByCalls& calls) {
+    report::MethodEquivalence& m = row.method;
+    if (std::exchange(row.needs_calls, false)) all_.push_back(&row);
+    // The solver's bounds and reasons say nothing about these calls.
+    if (m.differences.empty()) m = {.entry = m.entry, .where = m.where};
+    m.verdict = EquivVerdict::different;
+    m.differences.insert(m.differences.begin(), calls.difference);
+    shown_.insert(calls.difference.call);
+    tests_.push_back(calls.test);
+  }
+
+  void reopen_forged() {
+    for (Row* row : all_)
+      if (row->method.verdict == EquivVerdict::different &&
+          std::ranges::none_of(row->method.differences, has_plain_input)) {
+        row->method.verdict = EquivVerdict::inconclusive;
+        row->add_reason(
+            "its counterexample has a null argument, or a state that calls may not build");
+      }
+  }
+
+  const Pooled& pooled_;
+  std::map<std::size_t, Row>& by_subject_;
+  std::vector<Row*> all_{};  // that will be shown
+  std::set<std::string> shown_{};
+  std::vector<TestByCalls> tests_{};
+};
+
+}  // namespace
+
+std::vector<TestByCalls> show_by_calls(const Pooled& pooled, const Settings& settings,
+                                       std::map<std::size_t, Row>& by_subject,
+                                       std::vector<Row>& of_classes) {
+  return RowsWithCalls(pooled, by_subject, of_classes).tests(settings);
+}
+
+}  // namespace heapsum::equiv
