@@ -14,21 +14,11 @@ Typing ExpressionChecker::of(Throw& e, Span) {
 
 Typing ExpressionChecker::of(Try& e, Span where) {
   const Value value = value_;
-  Typing common = check(e.body, value);
-  for (Catch& handler : e.handlers) {
-    const Typing type = check_handler(handler, value);
-    if (common && type) {
-      const Typing both = common_type(*common, *type);
-      if (!both) wrong_handler(*common, *type, where);
-      common = both;
-    } else {
-      common = {};
-    }
-  }
+  std::vector<Branch> branches{{&e.body, check(e.body, value)}};
+  for (Catch& handler : e.handlers)
+    branches.push_back({&handler.body, check_handler(handler, value)});
+  const Typing common = join(branches, value, where, &ExpressionChecker::wrong_handler);
   if (e.finally) check(*e.finally, Value::dropped);
-  if (!common) return common;
-  widen(e.body, *common);
-  for (Catch& handler : e.handlers) widen(handler.body, *common);
   return common;
 }
 

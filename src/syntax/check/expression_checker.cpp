@@ -2,6 +2,7 @@
 // The typing rules.
 #include "expression_checker.hpp"
 
+#include <algorithm>
 #include <variant>
 
 #include <fmt/format.h>
@@ -151,23 +152,35 @@ Typing ExpressionChecker::of(If& e, Span where) {
   want_boolean(e.condition, "the condition");
   const Typing then_type = check(e.then_branch, value);
   const Typing else_type = check(e.else_branch, value);
-  if (!then_type || !else_type) return {};
-  const Typing common = common_type(*then_type, *else_type);
-  if (!common && value == Value::dropped) {
-    drop_value(e.then_branch);
-    drop_value(e.else_branch);
+  return join({{&e.then_branch, then_type}, {&e.else_branch, else_type}}, value, where,
+              &ExpressionChecker::wrong_branches);
+}
+
+Typing ExpressionChecker::join(const std::vector<Branch>& branches, Value value, Span where,
+                               Mismatch complain) {
+  if (std::ranges::any_of(branches, [](const Branch& one) { return !one.type; })) return {};
+  Type common = kNever;
+  for (const Branch& next : branches) {
+    const Typing both = common_type(common, *next.type);
+    if (both) {
+      common = *both;
+      continue;
+    }
+    if (value == Value::used) {
+      (this->*complain)(common, *next.type, where);
+      return {};
+    }
+    for (const Branch& one : branches) drop_value(*one.id);
     return kNull;
   }
-  if (!common) return wrong_branches(*then_type, *else_type, where), common;
-  widen(e.then_branch, *common);
-  widen(e.else_branch, *common);
+  for (const Branch& one : branches) widen(*one.id, common);
   return common;
 }
 
-/// Makes it (begin e null), so that states which are merged after an `if` hold values of one type.
+/// Makes it (begin e null), so that states which are merged after the branches hold values of one type.
 /// The program has room for it (see check_types).
 void ExpressionChecker::drop_value(ExprId& id) {
-  if (program_[id].type == kNull) return;
+  if (program_[id].type == kNull || program_[id].type == kNever) return;
   HS_CHECK(program_.exprs.size() + 2 <= program_.exprs.capacity());
   const Span where = program_[id].where;
   const ExprId nothing(program_.exprs.size());

@@ -40,7 +40,16 @@ class ExpressionChecker {
   /// Whether anything looks at the value of an expression.
   enum class Value : std::uint8_t { used, dropped };
 
+  /// One of the expressions that may give an `if`, `blocks` or `try` its value.
+  struct Branch {
+    ExprId* id;
+    Typing type;
+  };
+  using Mismatch = void (ExpressionChecker::*)(Type, Type, Span);
+
   Typing check(ExprId id, Value value = Value::used);
+  /// Returns the common type of the branches. They need none if the value is dropped.
+  Typing join(const std::vector<Branch>& branches, Value value, Span where, Mismatch complain);
   void drop_value(ExprId& id);
   void check_contract(Method& method);
   void enter_parameters(const Method& method);

@@ -31,21 +31,13 @@ Typing ExpressionChecker::of(Blocks& e, Span where) {
   const ExprId self = at_;
   const Value value = value_;
   check_labels(e);
-  Typing common = kNever;
+  std::vector<Branch> branches;
   for (std::uint32_t i = 0; i < e.blocks.size(); ++i) {
     around_.push_back({self, false, i});
-    const Typing type = check(e.blocks[i].body, value);
+    branches.push_back({&e.blocks[i].body, check(e.blocks[i].body, value)});
     around_.pop_back();
-    if (!common) continue;
-    if (!type) common = {};
-    if (!common) continue;
-    const Typing both = common_type(*common, *type);
-    if (!both) wrong_blocks(*common, *type, where);
-    common = both;
   }
-  if (common)
-    for (Block& block : e.blocks) widen(block.body, *common);
-  return common;
+  return join(branches, value, where, &ExpressionChecker::wrong_blocks);
 }
 
 void ExpressionChecker::check_labels(const Blocks& e) {
