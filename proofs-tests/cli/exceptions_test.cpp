@@ -59,7 +59,10 @@ TEST(Exceptions, WhatTheMachineThrowsTellsNumbersThatAreAskedFor) {
     std::multiset<std::string> values;
     for (const json& path : found["paths"])
       if (path.contains("value")) values.insert(path["value"].get<std::string>());
-    EXPECT_EQ(values.count("which - this.all.length"), 2U) << mode;
+    // One of the two paths has `which = 9`, and deferred sets put that into its value.
+    const bool is_deferred = found["stats"].value("sets", "") == "deferred";
+    EXPECT_EQ(values.count("which - this.all.length"), is_deferred ? 1U : 2U) << mode;
+    EXPECT_EQ(values.count("9 - this.all.length"), is_deferred ? 1U : 0U) << mode;
     EXPECT_EQ(values.count("room"), 1U) << mode;
   }
 }

@@ -77,6 +77,7 @@ class Judge {
     const z3::expr term = said(b.term), number = said(literal_like(b.term, b.value));
     switch (b.kind) {
       case TermBound::Kind::equal: return term == number;
+      case TermBound::Kind::differs: return term != number;
       case TermBound::Kind::above: return z3::slt(number, term);
       case TermBound::Kind::below: return z3::slt(term, number);
     }
@@ -182,6 +183,15 @@ TEST_F(LeastConditions, WhatFollowsByOrderIsLeftOut) {
   becomes({equal(x, y), equal(y, z), equal(x, z)}, {equal(x, y), equal(y, z), kLeftOut});
 }
 
+TEST_F(LeastConditions, AnOffsetMovesToTheNumberWhereNothingWraps) {
+  const NumberTerm before = terms.add(x, n(-1));
+  becomes({!equal(before, n(4))}, {TermBound{x, TermBound::Kind::differs, 5}});
+  becomes({less(n(0), x), less(n(0), before)}, {kLeftOut, TermBound{x, TermBound::Kind::above, 1}});
+  becomes({less(n(0), before), less(n(0), x)}, {TermBound{x, TermBound::Kind::above, 1}, kLeftOut});
+  stays({less(n(0), before)});
+  stays({equal(before, n(kMost))});
+}
+
 TEST_F(LeastConditions, IsQuietWhereNothingFollows) {
   stays({});
   stays({less(x, y), less(x, z)});
@@ -222,7 +232,8 @@ TEST_F(LeastConditions, AreEquivalentToWhatWasGiven) {
   const std::vector<std::int64_t> wide_numbers{
       0, 1, kLeastWide, kLeastWide + 1, kMostWide - 1, kMostWide, std::int64_t{1} << 40U};
   std::vector<NumberTerm> narrow{x, y, z, byte, character, terms.add(x, n(1))};
-  std::vector<NumberTerm> wides{wide, other};
+  narrow.insert(narrow.end(), {terms.add(x, n(-2)), terms.add(byte, n(kMost - 5))});
+  std::vector<NumberTerm> wides{wide, other, terms.add(wide, NumberTerm::wide(-1))};
   for (const std::int64_t i : numbers) narrow.push_back(n(i));
   for (const std::int64_t i : wide_numbers) wides.push_back(NumberTerm::wide(i));
   EXPECT_TRUE(rc::check("random conjunctions", [&] {

@@ -44,7 +44,7 @@ bool has(const std::string& text, const std::string& part) {
 TEST(Effects, SayWhatIsWrittenAndWhatIsMade) {
   const std::string text = shown("Queue.push", {"--mode", "lazy"});
   EXPECT_TRUE(has(text, "this.head: null → new Node")) << text;
-  EXPECT_TRUE(has(text, "this.size: this.size → 1 + this.size")) << text;
+  EXPECT_TRUE(has(text, "this.size: this.size → this.size + 1")) << text;
   EXPECT_TRUE(has(text, "creates")) << text;
   EXPECT_FALSE(has(text, "loses")) << text;
 }
@@ -88,7 +88,7 @@ TEST(Effects, ArePicturesInWhichTheChangedIsDrawnSo) {
   const std::string dot = shown("Queue.push", {"--format", "dot", "--mode", "lazy"});
   EXPECT_TRUE(has(dot, "style=\"dashed\"")) << dot;
   EXPECT_TRUE(has(dot, "style=\"bold\"")) << dot;
-  EXPECT_TRUE(has(dot, "size: this.size → 1 + this.size")) << dot;
+  EXPECT_TRUE(has(dot, "size: this.size → this.size + 1")) << dot;
   const std::string still = shown("Queue.length", {"--format", "dot"});
   EXPECT_FALSE(has(still, "style=\"bold\"")) << still;
 }

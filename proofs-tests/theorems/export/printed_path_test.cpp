@@ -8,6 +8,7 @@
 #include "printed_reader.hpp"
 #include "sampled_programs.hpp"
 #include "samples.hpp"
+#include "simplified_programs.hpp"
 
 namespace heapsum::testing::printed {
 namespace {
@@ -169,6 +170,17 @@ TEST_P(PrintedPaths, OfRandomProgramsAgreeWithConcreteRuns) {
   EXPECT_GT(tally["inputs beyond the bounds"], count);
   EXPECT_EQ(tally["writes"] > count && tally["short names"] > count,
             GetParam() == task::Sets::deferred);
+}
+
+TEST_P(PrintedPaths, OfProgramsWithMuchToSimplifyAgreeWithConcreteRuns) {
+  const unsigned count = sampled(1000U);
+  std::mt19937 bits(static_cast<unsigned>(GTEST_FLAG_GET(random_seed)));
+  Tally tally;
+  for (unsigned number = 0; number < count; ++number)
+    expect_of_program(trial(), SimplifiedProgram(bits).text(), {.k = 2}, tally);
+  report(tally);
+  EXPECT_LE(tally[kSkipped] * 5, count);
+  EXPECT_GT(tally["inputs"], 10 * count);
 }
 
 TEST_P(PrintedPaths, OfRareProgramsAgreeWithConcreteRuns) { expect_of_rare_programs(trial()); }

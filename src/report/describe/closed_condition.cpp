@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "closed_condition.hpp"
+
 #include <algorithm>
 #include <cctype>
 #include <set>
@@ -41,13 +43,14 @@ std::vector<std::string> closed_condition(const PathFinding& path) {
     std::erase_if(rest.definitions, [&](const Equation& definition) {
       const auto& [name, meaning] = definition;
       if (!mentions.words.contains(name)) return false;
-      all.push_back(fmt::format("{} is {}", name, meaning));
+      all.push_back(fmt::format("{}{} is {}", kLegendMark, name, meaning));
       return true;
     });
     std::erase_if(rest.writes, [&](const PathLog::Write& write) {
       const auto& [place, value] = write.assignment;
       if (write.number > mentions.last_write) return false;
-      all.push_back(fmt::format("@{} is after {} := {}", write.number, place, value));
+      all.push_back(
+          fmt::format("{}@{} is after {} := {}", kLegendMark, write.number, place, value));
       return true;
     });
   }

@@ -44,12 +44,9 @@ std::string joined(const FrontEnd& source, const Event& e, std::span<const Event
 std::string in_names(const syntax::Program& program, const Naming& naming, const Event& e,
                      std::span<const Event> events) {
   if (e.kind == Event::Kind::join) return joined(naming.source(), e, events);
-  // A comparison of a choice among objects has become the guard of one of them.
-  if (e.kind == Event::Kind::equality && naming.is_deferred() &&
-      naming.terms().node(e.added).kind != guard::FormulaKind::symbol)
-    return {};
   if (e.kind == Event::Kind::choice) return naming.pick(e.reference, e.target, true);
-  const std::string left = naming.operand(e.left);
+  if (e.kind == Event::Kind::branch || e.kind == Event::Kind::bounds) return {};
+  std::string left = naming.operand(e.left);
   if (e.kind == Event::Kind::null_check && !left.empty())
     return left + (e.result ? " = null" : " != null");
   if (e.kind == Event::Kind::class_test && !left.empty())
@@ -64,7 +61,7 @@ std::string in_names(const syntax::Program& program, const Naming& naming, const
     return fmt::format("{} is a {}", left, class_name(program, naming, e));
   const std::string right = naming.operand(e.right);
   if (e.kind == Event::Kind::equality && !left.empty() && !right.empty())
-    return left + (e.result ? " = " : " != ") + right;
+    return std::move(left) + (e.result ? " = " : " != ") + right;
   return {};
 }
 
@@ -91,10 +88,13 @@ class Conditions {
              std::size_t known = 0, std::span<const solver::PickLiteral> facts = {})
       : naming_(naming), events_(events), known_(naming.nothing_settled()) {
     for (const auto& [choice, value, holds] : facts) known_.add_pick(choice, value, holds);
+    all_.reserve(events.size() - known);
     for (const Event& e : events) {
       const bool is_told = static_cast<std::size_t>(&e - events.data()) >= known;
       if (is_told && !e.forced && (facts.empty() || !is_known(e.added))) add(program, e);
-      if (!e.added.is_constant()) waiting_.push_back(e.added);
+      // With deferred sets, the later tests have been simplified by an equation already.
+      const bool is_applied = naming.is_deferred() && e.kind == Event::Kind::equality;
+      if (!e.added.is_constant() && !is_applied) waiting_.push_back(e.added);
     }
   }
 
@@ -110,6 +110,7 @@ class Conditions {
     const Event* seen = events_.data();
     LeastConditions least;
     std::vector<std::string>& texts = least.texts;
+    texts.reserve(all_.size());
     std::size_t at = 0;
     for (Condition& c : all_) {
       const auto own = std::span(said).subspan(at, c.conjuncts.size());

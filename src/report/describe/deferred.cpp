@@ -4,6 +4,8 @@
 #include "describe/conditions.hpp"
 #include "describe/outline.hpp"
 #include "describe/picture.hpp"
+#include "describe/short_heap.hpp"
+#include "describe/simplify/simple_path.hpp"
 #include "graph/trace_graph.hpp"
 
 #include <heapsum/solver/chain.hpp>
@@ -19,26 +21,28 @@ class DeferredPath {
         machine_(machine),
         ended_(ended),
         shown_(std::move(shown)),
-        writes_(semantics::deferred::add_names(machine, ended, shown_)),
-        naming_(places.source(), machine.terms(), shown_.state) {
+        simple_(places.source(), machine, ended, shown_),
+        writes_(simple_.writes()),
+        naming_(places.source(), machine.terms(), shown_.state, &simple_) {
+    for (guard::Formula& part : shown_.shared) part = naming_.at_end(part);
     naming_.share(shown_.shared);
   }
 
   PathFinding finding(Formulas formulas) {
     const syntax::Program& program = places_.program();
-    PathFinding path = outline_of(places_, naming_, with_input_if_needed());
+    PathFinding path = outline();
     machine_.oracle().traces()->view().follow(shown_.state.trace);
     if (formulas != Formulas::brief)
       path.decisions = decisions(places_, naming_, ended_.history.events());
-    std::vector<semantics::Event> tests = ended_.history.with_conditions();
-    for (semantics::Event& test : tests) test.forced = false;
-    path.condition = least_conditions(program, naming_, tests).texts;
+    path.condition = least_conditions(program, naming_, simple_.tests()).texts;
     PathLog& log = path.log.emplace();
     for (std::uint32_t number = 1; number <= writes_.size(); ++number)
       if (auto write = naming_.assignment(writes_[number - 1].place, writes_[number - 1].value))
         log.writes.push_back({number, *std::move(write)});
     if (has_result(naming_, ended_))
-      path.value = log.result = naming_.value(ended_.outcome().value);
+      path.value = log.result = naming_.value(simple_.at_end(ended_.outcome().value));
+    // The heap would repeat such a write for each element.
+    if (formulas == Formulas::brief && simple_.writes_at_symbolic_index()) shown_.sets.clear();
     if (shown_.sets.empty()) return with_definitions(std::move(path));
     log.definitions_of_path = naming_.definitions().size();
     for (std::size_t i = 0; i < shown_.terms.size(); ++i)
@@ -69,21 +73,22 @@ class DeferredPath {
 
  private:
   /// The user's call that led to a failure in a library is found by a concrete run.
-  [[nodiscard]] semantics::Config with_input_if_needed() const {
+  [[nodiscard]] PathFinding outline() const {
     constexpr unsigned kEffort = 1000;
     const semantics::Outcome& outcome = ended_.outcome();
-    const bool is_needed = is_error(outcome.kind) && !places_.source().is_users(outcome.where);
-    semantics::Config c =
-        is_needed ? semantics::deferred::first_shape(machine_, ended_).value_or(ended_) : ended_;
+    if (!is_error(outcome.kind) || places_.source().is_users(outcome.where))
+      return outline_of(places_, naming_, ended_);
+    semantics::Config c = semantics::deferred::first_shape(machine_, ended_).value_or(ended_);
     c.path = c.path.with_model(
         c.is_deferred() ? nullptr : solver::model_along(machine_.terms(), c.path, kEffort).model);
-    return c;
+    return outline_of(places_, naming_, c);
   }
 
   DescribedPlaces& places_;
   const semantics::Machine& machine_;
   const semantics::Config& ended_;
   semantics::deferred::Expansion shown_;
+  SimplePath simple_;
   std::vector<semantics::deferred::Assignment> writes_;
   Naming naming_;
 };
@@ -92,11 +97,8 @@ class DeferredPath {
 
 PathFinding describe_deferred(DescribedPlaces& places, const semantics::Machine& machine,
                               const semantics::Config& ended, Formulas formulas) {
-  constexpr std::size_t kMostTermsOfShortHeap = 7;
   semantics::deferred::Expansion shown{ended, {}, {}};
-  if (formulas != Formulas::brief ||
-      (is_complete(ended.outcome().kind) &&
-       semantics::deferred::uncertain_terms(machine, shown.state) <= kMostTermsOfShortHeap))
+  if (formulas != Formulas::brief || may_have_short_heap(machine, shown.state))
     shown = semantics::deferred::expanded(machine, std::move(shown.state));
   return DeferredPath(places, machine, ended, std::move(shown)).finding(formulas);
 }

@@ -46,8 +46,8 @@ std::string Naming::formula(Formula f, const guard::Settled& known) const {
 }
 
 std::string Naming::integer(NumberTerm t) const {
-  Budget left{kMostAtoms, kDeepest, &settled_};
-  return show(t, false, left);
+  Budget left{kMostAtoms, kDeepest, &settled()};
+  return show(at_end(t), false, left);
 }
 
 std::string Naming::beyond(Formula f) const {
@@ -132,13 +132,15 @@ std::string Naming::conjunction(const std::vector<Said>& all, const guard::Settl
 
 /// As show_atom would, if the table had the comparison.
 std::string Naming::show(const TermBound& bound, Budget& left) const {
-  if (bound.kind == TermBound::Kind::equal)
-    if (std::string own = values_->equation(bound.term, bound.value, true); !own.empty())
+  const bool is_equal = bound.kind == TermBound::Kind::equal;
+  if (is_equal || bound.kind == TermBound::Kind::differs)
+    if (std::string own = values_->equation(bound.term, bound.value, is_equal); !own.empty())
       return own;
   const std::string term = show(bound.term, true, left);
   const std::string number = guard::literal_text(literal_like(bound.term, bound.value));
   switch (bound.kind) {
     case TermBound::Kind::equal: return fmt::format("{} = {}", term, number);
+    case TermBound::Kind::differs: return fmt::format("{} != {}", term, number);
     case TermBound::Kind::above: return fmt::format("{} < {}", number, term);
     case TermBound::Kind::below: return fmt::format("{} < {}", term, number);
   }
@@ -222,26 +224,18 @@ std::string Naming::show_alias(Formula pick, const Budget& left) const {
   const guard::FormulaNode n = terms_.node(pick);
   if (is_nameless(guard::ChoiceId(n.a))) return beyond(pick);
   return show_pick({guard::ChoiceId(n.a), n.b, !pick.negated()},
-                   left.known != nullptr ? *left.known : settled_);
+                   left.known != nullptr ? *left.known : settled());
 }
 
 std::string Naming::show_atom(Formula f, Budget& left) const {
   const guard::FormulaNode& n = terms_.node(f);
   switch (n.kind) {
     case FormulaKind::pick: return show_alias(f, left);
-    case FormulaKind::symbol: return boolean(config_.inputs.bools[n.a].name, !f.negated());
+    case FormulaKind::symbol: return boolean(name_of(f), !f.negated());
     case FormulaKind::less:
       if (n.left.is_float()) return show_related(f, "<", left);
       return show(n.left, true, left) + (f.negated() ? " >= " : " < ") + show(n.right, true, left);
-    case FormulaKind::equal: {
-      // A literal reads better on the right.
-      const bool swap = n.left.is_literal();
-      const NumberTerm term = swap ? n.right : n.left, other = swap ? n.left : n.right;
-      if (other.is_literal())
-        if (std::string own = values_->equation(term, other.value(), !f.negated()); !own.empty())
-          return own;
-      return show(term, true, left) + (f.negated() ? " != " : " = ") + show(other, true, left);
-    }
+    case FormulaKind::equal: return show_equation(f, left);
     case FormulaKind::same: return show_related(f, "is", left);
     case FormulaKind::truth:
     case FormulaKind::conjunction: break;
@@ -278,21 +272,22 @@ std::string Naming::show(NumberTerm t, bool nested, Budget& left) const {
   if (const auto named = integer_names_.find(t); named != integer_names_.end())
     return path(named->second);
   if (left.atoms <= 0 || left.depth <= 0) return beyond(t);
-  const guard::NumberNode& n = terms_.node(t);
+  const guard::NumberNode n = terms_.node(t);
   if (std::string character = values_->number(t); !character.empty()) return character;
   if (left.known != nullptr && n.kind == NumberKind::if_then_else)
     if (const std::optional<bool> known = left.known->value(n.condition))
       return show(*known ? n.left : n.right, nested, left);
+  if (auto sum = is_sum(terms_, t) ? sum_of(terms_, t) : std::nullopt)
+    return show(*std::move(sum), nested, left);
   --left.atoms;
+  if (n.kind == NumberKind::symbol) return path(name_of(t));
   --left.depth;
   const std::string text = show_node(n, left);
   ++left.depth;
-  const bool is_name = n.kind == NumberKind::symbol;
-  return nested && !is_name ? "(" + text + ")" : text;
+  return nested ? "(" + text + ")" : text;
 }
 
 std::string Naming::show_node(const guard::NumberNode& n, Budget& left) const {
-  if (n.kind == NumberKind::symbol) return path(config_.inputs.ints[n.symbol].name);
   if (n.kind == NumberKind::if_then_else)
     return fmt::format("if {} then {} else {}", show(n.condition, false, left),
                        show(n.left, true, left), show(n.right, true, left));

@@ -31,7 +31,7 @@ std::vector<solver::PathCase> in_both(const std::vector<solver::PathCase>& left,
 
 /// Returns nothing for a formula that is too large.
 std::optional<Naming::Cases> Naming::as_cases(guard::Formula f, Budget& left) const {
-  if (const auto known = settled_.value(f)) return Cases(*known ? 1 : 0);
+  if (const auto known = settled().value(f)) return Cases(*known ? 1 : 0);
   if (left.atoms == 0 || left.depth == 0) return std::nullopt;
   const guard::FormulaNode& n = terms_.node(f);
   if (n.kind != guard::FormulaKind::conjunction || has_name(f)) {
@@ -67,20 +67,20 @@ Naming::Cases Naming::simplified(const Cases& cases, const guard::Settled& known
 }
 
 std::string Naming::guard_text(guard::Formula f) const {
-  Budget left{kMostGuardAtoms, kDeepestGuard, &settled_};
+  Budget left{kMostGuardAtoms, kDeepestGuard, &settled()};
   const std::optional<Cases> found = as_cases(f, left);
-  if (!found || found->size() <= 1) return formula(f, settled_);
-  const Cases cases = simplified(*found, settled_);
+  if (!found || found->size() <= 1) return formula(f, settled());
+  const Cases cases = simplified(*found, settled());
   std::ptrdiff_t atoms = 0;
   for (const solver::PathCase& one : cases) atoms += std::ssize(one.picks) + std::ssize(one.tests);
-  if (atoms >= kMostGuardAtoms - left.atoms) return formula(f, settled_);
+  if (atoms >= kMostGuardAtoms - left.atoms) return formula(f, settled());
   if (atoms == 0) return cases.empty() ? "false" : "true";
   std::vector<std::string> texts;
   for (const solver::PathCase& one : cases) {
     std::vector<std::string> parts;
     parts.reserve(one.picks.size() + one.tests.size());
-    for (const solver::PickLiteral& l : one.picks) parts.push_back(show_pick(l, settled_));
-    for (const guard::Formula test : one.tests) parts.push_back(formula(test, settled_));
+    for (const solver::PickLiteral& l : one.picks) parts.push_back(show_pick(l, settled()));
+    for (const guard::Formula test : one.tests) parts.push_back(formula(test, settled()));
     const std::string all = fmt::format("{}", fmt::join(parts, " and "));
     texts.push_back(parts.size() > 1 && cases.size() > 1 ? "(" + all + ")" : all);
   }

@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <set>
+
+#include "ranges.hpp"
 
 namespace heapsum::report {
 
@@ -57,6 +58,35 @@ std::optional<Difference> difference(const Terms& terms, Formula f) {
   return d;
 }
 
+/// Returns the bound that a difference between a term and zero says.
+TermBound bound_of(const Difference& d) {
+  using enum TermBound::Kind;
+  if (d.kind != Difference::Kind::at_most)
+    return {d.left, d.kind == Difference::Kind::equal ? equal : differs, d.by};
+  return d.right == kZero ? TermBound{d.left, below, d.by + 1}
+                          : TermBound{d.right, above, -d.by - 1};
+}
+
+/// Returns x + c, if the difference compares such a sum with a number.
+std::optional<Sum> offset_in(const Terms& terms, const std::optional<Difference>& d) {
+  if (!d || (d->left != kZero && d->right != kZero)) return std::nullopt;
+  const NumberTerm term = d->left == kZero ? d->right : d->left;
+  auto sum = is_sum(terms, term) ? sum_of(terms, term) : std::nullopt;
+  return sum && sum->parts.size() == 1 && sum->parts[0].times == 1 ? sum : std::nullopt;
+}
+
+/// Returns the same of x, unless x + c may overflow in an order, or the number in an equation.
+std::optional<Difference> without_offset(Difference d, const Sum& sum, const Ranges& ranges) {
+  if (d.kind == Difference::Kind::at_most && !ranges.without_overflow(sum)) return std::nullopt;
+  const bool is_left = d.right == kZero;
+  (is_left ? d.left : d.right) = sum.parts[0].term;
+  if (is_left ? __builtin_sub_overflow(d.by, sum.constant, &d.by)
+              : __builtin_add_overflow(d.by, sum.constant, &d.by))
+    return std::nullopt;
+  const std::int64_t greatest = guard::range_of(sum.width).greatest;
+  return -greatest < d.by && d.by < greatest ? std::optional(d) : std::nullopt;
+}
+
 /// What is known of one term: where it lies, and who says so.
 struct Interval {
   NumberTerm term;
@@ -105,20 +135,38 @@ struct Interval {
 class Reduction {
  public:
   Reduction(const Terms& terms, std::span<const Formula> conjuncts)
-      : terms_(terms), conjuncts_(conjuncts) {
-    for (const Formula f : conjuncts) {
-      differences_.push_back(difference(terms, f));
-      said_.emplace_back(f);
-    }
+      : terms_(terms), conjuncts_(conjuncts), given_(conjuncts.begin(), conjuncts.end()) {
+    differences_.reserve(conjuncts.size());
+    for (const Formula f : conjuncts) differences_.push_back(difference(terms, f));
   }
 
   std::vector<std::optional<Said>> run() {
+    offsets();
+    said_.assign(given_.begin(), given_.end());
     intervals();
     orders();
     return std::move(said_);
   }
 
  private:
+  /// Each comparison with an offset may rely on those without one, and on the earlier ones.
+  void offsets() {
+    const auto has_offset = [&](const auto& d) { return offset_in(terms_, d).has_value(); };
+    if (std::ranges::none_of(differences_, has_offset)) return;
+    Ranges ranges(terms_);
+    for (std::size_t i = 0; i < conjuncts_.size(); ++i)
+      if (!has_offset(differences_[i])) ranges.add(conjuncts_[i]);
+    for (std::size_t i = 0; i < conjuncts_.size(); ++i) {
+      const auto sum = offset_in(terms_, differences_[i]);
+      if (!sum) continue;
+      if (const auto plain = without_offset(*differences_[i], *sum, ranges)) {
+        differences_[i] = plain;
+        given_[i] = bound_of(*plain);
+      }
+      ranges.add(conjuncts_[i]);
+    }
+  }
+
   void intervals() {
     std::map<NumberTerm, Interval> all;
     for (std::size_t i = 0; i < conjuncts_.size(); ++i) {
@@ -154,12 +202,15 @@ class Reduction {
       if (known.least <= hole && hole <= known.greatest) keep(i);
   }
 
-  void keep(std::size_t i) { said_[i] = conjuncts_[i]; }
+  void keep(std::size_t i) { said_[i] = given_[i]; }
   void put(std::size_t i, const TermBound& bound) {
     said_[i] = bound;
     switch (bound.kind) {
       case TermBound::Kind::equal:
         differences_[i] = {bound.term, kZero, Difference::Kind::equal, bound.value};
+        break;
+      case TermBound::Kind::differs:
+        differences_[i] = {bound.term, kZero, Difference::Kind::differs, bound.value};
         break;
       case TermBound::Kind::above:
         differences_[i] = {kZero, bound.term, Difference::Kind::at_most, -bound.value - 1};
@@ -178,7 +229,10 @@ class Reduction {
       compared_.push_back(i);
       of_two_terms |= differences_[i]->left != kZero && differences_[i]->right != kZero;
     }
-    if (!of_two_terms || compared_.size() > kMostCompared) return;
+    const bool has_order = std::ranges::any_of(compared_, [&](std::size_t i) {
+      return differences_[i]->kind != Difference::Kind::differs;
+    });
+    if (!of_two_terms || !has_order || compared_.size() > kMostCompared) return;
     for (auto i = compared_.rbegin(); i != compared_.rend(); ++i)
       if (is_implied(*i)) said_[*i] = std::nullopt;
   }
@@ -229,6 +283,7 @@ class Reduction {
 
   const Terms& terms_;
   std::span<const Formula> conjuncts_;
+  std::vector<Said> given_;                               // the same, without offsets
   std::vector<std::optional<Difference>> differences_{};  // of what is said
   std::vector<std::optional<Said>> said_{};
   std::vector<std::size_t> compared_{};  // by the graph

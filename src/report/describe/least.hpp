@@ -5,7 +5,7 @@
 // Promise: what is left is equivalent to what was given. Comparisons are of integers, signed and
 // without overflow, so each is a difference of two mathematical integers against a constant, and what
 // follows from several is a shortest way in the graph of differences [cormen et al., section 24.4].
-// Comparisons of floats are left as they are.
+// `x - 1 < 5` counts as `x < 6` where the others keep x - 1 from overflowing. Comparisons of floats are left as they are.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ namespace heapsum::report {
 
 /// A term against a number, where no comparison that was given says just that.
 struct TermBound {
-  enum class Kind : std::uint8_t { equal, above, below };
+  enum class Kind : std::uint8_t { equal, differs, above, below };
   guard::NumberTerm term;
   Kind kind = Kind::equal;
   std::int64_t value = 0;

@@ -11,6 +11,8 @@
 #include <heapsum/report/fresh_target.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
+#include "simplify/simple_path.hpp"
+
 namespace heapsum::report {
 
 using semantics::AccessPathPtr;
@@ -29,12 +31,9 @@ std::string name_of_call(std::size_t number, const std::string& method) {
   return fmt::format("call {} of {}", number, method);
 }
 
-Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c)
-    : program_(source.program()),
-      terms_(terms),
-      config_(c),
-      source_(source),
-      settled_(terms, c.path) {
+Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
+               SimplePath* simple)
+    : program_(source.program()), terms_(terms), config_(c), source_(source), simple_(simple) {
   for (std::size_t i = 0; i < c.inputs.references.size(); ++i)
     references_[c.inputs.references[i].choice] = i;
   for (std::size_t i = 0; i < c.inputs.term_names.size(); ++i) {
@@ -50,6 +49,36 @@ Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantic
   if (!is_deferred()) name_inputs();
   for (std::size_t i = 0; i < c.heap.input_count(); ++i)
     if (const auto& kind = c.heap[Location::input(i)].kind) kinds_[kind->choice] = i;
+}
+
+const guard::Settled& Naming::settled() const {
+  if (!settled_) settled_.emplace(terms_, config_.path);
+  return *settled_;
+}
+
+guard::Formula Naming::at_end(guard::Formula f) const {
+  if (simple_ == nullptr || f.is_constant()) return f;
+  if (const auto known = settled().value(f)) return guard::constant(*known);
+  return std::get<guard::Formula>(simple_->at_end(f));
+}
+
+guard::NumberTerm Naming::at_end(guard::NumberTerm t) const {
+  return simple_ == nullptr ? t : std::get<guard::NumberTerm>(simple_->at_end(t));
+}
+
+AccessPathPtr Naming::name_of(Location symbolic) const {
+  return simple_ != nullptr ? simple_->path_of(symbolic)
+                            : config_.inputs.symbolic[symbolic.index()].name;
+}
+
+AccessPathPtr Naming::name_of(guard::Formula symbol) const {
+  return simple_ != nullptr ? simple_->path_of(symbol)
+                            : config_.inputs.bools[terms_.node(symbol).a].name;
+}
+
+AccessPathPtr Naming::name_of(guard::NumberTerm symbol) const {
+  return simple_ != nullptr ? simple_->path_of(symbol)
+                            : config_.inputs.ints[terms_.node(symbol).symbol].name;
 }
 
 void Naming::name_inputs() const {
@@ -81,7 +110,7 @@ std::vector<syntax::ClassId> Naming::classes(Location l) const {
   const auto possible = config_.heap.classes(l);
   std::vector<syntax::ClassId> all;
   for (std::uint32_t i = 0; i < possible.size(); ++i)
-    if (possible.size() == 1 || settled_.may_pick(config_.heap[l].kind->choice, i))
+    if (possible.size() == 1 || settled().may_pick(config_.heap[l].kind->choice, i))
       all.push_back(possible[i]);
   return all;
 }
@@ -94,14 +123,21 @@ std::string Naming::class_of(Location l) const {
   return fmt::format("{}", fmt::join(names, " | "));
 }
 
-std::string Naming::path(const AccessPathPtr& p) const {
+const Naming::PathText& Naming::text_at(const semantics::AccessPath& p) const {
+  if (const auto known = paths_.find(&p); known != paths_.end()) return known->second;
+  const auto add = [&](const semantics::AccessPath& hop) -> const PathText& {
+    return paths_.emplace(&hop, is_deferred() ? derived(hop) : extended(hop)).first->second;
+  };
   std::vector<const semantics::AccessPath*> hops;
-  for (const auto* at = p.get(); at != nullptr && !paths_.contains(at); at = at->base.get())
+  for (const auto* at = p.base.get(); at != nullptr && !paths_.contains(at); at = at->base.get())
     hops.push_back(at);
-  for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop)
-    paths_.emplace(*hop, is_deferred() ? derived(**hop) : extended(**hop));
+  for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop) add(**hop);
+  return add(p);
+}
+
+std::string Naming::path(const AccessPathPtr& p) const {
   if (!p) return {};
-  const PathText& found = paths_.at(p.get());
+  const PathText& found = text_at(*p);
   if (found.visibility == Visibility::internal) ++internals_shown_;
   return text(found);
 }
@@ -126,7 +162,7 @@ bool Naming::is_internal(const semantics::Event& e) const {
   if (e.kind == semantics::Event::Kind::choice) {
     name = config_.inputs.references[e.reference].name;
   } else if (const Location l = e.left.location(); e.left.is_certain() && l.is_symbolic()) {
-    name = config_.inputs.symbolic[l.index()].name;
+    name = name_of(l);
   } else if (e.left.is_certain() && l.is_input()) {
     name = config_.heap.input(l).name;
   }
@@ -157,9 +193,12 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
 
 std::string Naming::text(const PathText& p) {
   if (p.field == kCall) return name_of_call(p.times, p.start);
-  if (p.times > kMostRepeated) return fmt::format("{}.{}{{{}}}", p.start, p.field, p.times);
-  std::string all = p.start;
-  for (std::size_t i = 0; i < p.times; ++i) all += "." + p.field;
+  const std::size_t times = p.times > kMostRepeated ? 1 : p.times;
+  std::string all;
+  all.reserve(p.start.size() + times * (1 + p.field.size()));
+  all += p.start;
+  for (std::size_t i = 0; i < times; ++i) (all += '.') += p.field;
+  if (times < p.times) ((all += '{') += std::to_string(p.times)) += '}';
   return all;
 }
 
@@ -183,8 +222,7 @@ std::string Naming::symbolic(const semantics::SymbolicReference& s) const {
 }
 
 std::string Naming::operand(const semantics::Reference& r) const {
-  if (r.is_certain() && r.location().is_symbolic())
-    return path(config_.inputs.symbolic[r.location().index()].name);
+  if (r.is_certain() && r.location().is_symbolic()) return path(name_of(r.location()));
   // In `equiv`, an event may be about an object that the other version allocated.
   if (r.is_certain() && r.location().is_object() && !r.location().is_input() &&
       r.location().index() >= config_.heap.made_count())

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <memory_resource>
 #include <optional>
 #include <set>
 #include <span>
@@ -21,6 +22,7 @@
 #include <heapsum/solver/cases.hpp>
 
 #include "least.hpp"
+#include "sums.hpp"
 #include "value_names.hpp"
 
 namespace heapsum::report {
@@ -29,11 +31,14 @@ namespace heapsum::report {
 std::string name_of_call(std::size_t number, const std::string& method);
 
 class GraphBuilder;
+class SimplePath;
 
 /// The words of one state. Formulas are shown with at most some dozen atoms; what is beyond is "…".
 class Naming {
  public:
-  Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c);
+  /// With `simple`, the symbols and symbolic locations that it is given are shown ones (simple_path.hpp).
+  Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
+         SimplePath* simple = nullptr);
   Naming(const Naming&) = delete;
   Naming& operator=(const Naming&) = delete;
 
@@ -75,8 +80,12 @@ class Naming {
   [[nodiscard]] const guard::Terms& terms() const { return terms_; }
   [[nodiscard]] guard::Settled nothing_settled() const { return guard::Settled(terms_); }
   /// What the whole path condition settles.
-  [[nodiscard]] const guard::Settled& settled() const { return settled_; }
-  /// A value at the end of the path.
+  [[nodiscard]] const guard::Settled& settled() const;
+  /// Returns a formula or term of the state as the path simplifies it.
+  [[nodiscard]] guard::Formula at_end(guard::Formula f) const;
+  [[nodiscard]] guard::NumberTerm at_end(guard::NumberTerm t) const;
+  /// A value of the state at the end of the path.
+  [[nodiscard]] std::string truth(guard::Formula f) const { return formula(at_end(f), settled()); }
   [[nodiscard]] std::string integer(guard::NumberTerm t) const;
   /// What an unknown reference was found to be: "this.head = null", "this.next is fresh".
   [[nodiscard]] std::string pick(std::size_t reference, std::uint32_t target, bool picked) const;
@@ -114,6 +123,10 @@ class Naming {
 
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
+  [[nodiscard]] semantics::AccessPathPtr name_of(semantics::Location symbolic) const;
+  [[nodiscard]] semantics::AccessPathPtr name_of(guard::Formula symbol) const;
+  [[nodiscard]] semantics::AccessPathPtr name_of(guard::NumberTerm symbol) const;
+  [[nodiscard]] const PathText& text_at(const semantics::AccessPath& p) const;
   [[nodiscard]] PathText extended(const semantics::AccessPath& p) const;
   [[nodiscard]] static std::string text(const PathText& p);
   [[nodiscard]] std::string boolean(const semantics::AccessPathPtr& p, bool holds) const;
@@ -151,6 +164,10 @@ class Naming {
                         Budget& left) const;
   std::string show(guard::NumberTerm t, bool nested, Budget& left) const;
   std::string show_node(const guard::NumberNode& n, Budget& left) const;
+  // In sum_text.cpp.
+  std::string show(Sum sum, bool nested, Budget& left) const;
+  std::string show_equation(guard::Formula f, Budget& left) const;
+
   [[nodiscard]] std::string show(const TermBound& bound, Budget& left) const;
   [[nodiscard]] std::vector<guard::Formula> conjuncts(guard::Formula f) const;
   [[nodiscard]] bool has_name(guard::Formula f) const;
@@ -160,12 +177,14 @@ class Naming {
   const guard::Terms& terms_;
   const semantics::Config& config_;
   const FrontEnd& source_;
-  guard::Settled settled_;
+  SimplePath* simple_;
+  mutable std::optional<guard::Settled> settled_;
   GraphBuilder* graph_ = nullptr;
   mutable std::size_t cuts_ = 0;
   std::shared_ptr<const ValueNames> values_;
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
-  mutable std::unordered_map<const semantics::AccessPath*, PathText> paths_;
+  mutable std::pmr::monotonic_buffer_resource memory_;
+  mutable std::pmr::unordered_map<const semantics::AccessPath*, PathText> paths_{&memory_};
   mutable std::vector<std::string> input_names_;       // of the input objects; no two alike
   std::map<guard::ChoiceId, std::size_t> references_;  // choice → index into Inputs::references
   std::map<guard::ChoiceId, std::size_t> kinds_;       // choice → input object whose class it is

@@ -109,7 +109,8 @@ class Painter {
   std::size_t visit(Location l) {
     const auto [number, is_new] = objects_.reach(l);
     if (is_new) {
-      const Formula exists = l.is_input() ? config_.heap.input(l).exists : guard::yes();
+      const Formula exists =
+          l.is_input() ? naming_.at_end(config_.heap.input(l).exists) : guard::yes();
       picture_.objects.push_back({.name = naming_.object(l),
                                   .of = naming_.class_of(l),
                                   .input = l.is_input(),
@@ -167,7 +168,7 @@ class Painter {
                           },
                           [&](const Reference& r) { return cases(r); },
                           [&](Formula f) -> std::vector<Case> {
-                            return {{"", naming_.formula(f, naming_.settled()), std::nullopt}};
+                            return {{"", naming_.truth(f), std::nullopt}};
                           },
                           [&](guard::NumberTerm t) -> std::vector<Case> {
                             return {{"", naming_.integer(t), std::nullopt}};
@@ -177,10 +178,19 @@ class Painter {
   }
 
   std::vector<Case> cases(const Reference& r) {
+    std::vector<guard::Cell<Location>> left;
+    for (const auto& [guard, l] : config_.current(r).set())
+      if (const Formula when = naming_.at_end(guard); naming_.settled().value(when) != false)
+        left.push_back({when, l});
+    if (naming_.is_deferred()) {
+      // Exactly one guard holds, though the path may show that of only one side.
+      const auto sure = std::ranges::find(left, guard::yes(), &guard::Cell<Location>::guard);
+      if (sure != left.end()) left = {*sure};
+      if (left.size() == 1) left[0].guard = guard::yes();
+    }
     std::vector<Case> all;
-    const Reference now = config_.current(r);
-    for (const auto& [guard, l] : now.set()) {
-      if (naming_.settled().value(guard) == false) continue;
+    all.reserve(left.size());
+    for (const auto& [guard, l] : left) {
       Case one{guard_of(guard), naming_.object(l), std::nullopt};
       if (l.is_object() && !is_constant(l)) one.object = visit(l);
       all.push_back(std::move(one));

@@ -111,8 +111,9 @@ JavaValueNames::JavaValueNames(const JavaView& java, const Naming& naming)
       continue;
     const auto [term, literal] =
         n.left.is_literal() ? std::pair(n.right, n.left) : std::pair(n.left, n.right);
-    const AccessPath* name = name_of(term);
-    if (name != nullptr && literal.value() == 0 && is_coder(last_field(*name)))
+    if (literal.value() != 0) continue;
+    const AccessPath* name = name_of(naming_.at_end(term));
+    if (name != nullptr && is_coder(last_field(*name)))
       is_latin_.emplace(name->base.get(), !conjunct.negated());
   }
 }
@@ -121,8 +122,7 @@ const AccessPath* JavaValueNames::name_of(guard::NumberTerm t) const {
   if (t.is_literal()) return nullptr;
   if (const auto named = naming_.integer_names_.find(t); named != naming_.integer_names_.end())
     return named->second.get();
-  const guard::NumberNode& n = terms_.node(t);
-  return n.kind == guard::NumberKind::symbol ? config_.inputs.ints[n.symbol].name.get() : nullptr;
+  return terms_.node(t).kind == guard::NumberKind::symbol ? naming_.name_of(t).get() : nullptr;
 }
 
 JavaField JavaValueNames::last_field(const AccessPath& p) const {
@@ -298,9 +298,9 @@ std::string JavaValueNames::equation(guard::NumberTerm t, std::int64_t value, bo
 /// The fields of an allocated object, or of any object of a concrete run, hold all that there is to know of it.
 bool JavaValueNames::is_known(Location l) const {
   return l.is_object() &&
-         (!l.is_input() ||
-          (config_.inputs.references.empty() && config_.inputs.ints.empty() &&
-           config_.inputs.symbolic.empty() && l.index() >= semantics::given_inputs(program_)));
+         (!l.is_input() || (!config_.is_deferred() && config_.inputs.references.empty() &&
+                            config_.inputs.ints.empty() && config_.inputs.symbolic.empty() &&
+                            l.index() >= semantics::given_inputs(program_)));
 }
 
 std::string JavaValueNames::literal(Location l) const {
@@ -312,7 +312,7 @@ std::string JavaValueNames::literal(Location l) const {
   const semantics::Value& held = config_.heap[l].fields[box->slot.index()];
   if (const auto* term = std::get_if<guard::NumberTerm>(&held)) return naming_.integer(*term);
   const auto* truth = std::get_if<guard::Formula>(&held);
-  return truth != nullptr ? naming_.formula(*truth, naming_.settled_) : std::string();
+  return truth != nullptr ? naming_.truth(*truth) : std::string();
 }
 
 bool JavaValueNames::is_value(Location l) const {

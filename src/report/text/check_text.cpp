@@ -22,6 +22,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 
+#include "describe/closed_condition.hpp"
 #include "grounds/grounds.hpp"
 #include "text_layout.hpp"
 
@@ -56,7 +57,7 @@ class CheckText {
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
     lines("values", d.values);
     lines("call", {d.call});
-    lines("when", conditions(d));
+    condition(d);
     if (d.input && !d.input->java) literal(*d.input);
     if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
@@ -123,17 +124,28 @@ class CheckText {
       lines("replay", {"this counterexample was reproduced on the concrete machine"});
   }
 
+  void condition(const Defect& d) {
+    std::vector<std::string> tests, legend;
+    for (const std::string& text : d.condition) {
+      const bool is_legend = text.starts_with(kLegendMark);
+      (is_legend ? legend : tests).push_back(text.substr(is_legend ? kLegendMark.size() : 0));
+    }
+    if (tests.empty()) tests.emplace_back("always");
+    lines("when", at_a_glance(tests, "longer condition"));
+    lines("where", at_a_glance(legend, "longer definition"));
+  }
+
   /// Those that a glance takes in, unless all are wished for: the input below is one that has them all.
-  std::vector<std::string> conditions(const Defect& d) const {
+  std::vector<std::string> at_a_glance(const std::vector<std::string>& texts,
+                                       const char* others) const {
     constexpr std::size_t kGlance = 2 * kLineWidth;
     std::vector<std::string> shown;
-    for (const std::string& conjunct : d.condition)
-      if (style_.verbose || columns(conjunct) <= kGlance) shown.push_back(conjunct);
-    const std::size_t left_out = d.condition.size() - shown.size();
+    for (const std::string& text : texts)
+      if (style_.verbose || columns(text) <= kGlance) shown.push_back(text);
+    const std::size_t left_out = texts.size() - shown.size();
     if (left_out > 0)
-      shown.push_back(fmt::format("(and {}: -v shows {})", counted(left_out, "longer condition"),
+      shown.push_back(fmt::format("(and {}: -v shows {})", counted(left_out, others),
                                   left_out == 1 ? "it" : "them"));
-    if (shown.empty()) shown.emplace_back("always");
     return shown;
   }
 

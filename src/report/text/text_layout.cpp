@@ -34,10 +34,13 @@ std::vector<std::string> pieces(std::string_view text) {
 
 }  // namespace
 
+bool is_one_line(std::string_view text, std::size_t width) {
+  return !text.empty() && text.size() <= width && text.find('\n') == std::string_view::npos &&
+         text.find("  ") == std::string_view::npos && text.front() != ' ' && text.back() != ' ';
+}
+
 std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
-  if (!text.empty() && text.size() <= width && text.find('\n') == std::string_view::npos &&
-      text.find("  ") == std::string_view::npos && text.front() != ' ' && text.back() != ' ')
-    return {std::string(text)};
+  if (is_one_line(text, width)) return {std::string(text)};
   std::vector<std::string> lines;
   for (const std::string& piece : pieces(text)) {
     if (columns(piece) <= width) {

@@ -14,6 +14,8 @@ namespace heapsum::report {
 /// Of things that are numbered: the number, and what stands beside it.
 inline constexpr std::size_t kNumberWidth = 4, kNumberMargin = kNumberWidth + 2;
 
+/// True if `wrapped` would return the text as it is.
+bool is_one_line(std::string_view text, std::size_t width);
 /// Lines of at most `width` columns where that is possible: broken before ∧ and ∨, else at spaces.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 /// The conjuncts of a path's condition, with the brackets that they need when `and` joins them.

@@ -15,7 +15,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
@@ -36,16 +35,29 @@ std::string label(std::string_view name) { return padded(fmt::format("  {}", nam
 /// Text that begins with a label and goes on under its own first column.
 class Block {
  public:
-  Block(std::string_view name, const Ink& ink, std::ostream& out)
-      : label_(ink.faint(label(name))), rest_(kIndent, ' '), out_(out) {}
-  void line(std::string_view text) {
-    out_ << (first_ ? label_ : rest_) << text << '\n';
-    first_ = false;
+  Block(std::string_view name, const Ink& ink, std::string& out)
+      : name_(name), ink_(ink), out_(out) {}
+
+  void line(std::string_view text, std::size_t margin = 0) {
+    if (std::exchange(first_, false)) {
+      out_ += ink_.faint(label(name_));
+    } else {
+      margin += kIndent;
+    }
+    out_.append(margin, ' ').append(text) += '\n';
+  }
+  /// Breaks the text into lines, of which all but the first have the margin.
+  void lines(std::string_view text, std::size_t margin) {
+    const std::size_t width = kLineWidth - kIndent - margin;
+    if (is_one_line(text, width)) return line(text);
+    const std::vector<std::string> all = wrapped(text, width);
+    for (const std::string& part : all) line(part, &part == all.data() ? 0 : margin);
   }
 
  private:
-  std::string label_, rest_;
-  std::ostream& out_;
+  std::string_view name_;
+  const Ink& ink_;
+  std::string& out_;
   bool first_ = true;
 };
 
@@ -125,7 +137,7 @@ void write_root(const FieldPicture& root, const TextStyle& style, Block& block) 
 }
 
 void write_roots(const PathFinding& path, const TextStyle& style, const Ink& ink,
-                 std::ostream& out) {
+                 std::string& out) {
   Block input("input", ink, out);
   Block statics("static", ink, out);
   Block result("result", ink, out);
@@ -138,8 +150,7 @@ void write_roots(const PathFinding& path, const TextStyle& style, const Ink& ink
     if (style.verbose || !field.is_blank) write_root(field, style, statics);
 }
 
-void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink,
-                std::ostream& out) {
+void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink, std::string& out) {
   std::size_t names = 0, classes = 0;
   for (const ObjectPicture& object : path.heap.objects) {
     if (object.fields.empty()) continue;
@@ -175,7 +186,7 @@ std::string outcome_text(const PathFinding& path, const Ink& ink) {
   return ink.bad(with_exception(path.outcome, path.exception)) + place;
 }
 
-void write_witness(const HeapLiteral& witness, const Ink& ink, std::ostream& out) {
+void write_witness(const HeapLiteral& witness, const Ink& ink, std::string& out) {
   Block block("witness", ink, out);
   if (witness.java)
     for (const std::string& line : wrapped(in_one_line(witness), kLineWidth - kIndent))
@@ -214,17 +225,13 @@ void write_cases(const FlowsThatMet& met, Block& when) {
 void write_conditions(const PathFinding& path, Block& when) {
   if (path.condition.empty()) when.line("always");
   for (std::size_t i = 0; i < path.condition.size(); ++i) {
-    std::string margin;
-    for (const std::string& line : wrapped(path.condition[i], kLineWidth - kIndent - 2)) {
-      when.line(margin + line);
-      margin = "  ";
-    }
+    when.lines(path.condition[i], 2);
     const auto met = std::ranges::find(path.met, i, &FlowsThatMet::condition);
     if (met != path.met.end()) write_cases(*met, when);
   }
 }
 
-void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std::ostream& out) {
+void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std::string& out) {
   Block block("decided", ink, out);
   for (const Decision& d : decisions)
     block.line(fmt::format("{} {} at {}", word(d.kind),
@@ -238,11 +245,7 @@ void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std
 }
 
 void write_lines(Block block, const std::vector<std::string>& texts) {
-  for (const std::string& text : texts) {
-    std::string margin;
-    for (const std::string& line : wrapped(text, kLineWidth - kIndent - 4))
-      block.line(std::exchange(margin, "    ") + line);
-  }
+  for (const std::string& text : texts) block.lines(text, 4);
 }
 
 /// Beside the writes, a heap is worth its lines only if they are few.
@@ -292,8 +295,9 @@ std::string place_text(const PlaceInSource& where) {
 
 std::vector<std::string> write_texts(const PathLog& log) {
   std::vector<std::string> all;
+  all.reserve(log.writes.size());
   for (const auto& [number, assignment] : log.writes)
-    all.push_back(fmt::format("{}  {} := {}", number, assignment.left, assignment.right));
+    all.push_back(fmt::format("{} {} := {}", number, assignment.left, assignment.right));
   return all;
 }
 
@@ -314,11 +318,12 @@ bool shows_heap(const PathFinding& path, const TextStyle& style) {
 RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   constexpr std::string_view kTitle = "path ";
   const Ink ink(style.color);
-  std::ostringstream out;
   const std::string title = ink.bold(kTitle);
-  out << '\n' << title << "  " << outcome_text(path, ink) << '\n';
+  std::string out;
+  out.reserve(kLineWidth * path.condition.size());
+  out.append("\n").append(title).append("  ").append(outcome_text(path, ink)) += '\n';
   if (!path.certain)
-    out << ink.warning("  depends on a query that the solver could not decide") << '\n';
+    out += ink.warning("  depends on a query that the solver could not decide") + '\n';
   if (path.thrown_at) Block("thrown", ink, out).line("at " + place_text(*path.thrown_at));
   Block when("when", ink, out);
   write_conditions(path, when);
@@ -337,7 +342,7 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   if (style.verbose && !path.decisions.empty()) write_decisions(path.decisions, ink, out);
   if (path.witness) write_witness(*path.witness, ink, out);
   const std::size_t number_at = 1 + title.find(kTitle) + kTitle.size();
-  return {std::move(out).str(), {static_cast<std::uint32_t>(number_at)}};
+  return {std::move(out), {static_cast<std::uint32_t>(number_at)}};
 }
 
 }  // namespace heapsum::report

@@ -11,7 +11,7 @@
 namespace heapsum::report {
 
 RenderedPath rendered(const PathFinding& path, const TextStyle& style);
-/// "2  b.n := 1 + b.n@1"
+/// "2 b.n := b.n@1 + 1"
 std::vector<std::string> write_texts(const PathLog& log);
 /// "r2 = r1.boss@2"
 std::vector<std::string> definition_texts(std::span<const Equation> definitions);

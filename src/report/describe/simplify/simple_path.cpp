@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "describe/simplify/simple_path.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include <heapsum/semantics/breadth_first.hpp>
+
+namespace heapsum::report {
+
+using guard::Content;
+using semantics::AccessPathPtr;
+using semantics::Location;
+
+SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine,
+                       const semantics::Config& ended, semantics::deferred::Expansion& shown)
+    : program_(machine.program()),
+      view_(machine.oracle().traces()->view()),
+      ended_(ended),
+      events_(ended.history.with_conditions()) {
+  constexpr int kMostPasses = 3;
+  view_.follow(shown.state.trace);
+  for (int pass = 0; pass < kMostPasses && (!pass_ || pass_->tests.has_late_fact()); ++pass)
+    pass_ = std::make_unique<Translation>(source, machine, ended.trace.newest->size, events_,
+                                          pass_.get());
+  pass_->add_rest();
+  add_private_fields();
+  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
+    numbers_.push_back(numbers_.back() + (pass_->log[w].is_hidden ? 0 : 1));
+  name_objects(shown);
+}
+
+/// Adds the allocated objects that the writes, the result or a select lead to.
+void SimplePath::add_private_fields() {
+  if (ended_.heap.made_count() == 0) return;
+  const NameTable& names = pass_->names;
+  semantics::BreadthFirst<NameId> reached;
+  const auto reach = [&](const Content& v) {
+    const auto* id = std::get_if<NameId>(&v);
+    if (id != nullptr && (names.is_allocated(*id) || names[*id].key.form == Name::Form::select))
+      reached.reach(*id);
+  };
+  std::uint32_t scanned = 0;
+  const auto scan_writes = [&] {
+    while (scanned < pass_->log.size())
+      if (const WriteLog::Write& write = pass_->log[++scanned]; !write.is_hidden)
+        reach(write.value);
+  };
+  scan_writes();
+  for (const guard::TermId select : view_.selects) reach(pass_->name_of(select));
+  if (!std::holds_alternative<semantics::Unread>(ended_.outcome().value))
+    reach(pass_->value(ended_.outcome().value));
+  reached.walk([&](NameId id, std::size_t) {
+    if (names.is_allocated(id)) {
+      add_fields_of(names[id].location);
+      return scan_writes();
+    }
+    for (const auto& one : names.cases(id)) reach(one.value);
+  });
+}
+
+void SimplePath::add_fields_of(Location l) {
+  using namespace semantics::deferred;
+  NameTable& names = pass_->names;
+  const semantics::Object& object = ended_.heap[l];
+  const NameId holder = names.object(l, guard::kNoKind);
+  const guard::TermId term = term_at(view_, l);
+  const auto is_in_log = [&](std::size_t f) {
+    return term != guard::kAbsent &&
+           is_published(view_, term,
+                        field_id(program_, view_.signature, object.of, syntax::FieldSlot(f)));
+  };
+  std::size_t end = object.fields.size();
+  bool is_private_array = syntax::is_array(program_, object.of) && end > 1;
+  for (std::size_t f = 1; is_private_array && f < end; ++f) is_private_array = !is_in_log(f);
+  for (std::size_t f = 0; f < (is_private_array ? 1 : end); ++f) {
+    if (!syntax::has_slot(program_, object.of, syntax::FieldSlot(f)) || is_in_log(f)) continue;
+    const Content value = pass_->value(object.fields[f]);
+    const NameId place = names.field(holder, object.of, syntax::FieldSlot(f));
+    if (value != names.default_of(place)) pass_->log.append(place, value);
+  }
+  if (!is_private_array) return;
+  std::vector<Content> elements;
+  for (std::size_t f = 1; f < end; ++f) elements.push_back(pass_->value(object.fields[f]));
+  const syntax::FieldSlot first = syntax::element_slot(0);
+  const Content fill = names.default_of(names.field(holder, object.of, first));
+  for (const auto& [index, value] : pass_->elements.writes_for(elements, fill))
+    pass_->log.append(names.field(holder, object.of, first, index), value);
+}
+
+/// An object is found at a term that equals no earlier one. So no write has hit that read, and its holder is none whose field
+/// was read or written before. `objects` has the names of the earlier objects.
+NameId SimplePath::name_in_input(guard::TermId t, const semantics::deferred::Expansion& shown,
+                                 const std::vector<NameId>& objects) {
+  NameTable& names = pass_->names;
+  const NameId own = names.simplest(pass_->name_of(t));
+  const guard::Place& place = view_.terms[t].place;
+  if (names[own].is_plain || view_.terms[t].form != guard::Term::Form::read) return own;
+  const guard::TermId base = unconditional(view_, place.base);
+  NameId holder = names.simplest(pass_->name_of(base));
+  if (!names[holder].is_plain) {
+    std::set<NameId> accessed;
+    const guard::TraceView::Log& log = view_.log(place.access->field);
+    for (const auto& read : log.reads)
+      if (std::get<guard::TermId>(read.value) < t)
+        accessed.insert(names.simplest(pass_->name_of(read.place.base)));
+    for (guard::WriteId w = place.after; w != guard::kAtEntry; w = view_.before(w))
+      accessed.insert(names.simplest(pass_->name_of(view_.write(w).place.base)));
+    std::set<NameId> left;
+    for (const auto& [when, l] : shown.sets[base])
+      if (l.is_input() && l.index() < objects.size() &&
+          !accessed.contains(names.simplest(pass_->name_of(shown.terms[l.index()]))))
+        left.insert(objects[l.index()]);
+    if (left.size() == 1) holder = *left.begin();
+  }
+  return names.simplest(names.field(holder, *place.access));
+}
+
+void SimplePath::name_objects(semantics::deferred::Expansion& shown) {
+  std::vector<NameId> objects;
+  for (const guard::TermId t : shown.terms) objects.push_back(name_in_input(t, shown, objects));
+  for (std::size_t i = 0; i < objects.size(); ++i)
+    shown.state.heap.put_name(Location::input(i), path(objects[i]));
+}
+
+std::vector<semantics::Event> SimplePath::tests() {
+  using Kind = semantics::Event::Kind;
+  const NameTable& names = pass_->names;
+  const std::vector<ShownTests::Test>& tests = pass_->tests.all();
+  std::vector<std::pair<std::size_t, std::size_t>> order;
+  order.reserve(tests.size());
+  for (const ShownTests::Test& test : tests) order.emplace_back(test.event, order.size());
+  if (!std::ranges::is_sorted(order)) std::ranges::sort(order);
+  std::vector<semantics::Event> all;
+  all.reserve(tests.size());
+  for (const auto& [event, at] : order) {
+    const ShownTests::Test& test = tests[at];
+    semantics::Event& e = all.emplace_back(events_[event]);
+    e.forced = false;
+    e.added = test.formula;
+    const auto atom = names.name_of(test.formula);
+    const Name::Key key = atom ? names[*atom].key : Name::Key{};
+    if (key.form == Name::Form::same) {
+      const bool is_mirrored = test.left == key.detail;
+      e.kind = Kind::equality;
+      e.result = !test.formula.negated();
+      e.left = semantics::Reference(location(is_mirrored ? key.detail : key.base));
+      e.right = semantics::Reference(location(is_mirrored ? key.base : key.detail));
+      continue;
+    }
+    if (e.kind == Kind::equality || e.kind == Kind::null_check) e.kind = Kind::branch;
+    e.left = key.form == Name::Form::among ? semantics::Reference(location(key.base))
+                                           : std::get<semantics::Reference>(at_end(e.left));
+    e.right = {};
+  }
+  return all;
+}
+
+std::vector<semantics::deferred::Assignment> SimplePath::writes() {
+  std::vector<semantics::deferred::Assignment> all;
+  all.reserve(numbers_.back());
+  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w) {
+    const WriteLog::Write& write = pass_->log[w];
+    if (write.is_hidden) continue;
+    // The place has an access path of its own, since that of its content may get a short name.
+    path(pass_->names[write.place].key.base);
+    all.push_back({new_path(write.place), shown(write.value)});
+  }
+  return all;
+}
+
+bool SimplePath::writes_at_symbolic_index() const {
+  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
+    if (!pass_->log[w].is_hidden && !pass_->names[pass_->log[w].place].key.index.is_literal())
+      return true;
+  return false;
+}
+
+Location SimplePath::location(NameId id) const {
+  const Name& name = pass_->names[id];
+  return name.key.form == Name::Form::object ? name.location : Location::symbolic(id);
+}
+
+semantics::Value SimplePath::shown(const Content& v) const {
+  if (const auto* id = std::get_if<NameId>(&v)) return semantics::Reference(location(*id));
+  if (const auto* f = std::get_if<guard::Formula>(&v)) return *f;
+  return std::get<guard::NumberTerm>(v);
+}
+
+AccessPathPtr SimplePath::path_of(Location symbolic) {
+  return path(static_cast<NameId>(symbolic.index()));
+}
+
+AccessPathPtr SimplePath::path_of(const Content& symbol) {
+  const auto id = pass_->names.name_of(symbol);
+  return id ? path(*id) : nullptr;
+}
+
+const AccessPathPtr& SimplePath::path(NameId id) {
+  const NameTable& names = pass_->names;
+  if (id >= paths_.size()) paths_.resize(names.size());
+  const auto lacks_base = [&](NameId at) {
+    return names[at].key.form == Name::Form::read && !paths_[names[at].key.base];
+  };
+  if (paths_[id]) return paths_[id];
+  std::vector<NameId> bases;
+  for (NameId at = id; lacks_base(at);) at = bases.emplace_back(names[at].key.base);
+  for (auto base = bases.rbegin(); base != bases.rend(); ++base) paths_[*base] = new_path(*base);
+  return paths_[id] = new_path(id);
+}
+
+AccessPathPtr SimplePath::new_path(NameId id) const {
+  const Name& name = pass_->names[id];
+  if (name.location.is_input()) return ended_.heap.input(name.location).name;
+  if (name.key.form == Name::Form::parameter && name.key.base != 0) {
+    const bool is_bool = std::holds_alternative<guard::Formula>(*name.value);
+    const auto& symbols = is_bool ? ended_.inputs.bools : ended_.inputs.ints;
+    // The state has its parameters, unless it was cut before them.
+    return name.key.detail < symbols.size() ? symbols[name.key.detail].name : nullptr;
+  }
+  auto made = std::make_shared<semantics::AccessPath>();
+  if (name.key.form == Name::Form::parameter) made->root = syntax::LocalSlot(name.key.detail);
+  if (name.key.form == Name::Form::read) made->base = paths_[name.key.base];
+  made->owner = name.owner;
+  made->field = name.slot;
+  if (semantics::Derivation how = derivation(id); how.after > 0 || how.form.index() > 0)
+    made->derivation = std::make_shared<const semantics::Derivation>(std::move(how));
+  return made;
+}
+
+semantics::Derivation SimplePath::derivation(NameId id) const {
+  const Name::Key& key = pass_->names[id].key;
+  switch (key.form) {
+    case Name::Form::object: return {semantics::Derivation::Allocated{location(id)}};
+    case Name::Form::parameter: break;
+    case Name::Form::read:
+      if (key.index.is_literal() && key.index.value() >= 0) return {.after = numbers_[key.after]};
+      return {semantics::Derivation::Index{key.index}, numbers_[key.after]};
+    case Name::Form::same:
+      return {semantics::Derivation::Same{location(key.base), location(key.detail)}};
+    case Name::Form::select: {
+      semantics::Derivation::Select select;
+      for (const auto& [when, value] : pass_->names.cases(id))
+        select.cases.push_back({when, location(value)});
+      return {std::move(select)};
+    }
+    case Name::Form::among: {
+      semantics::Derivation::Among among{location(key.base), {}};
+      for (const guard::Kind& kind : view_.signature.kinds[key.detail]) {
+        const auto of = kind.is_null() ? std::nullopt : std::optional(syntax::ClassId(kind.of));
+        if (among.classes.empty() || among.classes.back() != of) among.classes.push_back(of);
+      }
+      return {std::move(among)};
+    }
+  }
+  return {};
+}
+
+}  // namespace heapsum::report

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tests that a printed path shows, and what the names and ranges learn from them.
+//
+// Promise: the tests together say what the path's own tests say. A test is simplified only by tests that are shown: by the earlier
+// ones, and by the *facts*. A fact is an equation, a difference or a boolean between plain names. It depends on no write, so it
+// may simplify the writes and all other tests, wherever it stands.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include <heapsum/report/front_end.hpp>
+
+#include "describe/simplify/write_log.hpp"
+
+namespace heapsum::report {
+
+class ShownTests {
+ public:
+  struct Test {
+    std::size_t event = 0;  // that it stems from
+    guard::Formula formula{};
+    std::optional<NameId> left{};  // of an equation between references, as the program has it
+  };
+
+  ShownTests(const FrontEnd& source, NameTable& names, Ranges& ranges, WriteLog& log)
+      : source_(source), names_(names), terms_(names.terms()), ranges_(ranges), log_(log) {}
+
+  /// Begins with the facts of an earlier pass over the same path.
+  void add_facts_of(const ShownTests& earlier);
+  void add(const Test& test);
+
+  /// True if a fact says all that the event's test says.
+  [[nodiscard]] bool has_fact_for(std::size_t event) const {
+    return event < has_fact_.size() && has_fact_[event] != 0;
+  }
+  [[nodiscard]] const std::vector<Test>& all() const { return all_; }
+  /// True if a fact came too late for a use of its names, so that another pass would be simpler.
+  [[nodiscard]] bool has_late_fact() const { return has_late_fact_; }
+
+ private:
+  Test carried(const NameTable& from, const Test& fact);
+  void show(const Test& test);
+  void learn(const Test& literal);
+  void learn_of_symbol(const Test& literal, NameId id);
+  void learn_of_numbers(const Test& literal);
+  void equate(NameId id, const guard::Content& simpler, const Test& fact);
+  [[nodiscard]] bool is_shown(NameId id) const;
+
+  bool split(const Test& test);
+  [[nodiscard]] std::optional<NameId> late_read_in(guard::Formula f) const;
+  [[nodiscard]] std::optional<NameId> late_read_in(guard::NumberTerm t, int depth) const;
+  guard::Formula replaced(guard::Formula f, NameId read, const guard::Content& by);
+  guard::NumberTerm replaced(guard::NumberTerm t, NameId read, guard::NumberTerm by, int depth);
+
+  const FrontEnd& source_;
+  NameTable& names_;
+  guard::Terms& terms_;
+  Ranges& ranges_;
+  WriteLog& log_;
+  std::vector<Test> all_, facts_;
+  std::vector<std::uint8_t> has_fact_;  // by event
+  bool has_late_fact_ = false;
+};
+
+}  // namespace heapsum::report

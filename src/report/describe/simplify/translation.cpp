@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "describe/simplify/translation.hpp"
+
+#include <heapsum/guard/trace/substitution.hpp>
+#include <heapsum/semantics/deferred.hpp>
+
+namespace heapsum::report {
+
+using guard::Content;
+using guard::Formula;
+using guard::NumberTerm;
+
+guard::TermId unconditional(const guard::TraceView& view, guard::TermId t) {
+  const auto& cases = view.terms[t].cases;
+  const bool is_conditional =
+      cases && cases->size() == 2 && cases->front().value == guard::kNullTerm;
+  return is_conditional ? cases->back().value : t;
+}
+
+Translation::Translation(const FrontEnd& source, const semantics::Machine& machine,
+                         std::size_t links, std::span<const semantics::Event> events,
+                         const Translation* earlier)
+    : ranges(machine.terms()),
+      names(machine.program(), machine.terms(), machine.oracle().traces()->view()),
+      tests(source, names, ranges, log),
+      terms_(machine.terms()),
+      view_(machine.oracle().traces()->view()),
+      events_(events) {
+  references_.reserve(view_.terms.size());
+  bools_.reserve(view_.bools.size());
+  numbers_.reserve(view_.numbers.size());
+  if (earlier != nullptr) tests.add_facts_of(earlier->tests);
+  for (; link_ < links; ++link_) {
+    names.set_time(static_cast<std::uint32_t>(link_));
+    std::visit([&](const auto& entry) { this->add(entry); }, view_.links[link_]->entry);
+  }
+  while (event_ < events_.size()) add_test(event_++);
+}
+
+void Translation::add_rest() {
+  moment_ = WriteLog::Moment::other;
+  for (; link_ < view_.links.size(); ++link_)
+    std::visit([&](const auto& entry) { this->add(entry); }, view_.links[link_]->entry);
+}
+
+NameId Translation::place_of(const guard::Place& place, std::optional<NumberTerm> index) {
+  return names.field(reference(unconditional(view_, place.base)), *place.access, index);
+}
+
+Content Translation::read(const guard::Place& place, const Content* traced) {
+  const bool is_conditional = unconditional(view_, place.base) != place.base;
+  return log.read(place_of(place), writes_[place.after],
+                  is_conditional ? WriteLog::Moment::other : moment_, traced);
+}
+
+void Translation::add(const guard::Term& term) {
+  const auto t = static_cast<guard::TermId>(references_.size());
+  NameTable::Cases cases;
+  switch (term.form) {
+    case guard::Term::Form::object:
+      return references_.push_back(
+          names.object(semantics::deferred::location_of(view_, t), term.kinds));
+    case guard::Term::Form::parameter:
+      return references_.push_back(names.parameter(term.place.access->slot));
+    case guard::Term::Form::read:
+      return references_.push_back(std::get<NameId>(read(term.place, nullptr)));
+    case guard::Term::Form::select: break;
+  }
+  for (const auto& [when, one] : *term.cases) {
+    translate({false, when.node()});
+    const Formula guard = image(when);
+    cases.push_back({guard, reference(one)});
+  }
+  references_.push_back(
+      std::get<NameId>(elements.read_over_writes(names.select(std::move(cases)))));
+}
+
+void Translation::add(const guard::Symbol& symbol) {
+  if (symbol.form == guard::Symbol::Form::atom) return bools_.push_back({.atom = &symbol});
+  const Content own = symbol.form == guard::Symbol::Form::read
+                          ? read(symbol.place, &symbol.value)
+                          : names.value(names.parameter(symbol.value));
+  if (const auto* f = std::get_if<Formula>(&own)) return bools_.push_back({*f});
+  numbers_.push_back(std::get<NumberTerm>(own));
+}
+
+void Translation::add(const guard::Write& write) {
+  using enum guard::Write::Cause;
+  if (write.cause == element) {
+    first_part_ = std::min(first_part_, writes_.size());
+    return writes_.push_back(0);
+  }
+  const NameId place = place_of(write.place);
+  const Content content = value(write.value);
+  // A constant has had its content from the start, and an allocated object the default values.
+  if (write.cause == program ||
+      (names.is_allocated(names[place].key.base) && content != names.default_of(place)))
+    log.write(place, content);
+  writes_.push_back(log.last(place));
+}
+
+void Translation::add(const guard::Element& element) {
+  const NumberTerm index = std::get<NumberTerm>(value(Content(element.index)));
+  const NameId place = place_of(element.place, index);
+  if (element.is_write) {
+    log.write(place, value(element.value));
+    for (std::size_t w = std::exchange(first_part_, guard::kAbsent); w < writes_.size(); ++w)
+      writes_[w] = log.last(place);
+    return;
+  }
+  // The read takes the place of its case for each element.
+  const auto own = [&] { return log.read(place, writes_[element.place.after], moment_, nullptr); };
+  if (const auto* t = std::get_if<guard::TermId>(&element.value)) {
+    if (view_.terms[*t].cases && names[references_[*t]].key.form == Name::Form::select)
+      references_[*t] = std::get<NameId>(own());
+  } else if (const auto* f = std::get_if<Formula>(&element.value)) {
+    if (is_translated({false, f->node()})) return;
+    const Formula found = std::get<Formula>(own());
+    images_.emplace(guard::NodeRef{false, f->node()}, f->negated() ? !found : found);
+  } else if (const NumberTerm n = std::get<NumberTerm>(element.value);
+             !n.is_literal() && !is_translated({true, n.node()})) {
+    images_.emplace(guard::NodeRef{true, n.node()}, own());
+  }
+}
+
+void Translation::add(const guard::Literal& literal) {
+  if (event_ < events_.size() && events_[event_].added == literal.formula) add_test(event_++);
+}
+
+void Translation::add_test(std::size_t event) {
+  if (tests.has_fact_for(event)) return;
+  const semantics::Event& e = events_[event];
+  ShownTests::Test test{event, std::get<Formula>(value(Content(e.added)))};
+  if (e.kind == semantics::Event::Kind::equality || e.kind == semantics::Event::Kind::null_check)
+    if (const auto t = semantics::deferred::term_at(view_, e.left.location()); t != guard::kAbsent)
+      test.left = names.simplest(references_[t]);
+  tests.add(test);
+}
+
+Content Translation::value(const semantics::Value& v) {
+  if (const auto* f = std::get_if<Formula>(&v)) return value(Content(*f));
+  if (const auto* t = std::get_if<NumberTerm>(&v)) return value(Content(*t));
+  const semantics::Location l = std::get<semantics::Reference>(v).location();
+  return l.is_symbolic() ? reference(static_cast<guard::TermId>(l.index()))
+                         : names.object(l, guard::kNoKind);
+}
+
+Content Translation::value(const Content& v) {
+  if (const auto* t = std::get_if<guard::TermId>(&v)) return reference(*t);
+  if (const auto* f = std::get_if<Formula>(&v)) {
+    translate({false, f->node()});
+    const Formula shown = image(*f);
+    const bool has_cases = terms_.node(shown).kind == guard::FormulaKind::conjunction;
+    return has_cases ? elements.read_over_writes(shown) : shown;
+  }
+  const NumberTerm t = std::get<NumberTerm>(v);
+  if (!t.is_literal()) translate({true, t.node()});
+  return image(t);
+}
+
+/// Constants and symbols need no entry in `images_`.
+bool Translation::is_translated(guard::NodeRef n) const {
+  if (n.is_number)
+    return terms_.number_node(n.index).kind == guard::NumberKind::symbol || images_.contains(n);
+  const guard::FormulaKind kind = terms_.node(n.index).kind;
+  return (kind != guard::FormulaKind::conjunction && !guard::compares(kind)) || images_.contains(n);
+}
+
+void Translation::translate(guard::NodeRef root) {
+  if (is_translated(root)) return;
+  guard::post_order(
+      terms_, root, stack_, [&](guard::NodeRef n) { return is_translated(n); },
+      [&](guard::NodeRef n) {
+        images_.emplace(n, n.is_number ? Content(rebuilt(terms_.number_term(n.index)))
+                                       : rebuilt(Formula::from_code(n.index << 1U)));
+      });
+}
+
+Formula Translation::image(Formula f) {
+  const guard::FormulaNode n = terms_.node(f);
+  if (n.kind == guard::FormulaKind::truth || n.kind == guard::FormulaKind::pick) return f;
+  Formula shown;
+  if (n.kind != guard::FormulaKind::symbol) {
+    shown = std::get<Formula>(names.use(images_.at({false, f.node()})));
+  } else if (const guard::Symbol* atom = bools_[n.a].atom; atom == nullptr) {
+    shown = std::get<Formula>(names.use(bools_[n.a].value));
+  } else if (const NameId a = reference(atom->fact.a); atom->fact.form == guard::Fact::Form::same) {
+    shown = names.same(a, reference(atom->fact.b), &atom->value);
+  } else {
+    shown = names.among(a, atom->fact.b, &atom->value);
+  }
+  return f.negated() ? !shown : shown;
+}
+
+NumberTerm Translation::image(NumberTerm t) {
+  if (t.is_literal()) return t;
+  const guard::NumberNode& n = terms_.node(t);
+  return std::get<NumberTerm>(names.use(
+      n.kind == guard::NumberKind::symbol ? numbers_[n.symbol] : images_.at({true, t.node()})));
+}
+
+Formula Translation::rebuilt(Formula f) {
+  const guard::FormulaNode n = terms_.node(f);
+  if (n.kind == guard::FormulaKind::conjunction) {
+    const Formula left = image(n.left_child()), right = image(n.right_child());
+    return left == n.left_child() && right == n.right_child() ? f : terms_.both(left, right);
+  }
+  const NumberTerm left = image(n.left), right = image(n.right);
+  return left == n.left && right == n.right ? f : guard::comparison_of(terms_, n.kind, left, right);
+}
+
+NumberTerm Translation::rebuilt(NumberTerm t) {
+  const guard::NumberNode n = terms_.node(t);
+  Formula condition = image(n.condition);
+  if (const auto known = ranges.value(condition)) condition = guard::constant(*known);
+  const NumberTerm left = image(n.left), right = image(n.right);
+  if (condition != n.condition || left != n.left || right != n.right)
+    t = guard::rebuilt(terms_, n, condition, {left, right});
+  if (n.kind == guard::NumberKind::if_then_else)
+    return std::get<NumberTerm>(elements.read_over_writes(t));
+  // A counter stays one addition, however often it is incremented.
+  const auto sum = is_sum(terms_, t) ? sum_of(terms_, t) : std::nullopt;
+  if (!sum || !sum->is_shorter() || sum->parts.size() > 1) return t;
+  const NumberTerm constant = literal_like(t, sum->constant);
+  if (sum->parts.empty()) return constant;
+  return sum->parts[0].times == 1 ? terms_.add(constant, sum->parts[0].term) : t;
+}
+
+}  // namespace heapsum::report

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// The writes that a printed path shows, and reads behind them. A read skips the writes that the stated tests show to miss, and
+// takes the value of one that they show to hit. A write is left out if it changes nothing, or if a later one hides it.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "describe/ranges.hpp"
+#include "describe/simplify/names.hpp"
+
+namespace heapsum::report {
+
+class WriteLog {
+ public:
+  struct Write {
+    NameId place = 0;  // the field at the start
+    guard::Content value{};
+    std::uint32_t before = 0;  // the write to the same field of any object
+    bool is_hidden = false;
+  };
+  /// A read is of the present state, unless it is conditional or serves the picture of the heap.
+  enum class Moment : std::uint8_t { present, other };
+
+  WriteLog(NameTable& names, const Ranges& ranges) : names_(names), ranges_(ranges) {}
+
+  /// Writes are numbered from 1.
+  [[nodiscard]] const Write& operator[](std::uint32_t w) const { return writes_[w - 1]; }
+  [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(writes_.size()); }
+
+  /// Returns the last write to the field, of any object.
+  std::uint32_t last(NameId place) { return fields_[names_[place].key.detail].last; }
+  void write(NameId place, const guard::Content& value);
+  /// Adds a write that no read is behind.
+  void append(NameId place, const guard::Content& value) { writes_.push_back({place, value}); }
+  /// The writes after `last` are known to miss the place.
+  guard::Content read(NameId place, std::uint32_t last, Moment moment,
+                      const guard::Content* traced);
+  /// Returns the condition that the write is to the place.
+  guard::Formula hits(std::uint32_t w, NameId place);
+  guard::Content at_start(NameId place, const guard::Content* traced = nullptr);
+
+ private:
+  struct Field {
+    std::uint32_t last = 0;
+    std::uint32_t read = 0;  // the last write that a name has behind its `@`
+  };
+  struct Place {
+    std::optional<guard::Content> content{};
+    std::uint32_t as_of = 0;  // it had that content after so many writes
+    std::uint32_t written = 0;
+  };
+  /// The content, or else the write after which it has a name; 0 is the start.
+  struct Found {
+    std::optional<guard::Content> content{};
+    std::uint32_t after = 0;
+  };
+
+  Found find(NameId place, std::uint32_t last, const Place& known);
+  bool holds(NameId place, const guard::Content& value, const Place& known);
+  Place& state_of(NameId place);
+
+  NameTable& names_;
+  const Ranges& ranges_;
+  std::vector<Write> writes_;
+  std::map<std::uint32_t, Field> fields_;
+  std::vector<Place> places_;  // by name
+};
+
+}  // namespace heapsum::report
