@@ -173,13 +173,14 @@ Content Elements::chosen(NumberTerm index, const std::vector<Write>& newest_firs
     return names_.select(std::move(cases));
   }
   Content value = otherwise;
-  for (auto write = newest_first.rbegin(); write != newest_first.rend(); ++write) {
-    if (const auto* f = std::get_if<Formula>(&write->value)) {
-      const Formula rest = std::get<Formula>(value), hit = hits(*write);
+  for (std::size_t i = newest_first.size(); i-- > 0;) {
+    const Write& write = newest_first[i];
+    if (const auto* f = std::get_if<Formula>(&write.value)) {
+      const Formula rest = std::get<Formula>(value), hit = hits(write);
       value = f->is_true() ? terms_.either(hit, rest) : terms_.if_then_else(hit, *f, rest);
     } else {
-      const Formula hit = hits(*write);
-      value = terms_.if_then_else(hit, given(hit, std::get<NumberTerm>(write->value), 2),
+      const Formula hit = hits(write);
+      value = terms_.if_then_else(hit, given(hit, std::get<NumberTerm>(write.value), 2),
                                   given(!hit, std::get<NumberTerm>(value), 1));
     }
   }

@@ -261,7 +261,7 @@ Content NameTable::carried(const NameTable& from, NameId id) {
   if (carried_[id] == guard::kAbsent) {
     std::vector<NameId> bases;
     for (NameId at = id; lacks_base(at);) at = bases.emplace_back(from[at].key.base);
-    for (auto base = bases.rbegin(); base != bases.rend(); ++base) carry(from, *base);
+    for (; !bases.empty(); bases.pop_back()) carry(from, bases.back());
     carry(from, id);
   }
   return use(value(carried_[id], from[id].value ? &*from[id].value : nullptr));

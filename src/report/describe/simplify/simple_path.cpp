@@ -205,7 +205,7 @@ const AccessPathPtr& SimplePath::path(NameId id) {
   if (paths_[id]) return paths_[id];
   std::vector<NameId> bases;
   for (NameId at = id; lacks_base(at);) at = bases.emplace_back(names[at].key.base);
-  for (auto base = bases.rbegin(); base != bases.rend(); ++base) paths_[*base] = new_path(*base);
+  for (; !bases.empty(); bases.pop_back()) paths_[bases.back()] = new_path(bases.back());
   return paths_[id] = new_path(id);
 }
 

@@ -190,43 +190,49 @@ Formula ShownTests::replaced(Formula f, NameId read, const Content& by) {
   return f.negated() ? !result : result;
 }
 
+/// Returns no case if there are too many, or if a report could not state when one applies.
+std::vector<guard::Cell<Content>> ShownTests::cases_of(NameId read) {
+  constexpr std::size_t kMostWrites = 3, kMostLooks = 32;
+  const NameId place = names_.like(names_[read], names_[read].key.base, 0);
+  std::vector<guard::Cell<Content>> cases;
+  std::size_t looks = 0;
+  for (std::uint32_t w = names_[read].key.after; w > 0; w = log_[w].before) {
+    if (++looks > kMostLooks) return {};
+    const Formula hit = log_[w].is_hidden ? guard::no() : log_.hits(w, place);
+    if (hit.is_false()) continue;
+    if (terms_.node(hit).kind == FormulaKind::conjunction ||
+        !is_shown(names_[log_[w].place].key.base))
+      return {};
+    cases.push_back({hit, names_.simplest(log_[w].value)});
+    if (hit.is_true()) return cases;
+    if (cases.size() > kMostWrites) return {};
+  }
+  cases.push_back({guard::yes(), names_.simplest(log_.at_start(place))});
+  return cases;
+}
+
 /// A read behind a few writes has a case for each, and one for the start. If the test holds in only one of these cases, it is
 /// shown as the aliases of that case: behind `b.f := 0`, the test `a.f@1 > 0` is `a != b` and `a.f > 0`.
 bool ShownTests::split(const Test& test) {
-  constexpr std::size_t kMostWrites = 3, kMostLooks = 32;
   const auto read = late_read_in(test.formula);
   if (!read || names_[*read].equal || !is_shown(*read)) return false;
-  const NameId place = names_.like(names_[*read], names_[*read].key.base, 0);
-  std::vector<Formula> hits;
-  std::vector<Content> values;
-  std::uint32_t w = names_[*read].key.after;
-  for (std::size_t looks = 0; hits.empty() || !hits.back().is_true(); w = log_[w].before) {
-    if (hits.size() > kMostWrites || ++looks > kMostLooks) return false;
-    const Formula hit = w == 0              ? guard::yes()
-                        : log_[w].is_hidden ? guard::no()
-                                            : log_.hits(w, place);
-    if (hit.is_false()) continue;
-    if (terms_.node(hit).kind == FormulaKind::conjunction) return false;
-    if (w > 0 && !is_shown(names_[log_[w].place].key.base)) return false;
-    hits.push_back(hit);
-    values.push_back(names_.simplest(w == 0 ? log_.at_start(place) : log_[w].value));
-    if (w == 0) break;
-  }
+  const std::vector<guard::Cell<Content>> cases = cases_of(*read);
   std::optional<std::size_t> taken;
   Formula rest;
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    const Formula holds = replaced(test.formula, *read, values[i]);
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const Formula holds = replaced(test.formula, *read, cases[i].value);
     if (holds.is_false()) continue;
     if (std::exchange(taken, i)) return false;
     rest = holds;
   }
   if (!taken) return false;
+  const auto& [hit, value] = cases[*taken];
   for (std::size_t i = 0; i < *taken; ++i)
-    show({test.event, std::get<Formula>(names_.simplest(!hits[i]))});
-  const bool is_left = test.left == read && std::holds_alternative<NameId>(values[*taken]);
-  show({test.event, hits[*taken]});
-  show({test.event, rest, is_left ? std::get<NameId>(values[*taken]) : test.left});
-  if (names_.name_of(names_.simplest(values[*taken])) != read) names_.equate(*read, values[*taken]);
+    show({test.event, std::get<Formula>(names_.simplest(!cases[i].guard))});
+  const bool is_left = test.left == read && std::holds_alternative<NameId>(value);
+  show({test.event, hit});
+  show({test.event, rest, is_left ? std::get<NameId>(value) : test.left});
+  if (names_.name_of(names_.simplest(value)) != read) names_.equate(*read, value);
   has_late_fact_ = true;
   return true;
 }

@@ -48,6 +48,7 @@ class ShownTests {
   [[nodiscard]] bool is_shown(NameId id) const;
 
   bool split(const Test& test);
+  std::vector<guard::Cell<guard::Content>> cases_of(NameId read);
   [[nodiscard]] std::optional<NameId> late_read_in(guard::Formula f) const;
   [[nodiscard]] std::optional<NameId> late_read_in(guard::NumberTerm t, int depth) const;
   guard::Formula replaced(guard::Formula f, NameId read, const guard::Content& by);
