@@ -126,7 +126,7 @@ class RepairSearch {
   /// Counts the lines that disagree after this repair and the best `further` ones, and adds kHasErrors unless the text parses.
   std::size_t damage(const Source& source, const BracketRepair& repair, std::size_t further) {
     bytes_ += source.text().size();
-    if (bytes_ > kMaxRepairedBytes) return kUnreadable;
+    if (is_exhausted()) return kUnreadable;
     const Source repaired = with_repair(source, repair);
     if (further == 0 && !read(repaired)) return kUnreadable;
     const Indentation indentation(repaired);
@@ -137,6 +137,8 @@ class RepairSearch {
         least = std::min(least, damage(repaired, next, further - 1));
     return least;
   }
+
+  [[nodiscard]] bool is_exhausted() const { return bytes_ > kMaxRepairedBytes; }
 
  private:
   const Parses& parses_;
@@ -158,8 +160,14 @@ std::optional<BracketRepair> best_repair(const Source& source, const Parses& par
       least = damage;
       best = repair;
     }
-  if (best || indentation.is_balanced() || indentation.repairs().empty()) return best;
-  return indentation.repairs().front();
+  if (!best && !indentation.is_balanced() && !indentation.repairs().empty())
+    best = indentation.repairs().front();
+  if (!best || !search.is_exhausted()) return best;
+  // The search has not seen all repairs, so this one is a guess unless the text or its indentation confirms it.
+  const Source repaired = with_repair(source, *best);
+  const bool is_confirmed =
+      Indentation(repaired).repairs().size() < kMaxRepairs || parses(repaired);
+  return is_confirmed ? best : std::nullopt;
 }
 
 /// Returns the tokens in the order of their distance from a disagreement.
