@@ -45,6 +45,17 @@ Work work_of_showing(const Config& ended) {
   return kWorkOfItem * (ended.roots->size() + ended.heap.input_count());
 }
 
+/// A guarded heap has many cases for each object, and each guard is simplified and printed.
+Work work_of_showing(const report::HeapPicture& heap) {
+  constexpr Work kWorkOfCase = 4, kBytesOfUnit = 8;
+  Work work = 0;
+  for (const report::ObjectPicture& object : heap.objects)
+    for (const report::FieldPicture& field : object.fields)
+      for (const report::Case& one : field.cases)
+        if (!one.guard.empty()) work += kWorkOfCase + one.guard.size() / kBytesOfUnit;
+  return work;
+}
+
 class Exploration {
  public:
   Exploration(const Task& task, const Wish& wish, const Hooks& hooks, report::Writer* writer)
@@ -100,6 +111,7 @@ class Exploration {
       if (!is_wished(number)) return;
       report::PathFinding path = described(desk, c);
       path.number = number;
+      shown += work_of_showing(path.heap);
       if (hooks_.on_described) hooks_.on_described(path);
       writer_->path(path);
     };
