@@ -16,15 +16,20 @@ constexpr std::size_t kMostSearchSteps = 200'000, kMostLookups = 30'000'000;
 
 class Search {
  public:
-  explicit Search(const Sets& sets) : sets_(sets) {
+  /// The branches get numbers in their order, so that a lookup is an index.
+  explicit Search(const Sets& sets) : sets_(sets.size()) {
+    std::map<Branch, std::vector<std::size_t>> holders;
     for (std::size_t i = 0; i < sets.size(); ++i)
-      for (const Branch& b : sets[i]) holders_[b].push_back(i);
+      for (const Branch& b : sets[i]) holders[b].push_back(i);
+    for (auto& [branch, all] : holders) {
+      for (const std::size_t i : all) sets_[i].push_back(holders_.size());
+      holders_.push_back(std::move(all));
+    }
   }
 
   Choice smallest(const Choice& taken) {
-    std::map<Branch, int> covered;
-    for (const std::size_t i : taken)
-      for (const Branch& b : sets_[i]) ++covered[b];
+    Covered covered(holders_.size());
+    for (const std::size_t i : taken) count(i, 1, covered);
     best_ = greedy(covered);
     Choice chosen;
     extend(covered, chosen);
@@ -32,13 +37,19 @@ class Search {
   }
 
  private:
-  [[nodiscard]] std::size_t gain(std::size_t set, const std::map<Branch, int>& covered) const {
-    lookups_ += sets_[set].size();
-    return static_cast<std::size_t>(
-        std::ranges::count_if(sets_[set], [&](const Branch& b) { return !covered.contains(b); }));
+  using Covered = std::vector<int>;  // by branch, how many chosen sets have it
+
+  void count(std::size_t set, int change, Covered& covered) const {
+    for (const std::size_t branch : sets_[set]) covered[branch] += change;
   }
 
-  [[nodiscard]] Choice greedy(std::map<Branch, int> covered) const {
+  [[nodiscard]] std::size_t gain(std::size_t set, const Covered& covered) const {
+    lookups_ += sets_[set].size();
+    return static_cast<std::size_t>(
+        std::ranges::count_if(sets_[set], [&](std::size_t b) { return covered[b] == 0; }));
+  }
+
+  [[nodiscard]] Choice greedy(Covered covered) const {
     Choice chosen;
     while (true) {
       std::size_t best = 0, most = 0;
@@ -46,29 +57,28 @@ class Search {
         if (const std::size_t n = gain(i, covered); n > most) best = i, most = n;
       if (most == 0) return chosen;
       chosen.push_back(best);
-      for (const Branch& b : sets_[best]) ++covered[b];
+      count(best, 1, covered);
     }
   }
 
   /// The uncovered branch that the fewest sets have.
-  [[nodiscard]] const std::vector<std::size_t>* hardest(
-      const std::map<Branch, int>& covered) const {
+  [[nodiscard]] const std::vector<std::size_t>* hardest(const Covered& covered) const {
     const std::vector<std::size_t>* least = nullptr;
-    for (const auto& [branch, holders] : holders_)
-      if (!covered.contains(branch) && (least == nullptr || holders.size() < least->size()))
-        least = &holders;
+    for (std::size_t b = 0; b < holders_.size(); ++b)
+      if (covered[b] == 0 && (least == nullptr || holders_[b].size() < least->size()))
+        least = &holders_[b];
     return least;
   }
 
   /// So many more are needed at least: each covers no more than the best of them would now.
-  [[nodiscard]] std::size_t needed(const std::map<Branch, int>& covered) const {
+  [[nodiscard]] std::size_t needed(const Covered& covered) const {
     std::size_t most = 1;
     for (std::size_t i = 0; i < sets_.size(); ++i) most = std::max(most, gain(i, covered));
-    const std::size_t open = holders_.size() - covered.size();
+    const auto open = static_cast<std::size_t>(std::ranges::count(covered, 0));
     return (open + most - 1) / most;
   }
 
-  void extend(std::map<Branch, int>& covered, Choice& chosen) {
+  void extend(Covered& covered, Choice& chosen) {
     if (++steps_ > kMostSearchSteps / (1 + sets_.size() / 100) || lookups_ > kMostLookups) return;
     const std::vector<std::size_t>* holders = hardest(covered);
     if (holders == nullptr) {
@@ -81,16 +91,15 @@ class Search {
                              [&](std::size_t i) { return gain(i, covered); });
     for (const std::size_t i : order) {
       chosen.push_back(i);
-      for (const Branch& b : sets_[i]) ++covered[b];
+      count(i, 1, covered);
       extend(covered, chosen);
-      for (const Branch& b : sets_[i])
-        if (const auto at = covered.find(b); --at->second == 0) covered.erase(at);
+      count(i, -1, covered);
       chosen.pop_back();
     }
   }
 
-  const Sets& sets_;
-  std::map<Branch, std::vector<std::size_t>> holders_{};
+  std::vector<std::vector<std::size_t>> sets_;       // their branches
+  std::vector<std::vector<std::size_t>> holders_{};  // by branch, the sets that have it
   Choice best_{};
   std::size_t steps_ = 0;
   mutable std::size_t lookups_ = 0;  // of a branch among the covered ones

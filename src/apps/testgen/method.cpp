@@ -27,12 +27,8 @@ using semantics::OutcomeKind;
 constexpr std::uint64_t kMoreSteps = 100'000;           // than the path has
 constexpr std::uint64_t kStepsBeforeWidening = 20'000;  // once a path has called a deferred method
 constexpr std::size_t kPathsKept = 3;                   // of those that end in one defect
-constexpr std::chrono::seconds kBeyond{1};              // an interrupt
-
-constexpr bool is_of_contract(OutcomeKind kind) {
-  return kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||
-         kind == OutcomeKind::invariant || kind == OutcomeKind::frame;
-}
+constexpr std::chrono::seconds kBeyond{1};              // an interrupt or the deadline
+constexpr int kPartForInputs = 5;                       // of the time
 
 /// A path that may become a test.
 struct Candidate {
@@ -59,8 +55,8 @@ class MethodTestRun {
     hooks.is_enough = [&](const explore::Result& so_far) {
       return !deferred_.empty() && so_far.steps > kStepsBeforeWidening;
     };
-    const explore::Result result =
-        desk_.search(desk_.budget(), hooks, {.is_needed = [&] { return kept() > kept_before; }});
+    const explore::Result result = desk_.search(
+        budget_of_search(), hooks, {.is_needed = [&] { return kept() > kept_before; }});
     const task::Work work = desk_.work(result.steps);
     made_.reasons = task::reasons(task_, result);
     made_.stop = result.stop;
@@ -71,7 +67,9 @@ class MethodTestRun {
     if (cover_ == Cover::branches) all_branches();
     tell_apart(made_.tests);
     if (is_cut_short_)
-      made_.reasons.emplace_back("it was interrupted before every path had a test");
+      made_.reasons.emplace_back(is_interrupted()
+                                     ? "it was interrupted before every path had a test"
+                                     : "--timeout left no time to give every path a test");
     const task::Foothold foothold{made_.feasible.size() == 2 * made_.conditions.size(),
                                   result.stop != explore::Stop::finished, task::left_out_by(result),
                                   task::shown_options(task_)};
@@ -80,6 +78,14 @@ class MethodTestRun {
 
  private:
   std::size_t kept() const { return candidates_.size() + others_.size(); }
+
+  /// The solver stops at the deadline too, so the search leaves a part of the time for the inputs of its paths.
+  explore::Budget budget_of_search() {
+    explore::Budget budget = desk_.budget();
+    if (const auto now = task::Clock::now(); budget.deadline > now)
+      *budget.deadline -= (*budget.deadline - now) / kPartForInputs;
+    return budget;
+  }
 
   Conditions conditions() const {
     Conditions all;
@@ -97,8 +103,6 @@ class MethodTestRun {
              c.file == file_of(at);
     });
   }
-  /// A test of Javalite runs the method without its contract.
-  bool is_unseen(OutcomeKind kind) const { return is_of_contract(kind) && !task_.target.java; }
   std::string file_of(syntax::ExprId at) const {
     return program_.source.file_at(program_[at].where.begin);
   }
@@ -148,18 +152,28 @@ class MethodTestRun {
     const OutcomeKind kind = path.outcome().kind;
     std::string text =
         kind == OutcomeKind::cut ? fmt::format("a run that was cut{} does not end", at)
-        : is_unseen(kind)        ? fmt::format("a test cannot observe the {}{}; check reports it",
-                                               word(found.outcome), at)
-                                 : fmt::format("no input was found that takes the path to {}{}",
-                                               word(found.outcome), at);
+        : is_unseen(task_.target, kind)
+            ? fmt::format("a test cannot observe the {}{}; check reports it", word(found.outcome),
+                          at)
+            : fmt::format("{} that takes the path to {}{}",
+                          is_late() ? "no time was left to find an input" : "no input was found",
+                          word(found.outcome), at);
     if (std::ranges::find(made_.unconfirmed, text) == made_.unconfirmed.end())
       made_.unconfirmed.push_back(std::move(text));
   }
 
-  /// After an interrupt, what was found gets its tests, but nobody waits long for them.
-  bool is_over() {
+  [[nodiscard]] bool is_interrupted() const {
     const std::atomic<bool>* cancel = task_.settings.budget.cancel;
-    if (cancel == nullptr || !*cancel) return false;
+    return cancel != nullptr && *cancel;
+  }
+
+  [[nodiscard]] bool is_late() const {
+    return is_interrupted() || (task_.deadline && task::Clock::now() >= *task_.deadline);
+  }
+
+  /// After an interrupt or the deadline, what was found gets its tests, but nobody waits long for them.
+  bool is_over() {
+    if (!is_late()) return false;
     if (!until_) until_ = task::Clock::now() + kBeyond;
     is_cut_short_ = is_cut_short_ || task::Clock::now() >= *until_;
     return is_cut_short_;
@@ -167,7 +181,7 @@ class MethodTestRun {
 
   /// A test of a path, if its input takes it; of a path that was cut, whatever it comes to.
   bool make(const Config& path) {
-    if (is_unseen(path.outcome().kind)) return false;
+    if (is_unseen(task_.target, path.outcome().kind)) return false;
     if (is_over()) return false;
     reporter_.doing(fmt::format("{}, test {}", made_.entry, made_.tests.size() + 1));
     const auto input = desk_.input_of(path);
@@ -242,11 +256,16 @@ class MethodTestRun {
   std::set<std::set<Branch>> seen_{};
   std::map<OutcomeKind, std::set<Branch>> taken_by_{};
   std::map<std::set<Branch>, Config> others_{};  // errors and paths that were cut
-  task::Deadline until_{};  // tests are made after an interrupt; nothing: there was none
+  task::Deadline until_{};  // tests are made after an interrupt or the deadline
   bool is_cut_short_ = false;
 };
 
 }  // namespace
+
+bool is_unseen(const programs::Target& target, OutcomeKind kind) {
+  return !target.java && (kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||
+                          kind == OutcomeKind::invariant || kind == OutcomeKind::frame);
+}
 
 Returns returns_of(const programs::Target& target) {
   const bool is_void = target.java && target.java->entry_descriptor.ends_with(")V");

@@ -22,5 +22,7 @@ TestAttempt tests_of(const task::Task& task, Cover cover, task::Reporter& report
 
 /// Of the entry.
 Returns returns_of(const programs::Target& target);
+/// A test of Javalite runs the method without its contract, and so cannot observe that a clause fails.
+bool is_unseen(const programs::Target& target, semantics::OutcomeKind kind);
 
 }  // namespace heapsum::testgen
