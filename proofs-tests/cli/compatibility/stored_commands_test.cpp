@@ -20,7 +20,8 @@ namespace {
 using nlohmann::json;
 using Words = std::vector<std::string>;
 
-const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e";
+const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
+                  kFourth = "eb4ef6c3";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -161,6 +162,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kFirst, "commands.json", Language::javalite), 36U);
   EXPECT_EQ(try_each(kSecond, "commands.json", Language::javalite), 4U);
   EXPECT_EQ(try_each(kThird, "commands.json", Language::javalite), 3U);
+  EXPECT_EQ(try_each(kFourth, "commands.json", Language::javalite), 5U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -176,6 +178,11 @@ TEST(Compatibility, StoredScansComparisonsBaselinesAndJavaWitnessesKeepWorking) 
 TEST(Compatibility, StoredGeneratedTestsAreReplacedAndStoredBugsStayKnown) {
   HS_NEEDS_JDK();
   EXPECT_EQ(try_each(kThird, "commands.json", Language::java), 6U);
+}
+
+TEST(Compatibility, StoredBaselinesOfCheckApplyAndTestsWithoutAChecksumAreKept) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kFourth, "commands.json", Language::java), 7U);
 }
 
 TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {

@@ -27,13 +27,14 @@ class Writes : public ::testing::Test, public InputFolder {
   }
 
   /// strace makes each of these system calls of the main thread fail in turn. The command writes below .out, where each old file
-  /// has a last line that a new one lacks. The folders are hidden from javac, so that its results come from the cache.
+  /// but a generated test has a last line that a new one lacks. The folders are hidden from javac, so that its results come from the cache.
   void fail_each(const std::vector<std::string>& calls, const std::string& command) const {
     SCOPED_TRACE(command);
     const std::string heapsum = fmt::format(" heapsum {} > printed", command);
-    ASSERT_TRUE(ends(run("rm -rf .out .old; mkdir .out;" + heapsum + " && cp -r .out .old && " +
-                         R"(find .old -type f ! -name '*BugTest.java' -exec sed -i '$aOLD' {} +)"),
-                     0, ""));
+    ASSERT_TRUE(ends(
+        run("rm -rf .out .old; mkdir .out;" + heapsum + " && cp -r .out .old && " +
+            R"(find .old -type f ! -name '*.java' ! -name '*.javalite' -exec sed -i '$aOLD' {} +)"),
+        0, ""));
     int failures = 0;
     for (const std::string& call : calls) {
       const std::string strace =

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/generated_files.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 #include "javalite.hpp"
@@ -99,11 +99,12 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   const std::size_t left = tests.tests.size() + tests.defects.size();
   if (left == 0) return written;
   const fs::path subject(targets.file == "-" ? "stdin" : targets.file);
-  const std::string file =
-      (fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite")).string();
+  const GeneratedFile file{
+      fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite"), tests.text,
+      "testgen"};
   if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
-  write_file(file, tests.text);
-  written.files.emplace_back(file, left);
+  write_generated(file);
+  written.files.emplace_back(file.path, left);
   return written;
 }
 

@@ -43,8 +43,7 @@ SharedTarget as_on_jvm(SharedTarget target) {
 
 class TestSchedule {
  public:
-  /// Without a list, the targets stay as they are.
-  TestSchedule(const programs::TargetList* list, const programs::Targets& targets,
+  TestSchedule(const programs::TargetList& list, const programs::Targets& targets,
                const Settings& settings, const CallTests* calls)
       : list_(list),
         targets_(targets),
@@ -120,9 +119,8 @@ class TestSchedule {
     demand.deadline = rung.deadline;
     const bool has_room =
         last.stop == explore::Stop::finished || last.stop == explore::Stop::max_steps;
-    if (list_ == nullptr || !has_room || !demand.widen(widest_[at]->deferred, last.deferred))
-      return false;
-    const auto wider = list_->target(at, demand);
+    if (!has_room || !demand.widen(widest_[at]->deferred, last.deferred)) return false;
+    const auto wider = list_.target(at, demand);
     if (rung.deadline && task::Clock::now() >= *rung.deadline) {
       last.stop = last.made.stop = explore::Stop::timeout;
       last.made.reasons = {"--timeout left no time to lower the code that it calls"};
@@ -170,7 +168,7 @@ class TestSchedule {
     return {ladder.spent()};
   }
 
-  const programs::TargetList* list_;
+  const programs::TargetList& list_;
   const programs::Targets& targets_;
   const CallTests* calls_;
   const Settings& settings_;
@@ -183,18 +181,11 @@ class TestSchedule {
 
 }  // namespace
 
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings) {
-  std::vector<MethodTests> tests;
-  for (TestAttempt& one : TestSchedule(nullptr, targets, settings, nullptr).all())
-    tests.push_back(std::move(one.made));
-  return tests;
-}
-
 std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
                                          programs::Targets& targets, const Settings& settings,
                                          const CallTests* calls) {
   std::vector<MethodTests> tests;
-  for (TestAttempt& one : TestSchedule(&list, targets, settings, calls).all()) {
+  for (TestAttempt& one : TestSchedule(list, targets, settings, calls).all()) {
     programs::Target& first = targets.methods[tests.size()];
     if (one.target && one.target.get() != &first) first = *one.target;
     one.target.reset();

@@ -17,9 +17,6 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
                                                        std::vector<MethodTests>& methods,
                                                        const Settings& settings);
 
-/// Only a file that testgen generated may be replaced. Returns an error that is ready to print, or nothing.
-std::string refusal_to_replace(const std::string& file);
-
 /// Takes out the tests of these names, as `name` says them of the test of a method.
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,
           const std::function<std::string(std::size_t, const Test&)>& name);

@@ -12,6 +12,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/invariants.hpp>
+#include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/read_files.hpp>
 #include <heapsum/base/text_file.hpp>
@@ -45,7 +46,7 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
     case options::ReportKind::sarif: return report::write_sarif(f, out);
     case options::ReportKind::junit_xml: return report::write_junit_xml(f, out);
     case options::ReportKind::html: {
-      const std::vector<report::PageTest> tests = tests_of_defects(targets, f, options.how);
+      const auto tests = testgen::tests_of_counterexamples(targets, f.defects);
       report::Page page(out, f.file, sources_of(targets));
       page.add(f, tests);
       return page.end();
@@ -270,8 +271,7 @@ int checked(const options::Check& options, cluster::Job* job) {
   auto read = is_at_once ? programs::all_targets(list.value(), what, seconds)
                          : programs::Targets{.java = list.value().java};
   if (!read) return complain(read.error(), kBadInput);
-  programs::Targets targets = std::move(read).value();
-  if (has_page(options)) targets.took += time_for_tests(options.how);
+  const programs::Targets targets = std::move(read).value();
   if (const std::string why = check::complaint(targets, options.how); !why.empty())
     return complain(why, kUsage);
   const auto outputs = open_with_baseline(options);
@@ -286,9 +286,7 @@ int checked(const options::Check& options, cluster::Job* job) {
                                 : findings_in_turn(list.value(), options, how, job);
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();
-  options::Check limited = options;  // the tests on a page need an exploration
-  budget.attach(limited.how.how.budget);
-  return concluded(found.value(), targets, limited, outputs.value());
+  return concluded(found.value(), targets, options, outputs.value());
 }
 
 }  // namespace

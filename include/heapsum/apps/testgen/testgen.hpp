@@ -72,9 +72,8 @@ std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
                                           const programs::Targets& targets,
                                           const Settings& settings);
 
-/// The tests of each target, in order. The bounds fit each target (task::bounds_of).
-std::vector<MethodTests> tests_of(const programs::Targets& targets, const Settings& settings);
-/// The same for the targets of a list. One whose paths call deferred methods is replaced by one that has them.
+/// The tests of each target of a list, in order. The bounds fit each target (task::bounds_of).
+/// A target whose paths call deferred methods is replaced by one that has them.
 std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
                                          programs::Targets& targets, const Settings& settings,
                                          const CallTests* calls);

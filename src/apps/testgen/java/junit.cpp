@@ -160,7 +160,15 @@ class ClassWriter {
     return "one test for each path through a method";
   }
 
-  [[nodiscard]] java::TestClass head(Kind kind) const {
+  /// The defects of Part and the tests of a class PartDefect would have one name, so the former get an underscore.
+  std::string test_name(Kind kind) {
+    const std::string stem = folder() + simple_name(subject_);
+    if (kind == Kind::returning) return stem + "Test";
+    const std::string part = kind == Kind::forged ? "Reflection" : "Defect";
+    return fmt::format("{}{}{}Test", stem, view_.file(stem + part) == nullptr ? "" : "_", part);
+  }
+
+  java::TestClass head(Kind kind) {
     const bool defects = kind == Kind::defects;
     const bool is_four = settings_.junit == JUnit::four;
     const std::string what = !defects ? what_there_are(kind)
@@ -168,8 +176,7 @@ class ClassWriter {
                                  ? "each test shows a defect, and passes while it is there"
                                  : "each test shows a defect, and fails while it is there";
     using Imports = java::TestClass::Imports;
-    return {.name = folder() + simple_name(subject_) + (kind == Kind::forged ? "Reflection" : "") +
-                    (defects ? "DefectTest" : "Test"),
+    return {.name = test_name(kind),
             .comment = fmt::format("Made by heapsum testgen for {}: {}.",
                                    classfile::java_name(subject_), what),
             .version = is_four ? java::JUnit::four : java::JUnit::five,

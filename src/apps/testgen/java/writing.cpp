@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/base/files.hpp>
+#include <heapsum/base/generated_files.hpp>
 
 #include "calls/call_tests.hpp"
 #include "junit.hpp"
@@ -99,12 +99,14 @@ class JavaWriting {
   }
 
   std::string store(const std::vector<SourceFile>& files) {
-    const fs::path folder(settings_.folder);
+    const auto generated = [&](const SourceFile& f) {
+      return GeneratedFile{fs::path(settings_.folder) / f.name, f.text, "testgen"};
+    };
     for (const SourceFile& f : files)
-      if (std::string wrong = refusal_to_replace(folder / f.name); !wrong.empty()) return wrong;
+      if (std::string wrong = refusal_to_replace(generated(f)); !wrong.empty()) return wrong;
     for (const SourceFile& f : files) {
-      write_file(folder / f.name, f.text);
-      written_.files.emplace_back((folder / f.name).string(), f.tests.size());
+      write_generated(generated(f));
+      written_.files.emplace_back(generated(f).path, f.tests.size());
     }
     return {};
   }

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/base/generated_files.hpp>
 #include <heapsum/base/repository.hpp>
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/classfile/descriptor.hpp>
@@ -105,7 +106,7 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
     for (const auto& [file, count] : before.value().files)
       if (const auto text = read_file(file))
         found.findings.tests.push_back(
-            {are_kept ? file : file.substr(file.rfind('/') + 1), text.value(),
+            {are_kept ? file : file.substr(file.rfind('/') + 1), without_checksum(text.value()),
              count == 0 ? "support code for the tests" : remark_on(before.value(), after.value())});
     for (const std::string& why : before.value().left_out)
       found.findings.notes.push_back("No test for " + why + ".");

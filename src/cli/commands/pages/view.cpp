@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/check.hpp>
+#include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/programs/project.hpp>
@@ -80,9 +81,9 @@ bool write_views(programs::Targets targets, const options::View& options,
       task::Settings of_paths = how.how;
       const task::Clock::time_point begin = task::Clock::now();
       add_paths(targets, of_paths, options.progress, page);
-      targets.took += task::Clock::now() - begin + time_for_tests(how);
+      targets.took += task::Clock::now() - begin;
       if (!out.stream()) return out.finish();  // nobody would see the rest
-      page.add(findings(), tests_of_defects(targets, findings(), how));
+      page.add(findings(), testgen::tests_of_counterexamples(targets, findings().defects));
       page.end();
     } else {
       write_report(findings(), targets, options, options.reports[i], out.stream());

@@ -1,0 +1,24 @@
+// Made by heapsum testgen for Meter: each test shows a defect, and passes while it is there.
+import static org.junit.Assert.*;
+
+import org.junit.Test;
+
+@SuppressWarnings({"rawtypes", "unchecked", "deprecation"})
+public class MeterDefectTest {
+
+  @Test
+  public void mean_throwsArithmeticException() throws Throwable {
+    Meter meter = new Meter();
+    assertThrows(ArithmeticException.class, () -> meter.mean());
+  }
+
+  @Test
+  public void last_throwsArrayIndexOutOfBoundsException() throws Throwable {
+    assertThrows(ArrayIndexOutOfBoundsException.class, () -> Meter.last(new int[] {}));
+  }
+
+  @Test
+  public void last_throwsNullPointerException() throws Throwable {
+    assertThrows(NullPointerException.class, () -> Meter.last(null));
+  }
+}

@@ -1,0 +1,27 @@
+// Made by heapsum testgen for Meter: the tests record what the class does today.
+import static org.junit.Assert.*;
+
+import org.junit.Test;
+
+@SuppressWarnings({"rawtypes", "unchecked", "deprecation"})
+public class MeterTest {
+
+  @Test
+  public void read_returns() throws Throwable {
+    Meter meter = new Meter();
+    meter.read(6);
+    assertEquals(6, meter.mean());
+  }
+
+  @Test
+  public void mean_returns() throws Throwable {
+    Meter meter = new Meter();
+    meter.read(10);
+    assertEquals(10, meter.mean());
+  }
+
+  @Test
+  public void last_returns() throws Throwable {
+    assertEquals(2, Meter.last(new int[] {2}));
+  }
+}
