@@ -291,7 +291,8 @@ TEST(CompareFailure, OfARowThatIsKilledIsSaidAndTheRestGoesOn) {
       shell("heapsum compare " + kContains +
             " --modes lazy,summary --k 14 --timeout 0 --format json --progress always 2> " +
             err.name() + " & await 'lazy, k 14: ' " + err.name() +
-            "; kill -KILL $(cat /proc/$!/task/$!/children); wait $!");
+            "; read worker < /proc/$!/task/$!/children; "
+            "kill -KILL $(cat /proc/$worker/task/$worker/children); wait $!");
   EXPECT_EQ(run.exit_code, 6) << run.err;
   const json all = parsed(run);
   EXPECT_EQ(all["rows"][0]["status"], "failed");

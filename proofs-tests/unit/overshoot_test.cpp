@@ -30,6 +30,13 @@ TEST(Watchdog, ARunWithoutLimitsIsEndedOnlyAfterAnInterrupt) {
   EXPECT_EQ(run.after(busy(2.75)), Action::end_for_time);
 }
 
+TEST(Watchdog, ALimitOnWorkImpliesAGenerousLimitOnTime) {
+  Overshoot run(Overshoot::time_for_work(2'000'000), 0);
+  EXPECT_EQ(run.after(busy(360)), Action::none);
+  EXPECT_EQ(run.after(busy(2)), Action::cancel);
+  EXPECT_EQ(run.after(busy(20)), Action::end_for_time);
+}
+
 TEST(Watchdog, WaitingDoesNotCountAndThreadsCountOnce) {
   Overshoot run(Seconds(1), 0);
   EXPECT_EQ(run.after(busy(1)), Action::none);

@@ -3,6 +3,7 @@
 #include <heapsum/cli/cli.hpp>
 
 #include <exception>
+#include <functional>
 #include <new>
 #include <variant>
 
@@ -34,6 +35,7 @@
 #include "exit_codes.hpp"
 #include "interrupt.hpp"
 #include "job/job.hpp"
+#include "supervisor/last_reports.hpp"
 #include "texts.hpp"
 
 namespace heapsum::cli {
@@ -90,33 +92,79 @@ int run_command(options::Command command, cluster::Job* job) {
   return code == kBadInput && interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }
 
-}  // namespace
-
-int run_command_line(int argc, char** argv, cluster::Link* link) {
-  tune_allocator();
+/// Turns the exceptions that end a command into exit codes. A worker leaves two kinds to its supervisor.
+int guarded(const std::function<int()>& command) {
   try {
-    if constexpr (kIsFullBuild)
-      if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
-    const options::Invocation invocation = options::read(argc, argv);
-    const int code = run_job(invocation, link, run_command);
-    if constexpr (kIsFullBuild)
-      if (invocation.job.stats) print_lowering(lower::counts());
-    return code != kDone || Output("").finish() ? code : kUsage;
+    return command();
   } catch (const WriteFailure& failure) {
     return complain(failure.what(), kUsage);
   } catch (const cluster::Refusal& refusal) {
     return complain(refusal.what(), kBadInput);
   } catch (const std::bad_alloc&) {
+    give_up(Fault::limit, "memory ran out");
     fmt::print(stderr,
                "heapsum: error: memory ran out, and there is no result\n"
                "  hint: use smaller bounds or a smaller program\n");
     return kInconclusive;
   } catch (const std::exception& e) {
-    fmt::print(stderr,
-               "heapsum: internal error: {}\n  this is a bug in heapsum; please report it\n",
-               e.what());
+    fmt::print(stderr, "heapsum: internal error: {}\n", e.what());
+    give_up(Fault::bug, "the search failed");
+    fmt::print(stderr, "  this is a bug in heapsum; please report it\n");
   }
   return kOurBug;
+}
+
+int run_invocation(const options::Invocation& invocation, cluster::Link* link) {
+  const int code = run_job(invocation, link, run_command);
+  if constexpr (kIsFullBuild)
+    if (invocation.job.stats) print_lowering(lower::counts());
+  return code != kDone || Output("").finish() ? code : kUsage;
+}
+
+/// The commands that explore are those with settings for it.
+bool explores(const options::Command& command) {
+  return std::visit(
+      [](const auto& o) {
+        return requires { o.how; };
+      },
+      command);
+}
+
+LastReports last_reports_of([[maybe_unused]] const options::Command& command,
+                            [[maybe_unused]] const AbruptEnd& end) {
+#ifndef HEAPSUM_CORE_BUILD
+  if (end.findings.empty()) return {};
+  if (const auto* check = std::get_if<options::Check>(&command)) return last_reports(*check, end);
+  if (const auto* view = std::get_if<options::View>(&command))
+    return {last_reports(*view, end).reports};
+  if (const auto* scan = std::get_if<options::Scan>(&command)) return last_reports(*scan, end);
+  if (const auto* equiv = std::get_if<options::Equiv>(&command)) return last_reports(*equiv, end);
+#endif
+  return {};
+}
+
+int run_supervised(const options::Invocation& invocation) {
+  const EarlierFiles earlier(invocation.command);
+  return supervised([&] { return guarded([&] { return run_invocation(invocation, nullptr); }); },
+                    [&](const AbruptEnd& end) {
+                      color_diagnostics(invocation.color);
+                      return concluded_abruptly(end, last_reports_of(invocation.command, end),
+                                                earlier);
+                    });
+}
+
+}  // namespace
+
+int run_command_line(int argc, char** argv, cluster::Link* link) {
+  tune_allocator();
+  return guarded([&] {
+    if constexpr (kIsFullBuild)
+      if (link != nullptr && link->rank() > 0) return run_helper(argc, argv, *link, run_command);
+    const options::Invocation invocation = options::read(argc, argv);
+    // A process that MPI has initialized must not go on in a copy.
+    return link == nullptr && explores(invocation.command) ? run_supervised(invocation)
+                                                           : run_invocation(invocation, link);
+  });
 }
 
 }  // namespace heapsum::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "interrupt.hpp"
 
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 
@@ -13,8 +14,9 @@ using Clock = std::chrono::steady_clock;
 // `timeout` sends its signal twice: to the process, and to its group. That is one interrupt.
 constexpr std::chrono::milliseconds kEcho{250};
 
-std::atomic<bool> stop{false};
+std::atomic<bool> stop{false}, does_later_kill{true};
 std::atomic<int> received{0};
+std::atomic<pid_t> forwarded_to{0};
 std::atomic<Clock::rep> first_at{0};
 static_assert(std::atomic<bool>::is_always_lock_free && std::atomic<int>::is_always_lock_free &&
               std::atomic<Clock::rep>::is_always_lock_free);
@@ -25,7 +27,10 @@ extern "C" void on_signal(int number) {
   if (first_at.compare_exchange_strong(first, now)) {
     received = number;
     stop = true;
-  } else if (Clock::duration(now - first) > kEcho) {
+    const int error = errno;
+    if (const pid_t worker = forwarded_to; worker > 0) kill(worker, number);
+    errno = error;
+  } else if (does_later_kill && Clock::duration(now - first) > kEcho) {
     std::signal(number, SIG_DFL);
     std::raise(number);
   }
@@ -38,6 +43,13 @@ void catch_interrupts() {
   std::signal(SIGTERM, on_signal);
   std::signal(SIGPIPE, SIG_DFL);  // a reader that went away ends us quietly
 }
+
+void forward_interrupts(pid_t worker) {
+  forwarded_to = worker;
+  if (worker > 0 && received != 0) kill(worker, received);
+}
+
+void ignore_later_interrupts() { does_later_kill = false; }
 
 void note_interrupt(int signal) {
   received = signal;

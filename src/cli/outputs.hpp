@@ -22,26 +22,32 @@ using OutputPtr = std::unique_ptr<Output>;
 Result<OutputPtr, std::string> open_output(const std::string& file,
                                            const std::vector<std::string>& inputs);
 
+/// -q suppresses this report.
+template <typename Kind>
+bool is_printed_text(const options::Report<Kind>& report) {
+  return report.kind == Kind::text && report.file.empty();
+}
+
 template <typename Kind>
 struct OpenReport : options::Report<Kind> {
   OutputPtr out;
-
-  /// -q suppresses this report.
-  [[nodiscard]] bool is_printed_text() const {
-    return this->kind == Kind::text && this->file.empty();
-  }
 };
 template <typename Kind>
 using OpenReports = std::vector<OpenReport<Kind>>;
 
-/// Opens the main result of a command, and then its further reports.
+/// Returns the main result of a command, and then its further reports.
+template <typename Options>
+auto all_reports(const Options& given) {
+  auto all = given.reports;
+  all.insert(all.begin(), {given.format, given.output});
+  return all;
+}
+
 template <typename Options, typename Kind = decltype(Options::format)>
 Result<OpenReports<Kind>, std::string> open_reports(const Options& given,
                                                     const std::vector<std::string>& inputs) {
-  std::vector<options::Report<Kind>> wanted = given.reports;
-  wanted.insert(wanted.begin(), {given.format, given.output});
   OpenReports<Kind> all;
-  for (const options::Report<Kind>& report : wanted) {
+  for (const options::Report<Kind>& report : all_reports(given)) {
     auto output = open_output(report.file, inputs);
     if (!output) return Failure{output.error()};
     all.push_back({report, std::move(output).value()});

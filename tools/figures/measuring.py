@@ -25,11 +25,20 @@ def count(number: int) -> str:
     return f"{number:,}".replace(",", " ") if number >= 10_000 else str(number)
 
 
+def ticks_of(pid: int) -> int:
+    """Returns the processor time of a process and of its children, such as the worker of heapsum."""
+    try:
+        user, system = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+        children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    except OSError:
+        return 0
+    return int(user) + int(system) + sum(ticks_of(int(child)) for child in children)
+
+
 def killed_after(pid: int, limit: float) -> bool:
     """Waits for a child without reaping it, and kills it once it has used more processor seconds than the limit."""
     while not os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
-        user, system = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-        if int(user) + int(system) > limit * os.sysconf("SC_CLK_TCK"):
+        if ticks_of(pid) > limit * os.sysconf("SC_CLK_TCK"):
             os.kill(pid, signal.SIGKILL)
             return True
         time.sleep(0.02)

@@ -40,6 +40,8 @@ class Heapsum:
                                   text=True, timeout=SECONDS_OF_A_HANG)
         except subprocess.TimeoutExpired:
             return Answer(crash=f"heapsum did not end in {SECONDS_OF_A_HANG} seconds")
+        if "this is a bug in heapsum" in done.stderr:  # after a finding, the exit code is 10 all the same
+            return Answer(crash=done.stderr.strip().partition("\n")[0])
         if done.returncode in (0, 5, 10):
             return Answer(json.loads(done.stdout), done.returncode == 0)
         if done.returncode == 1:

@@ -29,6 +29,27 @@ TEST_F(HardInputs, DescribedPathsCountAsWork) {
     expect(command + wide + " | tail", 0, "--max-work 1500000 stopped");
 }
 
+TEST_F(HardInputs, TheGuardsOfDescribedHeapsCountAsWork) {
+  const std::string line = " levels.javalite --k 12 -j 1 --max-work 300000 -o shown";
+  // A unit pays for 8 bytes of guards, and any output may take a million units. Guards are a sixth of this report.
+  expect("heapsum run --format json" + line + " && test $(stat -c %s shown) -lt 60000000", 0);
+  expect("grep -c 'max-work 300000 stopped' shown", 0);
+}
+
+TEST_F(HardInputs, TestgenDoesNotBlameAPathForItsOwnDeadline) {
+  expect(
+      "heapsum testgen Ranking.java --entry promote --replay off -o paths -j 1 --timeout 3 > said"
+      " && ! grep 'no input was found' said",
+      0);
+}
+
+TEST_F(HardInputs, ALongProgramWithoutIndentationGetsNoGuessAtItsMissingBracket) {
+  expect(R"sh({ echo '(((class T ([int n]) ((int run'; echo '(begin'
+seq -f '(this $ n := ((this $ n) + %g))' 600; echo '(this $ n))))'; echo '(T run))'; } > long.javalite
+heapsum run long.javalite)sh",
+         2, "'(' is never closed");
+}
+
 TEST_F(HardInputs, StructuresThatDifferInUnreadFieldsCountAsWork) {
   expect(
       "echo 'class Dial { int a, b, c; boolean holds() { return a >= 0 || b < c; } }' >Dial.java; "
@@ -57,15 +78,18 @@ TEST_F(HardInputs, FloatsFromIntegersDoNotKeepADefectFromItsReplay) {
       0, "--max-work 1000000 stopped");
 }
 
-TEST_F(HardInputs, ARunThatOvershootsItsMemoryIsEndedAndReplacesNoReport) {
+TEST_F(HardInputs, ARunThatOvershootsItsMemoryIsEndedAndItsEarlierReportIsAnError) {
   if (is_sanitized()) GTEST_SKIP() << "a sanitized heapsum has no watchdog";
   // The parser looks at no limit. Nobody reads the pipe, so the run cannot end before the watchdog has looked.
   expect(
       R"sh(echo "(((class A () ($(seq -f '(int m%g ((1 + 2) + (3 + 4)))' 100000)))) (A m1))" >large.javalite
 mkfifo pipe; echo old >paths.json
 heapsum run large.javalite --max-memory 1M --format json -o paths.json --report text=pipe)sh",
-      5, "did not stop at --max-memory");
+      1, "did not stop at --max-memory");
   expect("cat paths.json", 0, "old");
+  expect(
+      "rm paths.json; heapsum run large.javalite --max-memory 1M -o paths.json --report text=pipe",
+      5, "there is no result");
 }
 
 }  // namespace

@@ -92,12 +92,13 @@ TEST(Interrupt, LeavesTheTestsThatWereMadeTillThen) {
   EXPECT_EQ(made.exit_code, 0) << made.out << made.err;
 }
 
-/// Before the later one the process is stopped, so that it cannot end by itself. Later means after a quarter of a second.
+/// Before the later one the process and its worker are stopped, so that they cannot end by themselves. Later means after a quarter of a second.
 TEST(Interrupt, SeveralAtOnceAreOneAndALaterOneKills) {
   const ScratchFolder folder;
   const auto after = [&](const std::string& signals) { return testgen_with(signals, folder).out; };
   EXPECT_TRUE(says(after("for n in {1..300}; do kill -INT $!; done"), "tests.javalite: "));
-  EXPECT_EQ(after("kill -INT $!; sleep 0.3; kill -STOP $!; sleep 0.5; kill -INT $!; kill -CONT $!"),
+  EXPECT_EQ(after("kill -INT $!; sleep 0.3; kill -STOP $! $(cat /proc/$!/task/$!/children); "
+                  " sleep 0.5; kill -INT $!; kill -CONT $!"),
             "");
 }
 

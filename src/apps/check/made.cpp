@@ -39,33 +39,6 @@ bool is_same(const Defect& a, const Defect& by_calls) {
           (by_calls.thrown_at && is_same(a.where, *by_calls.thrown_at)));
 }
 
-/// A caller can write down numbers, strings, arrays and the JDK's collections, so such an input needs no search.
-void label_all(const programs::Targets& targets, const programs::Project* project,
-               report::CheckFindings& findings) {
-  classfile::ClassPath& classes = targets.java->classes();
-  std::map<std::string, report::SourceFile> files;
-  if (project == nullptr) files = source_files(targets, findings);
-  const auto source = [&](const std::string& owner) -> std::string {
-    if (project != nullptr)
-      return std::filesystem::path(project->root()) / project->source_of(owner);
-    const auto found = classes.find(owner);
-    if (!found || found.value() == nullptr) return {};
-    const auto at = files.find(std::string(found.value()->source_file.value_or("")));
-    return at == files.end() ? "" : at->second.path;
-  };
-  const Labeller labeller(classes, source, targets.methods.front().encoding);
-  for (Defect& d : findings.defects) {
-    labeller.label(d);
-    if (d.label != Label::unreached_state) continue;
-    const auto* entry =
-        d.cause->stack.empty() ? nullptr : labeller.method_of(d.cause->stack.back());
-    if (d.cause->is_plain && entry != nullptr && !entry->flags.is_private())
-      d.label = Label::bug;
-    else
-      d.label_reason = "no calls were found that build it";
-  }
-}
-
 class Makers {
  public:
   Makers(const programs::Targets& targets, const Settings& settings, Clock::time_point begin,
@@ -165,6 +138,33 @@ class Makers {
 };
 
 }  // namespace
+
+/// A caller can write down numbers, strings, arrays and the JDK's collections, so such an input needs no search.
+void label_all(const programs::Targets& targets, const programs::Project* project,
+               report::CheckFindings& findings) {
+  classfile::ClassPath& classes = targets.java->classes();
+  std::map<std::string, report::SourceFile> files;
+  if (project == nullptr) files = source_files(targets, findings);
+  const auto source = [&](const std::string& owner) -> std::string {
+    if (project != nullptr)
+      return std::filesystem::path(project->root()) / project->source_of(owner);
+    const auto found = classes.find(owner);
+    if (!found || found.value() == nullptr) return {};
+    const auto at = files.find(std::string(found.value()->source_file.value_or("")));
+    return at == files.end() ? "" : at->second.path;
+  };
+  const Labeller labeller(classes, source, targets.methods.front().encoding);
+  for (Defect& d : findings.defects) {
+    labeller.label(d);
+    if (d.label != Label::unreached_state) continue;
+    const auto* entry =
+        d.cause->stack.empty() ? nullptr : labeller.method_of(d.cause->stack.back());
+    if (d.cause->is_plain && entry != nullptr && !entry->flags.is_private())
+      d.label = Label::bug;
+    else
+      d.label_reason = "no calls were found that build it";
+  }
+}
 
 void tell_what_makes(const programs::Targets& targets, const Settings& settings,
                      Clock::time_point begin, jvm::Machine* java, report::CheckFindings& findings,

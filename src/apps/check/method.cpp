@@ -46,6 +46,7 @@ class MethodRun {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
     confirm();
+    if (java_.on_confirmed) java_.on_confirmed(checked_.defects);
     // Otherwise a program with more code follows, and replaces this result.
     if (!reaches_deferred() || checked_.is_late || checked_.is_out_of_work) prove();
     judge();

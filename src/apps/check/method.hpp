@@ -57,6 +57,8 @@ struct Java {
   std::chrono::milliseconds at_most{};  // a call
   std::set<std::string> libraries{};    // classes beyond the JDK's that are not the user's
   const Hunt* hunt = nullptr;
+  /// Gets the defects that the replays have confirmed, before any proof is tried.
+  std::function<void(const std::vector<report::Defect>&)> on_confirmed{};
 };
 
 /// What is said of bounds.

@@ -28,7 +28,8 @@ using task::Turn;
 using task::Usage;
 
 constexpr Work kBriefInAll = 5 * task::kBriefWork;  // of all methods
-constexpr int kPartForLowBounds = 10;               // of the time and the work of a method
+constexpr Work kWorkAtOnce = task::kWorkOfSetup + 5'000, kAtOnceInAll = task::kBriefWork / 5;
+constexpr int kPartForLowBounds = 10;  // of the time and the work of a method
 
 class Checker {
  public:
@@ -47,8 +48,10 @@ class Checker {
         carried_(targets.size()) {}
 
   std::vector<CheckedMethod> all() && {
-    if (are_calls_an_opinion(settings_)) settings_.callers->sample();
+    if (are_calls_an_opinion(settings_)) settings_.callers->sample(proved_at_once());
     task::TaskNumbers open = task::all_tasks(targets_.size());
+    for (const std::size_t at : open)
+      attempts_.interim().add_reached(at, failures_by_calls(targets_, at, settings_));
     std::erase_if(open, [&](std::size_t at) { return is_decided_by_calls(at); });
     const task::TaskNumbers slow = scheduler_.in_slices(open, turns(&Checker::try_briefly));
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
@@ -85,6 +88,22 @@ class Checker {
       release(turn.task);
       return used;
     };
+  }
+
+  /// Returns the methods that a very brief attempt proves. Many methods get few calls each anyway, and take long to lower.
+  std::set<programs::Entry> proved_at_once() {
+    std::set<programs::Entry> all;
+    if (targets_.size() > programs::kFewMethods || settings_.trust != jvm::Trust::caged) return all;
+    Deadline end = end_;
+    if (end) end = Clock::now() + (*end - Clock::now()) / kPartForLowBounds;
+    Work spent = 0;
+    for (std::size_t at = 0; at < targets_.size() && spent < kAtOnceInAll && !is_over(end); ++at) {
+      const CheckedMethod m = shared_.attempt(at, settings_.how, end, {.most = kWorkAtOnce});
+      spent += m.work - std::min(m.work, task::kWorkOfSetup);
+      if (verdict_of(m) == Verdict::safe) all.insert(entry_at(targets_, at));
+      targets_.make_room(at);
+    }
+    return all;
   }
 
   /// Calls make every property of the method fail that a brief attempt leaves open, so the solver need not go on.

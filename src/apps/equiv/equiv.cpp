@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -11,6 +12,7 @@
 #include <heapsum/assumptions/ground.hpp>
 #include <heapsum/cluster/job.hpp>
 
+#include "edits/interim.hpp"
 #include "edits/outward.hpp"
 #include "java/pooled.hpp"
 #include "ledger/ledger.hpp"
@@ -95,13 +97,16 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
       return Failure{Error{
           fmt::format("heapsum: error: --ignore-field: neither version has a field {}\n", field),
           true}};
+  Interim interim(all.findings, *all.versions, sources, settings);
   const auto before_calls = task::Clock::now();
   const std::vector<Row> by_calls = job != nullptr && job->is_helper()
                                         ? std::vector<Row>()
                                         : pooled_differences(*all.versions, sources, settings);
+  interim.add_pool(by_calls);
   Settings rest = settings;
   rest.spent = task::Clock::now() - before_calls;
-  auto [rows, counterexamples] = rows_of(*all.versions, rest, job);
+  auto [rows, counterexamples] =
+      rows_of(*all.versions, rest, job, std::bind_front(&Interim::add, &interim));
   all.counterexamples = std::move(counterexamples);
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};

@@ -26,10 +26,11 @@ constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
 
 class Comparer : public Comparisons {
  public:
-  Comparer(Versions& versions, const Settings& settings, cluster::Job* job)
+  Comparer(Versions& versions, const Settings& settings, cluster::Job* job, OnRow on_row)
       : versions_(versions),
         settings_(settings),
         job_(job),
+        on_row_(std::move(on_row)),
         deadline_(task::deadline_of(settings.how.budget.timeout_seconds,
                                     task::Clock::now() - settings.spent)),
         jvms_(versions.java_before && settings.trust != jvm::Trust::off
@@ -60,6 +61,7 @@ class Comparer : public Comparisons {
       // A checkpoint finds a reply by its request, so that must not depend on the clock.
       if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
       show_limits(row.method.options);
+      on_row_(topics[turn.task], row);
       spent += row.usage.work;
       return row.usage;
     });
@@ -248,6 +250,7 @@ class Comparer : public Comparisons {
   Versions& versions_;
   const Settings& settings_;
   const cluster::Job* job_;
+  OnRow on_row_;
   task::Deadline deadline_;
   task::Budget left_ = settings_.how.budget;
   std::unique_ptr<Jvms> jvms_;
@@ -272,8 +275,8 @@ void Row::add_reason(const std::string& reason, report::EquivVerdict verdict) {
 }
 
 std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,
-                                         cluster::Job* job) {
-  return std::make_unique<Comparer>(versions, settings, job);
+                                         cluster::Job* job, OnRow on_row) {
+  return std::make_unique<Comparer>(versions, settings, job, std::move(on_row));
 }
 
 }  // namespace heapsum::equiv

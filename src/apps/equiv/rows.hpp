@@ -2,6 +2,7 @@
 // The comparison of subjects, each in its share of the time and on any worker of the job.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -61,8 +62,11 @@ class Comparisons {
   virtual std::optional<Counterexample> counterexample(const Row::Witness& witness) = 0;
 };
 
+/// Gets each row as soon as it is there, from any thread.
+using OnRow = std::function<void(const Topic&, const Row&)>;
+
 /// It does not return on a helper of the job.
 std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,
-                                         cluster::Job* job);
+                                         cluster::Job* job, OnRow on_row);
 
 }  // namespace heapsum::equiv

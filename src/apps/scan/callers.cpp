@@ -14,7 +14,8 @@ namespace heapsum::scan {
 namespace {
 
 // For each method. A scan has at most kMostWorkOfScan, and one of kSharesOfCheck shares of the time and the work.
-constexpr task::Work kWorkOfSample = 150'000, kWorkOfSuspect = 600'000, kMostWorkOfScan = 4'000'000;
+constexpr task::Work kWorkOfSample = 150'000, kWorkOfProved = 40'000, kWorkOfSuspect = 600'000,
+                     kMostWorkOfScan = 4'000'000;
 constexpr int kSharesOfCheck = 5;
 
 class BriefScans final : public check::Callers {
@@ -25,17 +26,19 @@ class BriefScans final : public check::Callers {
         collection_(*list.project),
         end_(task::deadline_of(settings_.budget.timeout_seconds, task::Clock::now() - list.took)) {}
 
-  void sample() override {
+  void sample(const std::set<programs::Entry>& proved) override {
     if (std::exchange(is_sampled_, true) || settings_.trust != jvm::Trust::caged) return;
     std::set<programs::Entry> all;
     for (std::size_t at = 0; at < list_.methods.size(); ++at) all.insert(resolved(at));
-    run(all, Passes::concrete, kWorkOfSample);
+    settings_.proved = proved;
+    const std::size_t open = all.size() - std::min(all.size(), proved.size());
+    run(all, Passes::concrete, kWorkOfSample * open + kWorkOfProved * proved.size());
   }
 
   /// Only the sandbox gets seeded calls.
   void search(const std::set<programs::Entry>& methods) override {
     run(methods, settings_.trust == jvm::Trust::caged ? Passes::both : Passes::symbolic,
-        kWorkOfSuspect);
+        kWorkOfSuspect * methods.size());
   }
 
   [[nodiscard]] const std::vector<check::ReachedBug>& bugs() const override { return bugs_; }
@@ -72,15 +75,15 @@ class BriefScans final : public check::Callers {
     return {names.entry_owner, names.entry_method + names.entry_descriptor};
   }
 
-  void run(const std::set<programs::Entry>& methods, Passes passes, task::Work for_each) {
+  void run(const std::set<programs::Entry>& methods, Passes passes, task::Work work) {
     const task::Clock::time_point now = task::Clock::now();
     if (methods.empty() || (end_ && now >= *end_) || list_.java->is_symbolic_main()) return;
     Settings brief = settings_;
     brief.methods = methods;
     brief.passes = passes;
     brief.budget.divide_work(kSharesOfCheck);
-    brief.budget.max_work = std::min({for_each * methods.size(), kMostWorkOfScan,
-                                      brief.budget.work().value_or(kMostWorkOfScan)});
+    brief.budget.max_work =
+        std::min({work, kMostWorkOfScan, brief.budget.work().value_or(kMostWorkOfScan)});
     brief.budget.work_share.reset();
     if (end_)
       brief.budget.timeout_seconds = std::min(brief.budget.timeout_seconds / kSharesOfCheck,
@@ -111,7 +114,7 @@ class BriefScans final : public check::Callers {
   }
 
   const programs::TargetList& list_;
-  const Settings settings_;
+  Settings settings_;
   const Collection collection_;
   const task::Deadline end_;
   std::vector<check::ReachedBug> bugs_{};

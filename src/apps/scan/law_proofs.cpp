@@ -28,6 +28,25 @@ std::string proof_class(const programs::LawProof& proof) {
   return proof.of.owner.substr(0, proof.of.owner.rfind('/') + 1) + kProofClass;
 }
 
+std::string row_name(const programs::LawProof& proof) {
+  return fmt::format("{}.{} ({} law{}{})", classfile::java_name(proof.of.owner), proof.of.member(),
+                     name_of(proof.of.law), proof.detail.empty() ? "" : ", ", proof.detail);
+}
+
+bool breaks_law(const report::Defect& d) {
+  return d.kind == report::OutcomeKind::assertion_failure &&
+         d.where.file.ends_with(kProofClass + std::string(".java"));
+}
+
+/// Restates a counterexample on symbolic objects without the generated method that states the law.
+void call_it_a_law(report::Defect& d) {
+  d.label = report::Label::unreached_state;
+  d.label_reason = "no calls were found that build these objects";
+  d.call.erase(0, d.call.find('('));
+  d.call.insert(0, "the law ");
+  d.decisions.clear();
+}
+
 class LawCheck {
  public:
   LawCheck(const programs::Project& project, check::Settings settings)
@@ -42,6 +61,7 @@ class LawCheck {
 
   Result<report::CheckFindings, std::string> run(const std::set<std::string>& baseline,
                                                  cluster::Job* job) && {
+    baseline_ = &baseline;
     if (std::string wrong = explore(job); !wrong.empty()) return Failure{std::move(wrong)};
     search_calls();
     for (std::size_t n = 0; n < proofs_.size(); ++n) restate(n);
@@ -129,6 +149,7 @@ class LawCheck {
     how.calls.reset();
     how.ignored.clear();
     how.on_defect = {};
+    if (how.on_interim) how.on_interim = [this](const auto& found) { pass_on(found); };
     auto listed = programs::list_targets(beside_project(classes.path(), what.class_path), "",
                                          how.how.budget.timeout_seconds);
     if (!listed) return listed.error();
@@ -140,6 +161,32 @@ class LawCheck {
     if (!found) return found.error();
     explored_ = std::move(found).value();
     return {};
+  }
+
+  /// Gives the counterexamples on symbolic objects to Settings::on_interim, each as the defect of its law.
+  void pass_on(const report::CheckFindings& explored) const {
+    for (report::Defect d : explored.defects) {
+      const auto proof = std::ranges::find_if(proofs_, [&](const programs::LawProof& one) {
+        return d.entry.ends_with(fmt::format("{}.law{}", kProofClass, &one - proofs_.data()));
+      });
+      if (proof == proofs_.end() || proof->has_cache || !breaks_law(d)) continue;
+      locate(d, proof->of);
+      d.where.file = project_.source_of(proof->of.declared_in);
+      d.entry = row_name(*proof);
+      call_it_a_law(d);
+      collection_.mark_known({&d}, *baseline_);
+      d.is_warning = is_excused(d);
+      report::CheckFindings found;
+      found.sources = check::sources_in(project_, {d.where.file});
+      found.defects.push_back(std::move(d));
+      settings_.on_interim(found);
+    }
+  }
+
+  [[nodiscard]] bool is_excused(const report::Defect& d) const {
+    return d.is_known ||
+           (settings_.failing &&
+            !settings_.failing->contains(d.label.value_or(report::Label::unreached_state)));
   }
 
   void search_calls() {
@@ -159,12 +206,8 @@ class LawCheck {
 
   /// Returns the counterexample on symbolic objects. Any other failure leaves the law open.
   std::optional<report::Defect> counterexample(report::MethodCheck& row) const {
-    for (const report::Defect& d : explored_.defects) {
-      if (d.entry != row.entry) continue;
-      if (d.kind == report::OutcomeKind::assertion_failure &&
-          d.where.file.ends_with(kProofClass + std::string(".java")))
-        return d;
-    }
+    for (const report::Defect& d : explored_.defects)
+      if (d.entry == row.entry && breaks_law(d)) return d;
     if (row.verdict == Verdict::violation) {
       row.verdict = Verdict::inconclusive;
       row.reasons.emplace_back(
@@ -183,9 +226,7 @@ class LawCheck {
             ? *at
             : open_row({}, proof.obstacle.empty() ? trouble_ : proof.obstacle));
     const std::optional<report::Defect> symbolic = counterexample(row);
-    row.entry =
-        fmt::format("{}.{} ({} law{}{})", classfile::java_name(proof.of.owner), proof.of.member(),
-                    name_of(proof.of.law), proof.detail.empty() ? "" : ", ", proof.detail);
+    row.entry = row_name(proof);
     row.unreached.clear();
     if (proof.has_parts && row.verdict <= Verdict::within_bounds)
       row.reasons.emplace_back(
@@ -210,11 +251,7 @@ class LawCheck {
       row.induction.reset();
       return;
     } else if (symbolic) {
-      d.label = report::Label::unreached_state;
-      d.label_reason = "no calls were found that build these objects";
-      d.call.erase(0, d.call.find('('));
-      d.call.insert(0, "the law ");
-      d.decisions.clear();
+      call_it_a_law(d);
     } else {
       return;
     }
@@ -236,9 +273,7 @@ class LawCheck {
     for (const auto& [n, at] : defects_) {
       report::Defect& d = all_.defects[at];
       report::MethodCheck& row = all_.methods[n];
-      d.is_warning = d.is_known ||
-                     (settings_.failing && !settings_.failing->contains(
-                                               d.label.value_or(report::Label::unreached_state)));
+      d.is_warning = is_excused(d);
       row.verdict = d.is_warning ? Verdict::inconclusive : Verdict::violation;
       if (d.is_known) row.verdict = Verdict::safe;
       if (d.is_warning)
@@ -270,6 +305,7 @@ class LawCheck {
   const Collection collection_;
   const task::Clock::time_point begin_ = task::Clock::now();
   std::vector<programs::LawProof> proofs_{};
+  const std::set<std::string>* baseline_ = nullptr;
   std::string trouble_{};
   report::CheckFindings explored_{}, all_{};
   std::vector<report::ScanFinding> by_calls_{};

@@ -17,6 +17,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "hunter.hpp"
+#include "interim.hpp"
 #include "laws.hpp"
 #include "rounds.hpp"
 #include "string_corpus.hpp"
@@ -76,6 +77,7 @@ class Scan {
        cluster::Job* job)
       : settings_(settings),
         collection_(project),
+        interim_(project, settings),
         groups_(groups_of(project, settings)),
         hunter_(project, settings, groups_, collection_, ends),
         search_(job, threads_for(settings, job),
@@ -157,6 +159,7 @@ class Scan {
 
   [[nodiscard]] bool is_taken(const Method& m) const {
     if (m.law != nullptr && !takes_law(m)) return false;
+    if ((m.unreached == 0 || factor_ > 1) && settings_.proved.contains(m.entry)) return false;
     if ((is_concrete() && m.numbers == Numbers::none) ||
         (round().input == Input::prefixed && !m.prefix))
       return false;
@@ -281,6 +284,8 @@ class Scan {
                    is_concrete() ? *turn.work / methods.size() / kConcreteShares : *turn.work + 1);
     if (search.work == 0) return {};
     Found found = search_(search, turn.deadline);
+    for (std::size_t n = 0; n < std::min(found.goals.size(), methods.size()); ++n)
+      interim_.add(found.goals[n].failures, methods[n]->entry, methods[n]->law);
     if (found.is_over_memory) is_over_memory_ = true;
     // A checkpoint finds a reply by its request, so that must not depend on the clock.
     if (found.is_final && (search.input == Input::built || search.input == Input::symbolic))
@@ -385,6 +390,7 @@ class Scan {
 
   const Settings& settings_;
   Collection collection_;
+  Interim interim_;
   std::deque<Group> groups_;
   Hunter hunter_;
   cluster::Calls<Search, Found> search_;

@@ -18,6 +18,12 @@ std::uint64_t ceiling_above(std::uint64_t limit) {
 Overshoot::Overshoot(Seconds timeout, std::uint64_t max_memory)
     : timeout_(timeout), max_memory_(max_memory) {}
 
+/// Compiling and lowering are not counted, and take minutes in a large project.
+Overshoot::Seconds Overshoot::time_for_work(std::uint64_t max_work) {
+  constexpr Seconds kForSetup{300}, kForMillion{30};
+  return kForSetup + kForMillion * (static_cast<double>(max_work) / 1e6);
+}
+
 /// A long or large run needs more time to gather its results and to free its states.
 Overshoot::Seconds Overshoot::grace() const {
   constexpr Seconds kLeast{2.5}, kForGigabyte{2};

@@ -22,6 +22,9 @@ class Overshoot {
   };
   enum class Action : std::uint8_t { none, cancel, end_for_time, end_for_memory };
 
+  /// Returns the time after which a run without a timeout has overshot this limit on work. Some code counts none.
+  static Seconds time_for_work(std::uint64_t max_work);
+
   /// A limit of 0 is none.
   Overshoot(Seconds timeout, std::uint64_t max_memory);
 

@@ -4,15 +4,14 @@
 #include <algorithm>
 #include <cinttypes>
 #include <cstdio>
-#include <cstdlib>
 #include <ctime>
 #include <system_error>
 #include <utility>
 
 #include <heapsum/task/task.hpp>
 
-#include "../exit_codes.hpp"
 #include "../interrupt.hpp"
+#include "../supervisor/supervisor.hpp"
 
 namespace heapsum::cli {
 
@@ -36,17 +35,20 @@ Overshoot::Seconds processor_time() {
   return Overshoot::Seconds(static_cast<double>(std::clock()) / CLOCKS_PER_SEC);
 }
 
-const char* overshot_limit(Overshoot::Action why) {
-  if (why == Overshoot::Action::end_for_memory) return "--max-memory";
-  return interrupting_signal() != 0 ? "the interrupt" : "--timeout";
+Overshoot::Seconds time_of(const task::Budget& budget) {
+  if (budget.timeout_seconds > 0 || !budget.max_work)
+    return Overshoot::Seconds(budget.timeout_seconds);
+  return Overshoot::time_for_work(*budget.max_work);
 }
 
 }  // namespace
 
 RunBudget::RunBudget(const task::Budget& given, const cluster::Job* job)
-    : timeout_seconds_(given.timeout_seconds), memory_(memory_of_rank(given, job)) {
-  // The end of one rank would lose the results of all.
-  if (kIsSanitized || (job != nullptr && job->ranks() > 1)) return;
+    : time_(time_of(given)),
+      is_time_of_work_(given.timeout_seconds <= 0),
+      memory_(memory_of_rank(given, job)) {
+  // Without a supervisor, as on ranks, a forced end would lose all results.
+  if (kIsSanitized || !is_supervised()) return;
   try {
     watchdog_ = std::thread([this] { watch(); });
   } catch (const std::system_error&) {  // there are no more threads; the ordinary limits remain
@@ -56,11 +58,6 @@ RunBudget::RunBudget(const task::Budget& given, const cluster::Job* job)
 void RunBudget::attach(task::Budget& budget) const {
   budget.cancel = &interrupted();
   budget.memory = &memory_;
-}
-
-void RunBudget::note_finding(const std::string& line) {
-  const std::scoped_lock lock(mutex_);
-  findings_ += "  " + line + "\n";
 }
 
 void RunBudget::end_watch() {
@@ -77,7 +74,7 @@ void RunBudget::end_watch() {
 /// This thread allocates nothing, because memory may have run out.
 void RunBudget::watch() {
   constexpr std::chrono::milliseconds kBetweenReadings{10};
-  Overshoot overshoot(Overshoot::Seconds(timeout_seconds_), memory_.bytes());
+  Overshoot overshoot(time_, memory_.bytes());
   task::Clock::time_point last = task::Clock::now();
   Overshoot::Seconds last_used = processor_time();
   std::unique_lock lock(mutex_);
@@ -90,21 +87,21 @@ void RunBudget::watch() {
                          .memory = resident_memory(),
                          .is_interrupted = interrupted()});
     if (action == Overshoot::Action::none) continue;
-    if (action != Overshoot::Action::cancel) end_process(action);
-    std::fputs("heapsum: warning: the run is past its --timeout, and is interrupted\n", stderr);
+    if (action != Overshoot::Action::cancel) end_worker(action);
+    std::fprintf(stderr, "heapsum: warning: the run is past %s, and is interrupted\n",
+                 is_time_of_work_ ? "the time that --max-work implies" : "its --timeout");
     cancel_run();
   }
 }
 
-/// Child processes, scratch folders and unfinished output files go away with the process.
-void RunBudget::end_process(Overshoot::Action why) const {
-  if (ftrylockfile(stdout) == 0) std::fflush(stdout);
-  std::fprintf(stderr,
-               "heapsum: error: the run did not stop at %s, and is ended without its reports\n%s",
-               overshot_limit(why), findings_.c_str());
-  if (paths_ > 0) std::fprintf(stderr, "  complete paths so far: %" PRIu64 "\n", paths_.load());
-  std::fputs("  hint: the result is inconclusive; use smaller bounds or a higher limit\n", stderr);
-  std::_Exit(interrupting_signal() != 0 ? kSignal + interrupting_signal() : kInconclusive);
+void RunBudget::end_worker(Overshoot::Action why) const {
+  const char* reason = "the run did not stop at --timeout";
+  if (is_time_of_work_) reason = "the run did not stop at --max-work in the time that it implies";
+  if (interrupting_signal() != 0) reason = "the run did not stop at the interrupt";
+  if (why == Overshoot::Action::end_for_memory) reason = "the run did not stop at --max-memory";
+  if (paths_ > 0)
+    std::fprintf(stderr, "heapsum: complete paths so far: %" PRIu64 "\n", paths_.load());
+  give_up(Fault::limit, reason);
 }
 
 }  // namespace heapsum::cli

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <memory>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -25,6 +26,7 @@
 #include "../outputs.hpp"
 #include "../page.hpp"
 #include "../progress.hpp"
+#include "../supervisor/interim.hpp"
 #include "../watch.hpp"
 
 namespace heapsum::cli {
@@ -111,8 +113,7 @@ class CheckProgress {
       const std::lock_guard lock(mutex_);
       line_.show(so_far);
     };
-    how.on_defect = [this, keep = how.on_defect](const report::Defect& d) {
-      if (keep) keep(d);
+    how.on_defect = [this](const report::Defect& d) {
       const std::lock_guard lock(mutex_);
       line_.note(announcement(d));
     };
@@ -132,11 +133,14 @@ std::vector<check::Again> assumptions_for(const programs::TargetList& list,
 
 }  // namespace
 
-check::Settings settings_within(RunBudget& budget, const options::Check& options) {
+check::Settings settings_within(const RunBudget& budget, const options::Check& options) {
   check::Settings how = options.how;
   budget.attach(how.how.budget);
   how.how.shares_choices = true;
-  how.on_defect = [&budget](const report::Defect& d) { budget.note_finding(announcement(d)); };
+  how.on_interim = [](const CheckFindings& found) { hand_over(found, Findings::interim); };
+  CheckFindings nothing;
+  nothing.file = options.what.program;
+  how.on_interim(nothing);
   return how;
 }
 
@@ -224,6 +228,8 @@ Result<CheckOutputs, std::string> open_with_baseline(const options::Check& optio
 /// Writes all outputs, and returns the exit code.
 int concluded(const CheckFindings& found, const programs::Targets& targets,
               const options::Check& options, const CheckOutputs& outputs) {
+  hand_over(found, Findings::whole);
+  note_writing();
   const CheckFindings findings = listed(found, options.labels);
   const bool are_written = write_reports(findings, targets, options, outputs.reports);
   const bool are_drawn = draw(findings, options.pictures);
@@ -299,10 +305,24 @@ int repeated(const options::Check& options, const std::function<int()>& once) {
   do {
     fmt::print(stderr, "heapsum: checking {}\n", options.what.program);
     once();
+    withdraw_findings();
     std::fflush(stdout);
     fmt::print(stderr, "heapsum: waiting for a change of {}\n", options.what.program);
   } while (watch.wait());
   return kSignal + interrupting_signal();
+}
+
+/// A page has neither the source nor tests, since the supervisor has not read the program.
+LastReports last_reports(const options::Check& options, const AbruptEnd& end) {
+  const auto found =
+      std::make_shared<const CheckFindings>(listed(check_findings_of(end), options.labels));
+  LastReports last{.fails_build =
+                       found->verdict == Verdict::violation && options.labels.new_baseline.empty()};
+  for (const options::ReportWish& wish : options.reports)
+    last.reports.push_back({wish.file, [found, &options, &wish](std::ostream& out) {
+                              write_report(*found, {}, options, wish, out);
+                            }});
+  return last;
 }
 
 int run_check(const options::Check& options, cluster::Job* job) {

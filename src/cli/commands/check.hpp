@@ -13,10 +13,12 @@
 
 #include "../budget/run_budget.hpp"
 #include "../outputs.hpp"
+#include "../supervisor/last_reports.hpp"
 
 namespace heapsum::cli {
 
 int run_check(const options::Check& options, cluster::Job* job);
+LastReports last_reports(const options::Check& options, const AbruptEnd& end);
 
 /// Returns a diagnostic if the options do not fit the kind of program, and otherwise an empty string.
 std::string unfit_program(const options::Check& options);
@@ -34,7 +36,7 @@ bool draw(const report::CheckFindings& f, const std::string& folder);
 /// Calls `once` and returns its exit code; with --watch, calls it after each change until a signal comes.
 int repeated(const options::Check& options, const std::function<int()>& once);
 
-/// Returns the settings of a check that obeys the budget and tells it each defect.
-check::Settings settings_within(RunBudget& budget, const options::Check& options);
+/// Returns the settings of a check that obeys the budget and hands each defect over. The outputs are open.
+check::Settings settings_within(const RunBudget& budget, const options::Check& options);
 
 }  // namespace heapsum::cli

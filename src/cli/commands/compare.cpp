@@ -94,6 +94,7 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   catch_interrupts();
   task::Budget of_all_rows = options.how.how.budget;
   of_all_rows.timeout_seconds = 0;  // each row has its own
+  of_all_rows.max_work.reset();
   RunBudget budget(of_all_rows, job);
   std::vector<programs::Target> targets;
   for (const programs::Wanted& wanted : programs_of(options)) {
@@ -114,7 +115,7 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
   const std::vector<Comparison> all = compare::measured(targets, how, job);
   for (const auto& to : opened.value())
-    if (!options.quiet || !to.is_printed_text())
+    if (!options.quiet || !is_printed_text(to))
       write(all, targets.front(), to.kind, to.out->stream());
   if (!finish_all(opened.value())) return kUsage;
   if (!options.plot.empty() && !plot(all.front(), options.plot)) return kUsage;

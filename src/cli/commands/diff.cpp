@@ -24,7 +24,7 @@ int report_diff(const auto& findings, const options::Diff& options,
   for (const auto& to : reports) {
     if (to.kind == options::Format::json)
       write_json(findings, to.out->stream());
-    else if (!options.quiet || !to.is_printed_text())
+    else if (!options.quiet || !is_printed_text(to))
       write_text(findings, to.out->stream());
   }
   const bool disagrees = findings.verdict == report::kDisagreement;
@@ -80,7 +80,9 @@ int run_diff(const options::Diff& options) {
   if (const std::string why = diff::complaint(options.how); !why.empty())
     return complain("heapsum: error: " + why, kUsage);
   diff::Settings how = options.how;
-  RunBudget budget(how.how.budget);
+  task::Budget of_run = how.how.budget;
+  if (options.series.count > 0) of_run.max_work.reset();  // each program has its own
+  RunBudget budget(of_run);
   budget.attach(how.how.budget);
   how.how.shares_choices = true;
   return options.series.count > 0 ? diff_series(options, how, budget)

@@ -19,8 +19,9 @@ class Callers {
  public:
   virtual ~Callers() = default;
 
-  /// Runs seeded calls of all methods in the sandbox, unless it has done so.
-  virtual void sample() = 0;
+  /// Runs seeded calls of all methods in the sandbox, unless it has done so. The calls of a method that is `proved` safe only test
+  /// that proof, and end once they have taken all its branches.
+  virtual void sample(const std::set<programs::Entry>& proved) = 0;
   /// Searches these methods for longer, and with the solver.
   virtual void search(const std::set<programs::Entry>& methods) = 0;
   [[nodiscard]] virtual const std::vector<ReachedBug>& bugs() const = 0;

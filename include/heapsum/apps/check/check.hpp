@@ -57,6 +57,9 @@ struct Settings {
       false;  // no option restricts the inputs, so a failure of any calls is a counterexample
   /// Only a new defect with one of these labels is a violation; unset: any defect is.
   std::optional<std::set<report::Label>> failing{};
+  /// Gets defects and their sources as the findings would have them if the check ended now. A later defect replaces an earlier
+  /// one of its kind and source location. One call at a time.
+  std::function<void(const report::CheckFindings&)> on_interim{};
 };
 
 /// What is wrong with the settings for one of the targets, ready to print; empty: nothing.

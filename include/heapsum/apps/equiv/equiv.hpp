@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -61,6 +62,8 @@ struct Settings {
       false;  // no option restricts the inputs, so seeded calls are part of that opinion
   bool needs_calls = false;       // a difference is inconclusive unless calls reach it
   task::Clock::duration spent{};  // of the timeout, before the first pair
+  /// Gets all methods with a difference so far, first when the versions are read. One call at a time.
+  std::function<void(const report::EquivFindings&)> on_interim{};
 };
 
 /// A difference in a Java method, as a test generator needs it.

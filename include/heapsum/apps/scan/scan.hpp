@@ -43,6 +43,9 @@ struct Settings {
   task::OnProgress on_progress{};
   std::function<void(const report::Defect&)> on_bug{};
   std::set<programs::Entry> methods{};  // to start in, if callers can; empty: all of the project
+  std::set<programs::Entry> proved{};   // safe, so calls go on only while branches are left
+  /// Gets new findings and their sources at once. A later one replaces an earlier one of its kind and source location.
+  std::function<void(const report::ScanFindings&)> on_interim{};
 };
 
 /// The timeout counts from `begin`.

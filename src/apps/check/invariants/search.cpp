@@ -116,6 +116,7 @@ struct Used {
 
 /// What is left of the budget that the user gives, for the next round; nothing: the time is over.
 std::optional<Settings> for_a_round(Settings settings, const Used& used) {
+  settings.on_interim = {};  // a defect only refutes a candidate
   settings.how.budget.spend(used.work);
   double& seconds = settings.how.budget.timeout_seconds;
   if (seconds <= 0) return settings;

@@ -13,11 +13,6 @@
 
 namespace heapsum::check {
 
-namespace {
-
-using report::Defect;
-using report::Label;
-
 programs::Entry entry_at(const Supply& supply, std::size_t method) {
   const programs::TargetList& list = supply.list();
   if (!list.is_ready && !list.project) return list.methods[method];
@@ -35,6 +30,11 @@ std::string failing_class(const report::Cause& cause) {
   return at == cause.stack.end() ? "" : at->owner;
 }
 
+namespace {
+
+using report::Defect;
+using report::Label;
+
 /// A failure that only a JVM has run has no expression.
 bool is_reached_by(const Defect& d, const Defect& bug) {
   if (title(d) != title(bug) || d.where.file != bug.where.file || d.where.line != bug.where.line)
@@ -46,18 +46,6 @@ bool is_reached_by(const Defect& d, const Defect& bug) {
 
 bool is_unreached(const Defect& d) {
   return d.label.value_or(Label::unreached_state) == Label::unreached_state;
-}
-
-void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked) {
-  for (CheckedMethod& m : checked)
-    for (Defect& d : m.defects)
-      for (const ReachedBug& bug : callers.bugs())
-        if (d.label != Label::bug && is_reached_by(d, bug.defect)) {
-          d.label = Label::bug;
-          d.label_reason = "calls reach it";
-          d.not_made.clear();
-          d.made_by = bug.defect.made_by;
-        }
 }
 
 void add_failure(CheckedMethod& to, Defect bug) {
@@ -120,6 +108,18 @@ bool has_no_callees(const programs::TargetList& list, const programs::Entry& ent
 
 }  // namespace
 
+void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked) {
+  for (CheckedMethod& m : checked)
+    for (Defect& d : m.defects)
+      for (const ReachedBug& bug : callers.bugs())
+        if (d.label != Label::bug && is_reached_by(d, bug.defect)) {
+          d.label = Label::bug;
+          d.label_reason = "calls reach it";
+          d.not_made.clear();
+          d.made_by = bug.defect.made_by;
+        }
+}
+
 bool are_calls_an_opinion(const Settings& settings) {
   return settings.callers != nullptr && settings.has_second_opinion && settings.admits_all_calls;
 }
@@ -163,7 +163,7 @@ void add_reached(const Supply& supply, const Settings& settings,
     return all;
   };
   if (!settings.calls && !suspects().empty()) {
-    settings.callers->sample();
+    settings.callers->sample({});
     settings.callers->search(suspects());
     label_reached(*settings.callers, checked);
   }

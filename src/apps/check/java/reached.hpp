@@ -10,6 +10,13 @@
 
 namespace heapsum::check {
 
+/// Returns the method as its callers name it.
+programs::Entry entry_at(const Supply& supply, std::size_t method);
+/// Returns the internal name of the innermost class of the user's in the stack; empty if there is none.
+std::string failing_class(const report::Cause& cause);
+/// Labels the defects as bugs that the calls so far have reached.
+void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked);
+
 /// Seeded calls are a second opinion.
 bool are_calls_an_opinion(const Settings& settings);
 /// Returns the bugs that count as counterexamples of the method.

@@ -81,8 +81,8 @@ CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline dea
       best.is_stopped = best.is_cut_short = best.is_late = true;
       return best;
     }
-    CheckedMethod now = once(target, how, deadline, beyond);
-    announce(target, now);
+    CheckedMethod now = once(at, target, how, deadline, beyond);
+    announce(at, target, now.defects);
     how.budget.spend(now.work);
     spent += now.work;
     if (how.budget.work()) now.work = spent;
@@ -94,8 +94,8 @@ CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline dea
   }
 }
 
-CheckedMethod Attempts::once(const programs::Target& target, task::Settings how, Deadline deadline,
-                             const Beyond& beyond) {
+CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, task::Settings how,
+                             Deadline deadline, const Beyond& beyond) {
   std::erase_if(how.limits.scope, [&](const auto& bound) {
     return bound.first != "*" &&
            std::ranges::count(target.program.classes, bound.first, &syntax::Class::name) == 0;
@@ -111,6 +111,8 @@ CheckedMethod Attempts::once(const programs::Target& target, task::Settings how,
   if (list.java)
     java.libraries = list.is_project() ? library_classes(*list.project, target)
                                        : library_classes(*list.java, target);
+  if (!beyond.opinion_on)
+    java.on_confirmed = [&](const auto& defects) { announce(at, target, defects); };
   CheckedMethod checked;
   try {
     checked = check_method(task, java, beyond, reporter_);
@@ -148,10 +150,12 @@ std::shared_ptr<jvm::Machine> Attempts::machine_of(const programs::Target& targe
   return other_;
 }
 
-void Attempts::announce(const programs::Target& target, const CheckedMethod& found) {
-  if (!settings_.on_defect || found.defects.empty()) return;
+void Attempts::announce(std::size_t at, const programs::Target& target,
+                        const std::vector<report::Defect>& found) {
+  interim_.add(at, target, found);
+  if (!settings_.on_defect || found.empty()) return;
   CheckedMethod shown;
-  shown.defects = found.defects;
+  shown.defects = found;
   if (targets_.list().project) relocate(*targets_.list().project, target, shown);
   const std::lock_guard lock(mutex_);
   for (const report::Defect& d : shown.defects)

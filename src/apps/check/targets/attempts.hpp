@@ -12,6 +12,7 @@
 #include <heapsum/apps/check/check.hpp>
 
 #include "../method.hpp"
+#include "interim.hpp"
 #include "supply.hpp"
 
 namespace heapsum::check {
@@ -34,12 +35,14 @@ class Attempts {
   CheckedMethod attempt(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
   /// The deadline has passed, or the check was interrupted or has failed.
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
-  /// Passes the new defects to Settings::on_defect.
-  void announce(const programs::Target& target, const CheckedMethod& found);
+  /// Passes the new defects of a method to Settings::on_defect and Settings::on_interim.
+  void announce(std::size_t at, const programs::Target& target,
+                const std::vector<report::Defect>& found);
+  [[nodiscard]] Interim& interim() { return interim_; }
 
  private:
-  CheckedMethod once(const programs::Target& target, task::Settings how, task::Deadline deadline,
-                     const Beyond& beyond);
+  CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
+                     task::Deadline deadline, const Beyond& beyond);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
   std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
 
@@ -48,6 +51,7 @@ class Attempts {
   task::Reporter& reporter_;
   task::Deadline end_;
   Java java_;
+  Interim interim_{targets_.list(), settings_};
   std::mutex mutex_;                     // for what follows
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM

@@ -54,7 +54,8 @@ CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
     shown.max_memory_bytes = how.budget.max_memory_bytes;
   }
   const std::vector<programs::Target>& outlines = targets_.outlines().methods;
-  here_.announce(at < outlines.size() ? outlines[at] : programs::Target{}, reply.checked);
+  here_.announce(at, at < outlines.size() ? outlines[at] : programs::Target{},
+                 reply.checked.defects);
   return std::move(reply.checked);
 }
 

@@ -7,6 +7,7 @@
 
 #include "java/second_opinion.hpp"
 #include "ledger/ledger.hpp"
+#include "reinterpreted.hpp"
 
 namespace heapsum::equiv {
 
@@ -23,7 +24,7 @@ class Outward {
 
   Rows all(const Settings& settings) && {
     compare_methods();
-    find_reinterpreted();
+    for (const auto& [n, row] : rows_) reinterpreted_.learn_from(subjects_[n], row);
     std::vector<Row> of_classes = compare_calls();
     if (wants_second_opinion(settings)) test_lockstep_proofs();
     Rows all;
@@ -96,29 +97,13 @@ class Outward {
       if (found[n].is_refuted) rows_[topics[n].subject] = std::move(found[n]);
   }
 
-  /// An edited constructor leaves other values in private fields, so equal fields may mean different things.
-  void find_reinterpreted() {
-    for (const auto& [n, row] : rows_)
-      for (const PrivateState& state : row.states)
-        if (!state.shows_in.empty() &&
-            (subjects_[n].method->name == "<init>" || !state.of_input.contains(state.shows_in)))
-          reinterpreted_.insert(state.shows_in);
-  }
-
-  /// Returns the class whose private fields may explain the difference; empty if there is none.
-  [[nodiscard]] std::string explaining(const PrivateState& state) const {
-    if (reinterpreted_.contains(state.shows_in)) return state.shows_in;
-    const auto of = std::ranges::find_first_of(state.of_input, reinterpreted_);
-    return of == state.of_input.end() ? "" : *of;
-  }
-
   /// Takes back a difference that needs calls. Returns the sequences that may show it, or that build the receivers which the row lacks.
   std::vector<CallsWish> calls_for(const Subject& subject, Row& row) const {
     std::vector<std::string> classes = subject.receivers;
     CallsWish::Part part = CallsWish::Part::ending_in_method;
-    if (const std::string of = row.states.empty() ? "" : explaining(row.states.back());
-        !of.empty()) {
-      if (reinterpreted_.contains(row.states.back().shows_in)) part = CallsWish::Part::with_method;
+    if (const std::string of = reinterpreted_.explaining(row); !of.empty()) {
+      if (reinterpreted_.classes.contains(row.states.back().shows_in))
+        part = CallsWish::Part::with_method;
       if (classes.empty()) classes = {of};
       row.method.verdict = EquivVerdict::inconclusive;
       row.add_reason(
@@ -134,7 +119,7 @@ class Outward {
                        classes.empty() ? EquivVerdict::inconclusive : EquivVerdict::within_bounds);
       if (row.usage.lack != task::Lack::nothing) return {};
     }
-    std::vector<CallsWish> all(classes.size(), {{}, part, *subject.method, reinterpreted_});
+    std::vector<CallsWish> all(classes.size(), {{}, part, *subject.method, reinterpreted_.classes});
     for (std::size_t n = 0; n < all.size(); ++n) all[n].of = classes[n];
     return all;
   }
@@ -160,7 +145,7 @@ class Outward {
   void add_calls(Row& row, Row calls) const {
     if (row.method.verdict == EquivVerdict::different) return;
     if (calls.error) row.error = calls.error;
-    if (!calls.states.empty() && explaining(calls.states.back()).empty()) {
+    if (!calls.states.empty() && reinterpreted_.explaining(calls).empty()) {
       calls.method.entry = row.method.entry;
       calls.method.where = row.method.where;
       row.method = std::move(calls.method);
@@ -180,14 +165,14 @@ class Outward {
   Versions& versions_;
   const std::vector<Subject>& subjects_;
   Comparisons& comparisons_;
-  std::map<std::size_t, Row> rows_{};      // by subject
-  std::set<std::string> reinterpreted_{};  // classes
+  std::map<std::size_t, Row> rows_{};  // by subject
+  Reinterpreted reinterpreted_{};
 };
 
 }  // namespace
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job) {
-  return Outward(versions, *comparisons(versions, settings, job)).all(settings);
+Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job, OnRow on_row) {
+  return Outward(versions, *comparisons(versions, settings, job, std::move(on_row))).all(settings);
 }
 
 }  // namespace heapsum::equiv

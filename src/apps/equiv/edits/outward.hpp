@@ -14,6 +14,6 @@ struct Rows {
   std::vector<Counterexample> counterexamples{};
 };
 
-Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job);
+Rows rows_of(Versions& versions, const Settings& settings, cluster::Job* job, OnRow on_row);
 
 }  // namespace heapsum::equiv

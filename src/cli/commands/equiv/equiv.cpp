@@ -2,6 +2,7 @@
 #include "equiv.hpp"
 
 #include <map>
+#include <memory>
 #include <utility>
 
 #include <fmt/format.h>
@@ -18,6 +19,7 @@
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
+#include "../../supervisor/interim.hpp"
 
 namespace heapsum::cli {
 
@@ -122,11 +124,10 @@ report::EquivFindings with_repository_paths(report::EquivFindings f) {
 }
 
 void write_findings(const report::EquivFindings& f, const options::Equiv& options,
-                    const OpenReport<EquivFormat>& to) {
-  std::ostream& out = to.out->stream();
+                    const options::Report<EquivFormat>& to, std::ostream& out) {
   switch (to.kind) {
     case EquivFormat::text:
-      if (options.quiet && to.is_printed_text()) return;
+      if (options.quiet && is_printed_text(to)) return;
       return write_text(f, {.color = in_color(options.color, to.file), .verbose = options.verbose},
                         out);
     case EquivFormat::json: return write_json(f, out);
@@ -145,6 +146,16 @@ int code_of(report::EquivVerdict verdict) {
 
 }  // namespace
 
+LastReports last_reports(const options::Equiv& options, const AbruptEnd& end) {
+  const auto found = std::make_shared<const report::EquivFindings>(equiv_findings_of(end));
+  LastReports last{.fails_build = code_of(found->verdict) == kFound};
+  for (const auto& to : all_reports(options))
+    last.reports.push_back({to.file, [found, &options, to](std::ostream& out) {
+                              write_findings(*found, options, to, out);
+                            }});
+  return last;
+}
+
 int run_equiv(const options::Equiv& options, cluster::Job* job) {
   catch_interrupts();
   const auto reports = open_reports(options, {options.what.before.program, options.what.after});
@@ -160,17 +171,26 @@ int run_equiv(const options::Equiv& options, cluster::Job* job) {
   Progress progress(options.progress, task::Clock::now(), "");
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  const auto pass_on = [&](const report::EquivFindings& found, Findings kind) {
+    // Only reading the versions shows whether a report would replace one of their files.
+    const auto is_writable = [](const auto& to) { return to.out->failure().empty(); };
+    if (std::ranges::all_of(reports.value(), is_writable)) hand_over(found, kind);
+  };
+  how.on_interim = [&](const report::EquivFindings& found) { pass_on(found, Findings::interim); };
   auto compared = equiv::compared(what, how, job);
   budget.end_watch();
   progress.erase();
   if (!compared)
     return complain(compared.error().message, compared.error().is_usage ? kUsage : kBadInput);
   equiv::Comparison found = std::move(compared).value();
+  pass_on(found.findings, Findings::whole);
   const bool has_page = std::ranges::any_of(
       reports.value(), [](const auto& to) { return to.kind == EquivFormat::html; });
   const bool needs_tests = (has_page || !options.tests.empty()) && interrupting_signal() == 0;
   const bool has_tests = !needs_tests || try_writing([&] { return add_tests(found, options); });
-  for (const auto& to : reports.value()) write_findings(found.findings, options, to);
+  note_writing();
+  for (const auto& to : reports.value())
+    write_findings(found.findings, options, to, to.out->stream());
   const int code = code_of(found.findings.verdict);
   return (finish_all(reports.value()) && has_tests) || code == kFound ? code : kUsage;
 }

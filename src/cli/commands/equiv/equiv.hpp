@@ -4,9 +4,12 @@
 
 #include <heapsum/options/equiv.hpp>
 
+#include "../../supervisor/last_reports.hpp"
+
 namespace heapsum::cli {
 
 /// Returns the exit code.
 int run_equiv(const options::Equiv& options, cluster::Job* job);
+LastReports last_reports(const options::Equiv& options, const AbruptEnd& end);
 
 }  // namespace heapsum::cli

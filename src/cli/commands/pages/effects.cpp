@@ -45,7 +45,7 @@ int run_effects(const options::Effects& options) {
   budget.end_watch();
   progress.erase();
   for (const auto& to : opened.value())
-    if (!options.quiet || !to.is_printed_text()) write(findings, to.kind, to.out->stream());
+    if (!options.quiet || !is_printed_text(to)) write(findings, to.kind, to.out->stream());
   if (!finish_all(opened.value())) return kUsage;
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }

@@ -21,6 +21,7 @@
 #include "../../outputs.hpp"
 #include "../../page.hpp"
 #include "../../progress.hpp"
+#include "../../supervisor/interim.hpp"
 #include "../check.hpp"
 
 namespace heapsum::cli {
@@ -71,9 +72,12 @@ bool write_views(programs::Targets targets, const options::View& options,
                  cluster::Job* job) {
   std::optional<report::CheckFindings> found;
   const auto findings = [&]() -> const report::CheckFindings& {
-    if (!found) found = findings_of(targets, options, how, "verdicts: ", job);
+    if (found) return *found;
+    found = findings_of(targets, options, how, "verdicts: ", job);
+    hand_over(*found, Findings::whole);
     return *found;
   };
+  note_writing();
   for (std::size_t i = 0; i < outputs.size(); ++i) {
     Output& out = *outputs[i];
     if (options.reports[i].kind == options::ReportKind::html) {

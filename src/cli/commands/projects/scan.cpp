@@ -2,6 +2,7 @@
 #include "scan.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include <fmt/format.h>
@@ -15,6 +16,7 @@
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
+#include "../../supervisor/interim.hpp"
 
 namespace heapsum::cli {
 
@@ -27,26 +29,26 @@ report::ScanFindings scan_with_progress(const programs::Project& project, scan::
                                         cluster::Job* job, RunBudget& budget) {
   budget.attach(how.budget);
   Progress progress(when, begin, "");
-  if (progress.is_on())
+  if (progress.is_on()) {
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
-  how.on_bug = [&](const report::Defect& d) {
-    const std::string found =
-        fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry);
-    budget.note_finding(found);
-    if (progress.is_on()) progress.note(found);
-  };
+    how.on_bug = [&](const report::Defect& d) {
+      progress.note(fmt::format("found: {}: {} in {}", report::shown(d.where), title(d), d.entry));
+    };
+  }
+  how.on_interim = [](const report::ScanFindings& found) { hand_over(found, Findings::interim); };
+  how.on_interim({.file = project.wanted().program});
   return scan::scanned(project, how, begin, job);
 }
 
 void write_scan_report(const report::ScanFindings& found, const options::Scan& options,
-                       const OpenReport<ScanFormat>& to) {
+                       const options::Report<ScanFormat>& to, std::ostream& out) {
   const report::ScanStyle style{options.labels.shown, in_color(options.color, to.file),
                                 options.verbose};
-  if (options.quiet && to.is_printed_text()) return;
+  if (options.quiet && is_printed_text(to)) return;
   switch (to.kind) {
-    case ScanFormat::text: return report::write_text(found, style, to.out->stream());
-    case ScanFormat::json: return report::write_json(found, style, to.out->stream());
-    case ScanFormat::sarif: return report::write_sarif(found, style, to.out->stream());
+    case ScanFormat::text: return report::write_text(found, style, out);
+    case ScanFormat::json: return report::write_json(found, style, out);
+    case ScanFormat::sarif: return report::write_sarif(found, style, out);
   }
 }
 
@@ -91,6 +93,16 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
 
 }  // namespace
 
+LastReports last_reports(const options::Scan& options, const AbruptEnd& end) {
+  const auto found = std::make_shared<const report::ScanFindings>(scan_findings_of(end));
+  LastReports last{.fails_build = scan_exit_code(*found, options) == kFound};
+  for (const auto& to : all_reports(options))
+    last.reports.push_back({to.file, [found, &options, to](std::ostream& out) {
+                              write_scan_report(*found, options, to, out);
+                            }});
+  return last;
+}
+
 int run_scan(const options::Scan& options, cluster::Job* job) {
   const task::Clock::time_point begin = task::Clock::now();
   catch_interrupts();
@@ -132,7 +144,9 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
     found.trouble = std::move(why);
     code = std::max(code, kInconclusive);
   }
-  for (const OpenReport<ScanFormat>& to : reports.value()) write_scan_report(found, options, to);
+  hand_over(found, Findings::whole);
+  note_writing();
+  for (const auto& to : reports.value()) write_scan_report(found, options, to, to.out->stream());
   const bool has_reports = finish_all(reports.value());
   const auto write_tests = [&] {
     return scan::write_tests(*project.value(), found, options.tests, options.junit);

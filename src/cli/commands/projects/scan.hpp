@@ -4,8 +4,11 @@
 
 #include <heapsum/options/options.hpp>
 
+#include "../../supervisor/last_reports.hpp"
+
 namespace heapsum::cli {
 
 int run_scan(const options::Scan& options, cluster::Job* job);
+LastReports last_reports(const options::Scan& options, const AbruptEnd& end);
 
 }  // namespace heapsum::cli

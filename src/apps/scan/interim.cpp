@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "interim.hpp"
+
+#include <utility>
+
+#include "laws.hpp"
+
+namespace heapsum::scan {
+
+void Interim::add(const std::vector<Failed>& failures, const programs::Entry& entry,
+                  const programs::LawCase* law) {
+  // Only all methods of a class together say whether it promises the alias law.
+  if (!settings_.on_interim || (law != nullptr && law->law == programs::Law::alias)) return;
+  const std::lock_guard lock(mutex_);
+  for (Failed failed : failures) {
+    if (law != nullptr) locate(failed.defect, *law);
+    const bool needs_particular_values = failed.needs_particular_values;
+    if (const report::Defect* kept = collection_.add(std::move(failed), entry))
+      pass_on({.defect = *kept, .needs_particular_values = needs_particular_values});
+  }
+}
+
+void Interim::pass_on(report::ScanFinding finding) {
+  const report::PlaceInSource where = finding.defect.where;
+  auto& alike = alike_[{where.file, 0, title(finding.defect), where.stable_text()}];
+  alike.insert_or_assign(where.line, std::move(finding));
+  std::vector<report::Defect*> defects;
+  defects.reserve(alike.size());
+  for (auto& [line, one] : alike) defects.push_back(&one.defect);
+  collection_.mark_known(defects, settings_.baseline);
+  report::ScanFindings found{.sources = check::sources_in(project_, {where.file})};
+  for (auto& [line, one] : alike) {
+    one.is_known = one.defect.is_known;
+    one.group = one.defect.fingerprint;
+    found.findings.push_back(one);
+  }
+  settings_.on_interim(found);
+}
+
+}  // namespace heapsum::scan
