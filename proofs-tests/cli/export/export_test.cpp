@@ -133,7 +133,7 @@ void expect_answers(const std::string& source, const std::string& question,
 }
 
 TEST(SmtExport, DefinesEachNameUnlessItIsLargeAndItsFirstLinesSaySo) {
-  const std::string small = heapsum({"run", kUnion, "--format", "smt2", "--k", "2"}).out;
+  const std::string small = heapsum({"run", kUnion, "--format", "smt2", "--k", "1"}).out;
   EXPECT_EQ(small.find("(declare-fun Sets.union/"), std::string::npos);
   const std::string large = heapsum({"run", kUnion, "--format", "smt2", "--k", "4"}).out;
   EXPECT_NE(large.find("(declare-fun Sets.union/"), std::string::npos);

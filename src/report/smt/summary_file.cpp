@@ -6,7 +6,7 @@
 namespace heapsum::report::smt {
 namespace {
 
-constexpr std::size_t kMostDefinedBytes = 100'000;
+constexpr std::size_t kMostDefinedBytes = 50'000;
 constexpr std::string_view kVersionLine = "; heapsum summary, format version 1\n";
 constexpr std::string_view kAboutAssertions =
     "; This summary is large, so assertions define some of its names.\n"
