@@ -97,6 +97,7 @@ TEST(JsonGraph, CompletesTheConditionOfADefect) {
 TEST(SmtExport, HasAVersionAndTheSameBytesOnTwoThreads) {
   const std::string text = heapsum({"run", kUnion, "--format", "smt2"}).out;
   EXPECT_TRUE(text.starts_with("; heapsum summary, format version 1\n"));
+  EXPECT_NE(lines_of(text).at(1).find("(reset-assertions)"), std::string::npos);
   EXPECT_EQ(text, heapsum({"run", kUnion, "--format", "smt2", "-j", "2"}).out);
 }
 

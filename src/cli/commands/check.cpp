@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <memory>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/invariants.hpp>
+#include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/read_files.hpp>
 #include <heapsum/base/text_file.hpp>
@@ -24,6 +26,7 @@
 #include "../outputs.hpp"
 #include "../page.hpp"
 #include "../progress.hpp"
+#include "../supervisor/interim.hpp"
 #include "../watch.hpp"
 
 namespace heapsum::cli {
@@ -45,7 +48,7 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
     case options::ReportKind::sarif: return report::write_sarif(f, out);
     case options::ReportKind::junit_xml: return report::write_junit_xml(f, out);
     case options::ReportKind::html: {
-      const std::vector<report::PageTest> tests = tests_of_defects(targets, f, options.how);
+      const auto tests = testgen::tests_of_counterexamples(targets, f.defects);
       report::Page page(out, f.file, sources_of(targets));
       page.add(f, tests);
       return page.end();
@@ -110,8 +113,7 @@ class CheckProgress {
       const std::lock_guard lock(mutex_);
       line_.show(so_far);
     };
-    how.on_defect = [this, keep = how.on_defect](const report::Defect& d) {
-      if (keep) keep(d);
+    how.on_defect = [this](const report::Defect& d) {
       const std::lock_guard lock(mutex_);
       line_.note(announcement(d));
     };
@@ -131,11 +133,14 @@ std::vector<check::Again> assumptions_for(const programs::TargetList& list,
 
 }  // namespace
 
-check::Settings settings_within(RunBudget& budget, const options::Check& options) {
+check::Settings settings_within(const RunBudget& budget, const options::Check& options) {
   check::Settings how = options.how;
   budget.attach(how.how.budget);
   how.how.shares_choices = true;
-  how.on_defect = [&budget](const report::Defect& d) { budget.note_finding(announcement(d)); };
+  how.on_interim = [](const CheckFindings& found) { hand_over(found, Findings::interim); };
+  CheckFindings nothing;
+  nothing.file = options.what.program;
+  how.on_interim(nothing);
   return how;
 }
 
@@ -223,6 +228,8 @@ Result<CheckOutputs, std::string> open_with_baseline(const options::Check& optio
 /// Writes all outputs, and returns the exit code.
 int concluded(const CheckFindings& found, const programs::Targets& targets,
               const options::Check& options, const CheckOutputs& outputs) {
+  hand_over(found, Findings::whole);
+  note_writing();
   const CheckFindings findings = listed(found, options.labels);
   const bool are_written = write_reports(findings, targets, options, outputs.reports);
   const bool are_drawn = draw(findings, options.pictures);
@@ -270,8 +277,7 @@ int checked(const options::Check& options, cluster::Job* job) {
   auto read = is_at_once ? programs::all_targets(list.value(), what, seconds)
                          : programs::Targets{.java = list.value().java};
   if (!read) return complain(read.error(), kBadInput);
-  programs::Targets targets = std::move(read).value();
-  if (has_page(options)) targets.took += time_for_tests(options.how);
+  const programs::Targets targets = std::move(read).value();
   if (const std::string why = check::complaint(targets, options.how); !why.empty())
     return complain(why, kUsage);
   const auto outputs = open_with_baseline(options);
@@ -286,9 +292,7 @@ int checked(const options::Check& options, cluster::Job* job) {
                                 : findings_in_turn(list.value(), options, how, job);
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();
-  options::Check limited = options;  // the tests on a page need an exploration
-  budget.attach(limited.how.how.budget);
-  return concluded(found.value(), targets, limited, outputs.value());
+  return concluded(found.value(), targets, options, outputs.value());
 }
 
 }  // namespace
@@ -301,10 +305,24 @@ int repeated(const options::Check& options, const std::function<int()>& once) {
   do {
     fmt::print(stderr, "heapsum: checking {}\n", options.what.program);
     once();
+    withdraw_findings();
     std::fflush(stdout);
     fmt::print(stderr, "heapsum: waiting for a change of {}\n", options.what.program);
   } while (watch.wait());
   return kSignal + interrupting_signal();
+}
+
+/// A page has neither the source nor tests, since the supervisor has not read the program.
+LastReports last_reports(const options::Check& options, const AbruptEnd& end) {
+  const auto found =
+      std::make_shared<const CheckFindings>(listed(check_findings_of(end), options.labels));
+  LastReports last{.fails_build =
+                       found->verdict == Verdict::violation && options.labels.new_baseline.empty()};
+  for (const options::ReportWish& wish : options.reports)
+    last.reports.push_back({wish.file, [found, &options, &wish](std::ostream& out) {
+                              write_report(*found, {}, options, wish, out);
+                            }});
+  return last;
 }
 
 int run_check(const options::Check& options, cluster::Job* job) {

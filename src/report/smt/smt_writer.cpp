@@ -202,8 +202,10 @@ class SmtWriter final : PendingPath, public Writer {
 
  private:
   void open(const Head& head) override {
-    file_ << "; heapsum summary, format version 1\n(set-info :smt-lib-version 2.6)\n"
-             "(set-option :produce-models true)\n"
+    file_ << "; heapsum summary, format version 1\n"
+             "; Assertions define some names. Separate queries with (push) and (pop): "
+             "(reset-assertions) would make their answers wrong.\n"
+             "(set-info :smt-lib-version 2.6)\n(set-option :produce-models true)\n"
           << signature_.heap
           << fmt::format("\n; entry {}\n; options {}\n", signature_.entry,
                          text_of(to_json(head.options)))

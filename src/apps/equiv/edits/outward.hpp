@@ -16,6 +16,7 @@ struct Rows {
   std::vector<TestByCalls> tests_by_calls{};
 };
 
-Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job);
+Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job,
+             OnRow on_row);
 
 }  // namespace heapsum::equiv

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/check.hpp>
+#include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/programs/project.hpp>
@@ -20,6 +21,7 @@
 #include "../../outputs.hpp"
 #include "../../page.hpp"
 #include "../../progress.hpp"
+#include "../../supervisor/interim.hpp"
 #include "../check.hpp"
 
 namespace heapsum::cli {
@@ -70,9 +72,12 @@ bool write_views(programs::Targets targets, const options::View& options,
                  cluster::Job* job) {
   std::optional<report::CheckFindings> found;
   const auto findings = [&]() -> const report::CheckFindings& {
-    if (!found) found = findings_of(targets, options, how, "verdicts: ", job);
+    if (found) return *found;
+    found = findings_of(targets, options, how, "verdicts: ", job);
+    hand_over(*found, Findings::whole);
     return *found;
   };
+  note_writing();
   for (std::size_t i = 0; i < outputs.size(); ++i) {
     Output& out = *outputs[i];
     if (options.reports[i].kind == options::ReportKind::html) {
@@ -80,9 +85,9 @@ bool write_views(programs::Targets targets, const options::View& options,
       task::Settings of_paths = how.how;
       const task::Clock::time_point begin = task::Clock::now();
       add_paths(targets, of_paths, options.progress, page);
-      targets.took += task::Clock::now() - begin + time_for_tests(how);
+      targets.took += task::Clock::now() - begin;
       if (!out.stream()) return out.finish();  // nobody would see the rest
-      page.add(findings(), tests_of_defects(targets, findings(), how));
+      page.add(findings(), testgen::tests_of_counterexamples(targets, findings().defects));
       page.end();
     } else {
       write_report(findings(), targets, options, options.reports[i], out.stream());
