@@ -9,8 +9,7 @@ namespace heapsum::scan {
 
 void Interim::add(const std::vector<Failed>& failures, const programs::Entry& entry,
                   const programs::LawCase* law) {
-  // Only all methods of a class together say whether it promises the alias law.
-  if (!settings_.on_interim || (law != nullptr && law->law == programs::Law::alias)) return;
+  if (!settings_.on_interim) return;
   const std::lock_guard lock(mutex_);
   for (Failed failed : failures) {
     if (law != nullptr) locate(failed.defect, *law);
