@@ -125,7 +125,7 @@ class Tired : public guard::Oracle {
 /// What the solver leaves open is open, and never a disagreement.
 TEST(Bisimulation, AnUnknownIsNoDisagreement) {
   std::uint64_t open = 0;
-  for (const std::string& example : sample_of(example_programs())) {
+  for (const std::string& example : example_programs()) {
     const syntax::Program program = loaded(text_of(example));
     for (const auto policy : {semantics::PolicyName::lazier, semantics::PolicyName::summary}) {
       const Bounds bounds{.k = quick_k(example), .unwind = 3, .scope = {}};
@@ -145,7 +145,7 @@ TEST(Bisimulation, AnUnknownIsNoDisagreement) {
       open += result.open;
     }
   }
-  EXPECT_GT(open, sampled(10U));
+  EXPECT_GT(open, 10U);
 }
 
 constexpr std::uint64_t kMostSteps = 20'000;  // of the left machine

@@ -44,7 +44,8 @@ class AbruptEnd : public CopiedCases {
 TEST_F(AbruptEnd, OfACheckKeepsItsDefectInEveryReport) {
   for (const auto& [signal, reason] :
        {std::pair("KILL", "was ended by signal 9"), {"ABRT", "crashed with signal 6"}}) {
-    kill_worker("check tangle.javalite" + kEndless + kReports, "found: ", 10, signal);
+    kill_worker(fmt::format("check tangle.javalite{}{}", kEndless, kReports), "found: ", 10,
+                signal);
     const json report = valid("check.schema.json");
     EXPECT_EQ(report["verdict"], "violation");
     EXPECT_EQ(report["defects"].at(0)["kind"], "division by zero");
@@ -60,7 +61,8 @@ TEST_F(AbruptEnd, OfACheckKeepsItsDefectInEveryReport) {
 
 TEST_F(AbruptEnd, BeforeAFindingReplacesTheReportsAndIsInconclusiveOrOurBug) {
   for (const std::string command : {"check", "view -o page.html"}) {
-    const std::string line = command + " tangle.javalite --entry Node.count" + kEndless + kReports;
+    const std::string line =
+        fmt::format("{} tangle.javalite --entry Node.count{}{}", command, kEndless, kReports);
     kill_worker(line, "paths", 5);
     EXPECT_EQ(valid("check.schema.json")["verdict"], "inconclusive");
     EXPECT_TRUE(sarif_results().empty());

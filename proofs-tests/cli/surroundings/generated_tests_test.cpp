@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Generated tests replace nothing that a user wrote, nor each other. Those of a page show its counterexamples.
+#include <fmt/format.h>
+
 #include "../view/page_parts.hpp"
 #include "cases.hpp"
 #include "java/java_tests.hpp"
@@ -25,7 +27,8 @@ class GeneratedTests : public CopiedCases {
 TEST_F(GeneratedTests, AreReplacedUntilSomebodyEditsThem) {
   for (const std::string program : {"Fare.java", "tangle.javalite"}) {
     const std::string testgen = "bounded testgen " + program + " --no-run -q -o out";
-    expect("rm -rf out; " + testgen + " && sed -i 's|/ riders|% riders|; s|(6 /|(7 /|' " + program,
+    expect(fmt::format("rm -rf out; {} && sed -i 's|/ riders|% riders|; s|(6 /|(7 /|' {}", testgen,
+                       program),
            0);
     expect(testgen + " && test -z \"$(find out -name '*.old')\"", 0);
     expect("echo mine | tee -a out/*; cp -rT out before; " + testgen, 1,

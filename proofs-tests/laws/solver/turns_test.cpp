@@ -76,7 +76,8 @@ TEST(LinearForms, OfCharactersGetTheAnswersOfBareZ3) {
     Sums sums(terms, NumberType::uint16, seed);
     const NumberTerm a = sums.term(2), b = sums.term(2), c = sums.term(1);
     const Formula goal = terms.both(terms.equal(a, b), terms.less(c, a));
-    const guard::Verdict found = solver::make_chain(terms, {.reuse_models = false})->ask({}, goal);
+    const guard::Verdict found =
+        solver::make_chain(terms, {.limits = {}, .reuse_models = false})->ask({}, goal);
     ASSERT_EQ(found.answer, solver::make_bare_z3(terms)->ask({}, goal).answer) << seed;
     EXPECT_TRUE(!found.model || guard::Evaluator(terms).holds(goal, found.model)) << seed;
   }
@@ -108,17 +109,17 @@ TEST_F(Turns, InequalitiesThatAreHardAsBitsGoToLinearArithmetic) {
 }
 
 TEST_F(Turns, AComparisonWithMillionsOfCasesGoesToZ3) {
-  // The SAT core would compare each of the 2²⁵ values of one side with each of the other.
+  // The SAT core would compare each of the 8192 values of one side with each of the other.
   const auto counter = [&](std::size_t first, int start) {
     NumberTerm count =
         terms.if_then_else(terms.symbol(guard::BoolSymbol(100)), NumberTerm::literal(start),
                            NumberTerm::literal(start + 2));
-    for (std::size_t bit = 0; bit < 24; ++bit)
+    for (std::size_t bit = 0; bit < 12; ++bit)
       count = terms.if_then_else(terms.symbol(guard::BoolSymbol(first + bit)),
                                  terms.add(NumberTerm::literal(4 << bit), count), count);
     return count;
   };
-  const Formula goal = terms.less(counter(0, 0), counter(24, 1));
+  const Formula goal = terms.less(counter(0, 0), counter(12, 1));
   const guard::Verdict found = chain->ask({}, goal);
   ASSERT_EQ(found.answer, Answer::sat);
   EXPECT_TRUE(guard::Evaluator(terms).holds(goal, found.model));

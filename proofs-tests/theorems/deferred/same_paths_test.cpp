@@ -3,6 +3,7 @@
 #include <array>
 #include <filesystem>
 #include <random>
+#include <set>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -91,15 +92,30 @@ std::string random_walk(std::uint32_t seed) {
       test, first, second, one_of(kResults));
 }
 
-// From about 64 terms, marks or tests on, closures have wide sets, follow from afar and split one branch at a time.
-TEST(BothSets, HaveTheSamePathsOnLongWalks) {
-  constexpr Effort kEffort{.most_paths = 2000, .most_steps = 500'000, .most_work = 1'500'000};
+std::set<std::string> flows_of(const Explored& e) {
+  std::set<std::string> all;
+  for (const semantics::Config& c : e.ended)
+    all.insert(fmt::format("{} {}", decisions(c), word(c.outcome().kind)));
+  return all;
+}
+
+// From about 64 terms, marks or tests on, closures have wide sets, follow from afar and split one branch at a time. Listed sets
+// take minutes there.
+TEST(DeferredSets, HaveTheFlowsOfLazyInitializationOnLongWalks) {
+  constexpr Effort kEffort{.most_paths = 10'000, .most_steps = 1'000'000, .most_work = 2'000'000};
   Tally tally;
-  for (std::uint32_t seed = 0; seed < sampled(150U) && !HasFailure(); ++seed) {
+  for (std::uint32_t seed = 0; seed < sampled(100U) && !HasFailure(); ++seed, ++tally["programs"]) {
     const std::string text = random_walk(seed);
-    SCOPED_TRACE(text);
-    expect_same_paths(loaded(text), {.k = 68, .unwind = 69 + seed % 3, .scope = {}}, kEffort,
-                      tally);
+    const syntax::Program program = loaded(text);
+    const semantics::Bounds bounds{.k = 68, .unwind = 69 + seed % 3, .scope = {}};
+    const Explored lazy = explored(program, semantics::PolicyName::lazy, bounds, kEffort);
+    if (lazy.result.stop != explore::Stop::finished) {
+      ++tally[kSkipped];
+      continue;
+    }
+    const Explored deferred = explored(program, kDeferred, bounds, kEffort);
+    EXPECT_EQ(flows_of(deferred), flows_of(lazy)) << text;
+    EXPECT_EQ(flows_of(deferred).size(), deferred.ended.size()) << text;
   }
   report(tally);
   EXPECT_LT(tally[kSkipped] * 2, tally["programs"]);

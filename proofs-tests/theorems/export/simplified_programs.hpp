@@ -49,7 +49,8 @@ class SimplifiedProgram {
   }
 
   std::string test() {
-    const std::string type = one_of({"N", "N", "int", "int", "bool"}), left = value(type);
+    const std::string type = one_of({"N", "N", "int", "int", "bool"});
+    std::string left = value(type);
     if (type == "bool") return left;
     const std::string word =
         type == "N" ? one_of({"=", "=", "!="}) : one_of({"=", "!=", "<", ">="});

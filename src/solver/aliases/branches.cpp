@@ -33,8 +33,7 @@ Why Branches::list(const Split& split, std::vector<Branch>& branches) const {
 }
 
 std::optional<Branch> Branches::first(const Split& split) const {
-  if (split.kind == Split::Kind::depth && overflow_.deepest_if_fresh(split.term) >= split.from)
-    return split.term;
+  if (split.kind == Split::Kind::depth && can_be_deep(split.term, split)) return split.term;
   if (split.kind != Split::Kind::read_over_write || split.last != kAtEntry) return std::nullopt;
   const auto is_written = [&](const Closure& c) {
     return c[c.find(split.term)].has.intersects(ws_.bases(split.from));
@@ -64,7 +63,7 @@ Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) co
   Why why = 0;
   for (TermId y = 0; y <= split.term; ++y) {
     if (!ws_.kinds.overlap(ws_.view.terms[y].kinds, ws_.view.terms[split.term].kinds)) continue;
-    if (split.from > 0 && overflow_.deepest_if_fresh(y) < split.from) continue;
+    if (!can_be_deep(y, split)) continue;
     if (!c_.is_representative(y)) {
       why |= ws_.why[y].link;
     } else if (y == split.term || !c_.are_apart(y, split.term, why)) {
@@ -72,6 +71,11 @@ Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) co
     }
   }
   return why;
+}
+
+/// A split for a scope asks for no depth, and then none has been computed.
+bool Branches::can_be_deep(TermId y, const Split& split) const {
+  return split.from == 0 || overflow_.deepest_if_fresh(y) >= split.from;
 }
 
 bool Branches::is_liked(const Split& split, Branch branch) const {

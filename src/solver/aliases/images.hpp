@@ -54,7 +54,7 @@ class Images {
   [[nodiscard]] Formula condition(std::uint32_t test) const;
   [[nodiscard]] Split split_of(std::uint32_t code) const;
 
-  guard::Substitution::Image replace(guard::NodeRef symbol);
+  guard::Substitution::Image replace(guard::NodeRef n);
   void note_basis(guard::NodeRef n);
   Basis& basis(guard::NodeRef n);
   [[nodiscard]] Reading read(const guard::Symbol& symbol) const;

@@ -46,31 +46,32 @@ class Pages {
   }
   /// Makes room for so many items. No item moves, so a search may do this, and need not take it back.
   void reserve(std::uint32_t count) {
-    while (pages_.size() * kSize < count) pages_.push_back(Counted<Page>::make(account_, Items{}));
+    while (pages_.size() * kSize < count) pages_.push_back(Counted<Page>::make(account_));
   }
   [[nodiscard]] const Account& account() const { return account_; }
 
  private:
   static constexpr std::uint32_t kSize = 16;
-  using Items = std::array<T, kSize>;
   struct Page {
-    Page(Account to, const Items& content) : account(std::move(to)), items(content) {
-      if (account) *account += sizeof(Page);
-    }
+    explicit Page(Account to) : account(std::move(to)) { charge(); }
+    Page(Account to, const Page& like) : account(std::move(to)), items(like.items) { charge(); }
     Page(const Page&) = delete;
     Page& operator=(const Page&) = delete;
     ~Page() {
       if (account) *account -= sizeof(Page);
     }
+    void charge() const {
+      if (account) *account += sizeof(Page);
+    }
 
     Account account;
     std::uint32_t is_edited = 0;  // by the running search
-    Items items;
+    std::array<T, kSize> items{};
   };
 
   [[gnu::noinline]] void make_private(Counted<Page>& page) {
     ws_.work += kSize / 4;
-    page = Counted<Page>::make(account_, page->items);
+    page = Counted<Page>::make(account_, *page);
   }
 
   Workspace& ws_;

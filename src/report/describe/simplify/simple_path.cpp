@@ -118,6 +118,7 @@ NameId SimplePath::name_in_input(guard::TermId t, const semantics::deferred::Exp
 
 void SimplePath::name_objects(semantics::deferred::Expansion& shown) {
   std::vector<NameId> objects;
+  objects.reserve(shown.terms.size());
   for (const guard::TermId t : shown.terms) objects.push_back(name_in_input(t, shown, objects));
   for (std::size_t i = 0; i < objects.size(); ++i)
     shown.state.heap.put_name(Location::input(i), path(objects[i]));
