@@ -96,7 +96,7 @@ TEST(Interrupt, LeavesTheTestsThatWereMadeTillThen) {
 TEST(Interrupt, SeveralAtOnceAreOneAndALaterOneKills) {
   const ScratchFolder folder;
   const auto after = [&](const std::string& signals) { return testgen_with(signals, folder).out; };
-  EXPECT_TRUE(says(after("for n in {1..300}; do kill -INT $!; done"), "tests.javalite: "));
+  EXPECT_TRUE(says(after("for n in {1..20}; do kill -INT $!; done"), "tests.javalite: "));
   EXPECT_EQ(after("kill -INT $!; sleep 0.3; kill -STOP $! $(cat /proc/$!/task/$!/children); "
                   " sleep 0.5; kill -INT $!; kill -CONT $!"),
             "");

@@ -9,7 +9,7 @@
 
 #include "linear_form.hpp"
 
-namespace heapsum::turns_test {
+namespace heapsum::stage_turns_test {
 namespace {
 
 using guard::Answer;
@@ -83,7 +83,7 @@ TEST(LinearForms, OfCharactersGetTheAnswersOfBareZ3) {
   }
 }
 
-struct Turns : ::testing::Test {
+struct StageTurns : ::testing::Test {
   guard::Terms terms;
   std::unique_ptr<solver::Solver> chain = solver::make_chain(
       terms, {.limits = {.effort = 10'000, .deadline = {}}, .reuse_models = false});
@@ -91,7 +91,7 @@ struct Turns : ::testing::Test {
   NumberTerm character(std::size_t i) { return terms.symbol(NumberSymbol(i), NumberType::uint16); }
 };
 
-TEST_F(Turns, OppositeDifferencesCancelWithoutASearch) {
+TEST_F(StageTurns, OppositeDifferencesCancelWithoutASearch) {
   const NumberTerm a = character(0), b = character(1);
   const NumberTerm sum = terms.add(terms.subtract(a, b), terms.subtract(b, a));
   EXPECT_EQ(chain->ask({}, !terms.equal(sum, NumberTerm::literal(0))).answer, Answer::unsat);
@@ -99,7 +99,7 @@ TEST_F(Turns, OppositeDifferencesCancelWithoutASearch) {
   EXPECT_EQ(chain->stats().of_parts.integers + chain->stats().of_parts.z3 + chain->stats().z3, 0U);
 }
 
-TEST_F(Turns, InequalitiesThatAreHardAsBitsGoToLinearArithmetic) {
+TEST_F(StageTurns, InequalitiesThatAreHardAsBitsGoToLinearArithmetic) {
   const NumberTerm a = character(0), b = character(1), c = character(2), d = character(3);
   const Formula goal = terms.both(terms.less(terms.subtract(a, b), terms.subtract(c, d)),
                                   terms.less(terms.add(c, b), terms.add(a, d)));
@@ -108,7 +108,7 @@ TEST_F(Turns, InequalitiesThatAreHardAsBitsGoToLinearArithmetic) {
   EXPECT_LT(chain->stats().counted_work, 20'000U);
 }
 
-TEST_F(Turns, AComparisonWithMillionsOfCasesGoesToZ3) {
+TEST_F(StageTurns, AComparisonWithMillionsOfCasesGoesToZ3) {
   // The SAT core would compare each of the 8192 values of one side with each of the other.
   const auto counter = [&](std::size_t first, int start) {
     NumberTerm count =
@@ -128,4 +128,4 @@ TEST_F(Turns, AComparisonWithMillionsOfCasesGoesToZ3) {
 }
 
 }  // namespace
-}  // namespace heapsum::turns_test
+}  // namespace heapsum::stage_turns_test
