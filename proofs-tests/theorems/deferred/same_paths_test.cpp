@@ -70,7 +70,8 @@ TEST(DeferredSets, ALoopAroundACycleTakesWorkInProportionToItsIterations) {
             explore::Stop::finished);
 }
 
-/// A walk that tests one field and writes some, and then tests what it has left in the first node.
+/// A walk that tests one field and writes some, and then tests what it has left in the first node. Another walk comes first and
+/// makes the trace long. It has no aliases, so it costs lazy initialization little.
 std::string random_walk(std::uint32_t seed) {
   constexpr std::array kTests{"(not (n $ seen))", "((n $ key) > 0)",      "((n $ key) != v)",
                               "((n $ key) < v)",  "((n $ other) = null)", "((n $ other) != this)",
@@ -85,10 +86,12 @@ std::string random_walk(std::uint32_t seed) {
   const auto one_of = [&](const auto& all) { return all[random() % all.size()]; };
   const char *test = one_of(kTests), *first = one_of(kWrites), *second = one_of(kWrites);
   return fmt::format(
-      "(((class N ([N next] [N other] [int key] [bool seen]) ((int m [int v]"
-      " (var N n := this in (var int i := 0 in (begin"
-      " (while ((n != null) and {}) (begin {} {} (i := (i + 1)) (n := (n $ next))))"
-      " (if ((i > 64) and {}) 1 else 0)))))))) (N m))",
+      "(((class N ([N next] [N other] [int key] [bool seen] [P padding :unshared]) ((int m [int v]"
+      " (var P p := (this $ padding) in (var N n := this in (var int i := 0 in (begin"
+      " (while (i < 66) (begin (assume (p != null)) (assume ((p $ key) > 0))"
+      " (p $ key := 0) (p := (p $ next)) (i := (i + 1))))"
+      " (while (and (n != null) (i < 73) {}) (begin {} {} (i := (i + 1)) (n := (n $ next))))"
+      " (if {} 1 else 0)))))))) (class P ([int key] [P next :unshared]) ())) (N m))",
       test, first, second, one_of(kResults));
 }
 
@@ -99,15 +102,14 @@ std::set<std::string> flows_of(const Explored& e) {
   return all;
 }
 
-// From about 64 terms, marks or tests on, closures have wide sets, follow from afar and split one branch at a time. Listed sets
-// take minutes there.
+// From about 64 terms, marks or tests on, closures have wide sets, follow from afar and split one branch at a time.
 TEST(DeferredSets, HaveTheFlowsOfLazyInitializationOnLongWalks) {
   constexpr Effort kEffort{.most_paths = 10'000, .most_steps = 1'000'000, .most_work = 2'000'000};
   Tally tally;
   for (std::uint32_t seed = 0; seed < sampled(100U) && !HasFailure(); ++seed, ++tally["programs"]) {
     const std::string text = random_walk(seed);
     const syntax::Program program = loaded(text);
-    const semantics::Bounds bounds{.k = 68, .unwind = 69 + seed % 3, .scope = {}};
+    const semantics::Bounds bounds{.k = 80, .unwind = 80, .scope = {3 + seed % 3}};
     const Explored lazy = explored(program, semantics::PolicyName::lazy, bounds, kEffort);
     if (lazy.result.stop != explore::Stop::finished) {
       ++tally[kSkipped];
