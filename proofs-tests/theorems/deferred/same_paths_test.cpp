@@ -70,6 +70,20 @@ TEST(DeferredSets, ALoopAroundACycleTakesWorkInProportionToItsIterations) {
             explore::Stop::finished);
 }
 
+TEST(BothSets, AgreeThatUnsharedFieldsAreEqualExactlyWhereTheirHoldersAre) {
+  for (const char* test : {"(and ((this $ p) != null) ((a $ p) != null))",
+                           "(and ((this $ p) = (a $ p)) ((a $ p) != null))"}) {
+    SCOPED_TRACE(test);
+    Tally tally;
+    expect_same_paths(
+        loaded(fmt::format("(((class P () ()) (class N ([P p :unshared]) ((int m [N a]"
+                           " (if (and {} (a = this)) 1 else 0))))) (N m))",
+                           test)),
+        {.k = 2, .unwind = 2, .scope = {}}, kSmallEffort, tally);
+    EXPECT_EQ(tally[kSkipped], 0U);
+  }
+}
+
 /// A walk that tests one field and writes some, and then tests what it has left in the first node. Another walk comes first and
 /// makes the trace long. It has no aliases, so it costs lazy initialization little.
 std::string random_walk(std::uint32_t seed) {
