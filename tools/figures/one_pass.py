@@ -45,7 +45,8 @@ def sweep(file: Path, benches: list[Bench], repeats: int) -> Series:
     series, rivals = Series(), dict[Program, Run]()
     for size in [size for size in SIZES if size <= LONGEST_ARRAY or not has_arrays]:
         flags = f"--k {size}" + (f" --max-array-length {size}" if has_arrays else "")
-        series.runs.append(min((own.run(flags, "summary", own.bench.timeout) for _ in range(repeats)), key=lambda run: run.seconds))
+        runs = [own.run(flags, "summary", own.bench.timeout) for _ in range(repeats)]
+        series.runs.append(min(runs, key=lambda run: run.seconds))
         for other in others:
             if other not in rivals or not rivals[other].stopped:
                 rivals[other] = other.run(flags, "summary", other.bench.timeout)
@@ -69,7 +70,8 @@ def main() -> None:
         for file in options.files:
             series = sweep(file.resolve(), benches, options.runs)
             times = "".join(f"{('>' if run.stopped else '') + f'{run.seconds:.2f}':>7}" for run in series.runs)
-            print(f"{file.stem:20}{times:35}{series.runs[-1].megabytes:7}{series.growth():7.1f}{series.time:7.1f}{series.memory:7.1f}", flush=True)
+            ratios = f"{series.growth():7.1f}{series.time:7.1f}{series.memory:7.1f}"
+            print(f"{file.stem:20}{times:35}{series.runs[-1].megabytes:7}{ratios}", flush=True)
             differing += [file.stem] if series.has_other_paths else []
     if differing:
         sys.exit(f"one_pass: error: the binaries count different paths of {', '.join(differing)}")
