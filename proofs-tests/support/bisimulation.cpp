@@ -55,12 +55,12 @@ Walked walk(const syntax::Program& program, const semantics::Bounds& bounds, con
     enough = ++steps >= most_steps;
     left.step(c, forks);
   };
-  const auto is_out_of_work = [&](std::uint64_t pairs) {
+  explore::Budget budget{{.cancel = &enough}};
+  budget.is_out_of_work = [&](std::uint64_t pairs) {
     return effort.is_out_of_work(pairs, *left_solver) ||
            effort.is_out_of_work(pairs, *right_solver);
   };
-  w.result = bisim::check(program, std::move(lazy), std::move(summary),
-                          {.cancel = &enough, .is_out_of_work = is_out_of_work});
+  w.result = bisim::check(program, std::move(lazy), std::move(summary), budget);
   return w;
 }
 

@@ -41,11 +41,10 @@ Explored explored_by(const syntax::Program& program, Explorer policy,
   e.solver = {e.engine, e.engine->solver.get()};
   semantics::Machine& machine = e.engine->machine;
   std::atomic<bool> enough = false;
-  const explore::Budget budget{.max_paths = effort.most_paths,
-                               .cancel = &enough,
-                               .is_out_of_work = [&](std::uint64_t steps) {
-                                 return effort.is_out_of_work(steps, *e.solver);
-                               }};
+  explore::Budget budget{{.cancel = &enough}, effort.most_paths};
+  budget.is_out_of_work = [&](std::uint64_t steps) {
+    return effort.is_out_of_work(steps, *e.solver);
+  };
   const explore::Hooks hooks{
       [&](std::uint64_t, const semantics::Config& c) { e.ended.push_back(c); },
       [&](const explore::Result& so_far) {

@@ -103,8 +103,8 @@ class Search {
          std::uint64_t first_list)
       : body_(syntax::without_assumptions(whole)), invariant_(syntax::assumptions_alone(whole)) {
     paths_.solver = solver::make_chain(*paths_.terms, kSmallEffort.chain_options());
-    inner_ = {.is_out_of_work = [this](std::uint64_t) { return is_out_of_work(); }};
-    budget_ = {.max_paths = kSmallEffort.most_paths, .max_steps = kSmallEffort.most_steps};
+    inner_.is_out_of_work = [this](std::uint64_t) { return is_out_of_work(); };
+    budget_ = {{}, kSmallEffort.most_paths, kSmallEffort.most_steps};
     budget_.is_out_of_work = inner_.is_out_of_work;
     asking_ = std::make_unique<semantics::Machine>(invariant_, policy, bounds, *paths_.terms,
                                                    *paths_.solver);
@@ -341,7 +341,7 @@ std::optional<std::string> forks_again(const Program& program, PolicyName policy
   for (const Config& c : e.ended) {
     std::vector<Config> start, again;
     start.push_back(machine.start_again(c));
-    explore::explore(machine, std::move(start), {.max_paths = 10},
+    explore::explore(machine, std::move(start), {{}, 10},
                      {[&](std::uint64_t, const Config& ended) { again.push_back(ended); }, {}});
     if (std::ranges::any_of(again, &Config::is_unsure)) return ++tally[kSkipped], std::nullopt;
     if (again.size() != 1)

@@ -32,7 +32,7 @@ constexpr unsigned kEffort = 100;
 class Walker {
  public:
   Walker(const syntax::Program& program, PolicyName policy, const semantics::Bounds& bounds)
-      : solver_(solver::make_chain(terms, {.limits = {.effort = kEffort, .deadline = {}}})),
+      : solver_(solver::make_chain(terms, {.limits = {.effort = kEffort}})),
         machine(program, policy, bounds, terms, *solver_) {
     if (policy == PolicyName::concrete) {
       waiting.push_back(machine.start(semantics::default_input_heap(program)));
@@ -192,9 +192,9 @@ TEST(Search, CountsEachStepOfAStretch) {
 
 TEST(Search, IsStoppedWhereItWouldBeBySingleSteps) {
   const std::string endless = "(begin (while true (i := (i + 1))) i)";
-  EXPECT_EQ(searched(endless, {.max_steps = 100}).steps, 128U);
-  EXPECT_EQ(searched(endless, {.max_steps = 64}).steps, 64U);
-  EXPECT_EQ(searched(endless, {.max_steps = 100'001}).steps, 100'032U);
+  EXPECT_EQ(searched(endless, {{}, {}, 100}).steps, 128U);
+  EXPECT_EQ(searched(endless, {{}, {}, 64}).steps, 64U);
+  EXPECT_EQ(searched(endless, {{}, {}, 100'001}).steps, 100'032U);
 }
 
 TEST(History, KeepsForcedDecisionsThatAreAskedFor) {

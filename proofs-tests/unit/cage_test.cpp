@@ -37,7 +37,7 @@ cage::RunEnd caged(const cage::Scratch& folder, const std::string& line,
                               .readable = {"/bin/bash", "/usr/bin"},
                               .folder = folder.path(),
                               .limits = limits};
-  return cage::run_program(command, {.latest = Clock::now() + at_most});
+  return cage::run_program(command, {.deadline = Clock::now() + at_most});
 }
 
 class Cage : public ::testing::Test {
@@ -176,10 +176,10 @@ TEST_F(Cage, WithoutWallsLimitsRemain) {
                         .readable = {},
                         .folder = folder_.path(),
                         .walls = cage::Walls::open};
-  const cage::RunEnd end = cage::run_program(command, {.latest = Clock::now() + 60s});
+  const cage::RunEnd end = cage::run_program(command, {.deadline = Clock::now() + 60s});
   EXPECT_NE(end.output.find("usr"), std::string::npos);
   command.words.back() = "exec sleep 100";
-  EXPECT_EQ(cage::run_program(command, {.latest = Clock::now() + 300ms}).ending, Ending::late);
+  EXPECT_EQ(cage::run_program(command, {.deadline = Clock::now() + 300ms}).ending, Ending::late);
 }
 
 /// The powers of this process are inherited while an object of it lives.
@@ -221,7 +221,7 @@ TEST_F(Cage, RootHasNoPowersWithinWallsOrWithout) {
         .readable = {"/bin/bash", "/proc"},
         .folder = folder_.path(),
         .walls = walls};
-    const cage::RunEnd end = cage::run_program(command, {.latest = Clock::now() + 20s});
+    const cage::RunEnd end = cage::run_program(command, {.deadline = Clock::now() + 20s});
     const std::vector<std::uint64_t> powers = powers_in(end.output);
     ASSERT_EQ(powers.size(), 5U) << end.output;
     for (const std::uint64_t set : powers) EXPECT_EQ(set & ~kReads, 0U) << std::hex << set;
@@ -232,7 +232,7 @@ TEST_F(Cage, RootHasNoPowersWithinWallsOrWithout) {
 TEST(CageStart, WhatIsNotThereCannotBeStarted) {
   const cage::Scratch folder = made();
   const cage::Command command{.words = {"/nowhere"}, .readable = {}, .folder = folder.path()};
-  EXPECT_EQ(cage::run_program(command, {.latest = Clock::now() + 10s}).code, 127);
+  EXPECT_EQ(cage::run_program(command, {.deadline = Clock::now() + 10s}).code, 127);
 }
 
 /// What the thread that asked for it does afterwards is nothing to a program.
@@ -246,11 +246,12 @@ TEST_F(Cage, ACompanionOutlivesTheThreadThatStartedIt) {
     companion = std::move(cage::Companion::start(command, folder_.path() + "/errors")).value();
   }).join();
   for (const std::string number : {"17", "4"}) {
-    const auto answer = companion->ask(number + " hello\n", number, {.latest = Clock::now() + 10s});
+    const auto answer =
+        companion->ask(number + " hello\n", number, {.deadline = Clock::now() + 10s});
     ASSERT_TRUE(answer.has_value()) << number;
     EXPECT_EQ(*answer, "hello");
   }
-  EXPECT_FALSE(companion->ask("5 no\n", "6", {.latest = Clock::now() + 10s}).has_value());
+  EXPECT_FALSE(companion->ask("5 no\n", "6", {.deadline = Clock::now() + 10s}).has_value());
 }
 
 TEST_F(Cage, ACompanionThatEndsIsNoticed) {
@@ -259,7 +260,7 @@ TEST_F(Cage, ACompanionThatEndsIsNoticed) {
                               .folder = folder_.path()};
   const auto companion =
       std::move(cage::Companion::start(command, folder_.path() + "/errors")).value();
-  EXPECT_FALSE(companion->ask("a\n", "1", {.latest = Clock::now() + 10s}).has_value());
+  EXPECT_FALSE(companion->ask("a\n", "1", {.deadline = Clock::now() + 10s}).has_value());
   const cage::RunEnd end = companion->end();
   EXPECT_EQ(end.ending, Ending::ended);
   EXPECT_EQ(end.code, 9);

@@ -80,7 +80,7 @@ std::variant<Judgement, Error> check(const Request& request) try {
   check::Settings limited;
   limited.how = std::move(how).value();
   const MemoryLimit memory(task::memory_of(limited.how.budget));
-  limited.how.budget.memory = &memory;
+  limited.how.budget.of_run.memory = &memory;
   limited.how.shares_choices = true;
   limited.how.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::automatic;
   if (std::string why = check::complaint(targets.value(), limited); !why.empty())

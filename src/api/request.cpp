@@ -48,7 +48,7 @@ Result<task::Settings, Error> settings(const Request& request) {
   how.budget.max_paths = request.max_paths;
   how.budget.max_memory_bytes = request.max_memory_bytes;
   how.budget.max_work = request.max_work;
-  how.budget.cancel = request.cancel;
+  how.budget.of_run.cancel = request.cancel;
   return how;
 }
 

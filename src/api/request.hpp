@@ -30,7 +30,7 @@ std::variant<Answer, Error> with_task(const Request& request, const auto& answer
   if (!target) return Error{Error::Kind::program, target.error()};
   task::Settings limited = std::move(how).value();
   const MemoryLimit memory(task::memory_of(limited.budget));
-  limited.budget.memory = &memory;
+  limited.budget.of_run.memory = &memory;
   limited.shares_choices = true;
   limited.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::automatic;
   const auto task = task::task_of(target.value(), limited);

@@ -33,9 +33,11 @@ bool has_equals_of_object(classfile::Hierarchy& hierarchy, const std::string& of
 }  // namespace
 
 Facts::Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds,
-             const std::string& entry, const IsOver& is_over)
-    : parts_(std::make_unique<Parts>(path, seeds, entry, is_over)) {
-  if (is_over()) parts_ = std::make_unique<Parts>(path, std::vector<std::string>(), entry, is_over);
+             const std::string& entry, const Budget& budget)
+    : parts_(std::make_unique<Parts>(path, seeds, entry, budget)),
+      has_given_up_(budget.is_expired()) {
+  if (has_given_up_)
+    parts_ = std::make_unique<Parts>(path, std::vector<std::string>(), entry, budget);
 }
 
 Facts::~Facts() = default;

@@ -10,8 +10,8 @@ namespace heapsum::assumptions {
 
 struct Facts::Parts {
   Parts(classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
-        const IsOver& is_over)
-      : code(path, seeds, entry), escape(code, is_over), statics(code, escape) {}
+        const Budget& budget)
+      : code(path, seeds, entry), escape(code, budget), statics(code, escape) {}
 
   FieldPlace place(const FieldName& name) {
     return {&code.hierarchy().find(name.owner), name.field};

@@ -130,12 +130,8 @@ class Walk {
     if (on_progress_) on_progress_(result_);
     if (budget_.is_out_of_work && budget_.is_out_of_work(result_.pairs))
       result_.stop = explore::Stop::max_work;
-    if (budget_.cancel != nullptr && budget_.cancel->load())
-      result_.stop = explore::Stop::interrupted;
-    if (budget_.deadline && std::chrono::steady_clock::now() >= *budget_.deadline)
-      result_.stop = explore::Stop::timeout;
-    if (budget_.memory != nullptr && budget_.memory->is_passed())
-      result_.stop = explore::Stop::memory;
+    if (const Limit limit = budget_.reached(); limit != Limit::none)
+      result_.stop = explore::stop_at(limit);
     return result_.stop == explore::Stop::finished;
   }
 

@@ -91,8 +91,8 @@ std::optional<std::string> read_exactly(int from, std::size_t size) {
 
 More read_more(int from, std::string& into, const Patience& patience) {
   while (true) {
-    if (patience.cancel != nullptr && *patience.cancel) return More::cancelled;
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(patience.latest - Clock::now());
+    if (patience.is_cancelled()) return More::cancelled;
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(patience.end() - Clock::now());
     if (left.count() <= 0) return More::late;
     pollfd waiting{from, POLLIN, 0};
     const int ready = poll(&waiting, 1, static_cast<int>(std::min(left, kLook).count()));

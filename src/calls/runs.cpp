@@ -16,10 +16,6 @@ using jvm::Seen;
 // A result with two equally likely values passes so many further runs once in a thousand times.
 constexpr int kFurtherRuns = 10;
 
-bool is_over(const cage::Patience& patience) {
-  return cage::Clock::now() >= patience.latest || (patience.cancel != nullptr && *patience.cancel);
-}
-
 bool is_object(const Seen& seen) {
   return seen.kind == Seen::kObject || seen.kind == Seen::kText || seen.kind == Seen::kString ||
          seen.kind == Seen::kArray;
@@ -50,7 +46,7 @@ std::optional<std::string> literal_of(const Seen& seen) {
 Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience) {
   fuzzer_.reset(place_.class_path, class_);
   Runs runs(all.size());
-  for (std::size_t n = 0; n < all.size() && !is_over(patience); ++n)
+  for (std::size_t n = 0; n < all.size() && !patience.is_expired(); ++n)
     runs[n] = fuzzer_.repeat(all[n].driver.classes, goal_of(all[n].entry), patience);
   return runs;
 }
@@ -65,12 +61,11 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
     for (const std::size_t n : order) {
       std::optional<jvm::TestRun>& run = runs[n];
       if (!run) continue;
-      const auto again =
-          is_over(patience) ? std::nullopt
-                            : other_.repeat(all[n].driver.classes, goal_of(all[n].entry), patience);
+      const auto again = patience.is_expired() ? std::nullopt
+                                               : other_.repeat(all[n].driver.classes,
+                                                               goal_of(all[n].entry), patience);
       // When the time is short, two runs have to do.
-      if (pass > 0 && !again &&
-          is_over({patience.latest - std::chrono::seconds(1), patience.cancel}))
+      if (pass > 0 && !again && patience.extended(-std::chrono::seconds(1)).is_expired())
         return runs;
       run = in_common(*std::move(run), again);
     }

@@ -49,15 +49,13 @@ void explore_driver(const task::Task& task, const programs::Driver& driver, cons
 Solved solved(const programs::Drivers& drivers, const programs::Driver& driver,
               const SolverWish& wish) {
   task::Settings how{.limits = task::with_length({.k = 2}, kLength),
-                     .budget = {.cancel = wish.patience.cancel, .max_work = wish.work}};
+                     .budget = {.of_run = wish.patience, .max_work = wish.work}};
   how.limits.symbolic_null = how.limits.symbolic_alias = false;
   Solved found;
   try {
     const auto target = drivers.target(driver);
     task::Task task = task::task_of(*target, how).value();
-    task.deadline.reset();
-    if (wish.patience.latest != cage::Clock::time_point::max())
-      task.deadline = wish.patience.latest;
+    task.deadline = wish.patience.deadline;
     task.bounds.stack = std::min(task.bounds.stack, kDeepestStack);
     task.bounds.forced_rounds = std::min(task.bounds.forced_rounds, kMostIterations);
     task.effort = kEffortOfQuery;

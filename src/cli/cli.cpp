@@ -85,7 +85,7 @@ int dispatch(const options::Command& command, cluster::Job* job) {
 int run_command(options::Command command, cluster::Job* job) {
   std::visit(
       [](auto& o) {
-        if constexpr (requires { o.what.cancel; }) o.what.cancel = &interrupted();
+        if constexpr (requires { o.what.budget.cancel; }) o.what.budget.cancel = &interrupted();
       },
       command);
   const int code = dispatch(command, job);

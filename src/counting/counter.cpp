@@ -36,7 +36,7 @@ const Statistics& Counter::statistics() const { return work_->statistics(); }
 Count Counter::Work::count(const guard::Terms& terms, const std::vector<guard::Formula>& conjuncts,
                            const Unknowns& unknowns, const Effort& limit) {
   forget_much();
-  meter_ = Meter(limit.steps, limit.is_over);
+  meter_ = Meter(limit.steps, limit.budget);
   const Count result = whole(translated(terms, conjuncts, unknowns), 0);
   ++statistics_.asked;
   if (!result.is_exact()) ++statistics_.not_exact;

@@ -38,7 +38,7 @@ void run(const syntax::Program& program, const semantics::InputHeap& input,
   start.push_back(machine.start(input));
   Hooks hooks;
   hooks.on_path = [&](std::uint64_t, const semantics::Config& c) { watchers.ended(terms, c); };
-  explore(machine, std::move(start), {.max_steps = most_steps}, hooks);
+  explore(machine, std::move(start), {{}, {}, most_steps}, hooks);
 }
 
 std::vector<Active> active(const syntax::Program& program, const semantics::Config& c,

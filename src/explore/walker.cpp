@@ -125,10 +125,8 @@ cluster::Finish Walker::walk(const cluster::Unit& unit) {
 
 bool Walker::is_within_budget() {
   if (stop_ != Stop::finished) return false;
-  if (channel_.is_stopped() || (budget_.cancel != nullptr && budget_.cancel->load()))
-    stop_ = Stop::interrupted;
-  if (budget_.deadline && cluster::Clock::now() >= *budget_.deadline) stop_ = Stop::timeout;
-  if (budget_.memory != nullptr && budget_.memory->is_passed()) stop_ = Stop::memory;
+  stop_ = stop_at(budget_.reached());
+  if (stop_ == Stop::finished && channel_.is_stopped()) stop_ = Stop::interrupted;
   return stop_ == Stop::finished;
 }
 

@@ -37,10 +37,9 @@ Engine::Engine(Facts& facts, const Limits& limits, std::uint32_t rounds, Work& w
       program_(facts.program),
       limits_(limits),
       rounds_(rounds),
-      solver_(
-          solver::make_chain(terms_, {.limits = {kEffort, limits.cancel, limits.deadline, nullptr},
-                                      .has_free_indices = true})),
-      integers_(terms_, {kEffort, nullptr, {}, nullptr}),
+      solver_(solver::make_chain(terms_,
+                                 {.limits = {kEffort, limits.budget}, .has_free_indices = true})),
+      integers_(terms_, {kEffort}),
       // Clauses compute with long what the code computes with int.
       decisions_(terms_, *solver_, facts.primitives.loop_head ? &integers_ : nullptr),
       objects_(program_, terms_),
@@ -80,9 +79,7 @@ bool Engine::spend() {
   }
   --work_.steps;
   work_.hard -= more;
-  const bool is_over = limits_.deadline && std::chrono::steady_clock::now() >= *limits_.deadline;
-  if (is_over || (limits_.cancel != nullptr && *limits_.cancel))
-    give_up_for_good("the time is over");
+  if (limits_.budget.is_expired()) give_up_for_good("the time is over");
   return !why_not_;
 }
 

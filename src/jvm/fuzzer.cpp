@@ -196,7 +196,7 @@ Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
   for (const auto& [name, bytes] : driver)
     lines += fmt::format("class {} {}\n", name, hexadecimal(bytes, ""));
   const auto left =
-      std::chrono::duration_cast<std::chrono::milliseconds>(patience.latest - cage::Clock::now());
+      std::chrono::duration_cast<std::chrono::milliseconds>(patience.end() - cage::Clock::now());
   const auto reply =
       session_->ask(lines + request, std::min(left - kForLateReply, kLongestCampaign), patience);
   Fuzzed result = reply ? read_fuzzed(reply.value().text) : without_reply(reply.error());

@@ -37,10 +37,6 @@ std::string unforeseeable() {
   return fmt::format("{:016x}", number);
 }
 
-bool is_cancelled(const cage::Patience& patience) {
-  return patience.cancel != nullptr && *patience.cancel;
-}
-
 Ending absent(std::string why) { return {.kind = Ending::Kind::absent, .why = std::move(why)}; }
 
 std::string path_line(const std::string& part) { return "path " + hexadecimal(part, "%") + "\n"; }
@@ -116,8 +112,7 @@ Result<HelperSession::Reply, Ending> HelperSession::ask(const std::string& call,
   lines += fmt::format("{} {} {}\n", call, at_most.count(), number);
   cage::Companion& java = *process_->java;
   java.refused();  // what the JVM tried by itself
-  const auto latest = std::min(patience.latest, cage::Clock::now() + at_most + kToAnswer);
-  const auto answer = java.ask(lines, number, {latest, patience.cancel});
+  const auto answer = java.ask(lines, number, patience.within(at_most + kToAnswer));
   if (!answer) {
     Ending failure = unanswered(patience);
     end();
@@ -144,15 +139,14 @@ std::optional<Ending> HelperSession::start(const cage::Patience& patience) {
   if (auto failure = obstacle()) return failure;
   prepare();
   while (helper_.wait_for(kLookForCancel) == std::future_status::timeout) {
-    if (is_cancelled(patience)) return Ending{.kind = Ending::Kind::cancelled};
-    if (cage::Clock::now() >= patience.latest) return Ending{.kind = Ending::Kind::late};
+    if (patience.is_cancelled()) return Ending{.kind = Ending::Kind::cancelled};
+    if (patience.is_late()) return Ending{.kind = Ending::Kind::late};
   }
   if (!helper_.get()) return absent(helper_.get().error());
   auto launched = launch(helper_.get().value());
   if (!launched) return absent(launched.error());
   process_ = std::move(launched).value();
-  const auto latest = std::min(patience.latest, cage::Clock::now() + kStart);
-  if (process_->java->ask("", "0", {latest, patience.cancel})) return {};
+  if (process_->java->ask("", "0", patience.within(kStart))) return {};
   Ending end = unanswered(patience);
   std::ifstream errors(process_->path("errors"));
   std::string line;
@@ -196,10 +190,10 @@ Ending HelperSession::unanswered(const cage::Patience& patience) {
   const cage::RunEnd ended = process_->java->end();
   Ending end{
       .kind = Ending::Kind::ended, .why = cage::worded(ended), .refused = std::move(refused)};
-  if (is_cancelled(patience))
+  if (patience.is_cancelled())
     end.kind = Ending::Kind::cancelled;
   else if (ended.ending == cage::Ending::late)
-    end.kind = cage::Clock::now() >= patience.latest ? Ending::Kind::late : Ending::Kind::timed_out;
+    end.kind = patience.is_late() ? Ending::Kind::late : Ending::Kind::timed_out;
   return end;
 }
 

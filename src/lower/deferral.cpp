@@ -51,7 +51,7 @@ bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& rea
 }
 
 bool Deferral::is_deferred(const Job& job) {
-  if (demand_.cancel != nullptr && *demand_.cancel) return true;
+  if (demand_.budget.is_cancelled()) return true;
   if (!demand_.instructions || job.place.owner->is_made()) return false;
   if (computes_known_numbers(*job.place.owner)) return false;
   // No path asks for these bodies, but induction runs them.

@@ -153,7 +153,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.makes_stubs) world.fields.pass_over();
   if (start.makes_stubs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
-  if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
+  if (wish.bodies == Bodies::own) world.budget = demand.budget;
   world.compares_versions = wish.compares_versions;
   if (start.makes_stubs && !wish.compares_versions) world.kept.build_views();
   world.by_contract = start.by_contract;
@@ -222,17 +222,16 @@ bool has_objects(classfile::ClassPath& classes, const std::string& internal_name
 }
 
 std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,
-                                              const assumptions::IsOver& is_over) {
+                                              const Budget& budget) {
   std::vector<std::string> seeds{parts(start.entry).of};
   for (const std::string& invariant : start.assumed) seeds.push_back(parts(invariant).of);
   seeds.insert(seeds.end(), start.beside.begin(), start.beside.end());
-  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method, is_over);
+  return std::make_shared<assumptions::Facts>(classes, seeds, parts(start.entry).method, budget);
 }
 
 Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Start start,
                                               const Demand& demand) {
-  const auto facts =
-      start.facts == nullptr ? facts_for(classes, start, [] { return false; }) : nullptr;
+  const auto facts = start.facts == nullptr ? facts_for(classes, start, {}) : nullptr;
   if (facts) start.facts = facts.get();
   auto whole = lowered(classes, start, demand, {start.keeps_output, Bodies::own});
   return whole ? *std::move(whole)
@@ -240,7 +239,7 @@ Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Sta
 }
 
 Result<Lowered, std::string> lower(classfile::ClassPath& classes, const Start& start) {
-  auto whole = lower_on_demand(classes, start, {.deadline = start.deadline});
+  auto whole = lower_on_demand(classes, start, {{start.deadline}});
   if (!whole) return Failure{whole.error()};
   return std::move(whole).value().lowered;
 }

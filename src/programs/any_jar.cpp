@@ -31,7 +31,7 @@ std::string done(const std::string& home, const std::string& name, const std::st
   cage::Command tool = jvm::tool(home, name, "", in);
   if (!cage::why_no_cage().empty()) tool.walls = cage::Walls::open;
   tool.words.insert(tool.words.end(), words.begin(), words.end());
-  const cage::RunEnd end = cage::run_program(tool, {.latest = cage::Clock::now() + kAtMost});
+  const cage::RunEnd end = cage::run_program(tool, {.deadline = cage::Clock::now() + kAtMost});
   return end.is_success() ? "" : fmt::format("{}: {}\n{}", name, cage::worded(end), end.output);
 }
 

@@ -126,16 +126,10 @@ assumptions::Facts& JavaSubject::facts() {
   if (!facts_) {
     std::vector<std::string> seeds{name_};
     seeds.insert(seeds.end(), beside_.begin(), beside_.end());
-    facts_ =
-        std::make_shared<assumptions::Facts>(classes_, seeds, "", [this] { return gives_up(); });
+    facts_ = std::make_shared<assumptions::Facts>(classes_, seeds, "", wanted_.budget.until(end_));
+    has_given_up_ |= facts_->has_given_up();
   }
   return *facts_;
-}
-
-bool JavaSubject::gives_up() {
-  has_given_up_ = has_given_up_ || (end_ && std::chrono::steady_clock::now() >= *end_) ||
-                  (wanted_.cancel != nullptr && *wanted_.cancel);
-  return has_given_up_;
 }
 
 bool JavaSubject::is_of_file(const std::string& name) {

@@ -106,9 +106,9 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
   if (!opened) return Failure{opened.error()};
   Targets one{.file = wanted.program, .java = std::move(opened).value()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
-  lower::Demand demand{deadline_after(timeout_seconds, begin), wanted.cancel};
+  lower::Demand demand{wanted.budget.until(deadline_after(timeout_seconds, begin))};
   if (probe && wanted.assumed.empty()) demand.instructions = lower::kFirstInstructions;
-  one.java->end_at(demand.deadline);
+  one.java->end_at(demand.budget.deadline);
   for (;;) {
     auto made = one.java->lowered_in_part(wanted.entry, demand);
     if (!made) return Failure{made.error()};

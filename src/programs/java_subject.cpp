@@ -158,7 +158,7 @@ std::unique_ptr<JavaSubject> JavaSubject::sibling(std::string internal_name,
 
 Result<lower::Lowered, std::string> JavaSubject::lowered(const std::string& entry,
                                                          syntax::Unfit unfit, Deadline deadline) {
-  auto whole = on_demand(entry, unfit, {deadline, wanted_.cancel}, Callees::as_wanted);
+  auto whole = on_demand(entry, unfit, {wanted_.budget.until(deadline)}, Callees::as_wanted);
   if (!whole) return Failure{whole.error()};
   return std::move(whole).value().lowered;
 }
@@ -204,11 +204,12 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   }
   if (start.facts == nullptr) {
     if (entry_of_facts_ != start.entry)
-      entry_facts_ = lower::facts_for(classes_, start, [this] { return gives_up(); });
+      entry_facts_ = lower::facts_for(classes_, start, wanted_.budget.until(end_));
+    has_given_up_ |= entry_facts_->has_given_up();
     entry_of_facts_ = start.entry;
     start.facts = entry_facts_.get();
   }
-  const lower::Demand late{.deadline = Deadline::value_type{}};
+  const lower::Demand late{{Deadline::value_type{}}};
   auto lowered = lower::lower_on_demand(classes_, std::move(start), has_given_up_ ? late : demand);
   if (!lowered) return lowered;
   lower::OnDemand made = std::move(lowered).value();

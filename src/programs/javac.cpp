@@ -29,7 +29,7 @@ Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilat
                          .into = what.into,
                          .options = {"-g", "-nowarn"}};
   javac.options.insert(javac.options.end(), what.options.begin(), what.options.end());
-  cage::RunEnd end = jvm::compile(javac, {cage::Clock::now() + kLongest, wanted.cancel});
+  cage::RunEnd end = jvm::compile(javac, wanted.budget.within(kLongest));
   if (end.ending == cage::Ending::ended) return end;
   return Failure{
       fmt::format("{}{}: error: javac: {}\n", end.output, what.about, cage::worded(end))};

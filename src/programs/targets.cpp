@@ -56,8 +56,6 @@ std::string unused_option(const Wanted& wanted, const Targets& all) {
   return {};
 }
 
-bool has_passed(const Deadline& deadline) { return deadline && Clock::now() >= *deadline; }
-
 TargetList list_of_entries(const std::shared_ptr<Project>& project, const std::string& first,
                            Entries entries) {
   const auto target = [project, methods = entries.methods](
@@ -83,12 +81,11 @@ Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::st
   if (!opened) return Failure{opened.error()};
   const Project& project = *opened.value();
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
-  const Deadline end = deadline_after(timeout_seconds, begin);
+  const Budget budget = wanted.budget.until(deadline_after(timeout_seconds, begin));
   Entries all{.left_out = project.unreadable()};
   for (const std::string& file : project.files()) {
     // No method will be checked once the time is over, so those that take an analysis to find need no line in the report.
-    const bool is_over = has_passed(end) || (wanted.cancel != nullptr && *wanted.cancel);
-    Entries more = is_over ? project.declared(file) : project.entries(file);
+    Entries more = budget.is_expired() ? project.declared(file) : project.entries(file);
     std::ranges::move(more.methods, std::back_inserter(all.methods));
     std::ranges::move(more.left_out, std::back_inserter(all.left_out));
   }
@@ -105,7 +102,7 @@ Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::st
 
 /// Each method first gets an equal part of the time, so that one that is slow to lower starves no other.
 std::string make_all(const TargetList& list, lower::Demand demand, std::vector<Target>& into) {
-  const Deadline end = demand.deadline;
+  const Budget all = demand.budget;
   std::vector<std::size_t> late;
   const auto make = [&](std::size_t at) -> std::string {
     const auto one = list.target(at, demand);
@@ -115,14 +112,14 @@ std::string make_all(const TargetList& list, lower::Demand demand, std::vector<T
   };
   into.resize(list.methods.size());
   for (std::size_t at = 0; at < into.size(); ++at) {
-    if (end)
-      demand.deadline = Clock::now() + (*end - Clock::now()) / static_cast<int>(into.size() - at);
+    if (all.deadline)
+      demand.budget = all.within((all.end() - Clock::now()) / static_cast<int>(into.size() - at));
     if (std::string wrong = make(at); !wrong.empty()) return wrong;
-    if (list.java && has_passed(demand.deadline)) late.push_back(at);
+    if (list.java && demand.budget.is_late()) late.push_back(at);
   }
-  demand.deadline = end;
+  demand.budget = all;
   for (const std::size_t at : late)
-    if (std::string wrong = has_passed(end) ? "" : make(at); !wrong.empty()) return wrong;
+    if (std::string wrong = all.is_late() ? "" : make(at); !wrong.empty()) return wrong;
   return {};
 }
 
@@ -158,8 +155,7 @@ Result<Target, std::string> JavaSubject::target(const std::string& entry, syntax
   set_duties(target.program, target.clauses);
   if (!by_contract) return target;
   // Only replays run this code, and they cannot ask for more.
-  auto code =
-      on_demand(entry, syntax::Unfit::nothing, {demand.deadline, demand.cancel}, Callees::by_code);
+  auto code = on_demand(entry, syntax::Unfit::nothing, {demand.budget}, Callees::by_code);
   if (!code) return Failure{code.error()};
   syntax::Program own = std::move(code).value().lowered.program;
   set_duties(own, target.clauses);
@@ -197,8 +193,9 @@ Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& w
   if (!wanted.unknown.empty() || !wanted.regions.empty()) instructions.reset();
   const Clock::time_point begin = Clock::now() - list.took;
   Targets all{.file = list.file, .left_out = list.left_out, .java = list.java};
-  std::string wrong = make_all(
-      list, {deadline_after(timeout_seconds, begin), wanted.cancel, instructions}, all.methods);
+  std::string wrong =
+      make_all(list, {wanted.budget.until(deadline_after(timeout_seconds, begin)), instructions},
+               all.methods);
   if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all);
   if (!wrong.empty()) return Failure{std::move(wrong)};
   if (all.java) all.took = Clock::now() - begin;

@@ -200,7 +200,7 @@ class Search {
 
 guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path, unsigned effort,
                                std::span<const guard::ChoiceId> choices) {
-  return canonical_model(terms, path, Limits{effort, nullptr, {}}, choices);
+  return canonical_model(terms, path, Limits{effort}, choices);
 }
 
 guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path,
@@ -209,7 +209,7 @@ guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& pat
 }
 
 guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path, unsigned effort) {
-  return model_along(terms, path, Limits{effort, nullptr, {}});
+  return model_along(terms, path, Limits{effort});
 }
 
 guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path,

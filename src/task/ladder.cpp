@@ -57,10 +57,7 @@ Task Rung::task_on(const programs::Target& target) const {
   return task;
 }
 
-bool Rung::is_over() const {
-  return (how.budget.cancel != nullptr && *how.budget.cancel) ||
-         (deadline && Clock::now() >= *deadline);
-}
+bool Rung::is_over() const { return how.budget.until(deadline).is_expired(); }
 
 std::optional<Limits> lowest(Limits limits, BoundKinds kinds) {
   const auto bounds = [&] {

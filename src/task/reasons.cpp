@@ -35,9 +35,10 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
       return fmt::format("--max-work {} stopped the exploration with {}",
                          budget.max_work.value_or(0), left);
     case explore::Stop::memory:
-      return fmt::format("--max-memory {}{} stopped the exploration with {}",
-                         memory_text(budget.max_memory_bytes.value_or(budget.memory->bytes())),
-                         budget.max_memory_bytes ? "" : " (the default)", left);
+      return fmt::format(
+          "--max-memory {}{} stopped the exploration with {}",
+          memory_text(budget.max_memory_bytes.value_or(budget.of_run.memory->bytes())),
+          budget.max_memory_bytes ? "" : " (the default)", left);
     case explore::Stop::out_of_memory:
       return fmt::format("memory ran out, which stopped the exploration with {}", left);
     case explore::Stop::interrupted: return fmt::format("it was interrupted with {}", left);

@@ -90,8 +90,8 @@ Scheduler::Slice Scheduler::time_share(std::size_t tasks) const {
 }
 
 explore::Stop Scheduler::stop() const {
-  if (budget_.cancel != nullptr && *budget_.cancel) return explore::Stop::interrupted;
-  if (end_ && Clock::now() >= *end_) return explore::Stop::timeout;
+  if (budget_.of_run.is_cancelled()) return explore::Stop::interrupted;
+  if (budget_.until(end_).is_late()) return explore::Stop::timeout;
   return budget_.work() == Work{0} ? explore::Stop::max_work : explore::Stop::finished;
 }
 

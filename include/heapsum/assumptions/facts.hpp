@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <heapsum/assumptions/ground.hpp>
+#include <heapsum/base/budget.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 
 namespace heapsum::assumptions {
@@ -135,15 +136,13 @@ struct HiddenEntry {
   bool has_captures;  // it uses local variables of the method that made the object
 };
 
-using IsOver = std::function<bool()>;
-
 class Facts {
  public:
   /// Analyses `seeds` and the classes that they refer to, the JDK aside. Callers may call private methods named `entry`.
-  /// Once `is_over` holds the analysis gives up and covers no class, so that no method may be lowered with its results.
-  Facts(
-      classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
-      const IsOver& is_over = [] { return false; });
+  /// Once the budget has expired the analysis gives up and covers no class, so that no method may be lowered with its results.
+  Facts(classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
+        const Budget& budget = {});
+  [[nodiscard]] bool has_given_up() const { return has_given_up_; }
   Facts(const Facts&) = delete;
   Facts& operator=(const Facts&) = delete;
   ~Facts();
@@ -185,6 +184,7 @@ class Facts {
  private:
   struct Parts;
   std::unique_ptr<Parts> parts_;
+  bool has_given_up_;
 };
 
 }  // namespace heapsum::assumptions

@@ -8,7 +8,6 @@
 // our threads asked for it.
 #pragma once
 
-#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -17,6 +16,7 @@
 #include <string_view>
 #include <vector>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/command.hpp>
 
@@ -25,9 +25,8 @@ namespace heapsum::cage {
 using Clock = std::chrono::steady_clock;
 
 /// How long one waits for a program.
-struct Patience {
-  Clock::time_point latest{};
-  const std::atomic<bool>* cancel = nullptr;  // null: nobody cancels
+using Patience = Budget;
+const std::atomic<bool>* cancel = nullptr;  // null: nobody cancels
 };
 
 /// ended: with an exit code · killed: by a signal · late, cancelled: the patience was over · chatty: it wrote more than

@@ -23,6 +23,7 @@
 #include <vector>
 
 #include <boost/multiprecision/cpp_int.hpp>
+#include <heapsum/base/budget.hpp>
 #include <heapsum/counting/dice.hpp>
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/model.hpp>
@@ -73,7 +74,7 @@ struct Count {
 /// take some seconds.
 struct Effort {
   std::uint64_t steps = 4'000'000;
-  std::function<bool()> is_over{};  // asked now and then; if true, no steps are left
+  Budget budget{};  // once it is over, no steps are left
 };
 
 /// Whether parts that share no unknown are counted apart. Together is slower, and says the same.

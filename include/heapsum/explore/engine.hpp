@@ -6,25 +6,21 @@
 // states that it had not explored then, and those that a hook dropped, are counted in the result.
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
 #include <vector>
 
-#include <heapsum/base/memory.hpp>
+#include <heapsum/base/budget.hpp>
 #include <heapsum/explore/frontier.hpp>
 #include <heapsum/semantics/machine.hpp>
 
 namespace heapsum::explore {
 
-struct Budget {
+/// A budget with the limits that only a search has.
+struct Budget : heapsum::Budget {
   std::optional<std::uint64_t> max_paths{};  // ended paths, cut and excluded ones included
-  std::optional<std::chrono::steady_clock::time_point> deadline{};
-  const std::atomic<bool>* cancel = nullptr;
-  const MemoryLimit* memory = nullptr;       // null: none
   std::optional<std::uint64_t> max_steps{};  // looked at every 64 steps: a few more may be made
   /// Says whether the limit on work is reached after so many steps. Once true it stays true. Unset: no limit.
   std::function<bool(std::uint64_t steps)> is_out_of_work{};
@@ -41,6 +37,17 @@ enum class Stop : std::uint8_t {
   max_steps,
   max_work
 };
+
+constexpr Stop stop_at(Limit limit) {
+  switch (limit) {
+    case Limit::none: break;
+    case Limit::memory: return Stop::memory;
+    case Limit::time: return Stop::timeout;
+    case Limit::interrupt: return Stop::interrupted;
+    case Limit::work: return Stop::max_work;
+  }
+  return Stop::finished;
+}
 
 /// A bound that ended paths, and the expression at which it did (none for bounds on the input heap
 /// at the entry).

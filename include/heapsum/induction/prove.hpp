@@ -24,13 +24,12 @@
 // Read next: src/induction/README.md.
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/semantics/outcome.hpp>
 #include <heapsum/syntax/ast.hpp>
 
@@ -51,8 +50,7 @@ struct Limits {
   std::uint64_t steps = 30'000;  // expressions that are evaluated, in all
   std::uint64_t hard = 250;      // questions with arithmetic that are asked, in all
   bool has_stack = false;        // a call of a recursion without a measure may end in an exception
-  std::optional<std::chrono::steady_clock::time_point> deadline{};
-  const std::atomic<bool>* cancel = nullptr;
+  Budget budget{};
 };
 
 /// A place at which a run may end, and how.

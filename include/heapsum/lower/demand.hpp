@@ -9,16 +9,14 @@
 // deferred does not depend on the clock.
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <cstddef>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/lower/lower.hpp>
 
 namespace heapsum::lower {
@@ -29,9 +27,8 @@ inline constexpr std::size_t kFirstInstructions = 4000;
 using Deferred = std::map<syntax::ExprId, std::string>;
 
 struct Demand {
-  /// At the deadline, or once it is cancelled, lowering gives up and leaves unsupported bodies.
-  std::optional<std::chrono::steady_clock::time_point> deadline{};
-  const std::atomic<bool>* cancel = nullptr;
+  /// Once it has expired, lowering gives up and leaves unsupported bodies.
+  Budget budget{};
   /// So much bytecode is lowered nearest to the entry, and as much again nearest to the needed methods. None: no limit.
   std::optional<std::size_t> instructions{};
   std::set<std::string> needed{};
@@ -45,12 +42,12 @@ struct OnDemand {
   Deferred deferred;
 };
 
-/// Uses the deadline of `demand`, and not that of `start`.
+/// Uses the budget of `demand`, and not the deadline of `start`.
 Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Start start,
                                               const Demand& demand);
 
 /// Returns the facts that lowering derives if `start` has none.
 std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,
-                                              const std::function<bool()>& is_over);
+                                              const Budget& budget);
 
 }  // namespace heapsum::lower

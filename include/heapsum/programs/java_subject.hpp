@@ -19,7 +19,7 @@
 namespace heapsum::programs {
 
 /// When lowering stops; empty: when it is done.
-using Deadline = std::optional<std::chrono::steady_clock::time_point>;
+using heapsum::Deadline;
 
 struct ClausePlace;
 struct Contracted;  // a source with contracts
@@ -125,7 +125,6 @@ class JavaSubject {
   /// Null: the class has none.
   [[nodiscard]] const Contracted* contracts_of(const std::string& internal_name) const;
   bool asks_unknowns();
-  bool gives_up();
   bool is_of_file(const std::string& name);
 
   Wanted wanted_;

@@ -2,13 +2,13 @@
 // What is run: a program by the name that a user gives, the method to start in, what is assumed of its input.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/jml/options.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -53,7 +53,7 @@ struct Wanted {
   std::vector<std::string> more{};                // further files, folders, jars and packages
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
   std::string class_path_file{};                  // has more of the class path
-  const std::atomic<bool>* cancel = nullptr;      // stops javac and lowering; null: nothing does
+  Budget budget{};                                // stops javac and lowering; it has no deadline
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.

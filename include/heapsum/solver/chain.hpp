@@ -26,15 +26,13 @@
 #pragma once
 
 #include <array>
-#include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
-#include <heapsum/base/memory.hpp>
+#include <heapsum/base/budget.hpp>
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/guard/oracle.hpp>
 
@@ -45,9 +43,7 @@ struct Limits {
   /// For one question: what an ordinary machine does in about so many milliseconds. It is counted, not
   /// timed, so that a busy machine gives the same answers. 0: none.
   unsigned effort = 0;
-  const std::atomic<bool>* cancel = nullptr;
-  std::optional<std::chrono::steady_clock::time_point> deadline;  // for all questions
-  const MemoryLimit* memory = nullptr;                            // of the process; null: none
+  Budget budget{};  // for all questions
 };
 
 struct ChainOptions {

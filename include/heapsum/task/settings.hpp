@@ -4,14 +4,13 @@
 #pragma once
 
 #include <algorithm>
-#include <atomic>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include <heapsum/base/memory.hpp>
+#include <heapsum/base/budget.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/explore/merging.hpp>
 #include <heapsum/explore/path_limits.hpp>
@@ -48,16 +47,17 @@ struct BoundKinds {
 
 struct Bookmark;
 
+/// The limits as the user gave them. Each task gets a heapsum::Budget with its share of them.
 struct Budget {
   double timeout_seconds = 60;  // 0: none
   std::optional<std::uint64_t> max_paths{};
   std::optional<std::uint64_t> max_memory_bytes{};  // unset: a share of what there is
-  const std::atomic<bool>* cancel = nullptr;        // asks it to stop; null: nobody does
-  const MemoryLimit* memory = nullptr;  // what max_memory_bytes comes to; null: nobody looks
-  std::optional<Work> max_work{};       // of the whole run, as the user gave it; unset: none
-  std::optional<Work> work_share{};     // of max_work, for this part of the run; unset: all
-  Bookmark* bookmark = nullptr;  // Desk::search goes on from it, and leaves its own pause there
+  heapsum::Budget of_run{};          // the cancel flag, and what max_memory_bytes comes to
+  std::optional<Work> max_work{};    // of the whole run, as the user gave it; unset: none
+  std::optional<Work> work_share{};  // of max_work, for this part of the run; unset: all
+  Bookmark* bookmark = nullptr;      // Desk::search goes on from it, and leaves its own pause there
 
+  [[nodiscard]] heapsum::Budget until(Deadline end) const { return of_run.until(end); }
   /// The work that may be done; none: no limit.
   [[nodiscard]] std::optional<Work> work() const { return work_share ? work_share : max_work; }
   /// Keeps one of so many equal shares of the work.

@@ -20,7 +20,7 @@
 namespace heapsum::task {
 
 using Clock = std::chrono::steady_clock;
-using Deadline = std::optional<Clock::time_point>;
+using heapsum::Deadline;
 
 /// For one question to the solver, and for one about a path that rests on a question without an answer.
 inline constexpr unsigned kQuestionMs = 10'000, kDoubtfulQuestionMs = 1'250;
@@ -46,7 +46,7 @@ struct Task {
   }
   /// Without the limit on work, which Desk::budget adds.
   [[nodiscard]] explore::Budget budget() const {
-    return {settings.budget.max_paths, deadline, settings.budget.cancel, settings.budget.memory};
+    return {settings.budget.until(deadline), settings.budget.max_paths};
   }
 };
 

@@ -103,7 +103,7 @@ TEST_F(LinearIntegers, AdmitTheResultOfEachConversionAtTheEdges) {
 TEST_F(LinearIntegers, ACoreHasNoModelAsBitVectors) {
   std::seed_seq seed{23};
   std::mt19937 random(seed);
-  const auto z3 = solver::make_bare_z3(terms, {.effort = 100, .deadline = {}});
+  const auto z3 = solver::make_bare_z3(terms, {.effort = 100});
   int confirmed = 0;
   for (int round = 0; round < testing::sampled(1000); ++round) {
     std::vector<NumberTerm> pool{x, y, z, n(0), n(1), n(2), n(6)};

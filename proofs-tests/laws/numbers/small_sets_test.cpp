@@ -112,7 +112,7 @@ TEST_F(SmallSetsOf, ACancelledRunRefuteNothing) {
   look_at(formulas);
   EXPECT_EQ(sets.core().size(), 2U);
   const std::atomic<bool> cancel = true;
-  SmallSets cancelled(terms, evaluator, {.cancel = &cancel, .deadline = {}});
+  SmallSets cancelled(terms, evaluator, {.budget = {.cancel = &cancel}});
   const std::vector<Unknown> bytes = supports.unknowns(formulas, guard::yes());
   cancelled.look_at(formulas, [&](Formula) -> const std::vector<Unknown>& { return bytes; });
   EXPECT_TRUE(cancelled.core().empty());

@@ -111,7 +111,7 @@ TEST(Differences, OneBesideAnUnknownIsAnsweredLikeBareZ3) {
 TEST(Differences, AThousandStepsDownAreOneSum) {
   guard::Terms terms;
   const NumberTerm start = terms.symbol(guard::NumberSymbol(0)), one = NumberTerm::literal(1);
-  const auto chain = solver::make_chain(terms, {.limits = {.effort = 100, .deadline = {}}});
+  const auto chain = solver::make_chain(terms, {.limits = {.effort = 100}});
   const Formula fixed = terms.equal(start, NumberTerm::literal(1000));
   const guard::Path path = guard::Path().with(fixed, chain->ask({}, fixed).model);
   NumberTerm left = start;

@@ -35,8 +35,7 @@ void answers_like_bare_z3(FormulaVocabulary words, const ChainOptions& options) 
   FormulaGarden garden(words);
   const auto formulas = garden.grow(*rc::gen::nonEmpty<FormulaRecipe>());
   const auto chain = solver::make_chain(garden.terms, options);
-  const auto z3 =
-      solver::make_bare_z3(garden.terms, {.effort = 5000, .cancel = nullptr, .deadline = {}});
+  const auto z3 = solver::make_bare_z3(garden.terms, {.effort = 5000});
   guard::Evaluator evaluator(garden.terms);
   play(
       formulas, *rc::gen::arbitrary<std::vector<Move>>(), *chain,

@@ -241,7 +241,7 @@ TEST_F(SolverLayers, ALimitOfTheEffortGivesUnknownAndIsNotRemembered) {
 TEST_F(SolverLayers, ACancelStopsASearch) {
   std::atomic<bool> cancel = false;
   ChainOptions o;
-  o.limits.cancel = &cancel;
+  o.limits.budget.cancel = &cancel;
   const auto chain = solver::make_chain(terms, o);
   std::thread user([&] {
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
@@ -256,7 +256,7 @@ TEST_F(SolverLayers, ACancelStopsASearch) {
 
 TEST_F(SolverLayers, PastTheDeadlineOnlyTheCheapLayersAnswer) {
   ChainOptions o;
-  o.limits.deadline = std::chrono::steady_clock::now();
+  o.limits.budget.deadline = std::chrono::steady_clock::now();
   const auto chain = solver::make_chain(terms, o);
   EXPECT_EQ(chain->ask({}, !a).answer, Answer::sat);
   const Verdict v = chain->ask({}, wraps());

@@ -36,8 +36,7 @@ TEST(SolverQuestions, AreAnsweredLikeBareZ3AtEveryLimit) {
     solver::ChainOptions options = testing::any_options();
     options.limits.effort = *rc::gen::element(1U, 5U, 30U, 200U, kEnough);
     const auto chain = solver::make_chain(garden.terms, options);
-    const auto z3 =
-        solver::make_bare_z3(garden.terms, {.effort = kEnough, .cancel = nullptr, .deadline = {}});
+    const auto z3 = solver::make_bare_z3(garden.terms, {.effort = kEnough});
     guard::Evaluator evaluator(garden.terms);
     testing::play(formulas, *rc::gen::arbitrary<std::vector<testing::Move>>(), *chain,
                   [&](const guard::Path& path, guard::Formula goal, const guard::Verdict& verdict) {

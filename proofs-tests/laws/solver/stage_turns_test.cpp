@@ -85,8 +85,8 @@ TEST(LinearForms, OfCharactersGetTheAnswersOfBareZ3) {
 
 struct StageTurns : ::testing::Test {
   guard::Terms terms;
-  std::unique_ptr<solver::Solver> chain = solver::make_chain(
-      terms, {.limits = {.effort = 10'000, .deadline = {}}, .reuse_models = false});
+  std::unique_ptr<solver::Solver> chain =
+      solver::make_chain(terms, {.limits = {.effort = 10'000}, .reuse_models = false});
 
   NumberTerm character(std::size_t i) { return terms.symbol(NumberSymbol(i), NumberType::uint16); }
 };

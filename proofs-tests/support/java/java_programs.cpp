@@ -33,7 +33,7 @@ Compiled::Compiled(const std::string& sources, const std::string& flags) {
       what.class_path = std::filesystem::canonical(root() / option.substr(patch.size()));
       option = patch + what.class_path;
     }
-  const cage::RunEnd javac = jvm::compile(what, {.latest = cage::Clock::time_point::max()});
+  const cage::RunEnd javac = jvm::compile(what, {});
   EXPECT_TRUE(javac.is_success()) << cage::worded(javac) << "\n" << javac.output;
 }
 

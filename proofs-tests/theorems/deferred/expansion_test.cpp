@@ -162,7 +162,7 @@ class LockStep {
   LockStep(const syntax::Program& program, const semantics::Bounds& bounds, Tally& tally)
       : deferring_(engine_for(program, kDeferred, bounds, own_terms_, kSmallEffort)),
         listing_(engine_for(program, kListed, bounds, terms_, kSmallEffort)),
-        z3_(solver::make_bare_z3(terms_, {.effort = kEffort, .deadline = {}})),
+        z3_(solver::make_bare_z3(terms_, {.effort = kEffort})),
         tally_(tally) {}
 
   /// Compares the first states of a depth-first search, and returns what is wrong.

@@ -94,7 +94,7 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
     return a.of == b.of && a.conditions == b.conditions;
   };
   if (std::ranges::equal(with.invariants, invariants, is_same)) return;
-  Supply supply(with.targets, settings.how.budget.cancel);
+  Supply supply(with.targets, settings.how.budget.of_run);
   std::vector<CheckedMethod> more = check_all(supply, settings, {java});
   for (std::size_t i = 0; i < more.size(); ++i) {
     if (more[i].is_stopped || supply.has_failed()) continue;
@@ -217,7 +217,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
                              const std::vector<Again>& assuming, cluster::Job* job) {
   const Clock::time_point begin = Clock::now();
   const programs::TargetList list = programs::list_of(targets);
-  Supply supply(list, settings.how.budget.cancel);
+  Supply supply(list, settings.how.budget.of_run);
   const std::unique_ptr<jvm::Machine> java = machine_for(list, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
@@ -242,7 +242,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
                                                   cluster::Job* job) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
-  Supply supply(targets, settings.how.budget.cancel);
+  Supply supply(targets, settings.how.budget.of_run);
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =

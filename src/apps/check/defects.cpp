@@ -275,7 +275,7 @@ class Confirmer {
     const auto stack = from_recursion(active_methods(program_, path, path.outcome().where));
     for (const semantics::InputHeap& one : variants_of(path, kVariantsInHunt)) {
       if (has_hung_) return false;  // the next would as well
-      if (task::Clock::now() >= java_.patience.latest) return false;
+      if (java_.patience.is_late()) return false;
       if (has_forged_cycle(*explored_.places.java(), path, one)) continue;
       if (!explore::beyond_stack(program_, one, depth, is_hunt ? kSuspectSteps : kDeepSteps))
         continue;
@@ -300,7 +300,7 @@ class Confirmer {
   /// The concrete machine sees the state repeat, and a JVM does not get to the end either.
   bool loops_forever(const Config& path, std::size_t variants) {
     for (const semantics::InputHeap& variant : variants_of(path, variants)) {
-      if (task::Clock::now() >= java_.patience.latest) return false;
+      if (java_.patience.is_late()) return false;
       const auto [one, stack] = endless_run(program_, variant, std::min(path.steps, kSuspectSteps));
       if (stack.empty()) continue;
       const Site site{OutcomeKind::cut, stack.front().at};

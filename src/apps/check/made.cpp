@@ -46,9 +46,7 @@ class Makers {
       : targets_(targets), settings_(settings), levels_(*settings.calls + 1) {
     attempt_.deadline = task::deadline_of(settings.how.budget.timeout_seconds, begin);
     attempt_.java = java;
-    attempt_.patience = {
-        attempt_.deadline ? *attempt_.deadline + kForLateReplays : Clock::time_point::max(),
-        settings.how.budget.cancel};
+    attempt_.patience = settings.how.budget.until(attempt_.deadline).extended(kForLateReplays);
     attempt_.is_library = [all = library_classes(targets)](const std::string& name) {
       return all.contains(name);
     };
@@ -113,7 +111,7 @@ class Makers {
     bool is_whole = true;
     for (std::size_t n = first; n < first + levels_ && std::ranges::any_of(wanted, is_open); ++n) {
       if (!made_[n]) continue;
-      is_whole &= left.work() != 0 && (!attempt_.deadline || Clock::now() < *attempt_.deadline);
+      is_whole &= left.work() != 0 && !left.until(attempt_.deadline).is_late();
       if (!is_whole) break;
       const Attempted found = attempt_driver(drivers, made_[n].value(), attempt_);
       left.spend(found.work);

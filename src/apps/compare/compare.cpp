@@ -106,10 +106,7 @@ class Measurement {
       }
   }
 
-  bool is_cancelled() const {
-    const std::atomic<bool>* cancel = settings_.how.budget.cancel;
-    return cancel != nullptr && *cancel;
-  }
+  bool is_cancelled() const { return settings_.how.budget.of_run.is_cancelled(); }
 
   ComparisonRow skipped(std::size_t at, std::string why) const {
     ComparisonRow row = blank_row(*plan_[at].target, plan_[at].how);

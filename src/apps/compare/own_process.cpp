@@ -52,9 +52,8 @@ void write_all(int to, std::string_view text) {
 
 class Parent {
  public:
-  Parent(pid_t child, int from, const std::atomic<bool>* cancel,
-         std::optional<std::chrono::steady_clock::time_point> latest)
-      : child_(child), from_(from), cancel_(cancel), latest_(latest) {}
+  Parent(pid_t child, int from, const Budget& budget)
+      : child_(child), from_(from), budget_(budget) {}
 
   ProcessEnd wait() {
     while (read_some()) look();
@@ -80,11 +79,11 @@ class Parent {
   }
 
   void look() {
-    if (cancel_ != nullptr && *cancel_ && !told_) {
+    if (budget_.is_cancelled() && !told_) {
       kill(child_, SIGTERM);
       told_ = true;
     }
-    if (latest_ && !killed_ && std::chrono::steady_clock::now() >= *latest_) {
+    if (!killed_ && budget_.is_late()) {
       kill(child_, SIGKILL);
       killed_ = true;
     }
@@ -104,16 +103,14 @@ class Parent {
 
   pid_t child_;
   int from_;
-  const std::atomic<bool>* cancel_;
-  std::optional<std::chrono::steady_clock::time_point> latest_;
+  Budget budget_;
   bool told_ = false, killed_ = false;
   ProcessEnd end_;
 };
 
 }  // namespace
 
-ProcessEnd in_own_process(const std::function<std::string()>& work, const std::atomic<bool>* cancel,
-                          std::optional<std::chrono::steady_clock::time_point> latest) {
+ProcessEnd in_own_process(const std::function<std::string()>& work, const Budget& budget) {
   // A child that inherited the writing end of another pipe would keep that one open.
   static std::mutex forking;
   std::unique_lock lock(forking);
@@ -127,7 +124,7 @@ ProcessEnd in_own_process(const std::function<std::string()>& work, const std::a
   const int error = errno;
   close(ends[1]);
   lock.unlock();
-  if (child > 0) return Parent(child, ends[0], cancel, latest).wait();
+  if (child > 0) return Parent(child, ends[0], budget).wait();
   close(ends[0]);
   return {.result = {}, .trouble = std::strerror(error)};
 }

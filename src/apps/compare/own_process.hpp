@@ -2,12 +2,12 @@
 // Work in a process of its own, so that its memory and its end are its own.
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
+
+#include <heapsum/base/budget.hpp>
 
 namespace heapsum::compare {
 
@@ -17,9 +17,8 @@ struct ProcessEnd {
   std::uint64_t peak_memory_bytes = 0;
 };
 
-/// Runs `work` in a child of this process and waits for it. Once `cancel` is set, the child gets SIGTERM, so that
-/// the work can end with what it knows; at `latest` the child is killed. It never outlives this process.
-ProcessEnd in_own_process(const std::function<std::string()>& work, const std::atomic<bool>* cancel,
-                          std::optional<std::chrono::steady_clock::time_point> latest);
+/// Runs `work` in a child of this process and waits for it. Once the budget is cancelled, the child gets SIGTERM, so that
+/// the work can end with what it knows; at its deadline the child is killed. It never outlives this process.
+ProcessEnd in_own_process(const std::function<std::string()>& work, const Budget& budget);
 
 }  // namespace heapsum::compare

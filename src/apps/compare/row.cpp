@@ -61,10 +61,8 @@ ComparisonRow one_run(const programs::Target& target, const task::Settings& how,
                       const OnProgress& on_progress) {
   ComparisonRow row = blank_row(target, how);
   const task::Task task = task::task_of(target, how).value();
-  task::Deadline latest = task.deadline;
-  if (latest) *latest += kGrace;
   const ProcessEnd end = in_own_process(
-      [&] { return cluster::encoded(figures(task, on_progress)); }, how.budget.cancel, latest);
+      [&] { return cluster::encoded(figures(task, on_progress)); }, task.budget().extended(kGrace));
   if (!end.trouble.empty()) {
     row.status = Status::failed;
     row.note = end.trouble;

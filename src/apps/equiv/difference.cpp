@@ -67,7 +67,7 @@ class Replay {
     };
     semantics::Machine before = machine(Side::before), after = machine(Side::after);
     start_ = before.start(input_);
-    Runs(at_.programs, before, after, {.max_steps = most_steps})
+    Runs(at_.programs, before, after, {{}, {}, most_steps})
         .concrete(input_, [&](const RunEnd& first, const RunEnd& second) {
           ends_ = {{Side::before, first.state}, {Side::after, second.state}};
           for (const RecordedCall& call : first.calls)
@@ -270,7 +270,7 @@ Jvms::Jvms(const programs::JavaPlace& before, const programs::JavaPlace& after,
       after_path_(after.class_path),
       before_(before.home, before.class_path, settings.trust),
       after_(after.home, after.class_path, settings.trust),
-      cancel_(settings.how.budget.cancel) {}
+      budget_(settings.how.budget.of_run) {}
 
 jvm::Ending Jvms::run(const Pair& pair, Side side, const java::Scenario& scenario,
                       const jvm::Observed& observed) {
@@ -295,7 +295,7 @@ jvm::Ending Jvms::run_beside(const Pair& pair, Side side, const java::Scenario& 
 jvm::Ending Jvms::run_on(jvm::Machine& machine, const std::string& path, const std::string& call) {
   const std::lock_guard lock(one_at_a_time_);
   machine.use(path);
-  return machine.run(call, kForCall, {cage::Clock::now() + kForReplay, cancel_});
+  return machine.run(call, kForCall, budget_.within(kForReplay));
 }
 
 const lower::JavaNames& names_of(const Pair& pair, Side side) {

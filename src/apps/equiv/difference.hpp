@@ -31,7 +31,7 @@ class Jvms {
 
   std::string before_path_, after_path_;
   jvm::Machine before_, after_;
-  const std::atomic<bool>* cancel_;
+  Budget budget_;
   std::mutex one_at_a_time_{};
 };
 

@@ -123,11 +123,11 @@ class Comparer : public Comparisons {
     if (reply.row.is_refuted) reply.row.add_reason(task::kRefutedProof);
     for (Row::Witness& witness : reply.row.witnesses) witness.topic = request.topic;
     task::Lack& lack = reply.row.usage.lack;
-    if (end && task::Clock::now() >= *end) lack = task::Lack::time;
+    if (Budget{end}.is_late()) lack = task::Lack::time;
     if (is_lemma || reply.row.method.verdict != report::EquivVerdict::inconclusive)
       lack = task::Lack::nothing;
     if (lack == task::Lack::nothing) reply.paused = {};
-    reply.is_final = !has_to_stop(how.budget, end);
+    reply.is_final = !how.budget.until(end).is_expired();
     return reply;
   }
 
@@ -164,7 +164,7 @@ class Comparer : public Comparisons {
     how.budget.divide_work(subject.cases.size() - row.cases);
     for (; row.cases < subject.cases.size(); ++row.cases) {
       const PairMaker& make = subject.cases[row.cases];
-      if (has_to_stop(how.budget, &make == subject.cases.data() ? std::nullopt : deadline)) {
+      if (how.budget.until(&make == subject.cases.data() ? std::nullopt : deadline).is_expired()) {
         row.add_reason("--timeout or an interrupt came before all cases were compared");
         break;
       }
@@ -184,11 +184,6 @@ class Comparer : public Comparisons {
                                         ? EquivVerdict::within_bounds
                                         : EquivVerdict::inconclusive);
     return row;
-  }
-
-  static bool has_to_stop(const task::Budget& budget, task::Deadline deadline) {
-    return (budget.cancel != nullptr && *budget.cancel) ||
-           (deadline && task::Clock::now() >= *deadline);
   }
 
   /// Compares the row's next case. Its pair is lowered again as long as paths need more of the JDK.

@@ -46,13 +46,6 @@ Result<std::optional<syntax::ClassId>, std::string> sized_class(const Program& p
       meant.empty() ? std::string() : fmt::format("  hint: did you mean '{}'?\n", meant))};
 }
 
-explore::Stop limit_reached(const explore::Budget& budget) {
-  if (budget.cancel != nullptr && *budget.cancel) return explore::Stop::interrupted;
-  if (budget.deadline && task::Clock::now() >= *budget.deadline) return explore::Stop::timeout;
-  return budget.memory != nullptr && budget.memory->is_passed() ? explore::Stop::memory
-                                                                : explore::Stop::finished;
-}
-
 }  // namespace
 
 Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const Settings& settings) {
@@ -64,9 +57,7 @@ Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const S
   auto task = task::task_of(target, how.how);
   if (!task) return Failure{task.error()};
   Inquiry made(std::move(how), std::move(task).value());
-  made.settings.effort.is_over = [budget = made.task.budget()] {
-    return limit_reached(budget) != explore::Stop::finished;
-  };
+  made.settings.effort.budget = made.task.settings.budget.until(made.task.deadline);
   auto domain = domain_of(made.task, made.settings);
   if (!domain) return Failure{domain.error()};
   made.domain = std::move(domain).value();
@@ -112,7 +103,7 @@ explore::PartCensus Inquiry::search(const explore::PartDomain& within, task::Des
 std::vector<std::string> Inquiry::reasons(Sums& sums, const explore::PartCensus& census) const {
   sums.ended.stop = census.stop;
   if (census.stop == explore::Stop::finished && sums.inexact > 0)
-    sums.ended.stop = limit_reached(task.budget());
+    sums.ended.stop = explore::stop_at(task.budget().reached());
   sums.ended.unexplored = census.unexplored;
   std::vector<std::string> all = task::reasons(task, sums.ended);
   if (sums.endless > 0)

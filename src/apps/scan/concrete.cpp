@@ -95,8 +95,7 @@ class ConcretePass {
   }
 
   Found run() && {
-    const cage::Patience patience{attempt_.deadline.value_or(attempt_.patience.latest),
-                                  attempt_.patience.cancel};
+    const Budget patience = attempt_.how.budget.until(attempt_.deadline);
 
     for (const Goal& goal : search_.goals) {
       const auto driver = with_.drivers.make(goal.wish);

@@ -54,8 +54,9 @@ Found Hunter::search(const Search& search, task::Deadline deadline) {
   Found found =
       fuzzer ? with_fuzzer(search, attempt, *fuzzer) : Found{{symbolically(search, attempt)}};
   if (const std::lock_guard lock(mutex_); fuzzer) idle_.push_back(std::move(fuzzer));
-  found.is_over_memory = settings_.budget.memory != nullptr && settings_.budget.memory->is_passed();
-  found.is_final = found.trouble.empty() && !found.is_over_memory && !is_over(attempt.deadline) &&
+  found.is_over_memory = settings_.budget.of_run.lacks_memory();
+  found.is_final = found.trouble.empty() && !found.is_over_memory &&
+                   !settings_.budget.until(attempt.deadline).is_expired() &&
                    found.goals.size() == search.goals.size();
   return found;
 }
@@ -92,7 +93,7 @@ Found Hunter::with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuz
           (is_of_laws || collection_.is_bug(failed)))
         failed.needs_particular_values =
             needs_particular_values(context, reached.goal.wish, failed, attempt.patience) &&
-            !is_over(attempt.patience.latest);
+            !attempt.patience.is_expired();
   return found;
 }
 
@@ -122,11 +123,6 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
     reached.failures.push_back({std::move(d), oddity, draws});
   }
   return reached;
-}
-
-bool Hunter::is_over(task::Deadline deadline) const {
-  return (settings_.budget.cancel != nullptr && *settings_.budget.cancel) ||
-         (deadline && task::Clock::now() >= *deadline);
 }
 
 }  // namespace heapsum::scan

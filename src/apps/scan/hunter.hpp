@@ -34,7 +34,6 @@ class Hunter {
   std::unique_ptr<jvm::Fuzzer> idle_fuzzer();
   Reached symbolically(const Search& search, check::Attempt attempt);
   [[nodiscard]] check::Attempt attempt_for(const Search& search) const;
-  [[nodiscard]] bool is_over(task::Deadline deadline) const;
 
   const programs::Project& project_;
   const Settings& settings_;

@@ -133,9 +133,8 @@ class LawCheck {
     if (what.sources.empty() && job != nullptr && !job->is_helper())
       job->decline("there is no law to explore");
     if (what.sources.empty()) return {};
-    const cage::Patience patience{task::deadline_of(settings_.how.budget.timeout_seconds, begin_)
-                                      .value_or(task::Clock::time_point::max()),
-                                  settings_.how.budget.cancel};
+    const Budget patience =
+        settings_.how.budget.until(task::deadline_of(settings_.how.budget.timeout_seconds, begin_));
     trouble_ = programs::compile_laws(what.home, laws.path(), patience);
     if (!trouble_.empty()) return {};
     if (const cage::RunEnd end = jvm::compile(what, patience); !end.is_success()) {

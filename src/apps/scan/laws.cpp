@@ -33,7 +33,7 @@ class LawSearch {
     const Goal goal = into.goal;
     const jvm::Fuzzed fuzzed = with_.fuzzer.search(
         driver.classes, {{}, goal.wish.seed, search_.work, goal.numbers == Numbers::small},
-        {attempt_.deadline.value_or(attempt_.patience.latest), attempt_.patience.cancel});
+        attempt_.how.budget.until(attempt_.deadline));
     if (is_last(fuzzed, found_)) return false;
     into = reached_by(goal, fuzzed, search_.work);
     into.goal.strings.clear();

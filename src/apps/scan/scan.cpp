@@ -66,7 +66,7 @@ std::size_t threads_for(const Settings& settings, const cluster::Job* job) {
 
 Hunter::Ends ends_of(const task::Budget& budget, Clock::time_point begin) {
   task::Deadline end = task::deadline_of(budget.timeout_seconds, begin);
-  const cage::Patience patience{end.value_or(Clock::time_point::max()), budget.cancel};
+  const Budget patience = budget.until(end);
   if (end) *end -= std::min<Clock::duration>(kForReplays, (*end - begin) / 10);
   return {end, patience};
 }

@@ -67,7 +67,7 @@ class MethodTestRun {
     if (cover_ == Cover::branches) all_branches();
     tell_apart(made_.tests);
     if (is_cut_short_)
-      made_.reasons.emplace_back(is_interrupted()
+      made_.reasons.emplace_back(task_.budget().is_cancelled()
                                      ? "it was interrupted before every path had a test"
                                      : "--timeout left no time to give every path a test");
     const task::Foothold foothold{made_.feasible.size() == 2 * made_.conditions.size(),
@@ -162,14 +162,7 @@ class MethodTestRun {
       made_.unconfirmed.push_back(std::move(text));
   }
 
-  [[nodiscard]] bool is_interrupted() const {
-    const std::atomic<bool>* cancel = task_.settings.budget.cancel;
-    return cancel != nullptr && *cancel;
-  }
-
-  [[nodiscard]] bool is_late() const {
-    return is_interrupted() || (task_.deadline && task::Clock::now() >= *task_.deadline);
-  }
+  [[nodiscard]] bool is_late() const { return task_.budget().is_expired(); }
 
   /// After an interrupt or the deadline, what was found gets its tests, but nobody waits long for them.
   bool is_over() {

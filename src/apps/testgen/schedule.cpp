@@ -52,7 +52,7 @@ class TestSchedule {
         best_(targets.methods.size()),
         bookmarks_(best_.size()),
         reporter_(settings.on_progress, best_.size()),
-        demands_(best_.size(), {.cancel = settings.how.budget.cancel,
+        demands_(best_.size(), {.budget = settings.how.budget.of_run,
                                 .instructions = lower::kFirstInstructions}) {
     for (const programs::Target& target : targets.methods)
       widest_.push_back(as_on_jvm(SharedTarget(SharedTarget(), &target)));
@@ -116,12 +116,12 @@ class TestSchedule {
   /// Lowers the deferred methods that the attempt has called. If the time runs out, the attempt counts as stopped.
   bool widen(std::size_t at, const task::Rung& rung, TestAttempt& last) {
     lower::Demand demand = demands_[at];
-    demand.deadline = rung.deadline;
+    demand.budget.deadline = rung.deadline;
     const bool has_room =
         last.stop == explore::Stop::finished || last.stop == explore::Stop::max_steps;
     if (!has_room || !demand.widen(widest_[at]->deferred, last.deferred)) return false;
     const auto wider = list_.target(at, demand);
-    if (rung.deadline && task::Clock::now() >= *rung.deadline) {
+    if (demand.budget.is_late()) {
       last.stop = last.made.stop = explore::Stop::timeout;
       last.made.reasons = {"--timeout left no time to lower the code that it calls"};
     }

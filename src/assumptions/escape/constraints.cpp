@@ -39,7 +39,7 @@ bool allocates(const At& at) {
 
 }  // namespace
 
-Constraints::Constraints(OwnCode& code, const IsOver& is_over)
+Constraints::Constraints(OwnCode& code, const Budget& budget)
     : graph(code.hierarchy()), code_(code) {
   connect_outside();
   for (const Klass* k : code.classes())
@@ -53,7 +53,7 @@ Constraints::Constraints(OwnCode& code, const IsOver& is_over)
     }
   for (const OwnLambda& one : code.lambdas()) lambda(one);
   for (const OwnMethod& m : code.methods()) enter(m);
-  graph.solve(is_over);
+  graph.solve(budget);
 }
 
 bool Constraints::is_own(const Site& site) const {

@@ -22,7 +22,7 @@ class Constraints {
     bool is_by_equals;  // only classes without their own `equals` compare identities
   };
 
-  Constraints(OwnCode& code, const IsOver& is_over);
+  Constraints(OwnCode& code, const Budget& budget);
 
   Node node_of(const At& at, std::size_t word);
   Node node_of(const classfile::Field* field);

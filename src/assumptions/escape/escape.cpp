@@ -5,9 +5,9 @@
 
 namespace heapsum::assumptions {
 
-Escape::Escape(OwnCode& code, const IsOver& is_over)
+Escape::Escape(OwnCode& code, const Budget& budget)
     : code_(code),
-      all_(code, is_over),
+      all_(code, budget),
       runs_later_(code.methods().size()),
       may_be_input_(size()),
       is_compared_(size()),
@@ -22,7 +22,7 @@ Escape::Escape(OwnCode& code, const IsOver& is_over)
   for (const OwnMethod* m : code.reached_from(roots)) runs_later_[m->id] = true;
 
   for (const Constraints::Write& write : all_.writes) {
-    if (is_over()) return;
+    if (budget.is_expired()) return;
     for (const SiteId id : sites(write.base))
       is_touched_[id] = is_touched_[id] || write.field == nullptr;
     if (!write.is_fresh) mark_written(write.base, write.field, initialiser_of(*write.at.in));

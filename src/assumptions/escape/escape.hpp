@@ -9,7 +9,7 @@ namespace heapsum::assumptions {
 
 class Escape {
  public:
-  Escape(OwnCode& code, const IsOver& is_over);
+  Escape(OwnCode& code, const Budget& budget);
 
   [[nodiscard]] const Site& site(SiteId id) const { return all_.graph[id]; }
   [[nodiscard]] SiteId size() const { return all_.graph.size(); }

@@ -91,8 +91,8 @@ void PointsTo::watch(Node node, std::function<void(SiteId)> watcher) {
   nodes_[node].watchers.push_back(std::move(watcher));
 }
 
-void PointsTo::solve(const IsOver& is_over) {
-  for (; !waiting_.empty() && !is_over(); waiting_.pop_front()) {
+void PointsTo::solve(const Budget& budget) {
+  for (; !waiting_.empty() && !budget.is_expired(); waiting_.pop_front()) {
     const Node from = waiting_.front();
     Set& set = nodes_[from];
     const auto first = static_cast<std::ptrdiff_t>(std::exchange(set.passed_on, set.sites.size()));

@@ -43,7 +43,7 @@ class PointsTo {
   void flow(Node from, Node to);
   /// solve() calls `watcher` with each site of the node.
   void watch(Node node, std::function<void(SiteId)> watcher);
-  void solve(const IsOver& is_over);
+  void solve(const Budget& budget);
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
   [[nodiscard]] bool has(Node node, SiteId site) const;

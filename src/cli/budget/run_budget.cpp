@@ -12,6 +12,7 @@
 
 #include "../interrupt.hpp"
 #include "../supervisor/supervisor.hpp"
+#include "meter.hpp"
 
 namespace heapsum::cli {
 
@@ -47,6 +48,7 @@ RunBudget::RunBudget(const task::Budget& given, const cluster::Job* job)
     : time_(time_of(given)),
       is_time_of_work_(given.timeout_seconds <= 0),
       memory_(memory_of_rank(given, job)) {
+  start_meter();
   // Without a supervisor, as on ranks, a forced end would lose all results.
   if (kIsSanitized || !is_supervised()) return;
   try {
@@ -56,11 +58,11 @@ RunBudget::RunBudget(const task::Budget& given, const cluster::Job* job)
 }
 
 void RunBudget::attach(task::Budget& budget) const {
-  budget.cancel = &interrupted();
-  budget.memory = &memory_;
+  budget.of_run = {.cancel = &interrupted(), .memory = &memory_};
 }
 
 void RunBudget::end_watch() {
+  stop_meter();
   if (!watchdog_.joinable()) return;
   {
     const std::scoped_lock lock(mutex_);

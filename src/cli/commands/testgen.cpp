@@ -105,7 +105,7 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
   for (const programs::LeftOut& c : project.value()->unreadable()) without_tests(c.entry, c.why);
   for (std::size_t n = 0; n < classes.size() && interrupting_signal() == 0; ++n) {
     const std::string name = classfile::java_name(classes[n].java->name());
-    if (end && task::Clock::now() >= *end) {
+    if (Budget{end}.is_late()) {
       without_tests(name, "--timeout left no time");
       continue;
     }

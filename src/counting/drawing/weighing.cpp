@@ -91,7 +91,7 @@ std::optional<Integer> Counter::Work::weigh_component(const Part& part, const St
 
 std::optional<Integer> Counter::Work::weigh_anew(const Part& part, const Stretches& stretches,
                                                  const Effort& limit) {
-  meter_ = Meter(limit.steps, limit.is_over);
+  meter_ = Meter(limit.steps, limit.budget);
   const auto weight = weigh(part, stretches, 0);
   ++statistics_.asked;
   if (!weight) ++statistics_.not_exact;

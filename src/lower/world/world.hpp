@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/lower/callee.hpp>
 
 #include "calls.hpp"
@@ -74,16 +75,14 @@ struct World {
   Mentioned mentioned{part, implementations};
   Calls calls{part, object_methods, models, answers};
   Entry entry{part, {initialisers, shared, stubs, kept, mentioned, generics, instantiations}};
-  std::optional<std::chrono::steady_clock::time_point> deadline{};
+  Budget budget{};
   std::vector<CalleeContract> by_contract{};
   bool serves_contracts = false;   // as in Start
   bool compares_versions = false;  // as in Wish
 
   /// What is lowered will not be used: there is no more time.
   [[nodiscard]] bool serves_inputs() const { return part.is_symbolic() || fields.passes_over(); }
-  [[nodiscard]] bool is_late() const {
-    return deadline && std::chrono::steady_clock::now() >= *deadline;
-  }
+  [[nodiscard]] bool is_late() const { return budget.is_expired(); }
 
  private:
   void reach_candidates();

@@ -324,7 +324,7 @@ Entries Project::entries(const std::string& file) const {
   if (!c.wanted.all_classes) return all;
   if (!c.wanted.entry.empty()) {
     // Only lowering resolves the name. It skips all bodies if its deadline has passed.
-    const auto named = target(all.methods[0], {.deadline = Deadline::value_type{}});
+    const auto named = target(all.methods[0], {{Deadline::value_type{}}});
     if (named) add_hidden(subject(file)->inheriting(*named.value().java), all);
     return all;
   }

@@ -39,7 +39,7 @@ void note_hard(Advice& advice, const Split& split) {
 bool ModelSearch::is_stopped() {
   constexpr std::uint64_t kWorkBetweenLooks = 20'000;
   if (ws_.work < next_look_) return false;
-  if (allowance_.over()) return true;
+  if (budget_.is_over()) return true;
   next_look_ = ws_.work + kWorkBetweenLooks;
   return false;
 }

@@ -42,7 +42,7 @@ struct Advice {
 class ModelSearch {
  public:
   ModelSearch(Workspace& ws, NumberCheck& numbers, const Limits& limits)
-      : ws_(ws), numbers_(&numbers), overflow_(ws), allowance_(limits) {}
+      : ws_(ws), numbers_(&numbers), overflow_(ws), budget_(limits.budget) {}
 
   /// True after the deadline, an interrupt or the limit on memory. It looks at those only now and then.
   bool is_stopped();
@@ -82,7 +82,7 @@ class ModelSearch {
   Workspace& ws_;
   NumberCheck* numbers_;
   Overflow overflow_;
-  Allowance allowance_;
+  Budget budget_;
   std::uint64_t next_look_ = 0, end_ = 0;  // of the workspace's work
   std::vector<Level> levels_;
   std::vector<Branch> branches_;  // those that the levels have left

@@ -13,8 +13,8 @@ constexpr std::size_t kFewBranches = 16;
 
 Sweep::Sweep(Workspace& ws, ModelSearch& search, const Limits& limits)
     : ws_(ws), search_(search), most_bytes_(kMostBytes) {
-  if (limits.memory != nullptr && limits.memory->bytes() != 0)
-    most_bytes_ = std::clamp(limits.memory->bytes() / 4, kFirstBytes, kMostBytes);
+  if (const MemoryLimit* memory = limits.budget.memory; memory != nullptr && memory->bytes() != 0)
+    most_bytes_ = std::clamp(memory->bytes() / 4, kFirstBytes, kMostBytes);
 }
 
 /// Cases can be exponentially many. They get more memory only as fast as the lack of it wastes time.

@@ -120,7 +120,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     if (!reporting_) {
       ChainOptions options = options_;
       // A path that was found in time gets its description and its input.
-      if (options.limits.deadline) *options.limits.deadline += std::chrono::milliseconds(500);
+      options.limits.budget = options.limits.budget.extended(std::chrono::milliseconds(500));
       reporting_.emplace(ws_, terms_, options);
     }
     Stages* next = is_reporting ? &*reporting_ : &exploring_;

@@ -88,10 +88,9 @@ Found BitCore::solve(const Question& q, const guard::ModelPtr& near,
       return blaster_.reset(), Found{guard::Answer::unknown, {}, {}, most};
   }
   const std::vector<int> assumed = assumptions(q, bounds), decided = decisions(q, near);
-  const Allowance allowance(limits_);
   const std::uint64_t end = std::min(before + most, spent() + allowed(q.effort(limits_.effort)));
   const Cdcl::Status status =
-      solver.solve(assumed, decided, [&] { return spent() > end || allowance.over(); });
+      solver.solve(assumed, decided, [&] { return spent() > end || limits_.budget.is_over(); });
   Found found{guard::Answer::unknown, {}, {}, spent() - before + nodes_.size()};
   if (status == Cdcl::Status::unsat) found.answer = guard::Answer::unsat;
   if (status != Cdcl::Status::sat) return found;

@@ -94,7 +94,7 @@ bool Parts::refute_part(std::span<const Reason* const> part, const Proposal& pro
   for (const Reason* r : part) formulas.push_back(r->residual);
   const PartAnswer& answer = table_->ask(formulas, base_, turn_of_z3_);
   gave_up_ = answer.answer == Answer::unknown;
-  met_too_much_work_ = gave_up_ && answer.reason == Allowance::kTooMuchWork;
+  met_too_much_work_ = gave_up_ && answer.reason == kTooMuchWork;
   if (answer.answer == Answer::sat)
     for (const auto& [unknown, value] : answer.values) values_[unknown] = value;
   if (answer.answer != Answer::unsat) return false;
@@ -118,7 +118,7 @@ void Parts::contradict(std::span<const Reason* const> core, const Proposal& prop
 /// Does Z3 agree, or not know, that they contradict each other?
 bool Parts::is_valid(std::span<const Formula> together) const {
   constexpr unsigned kLittle = 200;
-  Z3Core z3(*terms_, {.effort = kLittle, .deadline = limits_.deadline});
+  Z3Core z3(*terms_, {.effort = kLittle, .budget = {limits_.budget.deadline}});
   Question q;
   q.sent.assign(together.begin(), together.end());
   q.unknowns = Supports(*terms_).unknowns(q.sent, guard::yes());

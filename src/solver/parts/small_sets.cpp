@@ -143,10 +143,9 @@ SmallSets::Words SmallSets::made(Formula f, const Group& g, std::span<const Unkn
   const auto add = [&](std::uint64_t i) { set[i / kWord] |= std::uint64_t{1} << (i % kWord); };
   std::vector<Box> open(1);
   for (const Unknown u : g.unknowns) open.front().push_back({u, guard::range_of(u.type())});
-  const Allowance allowance(limits_);
   while (!open.empty()) {
     // A larger set only refutes less, and its values are tried on the formulas anyway.
-    if (allowance.over()) return everything(bits_together(g.unknowns));
+    if (limits_.budget.is_over()) return everything(bits_together(g.unknowns));
     Box box = std::move(open.back());
     open.pop_back();
     const Boxes::Truth truth = boxes_.truth(f, box);

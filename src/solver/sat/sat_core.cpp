@@ -42,9 +42,8 @@ bool SatCore::assume(const Question& q, std::uint64_t& assignments) {
   const std::size_t effort = q.effort(limits_.effort), before = encoding_->comparisons();
   const std::size_t most =
       effort > 0 ? std::min(effort * kComparisonsOfEffort, kMostComparisons) : kMostComparisons;
-  const Allowance allowance(limits_);
   const std::function<bool()> stop = [&] {
-    return encoding_->comparisons() - before > most || allowance.over();
+    return encoding_->comparisons() - before > most || limits_.budget.is_over();
   };
   assumptions_.clear();
   const auto encodes = [&](Formula f) {
@@ -61,9 +60,8 @@ bool SatCore::assume(const Question& q, std::uint64_t& assignments) {
 
 Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bound> bounds,
                      const Objection& objection) {
-  const Allowance allowance(limits_);
   std::uint64_t made = 0;
-  if (!assume(q, made)) return {guard::Answer::unknown, {}, allowance.reason(), made};
+  if (!assume(q, made)) return {guard::Answer::unknown, {}, reason_for_stop(limits_.budget), made};
   for (const Bound& b : bounds) assume(b);
   const ModelPtr known = base ? base : std::make_shared<const guard::Model>();
   order_inputs(q, known);
@@ -74,7 +72,7 @@ Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bo
   const auto stop = [&] {
     ++looks;
     const bool all_done = effort > 0 && looks > effort / kEffortOfLook;
-    return all_done || (objection && looks > kMostLooksWithObjections) || allowance.over();
+    return all_done || (objection && looks > kMostLooksWithObjections) || limits_.budget.is_over();
   };
   Cdcl::Objection of_proposal;
   if (objection) of_proposal = [&] { return objection(*encoding_); };
@@ -83,7 +81,7 @@ Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bo
   made += encoding_->solver().assignments() - before;
   if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}, made};
   if (status == Cdcl::Status::stopped)
-    return {guard::Answer::unknown, {}, allowance.reason(), made};
+    return {guard::Answer::unknown, {}, reason_for_stop(limits_.budget), made};
   Found found{guard::Answer::sat, {}, {}, made};
   found.values.reserve(q.unknowns.size());
   const bool keeps_integers = integers_go_with_answer();

@@ -108,7 +108,7 @@ class SatLayer : public Layer {
       return std::nullopt;
     q.turn = 0;
     if (parts_.met_too_much_work() && std::exchange(q.in_doubt, true))
-      return unknown_verdict(Allowance(limits_).reason());
+      return unknown_verdict(reason_for_stop(limits_.budget));
     return std::nullopt;
   }
 

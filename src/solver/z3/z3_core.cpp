@@ -63,7 +63,7 @@ class Z3Core::Session {
         owned_(context_of(shared)),
         translator_(terms, context_),
         solver_(context_, z3::solver::simple()) {
-    if (limits.cancel != nullptr || limits.memory != nullptr) watch();
+    if (limits.budget.cancel != nullptr || limits.budget.memory != nullptr) watch();
     set_limits(solver_, kNoTimeout, 0);
   }
 
@@ -220,8 +220,7 @@ class Z3Core::Session {
   }
 
   Found check(z3::solver& solver, const Question& q) {
-    const Allowance allowance(limits_);
-    const unsigned ms = allowance.left_ms().value_or(kNoTimeout);
+    const unsigned ms = left_ms();
     const bool apart = &solver != &solver_;
     const unsigned steps =
         effort_ *
@@ -232,7 +231,7 @@ class Z3Core::Session {
     const z3::check_result result = solver.check();
     if (watch_) watch_->end();
     if (result == z3::unsat) return {Answer::unsat, {}, {}};
-    if (result == z3::unknown) return {Answer::unknown, {}, reason(solver, allowance)};
+    if (result == z3::unknown) return {Answer::unknown, {}, reason(solver)};
     Found found{Answer::sat, {}, {}};
     const z3::model model = solver.get_model();
     for (const Unknown u : q.unknowns) found.values.push_back(translator_.value(model, u));
@@ -246,23 +245,30 @@ class Z3Core::Session {
     }
   }
 
+  /// Returns the time that Z3 is given, which is at least 1.
+  [[nodiscard]] unsigned left_ms() const {
+    if (!limits_.budget.deadline) return kNoTimeout;
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(limits_.budget.end() -
+                                                                            Budget::Clock::now());
+    return static_cast<unsigned>(std::clamp<std::int64_t>(left.count(), 1, INT32_MAX));
+  }
+
   /// Of what Z3 does not look at itself.
   [[nodiscard]] bool is_over() const {
-    return (limits_.cancel != nullptr && *limits_.cancel) ||
-           (limits_.memory != nullptr && limits_.memory->is_passed()) ||
+    return limits_.budget.is_cancelled() || limits_.budget.lacks_memory() ||
            address_space_left() < kRoomForQuery;
   }
 
   /// Z3 says why it stopped as it likes, and may stop a moment before the time is up.
-  [[nodiscard]] std::string reason(const z3::solver& solver, const Allowance& allowance) const {
+  [[nodiscard]] std::string reason(const z3::solver& solver) const {
     const std::string said = solver.reason_unknown();
     const bool stopped = said.ends_with("canceled") || said == "no reason given" ||
                          said == "timeout" || said.starts_with("interrupted") ||
                          said.starts_with("max. resource");
-    if (!stopped && !allowance.over()) return said;
-    const bool late = allowance.left_ms().value_or(kNoTimeout) <= kMoment;
-    const bool other = allowance.cancelled() || allowance.out_of_memory();
-    return late && !other ? "timeout" : allowance.reason();
+    if (!stopped && !limits_.budget.is_over()) return said;
+    const bool late = left_ms() <= kMoment;
+    const bool other = limits_.budget.is_cancelled() || limits_.budget.lacks_memory();
+    return late && !other ? "timeout" : reason_for_stop(limits_.budget);
   }
 
   const guard::Terms& terms_;
@@ -307,7 +313,7 @@ Found Z3Core::asked_afresh(const Question& q, const std::function<Found(Session&
   Found found = ask(*session);
   if (counted_work_ != nullptr && found.answer != Answer::unknown)
     *counted_work_ += session->work() + (is_built ? kWorkOfAdder * size.adders : 0);
-  if (!is_built && found.answer == Answer::unknown) found.reason = Allowance(limits_).reason();
+  if (!is_built && found.answer == Answer::unknown) found.reason = reason_for_stop(limits_.budget);
   return found;
 }
 
@@ -319,7 +325,7 @@ Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
   if (session_) {
     demand(kRoomForQuery);
     Found found = session_->solve(q, bounds, part_of(effort(q), kPartOfEffort));
-    if (found.reason != Allowance::kTooMuchWork) return found;
+    if (found.reason != kTooMuchWork) return found;
   }
   session_ = new_session();
   return session_->solve(q, bounds, effort(q));

@@ -28,8 +28,7 @@ induction::Limits limits_of(const task::Task& task, std::uint32_t rounds) {
   constexpr task::Work kWorkOfStep = 10, kWorkOfHardQuery = 1000;
   induction::Limits limits{.rounds = rounds,
                            .has_stack = static_cast<bool>(task.target.java),
-                           .deadline = task.deadline,
-                           .cancel = task.settings.budget.cancel};
+                           .budget = task.settings.budget.until(task.deadline)};
   // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
   constexpr std::uint64_t kTimesForWrittenInvariants = 20;
   if (task.target.contracts.primitives.loop_head) {

@@ -38,7 +38,7 @@ struct Named {
 
 /// Only lowering resolves the name. It skips all bodies if its deadline has passed.
 Named named(const programs::TargetList& list, std::size_t at) {
-  const auto target = list.target(at, {.deadline = task::Clock::time_point{}});
+  const auto target = list.target(at, {{task::Clock::time_point{}}});
   if (!target) return {};
   const lower::JavaNames& names = *target.value()->java;
   std::string_view method = names.entry_method;

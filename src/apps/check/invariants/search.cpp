@@ -125,11 +125,6 @@ std::optional<Settings> for_a_round(Settings settings, const Used& used) {
   return settings;
 }
 
-bool is_cancelled(const Settings& settings) {
-  const std::atomic<bool>* cancel = settings.how.budget.cancel;
-  return cancel != nullptr && *cancel;
-}
-
 /// Until no method ends without one of them.
 Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject subject,
                                               const std::string& of_class, const Settings& settings,
@@ -142,7 +137,7 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
   wanted.entry.clear();
   for (std::size_t rounds = 0; !kept.empty(); ++rounds) {
     const std::optional<Settings> how = for_a_round(settings, used);
-    if (!how || is_cancelled(settings)) {
+    if (!how || settings.how.budget.of_run.is_cancelled()) {
       made.verdict = report::Verdict::inconclusive;
       made.reasons = {fmt::format("the time was over after {} passes", rounds)};
       return made;

@@ -52,7 +52,7 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
   task::Reporter silent({}, 1);
   CheckedMethod found =
       check_method(task, {attempt.java, attempt.patience, kLongestReplay, {}, &hunt}, {}, silent);
-  const bool is_late = attempt.deadline && task::Clock::now() >= *attempt.deadline;
+  const bool is_late = task.budget().is_late();
   return {
       {.defects = std::move(found.defects),
        .unconfirmed = std::move(found.unconfirmed),
@@ -66,8 +66,7 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
 
 Attempted explored_on_demand(const Lowering& lowering, lower::Demand& demand,
                              const Attempt& attempt) {
-  demand.deadline = attempt.deadline;
-  demand.cancel = attempt.how.budget.cancel;
+  demand.budget = attempt.how.budget.until(attempt.deadline);
   Work work = 0;
   std::uint64_t complete = 0;
   for (int n = 1;; ++n) {

@@ -46,8 +46,7 @@ Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
       settings_(settings),
       reporter_(reporter),
       end_(replays.end),
-      java_{replays.machine,
-            {end_ ? *end_ + kForReplays : Clock::time_point::max(), settings.how.budget.cancel},
+      java_{replays.machine, settings.how.budget.until(end_).extended(kForReplays),
             std::chrono::ceil<std::chrono::milliseconds>(
                 end_ ? std::clamp((*end_ - Clock::now()) / kPartOfTime, kShortestCall, kLongestCall)
                      : kLongestCall)} {
@@ -57,9 +56,7 @@ Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
 }
 
 bool Attempts::is_over(Deadline deadline) const {
-  const std::atomic<bool>* cancel = settings_.how.budget.cancel;
-  return (deadline && Clock::now() >= *deadline) || (cancel != nullptr && *cancel) ||
-         targets_.has_failed();
+  return settings_.how.budget.until(deadline).is_expired() || targets_.has_failed();
 }
 
 CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline deadline,
@@ -130,7 +127,7 @@ CheckedMethod Attempts::not_begun(std::size_t at) const {
   const task::Budget& budget = settings_.how.budget;
   CheckedMethod nothing = open_obligation(
       targets_.list().methods[at].shown(),
-      budget.cancel != nullptr && *budget.cancel
+      budget.of_run.is_cancelled()
           ? "it was interrupted before the exploration"
           : fmt::format("--timeout {} left no time for it", budget.timeout_seconds));
   nothing.is_stopped = nothing.is_cut_short = nothing.is_late = true;

@@ -25,17 +25,12 @@ programs::Target outline_of(const programs::Target& target) {
   return {.program = {}, .java = std::move(names), .contracts = target.contracts};
 }
 
-bool is_cut_short(const lower::Demand& demand) {
-  return (demand.deadline && task::Clock::now() >= *demand.deadline) ||
-         (demand.cancel != nullptr && *demand.cancel);
-}
-
 }  // namespace
 
-Supply::Supply(const programs::TargetList& list, const std::atomic<bool>* cancel)
+Supply::Supply(const programs::TargetList& list, const Budget& budget)
     : list_(list),
       slots_(list.methods.size(),
-             Slot{lower::Demand{.cancel = cancel, .instructions = lower::kFirstInstructions}}),
+             Slot{lower::Demand{.budget = budget, .instructions = lower::kFirstInstructions}}),
       outlines_{.file = list.file, .java = list.java} {
   if (list.project) outlines_.methods.resize(list.methods.size());
 }
@@ -43,14 +38,14 @@ Supply::Supply(const programs::TargetList& list, const std::atomic<bool>* cancel
 programs::TargetList::Made Supply::target(std::size_t at, task::Deadline deadline) {
   Slot& slot = slots_[at];
   if (slot.kept) return slot.kept;
-  slot.demand.deadline = deadline;
+  slot.demand.budget.deadline = deadline;
   auto made = list_.target(at, slot.demand);
   if (!made && !list_.is_project()) {
     slot.error = made.error();
     has_failed_ = true;
   }
   if (!made || !list_.project) return made;
-  const bool is_whole = !is_cut_short(slot.demand);
+  const bool is_whole = !slot.demand.budget.is_expired();
   if (is_whole || !outlines_.methods[at].java) outlines_.methods[at] = outline_of(*made.value());
   if (!is_whole) return made;
   slot.kept = made.value();
@@ -78,8 +73,8 @@ programs::Targets Supply::targets(const std::vector<std::size_t>& methods,
                                   task::Deadline deadline) {
   programs::Targets all{.file = list_.file, .java = list_.java};
   for (const std::size_t at : methods) {
-    slots_[at].demand.deadline = deadline;
-    if (!slots_[at].kept && is_cut_short(slots_[at].demand)) continue;
+    slots_[at].demand.budget.deadline = deadline;
+    if (!slots_[at].kept && slots_[at].demand.budget.is_expired()) continue;
     if (const auto one = target(at, deadline)) all.methods.push_back(*one.value());
     drop(at);
   }

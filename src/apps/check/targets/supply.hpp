@@ -28,7 +28,7 @@ struct TargetOutline {
 
 class Supply {
  public:
-  Supply(const programs::TargetList& list, const std::atomic<bool>* cancel);
+  Supply(const programs::TargetList& list, const Budget& budget);
 
   [[nodiscard]] const programs::TargetList& list() const { return list_; }
   [[nodiscard]] std::size_t size() const { return slots_.size(); }

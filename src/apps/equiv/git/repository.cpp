@@ -65,7 +65,8 @@ struct Git {
     command.words.insert(command.words.end(),
                          {"git", "-C", folder.string(), "-c", "diff.autoRefreshIndex=false"});
     command.words.insert(command.words.end(), arguments.begin(), arguments.end());
-    const cage::RunEnd end = cage::run_program(command, {.latest = cage::Clock::now() + kLongest});
+    const cage::RunEnd end =
+        cage::run_program(command, {.deadline = cage::Clock::now() + kLongest});
     std::string said = end.output;
     if (said.ends_with('\n')) said.pop_back();
     if (end.is_success()) return said;

@@ -61,7 +61,8 @@ class PairBuilder {
   PairBuilder(const MergedClasses& merged, const JavaEntry& entry, const PairWish& wish)
       : merged_(merged),
         entry_(entry),
-        demand_{wish.deadline, nullptr, wish.extent.instructions, wish.extent.needed},
+        demand_{merged.wanted.budget.until(wish.deadline), wish.extent.instructions,
+                wish.extent.needed},
         now_(wish.smaller == nullptr ? nullptr : wish.smaller->java->owner),
         folder_(now_ ? now_->folder
                      : fmt::format("{}/pairs/{}", merged.scratch, merged.folders++)) {}
@@ -101,12 +102,6 @@ class PairBuilder {
   [[nodiscard]] lower::JavaNames& names() const { return now_->lowered->names; }
   [[nodiscard]] const syntax::Program& program() const { return now_->lowered->program; }
 
-  [[nodiscard]] bool has_to_stop() const {
-    const std::atomic<bool>* cancel = merged_.wanted.cancel;
-    return (cancel != nullptr && *cancel) ||
-           (demand_.deadline && task::Clock::now() >= *demand_.deadline);
-  }
-
   [[nodiscard]] bool reads_switch() const {
     return std::ranges::any_of(names().fields,
                                [](const auto& f) { return f.second.owner == kSwitch.owner; });
@@ -137,7 +132,7 @@ class PairBuilder {
 
   std::optional<Error> lower_with(const std::optional<Driver>& reading) {
     if (!is_written_) return Error{"a generated class cannot be written to " + merged_.scratch};
-    if (has_to_stop()) return Error{kStoppedAnalysis};
+    if (demand_.budget.is_expired()) return Error{kStoppedAnalysis};
     if (!now_) now_ = std::make_shared<Lowering>(merged_.classes, folder_);
     const MemberName& entry = entry_.driver ? entry_.driver->entry : entry_.method;
     lower::Start start{};
@@ -151,11 +146,8 @@ class PairBuilder {
     start.makes_stubs = true;
     start.unknown = merged_.wanted.unknown;
     start.implementations = merged_.wanted.implementations;
-    bool has_given_up = false;
-    if (!now_->facts)
-      now_->facts.emplace(now_->classes, seeds(entry), entry.name,
-                          [&] { return has_given_up = has_to_stop(); });
-    if (has_given_up) return Error{kStoppedAnalysis};
+    if (!now_->facts) now_->facts.emplace(now_->classes, seeds(entry), entry.name, demand_.budget);
+    if (now_->facts->has_given_up()) return Error{kStoppedAnalysis};
     start.facts = &*now_->facts;
     ++now_->count;
     auto lowered = lower::lower_with_origins(now_->classes, start, demand_);

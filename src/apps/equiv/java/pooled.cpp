@@ -154,15 +154,12 @@ class PooledComparison {
   }
 
   [[nodiscard]] bool is_over(const cage::Patience& patience) const {
-    return left_ == 0 || task::Clock::now() >= patience.latest ||
-           (patience.cancel != nullptr && *patience.cancel);
+    return left_ == 0 || patience.is_expired();
   }
 
   void search(const ClassToCall& of_class, Pass pass, calls::Pool& guide) {
-    const task::Clock::time_point begin = task::Clock::now(),
-                                  never = task::Clock::time_point::max();
-    const cage::Patience all{end_.value_or(never), settings_.how.budget.cancel};
-    const cage::Patience half{end_ ? begin + (*end_ - begin) / 2 : never, all.cancel};
+    const Budget all = settings_.how.budget.until(end_);
+    const Budget half = end_ ? all.within((*end_ - task::Clock::now()) / 2) : all;
     std::vector<CalledSubject> methods = of_class.second;
     std::erase_if(methods, [&](const CalledSubject& m) {
       return !would_improve(m, {}) || (pass == Pass::thorough && m.role == Subject::Role::lockstep);

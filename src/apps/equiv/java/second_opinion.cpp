@@ -47,9 +47,7 @@ class Opinion {
     return shown_by_jvm(at, sample.input, was, now);
   }
 
-  [[nodiscard]] bool is_over() const {
-    return has_failed_ || (task_.deadline && task::Clock::now() >= *task_.deadline);
-  }
+  [[nodiscard]] bool is_over() const { return has_failed_ || task_.budget().is_expired(); }
 
  private:
   static constexpr std::string_view kNullPointer = "java.lang.NullPointerException";

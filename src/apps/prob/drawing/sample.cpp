@@ -81,7 +81,8 @@ class Drawing {
  private:
   [[nodiscard]] bool is_over() const {
     const auto most = inquiry_.task.settings.budget.work();
-    return inquiry_.settings.effort.is_over() || (most && counter_.statistics().steps >= *most);
+    return inquiry_.settings.effort.budget.is_over() ||
+           (most && counter_.statistics().steps >= *most);
   }
 
   /// A number or bool that nothing is known of.

@@ -16,8 +16,7 @@ class Additions {
       : calls_(calls),
         class_(*targets.java->classes().find(targets.java->name()).value()),
         java_(targets.java->place().home, targets.java->place().class_path, settings.trust),
-        patience_{settings.latest.value_or(task::Clock::time_point::max()),
-                  settings.how.budget.cancel} {
+        patience_(settings.how.budget.until(settings.latest)) {
     for (const CallTest& test : calls.tests)
       if (test.fails_on_null) with_null_test_.insert(test.entry);
   }
@@ -30,7 +29,7 @@ class Additions {
     const java::Scenario scenario =
         java::scenario_of(java::JavaView(target.program, *target.java), test.input);
     const auto call = jvm::call_lines(scenario, *target.java);
-    const auto goals = call && task::Clock::now() < patience_.latest
+    const auto goals = call && !patience_.is_late()
                            ? jvm::goals_of(java_, call.value(), class_, patience_)
                            : std::nullopt;
     if (!goals) return !met_.contains(calls::goal_of(entry_of(target)));

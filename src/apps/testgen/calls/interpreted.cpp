@@ -118,14 +118,12 @@ void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, t
   const cage::Scratch folder = cage::temporary_folder();
   const programs::Drivers drivers(api, subject.place(), {}, folder.path());
   const std::string file(api.find(subject.name())->source_file.value_or(""));
-  const cage::Patience patience{end.value_or(task::Clock::time_point::max()), budget.cancel};
-  const auto is_over = [&] {
-    return task::Clock::now() >= patience.latest || (budget.cancel != nullptr && *budget.cancel);
-  };
+  const Budget patience = budget.until(end);
   into.is_measured = false;
   for (const InterpretedRound round : kInterpretedRounds)
     for (const programs::Entry& entry : into.entries) {
-      if (is_over() || budget.work() == 0 || !gains_by_calls(api, entry, round)) continue;
+      if (patience.is_expired() || budget.work() == 0 || !gains_by_calls(api, entry, round))
+        continue;
       programs::DriverWish wish{.owner = entry.owner,
                                 .method = entry.method,
                                 .calls = round.calls,
@@ -142,7 +140,8 @@ void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, t
       wish.values = programs::Values::recorded;
       for (const jvm::Draws& draws : found.inputs) {
         wish.given = draws;
-        if (auto test = is_over() ? std::nullopt : recorded_test(api, drivers, wish, file))
+        if (auto test =
+                patience.is_expired() ? std::nullopt : recorded_test(api, drivers, wish, file))
           into.tests.push_back(*std::move(test));
       }
     }

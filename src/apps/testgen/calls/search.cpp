@@ -124,15 +124,14 @@ class CallSearch {
 
  private:
   std::shared_ptr<CallTests> without_jvm() {
-    add_interpreted(api_, *list_.java, budget_, until(kEndOfSearch).latest, found_);
+    add_interpreted(api_, *list_.java, budget_, until(kEndOfSearch).deadline, found_);
     drop_redundant(found_.tests);
     return found_.tests.empty() ? nullptr : std::make_shared<CallTests>(std::move(found_));
   }
 
   [[nodiscard]] cage::Patience until(int percent) const {
-    return {settings_.latest ? begin_ + (*settings_.latest - begin_) / 100 * percent
-                             : task::Clock::time_point::max(),
-            budget_.cancel};
+    if (!settings_.latest) return budget_.of_run;
+    return budget_.until(begin_ + (*settings_.latest - begin_) / 100 * percent);
   }
 
   void choose_entries(const programs::Targets& targets) {
@@ -172,17 +171,15 @@ class CallSearch {
     for (const Entry& entry : entries) {
       cage::Patience patience = until(kEndOfSearch);
       if (budget_.work() == 0) found_.stop = explore::Stop::max_work;
-      if (task::Clock::now() >= patience.latest) found_.stop = explore::Stop::timeout;
-      if (budget_.cancel != nullptr && *budget_.cancel) found_.stop = explore::Stop::interrupted;
+      if (patience.is_late()) found_.stop = explore::Stop::timeout;
+      if (patience.is_cancelled()) found_.stop = explore::Stop::interrupted;
       if (found_.stop != explore::Stop::finished) return;
       if (round.by != By::chance && !pool_.is_open(entry)) continue;
       if (settings_.on_progress) settings_.on_progress({.doing = "calls of " + entry.shown()});
       // Some queries take far longer than the work that they count.
       if (settings_.latest && round.by != By::chance)
-        patience.latest =
-            std::min(patience.latest,
-                     task::Clock::now() + std::max<task::Clock::duration>(
-                                              kLongestSolving, (patience.latest - begin_) / 8));
+        patience = patience.within(
+            std::max<task::Clock::duration>(kLongestSolving, (patience.end() - begin_) / 8));
       const task::Work work = pool_.extend(entry, round, patience);
       budget_.spend(work);
       found_.work += work;
@@ -194,7 +191,7 @@ class CallSearch {
     const cage::Patience patience = until(kEndOfDisturbing);
     for (const Entry& entry :
          calls::disturbers_of(api_, list_.java->name(), list_.project->classes()))
-      if (found_.stop != explore::Stop::interrupted && task::Clock::now() < patience.latest &&
+      if (found_.stop != explore::Stop::interrupted && !patience.is_late() &&
           std::ranges::count(found_.entries, entry) == 0)
         pool_.extend(entry, kDisturbingRound, patience);
   }

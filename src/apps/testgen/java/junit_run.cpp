@@ -180,9 +180,7 @@ class JUnitRunner {
 
   /// Until --timeout and a little, at most so long.
   cage::Patience patience(std::chrono::minutes at_most) const {
-    const cage::Clock::time_point most = cage::Clock::now() + at_most;
-    const task::Deadline& latest = settings_.latest;
-    return {latest ? std::min(most, *latest + kMostLate) : most, settings_.how.budget.cancel};
+    return settings_.how.budget.until(settings_.latest).extended(kMostLate).within(at_most);
   }
 
   cage::Walls walls() const {

@@ -161,7 +161,7 @@ int run_equiv(const options::Equiv& options, cluster::Job* job) {
   equiv::Sources what = options.what;
   equiv::Settings how = options.how;
   RunBudget budget(how.how.budget, job);
-  what.before.cancel = &interrupted();
+  what.before.budget.cancel = &interrupted();
   budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   if (progress.is_on())

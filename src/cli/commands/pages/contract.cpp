@@ -58,7 +58,7 @@ std::vector<contract::Contract> contracts_of(
       .in_shares(task::all_tasks(contracts.size()), [&](const task::Turn& turn) {
         contracts[turn.task] =
             contract::found(all.methods[turn.task], how, on_progress, turn.deadline);
-        const bool is_late = turn.deadline && task::Clock::now() >= *turn.deadline;
+        const bool is_late = how.budget.until(turn.deadline).is_late();
         return task::Usage{.lack = is_late ? task::Lack::time : task::Lack::nothing};
       });
   return contracts;
