@@ -214,6 +214,11 @@ class AtEntry {
 };
 /// Where the program asks what is unchanged, a write looks at the field first: whether nobody has looked yet.
 bool looks_first(const Step& s, const Config& c, Location l, FieldSlot f);
+/// True if an entry of a frame is about this field or element of some object of the class.
+bool names_field(const syntax::Program& program, const syntax::Exempt& each, ClassId of,
+                 FieldSlot f);
+/// Returns the condition under which it is about this element; true if it has no index.
+Formula names_index(const Step& s, const Config& c, const syntax::Exempt& each, FieldSlot f);
 
 /// The path by which the field of r is known in the input heap, if what is read is still that.
 AccessPathPtr origin_of_field(const Step& s, const Config& c, const Reference& r,

@@ -147,6 +147,8 @@ void identify(const Step&, Config&, Location, const Identified&);
 void read_element(const Step&, Config&, const Reference&, NumberTerm, syntax::ExprId);
 void write_element(const Step&, Config&, const Reference&, NumberTerm, syntax::ExprId,
                    const Value&);
+void fresh(const Step&, Config&, const Reference&);
+void unchanged(const Step&, Config&, const syntax::Unchanged&);
 extern const ReferenceTests kTests;
 /// Starts the trace of an initial state that has its given objects.
 void begin(const Step&, Config&);

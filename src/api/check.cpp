@@ -82,7 +82,7 @@ std::variant<Judgement, Error> check(const Request& request) try {
   const MemoryLimit memory(task::memory_of(limited.how.budget));
   limited.how.budget.of_run.memory = &memory;
   limited.how.shares_choices = true;
-  limited.how.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::automatic;
+  limited.how.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::deferred;
   if (std::string why = check::complaint(targets.value(), limited); !why.empty())
     return Error{Error::Kind::request, std::move(why)};
   return judgement_of(check::judged(targets.value(), limited));

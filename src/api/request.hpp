@@ -32,7 +32,7 @@ std::variant<Answer, Error> with_task(const Request& request, const auto& answer
   const MemoryLimit memory(task::memory_of(limited.budget));
   limited.budget.of_run.memory = &memory;
   limited.shares_choices = true;
-  limited.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::automatic;
+  limited.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::deferred;
   const auto task = task::task_of(target.value(), limited);
   if (!task) return Error{Error::Kind::request, task.error()};
   return answer(task.value());

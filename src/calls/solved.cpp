@@ -50,6 +50,7 @@ Solved solved(const programs::Drivers& drivers, const programs::Driver& driver,
               const SolverWish& wish) {
   task::Settings how{.limits = task::with_length({.k = 2}, kLength),
                      .budget = {.of_run = wish.patience, .max_work = wish.work}};
+  how.sets = task::Sets::listed;  // a driver has no input heap
   how.limits.symbolic_null = how.limits.symbolic_alias = false;
   Solved found;
   try {

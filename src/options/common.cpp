@@ -241,10 +241,9 @@ task::BoundKinds bounds_not_given(const CLI::App& command) {
 void add_sets(CLI::App& command, task::Settings& into) {
   static const std::map<std::string, task::Sets> kSets{{"deferred", task::Sets::deferred},
                                                        {"listed", task::Sets::listed}};
-  into.sets = task::Sets::automatic;
   add_choice(command, "--sets", into.sets, kSets,
              "Choose when a summary lists the aliases of a reference; the paths are the same "
-             "(default deferred, but listed for Java on arrays or strings)\n"
+             "(default deferred)\n"
              "deferred: when a decision depends on them\nlisted: at each access, as in the paper");
 }
 

@@ -5,8 +5,6 @@
 #include <heapsum/solver/traces.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 
-#include "workload.hpp"
-
 namespace heapsum::task {
 namespace {
 
@@ -28,19 +26,10 @@ bool is_plain_summary(const syntax::Program& program, const Settings& settings) 
          other_strategy(program, settings).empty();
 }
 
-/// Lowering sets both attributes, so a class and its lowered text get the same search.
-bool is_lowered(const syntax::Program& program) {
-  return program.independent_iterations > 0 && program.stack.has_value();
-}
-
 std::string_view need_of_listed(const syntax::Program& program, const Settings& settings,
                                 const semantics::Bounds& bounds) {
-  for (const std::string_view need :
-       {other_strategy(program, settings), semantics::deferred::obstacle(program, bounds)})
-    if (!need.empty()) return need;
-  return settings.sets == Sets::automatic && is_lowered(program) && mostly_computes(program)
-             ? "arrays and strings"
-             : "";
+  const std::string_view strategy = other_strategy(program, settings);
+  return strategy.empty() ? semantics::deferred::obstacle(program, bounds) : strategy;
 }
 
 std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const Settings& settings,
@@ -50,16 +39,14 @@ std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const
   if (!is_plain_summary(program, settings)) return solver::make_chain(terms, options);
   if (settings.sets != Sets::listed && need_of_listed(program, settings, bounds).empty())
     return solver::make_trace_solver(terms, options);
-  if (options.table_rows == 0 && !is_lowered(program)) options.table_rows = kTableRows;
+  if (options.table_rows == 0) options.table_rows = kTableRows;
   return solver::make_chain(terms, options);
 }
 
 semantics::Bounds with_sharing(const syntax::Program& program, const Settings& settings,
                                semantics::Bounds bounds) {
   constexpr std::uint32_t kSharesFrom = 4;
-  // The names of a Java input need one field for each choice.
-  if (is_plain_summary(program, settings) && settings.shares_choices && !is_lowered(program) &&
-      !bounds.has_published_rule)
+  if (is_plain_summary(program, settings) && settings.shares_choices && !bounds.has_published_rule)
     bounds.shares_from = std::min(bounds.shares_from, kSharesFrom);
   return bounds;
 }

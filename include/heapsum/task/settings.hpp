@@ -85,8 +85,7 @@ constexpr std::string_view word(Invariant how) {
 }
 
 /// How a summary keeps its location sets (docs/deferred-sets.md). Both have the same paths.
-/// automatic: deferred, except for the kind of program on which listed sets are usually faster.
-enum class Sets : std::uint8_t { listed, deferred, automatic };
+enum class Sets : std::uint8_t { listed, deferred };
 
 struct Settings {
   Mode mode{};
@@ -97,7 +96,7 @@ struct Settings {
   std::uint32_t jobs = 1;  // threads
   /// Allows Bounds::shares_from. Commands that count inputs or turn names into code need one field for each choice.
   bool shares_choices = false;
-  Sets sets = Sets::listed;  // deferred: unless the program or the strategy needs listed sets
+  Sets sets = Sets::deferred;  // unless the program or the strategy needs listed sets
 };
 
 /// What automatic starts from: search where the policy decides the shape of the input on each path, run in a summary.

@@ -22,6 +22,7 @@ bool is_made(const Config& c, const syntax::Fresh& e, Location l) {
 //   to     ⟨L R φ η ∨ {φ0 | (φ0, l) ∈ L(r), l made since entry} k⟩
 //   also   of what a call by contract promises: made by that call
 void fresh(const Step& s, Config& c, ExprId at, const Reference& r) {
+  if (c.is_deferred()) return deferred::fresh(s, c, r);
   const auto& e = s.node<syntax::Fresh>(at);
   identified(s, c, r, [&](Config& side, const Reference& now) {
     Formula made = guard::no();

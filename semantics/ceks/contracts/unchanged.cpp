@@ -92,14 +92,7 @@ class ContractFrame {
 
   /// It is about such fields or elements, of whatever object.
   [[nodiscard]] bool names(const Exempt& each, const Cell& cell) const {
-    const bool element = is_array(s_, c_, cell.of);
-    switch (each.part) {
-      case HeapPart::field: return !element && each.slot == cell.field;
-      case HeapPart::fields: return !element;
-      case HeapPart::element:
-      case HeapPart::elements: return element;
-    }
-    HS_CHECK(false);
+    return names_field(s_.program, each, c_.heap[cell.of].of, cell.field);
   }
 
   [[nodiscard]] Formula exempts(const Exempt& each, const Cell& cell) const {
@@ -107,11 +100,7 @@ class ContractFrame {
       return c_.heap[cell.of].of == s_.program.statics ? guard::no()
                                                        : instance_guard(s_, c_, cell.of, each.of);
     if (each.of_class) return guard::constant(cell.of == statics(s_.program));
-    const Formula is = object_of(each).guard_of(cell.of);
-    if (each.part != HeapPart::element) return is;
-    const auto index = std::get<NumberTerm>(c_.env[each.index_slot]);
-    const auto at = static_cast<std::int32_t>(syntax::element_index(cell.field));
-    return s_.terms.both(is, s_.terms.equal(index, NumberTerm::literal(at)));
+    return s_.terms.both(object_of(each).guard_of(cell.of), names_index(s_, c_, each, cell.field));
   }
 
   const Step& s_;
@@ -164,6 +153,7 @@ void compare_from(const Step& s, Config& c, const syntax::Unchanged& e,
 //   also   under the lazier policies, what is not decided of the objects in X, and of two references that are
 //          compared, is decided first
 void unchanged(const Step& s, Config& c, ExprId at, const syntax::Unchanged& e) {
+  if (c.is_deferred()) return deferred::unchanged(s, c, e);
   const ContractFrame frame(s, c, e);
   const std::vector<Cell> cells = frame.written();
   if (const Exempt* open = frame.undecided(cells))

@@ -5,10 +5,8 @@
 namespace heapsum::semantics::deferred {
 namespace {
 
-bool speaks_of_heaps(const syntax::Expr& e) {
-  return std::holds_alternative<syntax::Fresh>(e.node) ||
-         std::holds_alternative<syntax::Unchanged>(e.node) ||
-         std::holds_alternative<syntax::CallByContract>(e.node);
+bool is_call_by_contract(const syntax::Expr& e) {
+  return std::holds_alternative<syntax::CallByContract>(e.node);
 }
 
 /// A stream is exempt from k. A term can say that only if the stream is a field of an object.
@@ -31,7 +29,7 @@ std::string_view obstacle(const syntax::Program& program, const Bounds& bounds) 
   if (bounds.has_published_rule) return "the published rule";
   if (bounds.is_length_free) return "arrays of any length";
   if (program.linker != nullptr) return "linking on demand";
-  if (std::ranges::any_of(program.exprs, speaks_of_heaps)) return "contracts on the heap";
+  if (std::ranges::any_of(program.exprs, is_call_by_contract)) return "calls by contract";
   if (has_loose_streams(program, bounds)) return "streams outside fields";
   return {};
 }

@@ -53,11 +53,13 @@ void Store::write(Location base, FieldSlot f, const Value& v, guard::Write::Caus
 //   when   t = η(x) is not null: common/write-null has split that off
 //   to     ⟨T + (t.f := v) φ η v k⟩
 //   also   a field of an allocated object is in the ordinary heap until deferred/publish
-//          where old values are to be shown, t.f is read first
+//          where old values are to be shown or compared, t.f is read first
 void write(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::ExprId,
            const Value& v) {
   Store store(s, c);
-  if (s.program.watches_writes) store.read(r.location(), f);
+  const bool is_unwatched =
+      s.program.unwatched_statics.contains(f) && r.location() == statics(s.program);
+  if (s.program.watches_writes && !is_unwatched) store.read(r.location(), f);
   if (c.ended()) return;
   store.write(r.location(), f, v, guard::Write::Cause::program);
   c.yields(v);

@@ -113,6 +113,7 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
                   task::Deadline end) {
   how.mode = mode;
   task::Task task = task::task_of(target, how).value();
+  task.settings.sets = task::Sets::listed;  // facts are read from the choices of a state
   if (end) task.deadline = end;
   Paths paths(target);
   task::Hooks hooks;

@@ -114,6 +114,7 @@ class Comparer : public Comparisons {
   Reply answer(const Request& request, task::Deadline end) {
     const Subject& subject = subject_of(request.topic);
     task::Settings how = settings_.how;
+    how.sets = task::Sets::listed;  // the second version starts from the choices of the first
     how.budget.work_share = request.work;
     const bool is_lemma = subject.role == Subject::Role::lemma;
     if (is_lemma)

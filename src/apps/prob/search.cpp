@@ -54,6 +54,7 @@ Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const S
   if (!sized) return Failure{sized.error()};
   Settings how = with_scope(settings);
   how.how.mode = {semantics::PolicyName::concrete, "concrete"};
+  how.how.sets = task::Sets::listed;  // inputs are counted by the choices of a state
   auto task = task::task_of(target, how.how);
   if (!task) return Failure{task.error()};
   Inquiry made(std::move(how), std::move(task).value());

@@ -41,6 +41,7 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
   if (!made) return {{.obstacle = made.error()}};
   task::Task task = std::move(made).value();
   task.deadline = attempt.deadline;
+  if (hunt.is_driver) task.settings.sets = task::Sets::listed;  // it has no input heap
   task.bounds.stack = std::min(task.bounds.stack, kDeepestStack);
   task.bounds.forced_rounds = std::min(task.bounds.forced_rounds, kMostIterations);
   // One hard query must not take several times the work of a brief attempt.
