@@ -64,6 +64,11 @@ Birth::Birth(const Command& command)
                                       "HOME=" + command.folder,
                                       "TMPDIR=" + command.folder,
                                       "MALLOC_ARENA_MAX=2"} {
+  for (const std::string& variable : command.environment) {
+    const std::string name = variable.substr(0, variable.find('=') + 1);
+    std::erase_if(environment_, [&](const std::string& old) { return old.starts_with(name); });
+    environment_.push_back(variable);
+  }
   if (command.walls == Walls::closed) walls_.emplace(command);
 }
 

@@ -28,6 +28,8 @@ struct Command {
   std::string folder;                 // where it works, and the only place it writes to
   Limits limits{};
   Walls walls = Walls::closed;
+  /// Further variables, as "NAME=VALUE". Unlike the words, other users cannot read them.
+  std::vector<std::string> environment{};
 };
 
 /// Empty: this machine can close the walls; else what it lacks.
