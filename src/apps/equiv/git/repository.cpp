@@ -60,8 +60,8 @@ struct Git {
     command.limits.file = command.limits.output = std::size_t{1} << 32U;
     command.limits.files = std::numeric_limits<std::size_t>::max();
     command.limits.memory = std::size_t{1} << 36U;  // it maps its packs
-    std::ranges::move(git_environment(repository), std::back_inserter(command.words));
-    if (!index.empty()) command.words.push_back("GIT_INDEX_FILE=" + index);
+    command.environment = git_environment(repository);
+    if (!index.empty()) command.environment.push_back("GIT_INDEX_FILE=" + index);
     command.words.insert(command.words.end(),
                          {"git", "-C", folder.string(), "-c", "diff.autoRefreshIndex=false"});
     command.words.insert(command.words.end(), arguments.begin(), arguments.end());
