@@ -248,7 +248,11 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
       flow.is_callers_position = thrown != "ArrayIndexOutOfBoundsException" || !at.callee.empty() ||
                                  std::ranges::all_of(values, has_summand);
       flow.field = only_field(*at.file, values);
-      flow.is_allocated = !values.empty() && std::ranges::all_of(values, [](const ValueOrigin& o) {
+      flow.is_allocated = !values.empty() && std::ranges::all_of(values, [&](const ValueOrigin& o) {
+        // The array of toArray() is a new Object[], whatever the elements are.
+        if (is_produced_by(o, Opcode::invokeinterface) || is_produced_by(o, Opcode::invokevirtual))
+          return called(*at.file, *o.producer).name == "toArray" &&
+                 called(*at.file, *o.producer).descriptor == "()[Ljava/lang/Object;";
         return is_produced_by(o, Opcode::new_) || is_produced_by(o, Opcode::anewarray) ||
                is_produced_by(o, Opcode::multianewarray);
       });
