@@ -47,10 +47,11 @@ struct DriverWish {
   /// The driver of a test also passes unfit arguments, and ends with observers. Unless its values are symbolic, it
   /// reports to a jvm::Fuzzer. The observers run only if they are given.
   bool is_test = false;
-  bool has_null = false;         // also for parameters without an annotation
-  bool has_long_arrays = false;  // their elements repeat, so the parameters stay the same
-  std::optional<Law> law{};      // the driver tests it, and throws a kBrokenLaw if it is broken
-  std::string constant{};        // the static field with the comparator that the law is about
+  bool has_null = false;            // also for parameters without an annotation
+  bool has_long_arrays = false;     // their elements repeat, so the parameters stay the same
+  bool has_type_arguments = false;  // in the text, which javac may refuse; the code is the same
+  std::optional<Law> law{};         // the driver tests it, and throws a kBrokenLaw if it is broken
+  std::string constant{};           // the static field with the comparator that the law is about
 };
 
 /// The part that a statement has in a test.

@@ -36,24 +36,6 @@ bool has_outer_object(const ClassFile& c) {
   });
 }
 
-/// The class overrides the method with other parameter types, as `compareTo(C)` does that of a Comparable<C>.
-bool is_bridged(const ClassFile& c, const Method& inherited) {
-  const Method* own = declared_method(c, std::string(inherited.name).append(inherited.descriptor));
-  return own != nullptr && own->flags.is_bridge() && !is_visibility_bridge(c, *own);
-}
-
-bool is_overloaded(classfile::Hierarchy& hierarchy, const ClassFile& c, const Method& m) {
-  return std::ranges::any_of(hierarchy.above_of(std::string(c.name)), [&](const auto* k) {
-    return k->file != nullptr && (m.name != "<init>" || k->file == &c) &&
-           std::ranges::any_of(k->file->methods, [&](const Method& other) {
-             return other.name == m.name && !other.flags.is_synthetic() &&
-                    other.type->parameters != m.type->parameters &&
-                    other.type->parameters.size() == m.type->parameters.size() &&
-                    !is_bridged(c, other);
-           });
-  });
-}
-
 }  // namespace
 
 std::string driver_package(const std::string& owner) {
@@ -150,12 +132,25 @@ Planner::Value Planner::argument(const Member& callee, std::size_t n, const Valu
   Alternatives alternatives = other_arguments(callee, n, type, effort);
   alternatives.emplace(alternatives.begin(),
                        [&] { return fitting_value(callee, n, type, effort); });
+  // The type of each alternative tells whether it needs a cast. A variable has the type of the parameter.
+  const bool is_cast_early = wish_.has_type_arguments && type.dimensions == 0 &&
+                             !is_collection(type) &&
+                             !api_.hierarchy().is_below(type.name, "java/lang/Appendable");
+  for (auto& alternative : alternatives)
+    if (is_cast_early)
+      alternative = [&, plain = alternative] {
+        const Value one = plain();
+        return one ? Value(with_needed_cast(callee, n, type, *one)) : one;
+      };
   Value given = one_of(type, alternatives);
   if (given && is_tested(effort)) given = watched(type, *given);
+  if (is_cast_early) return given;
+  if (given && wish_.has_type_arguments && alternatives.size() == 1)
+    return with_needed_cast(callee, n, type, *given);
   const bool is_exact =
       alternatives.size() == 1 && (type.dimensions > 0 || type.name == classfile::kString);
   const bool may_be_spread = m.flags.is_varargs() && n + 1 == m.type->parameters.size();
-  if (given && !is_exact && (may_be_spread || is_overloaded(api_.hierarchy(), *callee.owner, m)))
+  if (given && !is_exact && (may_be_spread || !overloads_of(callee).empty()))
     return cast(type, *given);
   return given;
 }
@@ -203,16 +198,16 @@ Expression Planner::invocation(const classfile::MemberName& m, const Expression&
   Opcode opcode = is_interface ? Opcode::invokeinterface : Opcode::invokevirtual;
   if (m.name == "<init>") {
     opcode = Opcode::invokespecial;
-    all = {"new " + written(m.owner),
+    all = {"new " + written(m.owner) + (type_variables(m.owner).empty() ? "" : "<>"),
            ValueType{m.owner}.descriptor(),
            {{Operation::Kind::of_class, Opcode::new_, m}, {Operation::Kind::plain, Opcode::dup}}};
   } else if (receiver.code.empty()) {
     opcode = Opcode::invokestatic;
     all.text.insert(0, written(m.owner));
   }
-  std::vector<std::string_view> texts;
+  std::vector<std::string> texts;
   for (const Expression& argument : arguments) {
-    texts.emplace_back(argument.text);
+    texts.push_back(argument_text(m, texts.size(), argument));
     all.append(argument);
   }
   all.text += fmt::format("({})", fmt::join(texts, ", "));
@@ -238,9 +233,9 @@ Expression Planner::cast(const ValueType& type, Expression value) {
 
 Expression Planner::unambiguous(const Member& callee, const Expression& argument) {
   const classfile::FieldType& type = callee.method->type->parameters[0];
-  return type.is_reference() && is_overloaded(api_.hierarchy(), *callee.owner, *callee.method)
-             ? cast(erased_type(type), argument)
-             : argument;
+  if (wish_.has_type_arguments) return with_needed_cast(callee, 0, erased_type(type), argument);
+  return type.is_reference() && !overloads_of(callee).empty() ? cast(erased_type(type), argument)
+                                                              : argument;
 }
 
 std::size_t Planner::variable(Slot::Kind kind, const ValueType& type) {
@@ -251,25 +246,6 @@ Expression Planner::named(const ValueType& type, Expression value) {
   const std::size_t slot = variable(Slot::Kind::variable, type);
   builder_.add(Statement::Kind::assignment, std::move(value), slot);
   return builder_.use(slot);
-}
-
-std::string Planner::written(const std::string& internal_name) {
-  const std::string package = package_of(internal_name);
-  const std::string simple = internal_name.substr(package.empty() ? 0 : package.size() + 1);
-  const bool is_imported =
-      package == package_ ||
-      (package == "java/lang" &&
-       api_.find(package_.empty() ? simple : package_ + "/" + simple) == nullptr);
-  std::string java = is_imported ? simple : classfile::java_name(internal_name);
-  std::ranges::replace(java, '$', '.');
-  return java;
-}
-
-std::string Planner::written(const ValueType& type) {
-  std::string java = type.is_primitive ? java_name(*classfile::parse_field_descriptor(type.name))
-                                       : written(type.name);
-  for (unsigned n = 0; n < type.dimensions; ++n) java += "[]";
-  return java;
 }
 
 }  // namespace heapsum::programs

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Plans the script of one driver. planner.cpp has the calls, planner_objects.cpp the objects of the program,
 // planner_values.cpp the values of the language and of the JDK, planner_fitting.cpp what has to fit among them,
-// planner_results.cpp the calls after the method, and planner_observers.cpp the observers of a test.
+// planner_results.cpp the calls after the method, and planner_observers.cpp the observers of a test. planner_types.cpp
+// writes types and casts.
 #pragma once
 
 #include <optional>
@@ -79,8 +80,21 @@ class Planner {
   Expression unambiguous(const Member& callee, const Expression& argument);
   std::size_t variable(Slot::Kind kind, const ValueType& type);
   Expression named(const ValueType& type, Expression value);
+
+  // planner_types.cpp
   std::string written(const std::string& internal_name);
-  std::string written(const ValueType& type);
+  /// Has type arguments if the wish asks for them, down to this depth.
+  std::string written(const ValueType& type, unsigned depth = 3);
+  /// Returns the bounds of the type variables of a class if the wish asks for type arguments; none otherwise.
+  std::vector<ValueType> type_variables(const std::string& internal_name);
+  /// Returns the argument as javac needs it to choose this method among its overloads.
+  Expression with_needed_cast(const Member& callee, std::size_t n, const ValueType& type,
+                              Expression argument);
+  /// Returns the text of an argument. It is "3" for "Integer.valueOf(3)" where javac boxes it for the same method.
+  std::string argument_text(const classfile::MemberName& m, std::size_t n,
+                            const Expression& argument);
+  /// Returns the other methods of this name with as many parameters.
+  std::vector<const classfile::Method*> overloads_of(const Member& callee);
 
   // planner_objects.cpp
   bool in_prefix(const ScriptBuilder::Option& option);

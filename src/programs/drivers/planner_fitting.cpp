@@ -36,7 +36,7 @@ Planner::Value Planner::fitting_value(const Member& callee, std::size_t n, Value
       return invocation({type.name, "allocate", "(I)" + type.descriptor()}, {}, {length});
     --type.dimensions;
     length.code.push_back({Operation::Kind::new_array, Opcode::nop, {{}, {}, type.descriptor()}});
-    return Expression{"new " + written(type) + "[" + length.text + "]", "[" + type.descriptor(),
+    return Expression{"new " + written(type, 0) + "[" + length.text + "]", "[" + type.descriptor(),
                       length.code};
   }
   if (has_raw_elements && !use.element_casts.empty()) type.arguments = {use.element_casts[0]};

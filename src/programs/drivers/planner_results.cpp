@@ -70,7 +70,7 @@ void Planner::add_last_call(const Expression& call, const Object& on) {
 
 Expression Planner::add_result(const ValueType& type, Expression call) {
   if (call.descriptor != type.descriptor()) {
-    call = cast(type, call);
+    if (!wish_.has_type_arguments) call = cast(type, call);
     call.code.push_back({Operation::Kind::of_class, Opcode::checkcast, {type.name, {}, {}}});
   }
   const std::size_t slot = variable(Slot::Kind::variable, type);

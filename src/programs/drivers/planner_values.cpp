@@ -146,7 +146,8 @@ Planner::Value Planner::simple_value(const ValueType& type) {
   const auto member = simple_recipe(type.name);
   if (!member) return {};
   const std::string of = member->descriptor.substr(1, member->descriptor.find(')') - 1);
-  if (type.name == "java/util/Comparator") return cast(type, invocation(*member, {}, {}));
+  if (type.name == "java/util/Comparator" && !wish_.has_type_arguments)
+    return cast(type, invocation(*member, {}, {}));
   if (of.empty()) return invocation(*member, {}, {});
   const bool is_small = package_of(type.name) == "java/math" && !is_sampled();
   return invocation(*member, {}, {is_small ? as_long(parameter("I")) : parameter(of)});
@@ -156,9 +157,10 @@ Planner::Value Planner::class_object(const ValueType& type) {
   std::string of = instantiated(type.argument(0)).name;
   if (type.argument(0).dimensions > 0 || !api_.is_named(of, package_)) return {};
   if (api_.hierarchy().is_below("java/lang/Integer", of)) of = "java/lang/Integer";
-  return cast({"java/lang/Class"}, {written(of) + ".class",
-                                    "Ljava/lang/Class;",
-                                    {{Operation::Kind::of_class, Opcode::ldc, {of, {}, {}}}}});
+  const Expression literal{written(of) + ".class",
+                           "Ljava/lang/Class;",
+                           {{Operation::Kind::of_class, Opcode::ldc, {of, {}, {}}}}};
+  return wish_.has_type_arguments ? literal : cast({"java/lang/Class"}, literal);
 }
 
 Planner::Value Planner::one_of(const ValueType& type, const Alternatives& alternatives) {
@@ -238,7 +240,7 @@ Planner::Value Planner::array_literal(const ValueType& type, std::vector<std::si
     }
     elements.push_back(one->text);
   }
-  all.text = fmt::format("new {} {{{}}}", written(type), fmt::join(elements, ", "));
+  all.text = fmt::format("new {} {{{}}}", written(type, 0), fmt::join(elements, ", "));
   return all;
 }
 

@@ -120,7 +120,9 @@ class ChosenJava {
         "instanceof int interface long native new null package private protected public return "
         "short static super switch synchronized this throw throws transient true try void "
         "volatile while a b c d i java com org net ";
-    std::string stem = type.substr(type.rfind('.') + 1);
+    std::string stem = type.substr(0, type.find('<'));
+    stem.erase(0, stem.rfind('.') + 1);
+    if (type.ends_with(']') && !stem.ends_with(']')) stem += "[]";
     constexpr std::size_t kLongName = 14;
     if (const std::size_t word = stem.find_last_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
         style_ == java::Style::test && stem.size() > kLongName && word != std::string::npos)
