@@ -92,7 +92,8 @@ Fuzzed read_fuzzed(const std::string& reply) {
   for (words >> tests; tests > 0 && words; --tests) all.tests.push_back(read_test(words));
   while (words >> word) {
     const std::string message = java::escaped(read_draw(words).units, java::Style::report);
-    FailedRun run{word == "-" ? "" : word, read_draws(words), {}, message};
+    const std::string subject = java::escaped(read_draw(words).units, java::Style::report);
+    FailedRun run{word == "-" ? "" : word, read_draws(words), {}, message, subject};
     std::size_t count = 0;
     words >> count;
     for (FailedRun::Frame f; count > 0 && words >> f.owner >> f.method >> f.line; --count)
@@ -129,6 +130,7 @@ void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
   std::string lines = fmt::format("spare {}\n", campaign.spare);
+  if (campaign.has_alternatives) lines += "alternatives\n";
   for (const std::vector<char16_t>& text : campaign.strings)
     lines += "string " + word_of(text) + "\n";
   return ask(driver,
@@ -168,6 +170,13 @@ std::optional<TestRun> Fuzzer::repeat(const DriverClasses& driver, const std::st
           patience);
   if (result.tests.empty() || result.end != Fuzzed::End::done || result.is_refused) return {};
   return std::move(result.tests[0]);
+}
+
+std::set<std::string> Fuzzer::shown_branches(const DriverClasses& driver,
+                                             const cage::Patience& patience) {
+  Fuzzed result = ask(driver, "negate " + driver.begin()->first, patience);
+  if (result.tests.empty() || result.end != Fuzzed::End::done) return {};
+  return std::move(result.tests[0].goals);
 }
 
 std::optional<std::set<std::string>> goals_of(Machine& java, const std::string& call,

@@ -29,6 +29,7 @@ struct FailedRun {
   Draws draws{};
   std::vector<Frame> stack{};  // the innermost first, without the driver
   std::string message{};       // of a broken law
+  std::string subject{};       // the method that breaks it, if the law is about several
 };
 
 /// A run of a test's driver. Its goals are the reasons to keep it: each method and branch that the tested calls take in the
@@ -49,6 +50,8 @@ struct Campaign {
   bool is_tame = false;    // no number is large
   Strings strings{};       // to start from, the most promising last
   std::size_t spare = 0;   // so many runs of a test are returned although they meet no new goal
+  /// A few further runs through each branch are returned. Their goals are only their jumps, which are not new.
+  bool has_alternatives = false;
 };
 
 struct Fuzzed {
@@ -96,6 +99,9 @@ class Fuzzer {
   /// Runs a test whose values are given. Returns nothing unless it returns, or throws what a test can expect.
   std::optional<TestRun> repeat(const DriverClasses& driver, const std::string& method,
                                 const cage::Patience& patience);
+  /// Runs such a test once more for each jump that it takes, with that negated. Returns those for which a result changes.
+  /// This leaves the static fields in a state that the program cannot reach.
+  std::set<std::string> shown_branches(const DriverClasses& driver, const cage::Patience& patience);
   Fuzzed search(const DriverClasses& driver, const Campaign& campaign,
                 const cage::Patience& patience);
   /// Returns the same failure with the most ordinary values that it finds; nothing if it does not fail again.

@@ -25,8 +25,8 @@ struct LawCase {
 
   /// Returns the name of the method or the constant.
   [[nodiscard]] std::string member() const;
-  /// Returns the law as it applies here.
-  [[nodiscard]] std::string sentence() const;
+  /// Returns the law as it applies here. The collection law is about many methods, and `subject` names one.
+  [[nodiscard]] std::string sentence(const std::string& subject = {}) const;
 };
 
 std::string name_of(Law law);

@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/programs/laws.hpp>
+
 #include "odd_inputs.hpp"
 
 namespace heapsum::scan {
@@ -35,6 +37,17 @@ std::string without_numbers(std::string_view name) {
 std::size_t rank_of(const programs::Oddity& oddity) {
   return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
          (oddity.has_negative || oddity.has_huge ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
+}
+
+bool is_of_collection_law(const Defect& d) {
+  return d.is_of_law() && d.cause->law == name_of(programs::Law::collection);
+}
+
+/// Baselines up to version 0.4 have one finding of the collection law for a class, with this sentence.
+std::string former_sentence(const Defect& d) {
+  const std::string owner = d.entry.substr(0, d.entry.rfind('.'));
+  return fmt::format("the size, iterator, contains and remove of {} agree",
+                     owner.substr(owner.find_last_of(".$") + 1));
 }
 
 Location line_of(Location at) {
@@ -158,7 +171,8 @@ std::string Collection::method_key(const Defect& d) const {
 
 /// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
 std::string Collection::group_of(const Defect& d) const {
-  if (d.is_of_law()) return report::hash_of(d.where.file + d.where.text);
+  if (d.is_of_law())
+    return report::hash_of(d.where.file + (is_of_collection_law(d) ? d.entry : d.where.text));
   const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
   return report::hash_of(word(*d.label) +
                          (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));
@@ -192,7 +206,9 @@ void Collection::mark_known(const std::vector<Defect*>& defects,
     Defect& d = *one;
     d.fingerprint = fingerprint(d, *d.label, d.where.stable_text(),
                                 seen[fingerprint(d, *d.label, d.where.stable_text(), 0)]++);
-    d.is_known = unused.erase(d.fingerprint) > 0;
+    d.is_known = unused.erase(d.fingerprint) > 0 ||
+                 (is_of_collection_law(d) &&
+                  baseline.contains(fingerprint(d, *d.label, former_sentence(d), 0)));
   }
   constexpr int kMostAlike = 4;
   for (Defect* d : defects)

@@ -23,6 +23,7 @@ struct Failed {
   std::optional<programs::Oddity> oddity{};
   jvm::Draws draws{};  // on which a fuzzer reproduces it
   bool needs_particular_values = false;
+  std::string subject{};  // as in jvm::FailedRun
 };
 
 /// The place of a finding among those of its label.

@@ -281,7 +281,7 @@ bool needs_particular_values(const ConcreteContext& context, programs::DriverWis
   return std::ranges::none_of(
       context.fuzzer.with_ordinary_values(driver.value().classes, failed.draws, patience),
       [&](const jvm::FailedRun& run) {
-        if (wish.law) return !run.message.empty();
+        if (wish.law) return !run.message.empty() && run.subject == failed.subject;
         const std::string thrown = d.is_endless_loop() ? "" : classfile::java_name(d.cause->thrown);
         return run.exception == thrown &&
                (is_without_end(run) ||

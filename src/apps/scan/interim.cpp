@@ -12,7 +12,7 @@ void Interim::add(const std::vector<Failed>& failures, const programs::Entry& en
   if (!settings_.on_interim) return;
   const std::lock_guard lock(mutex_);
   for (Failed failed : failures) {
-    if (law != nullptr) locate(failed.defect, *law);
+    if (law != nullptr) locate(failed.defect, *law, failed.subject);
     const bool needs_particular_values = failed.needs_particular_values;
     if (const report::Defect* kept = collection_.add(std::move(failed), entry))
       pass_on({.defect = *kept, .needs_particular_values = needs_particular_values});

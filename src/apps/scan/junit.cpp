@@ -38,7 +38,8 @@ std::string test_class(const std::string& name, const std::vector<java::TestMeth
                        JUnit junit) {
   std::string laws;
   for (const java::TestMethod& test : tests)
-    if (name.ends_with("LawTest")) laws += test.statements.back();
+    for (const std::string& statement : test.statements)
+      if (name.ends_with("LawTest")) laws += statement;
   return java::source_of(
       {.name = name,
        .comment = std::string(kMadeByScan),

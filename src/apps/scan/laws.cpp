@@ -39,7 +39,8 @@ class LawSearch {
     into.goal.strings.clear();
     if (fuzzed.end == jvm::Fuzzed::End::done && !fuzzed.is_called)
       into.attempted.obstacle = "no calls met its premise";
-    for (const jvm::FailedRun& run : fuzzed.failures) confirm(goal.wish, run.draws, into);
+    for (const jvm::FailedRun& run : fuzzed.failures)
+      if (!goal.broken.contains(run.subject)) confirm(goal.wish, run.draws, into);
     // All identity hash codes of the fuzzer are equal, so only a replay shows a hash that depends on them.
     if (into.failures.empty() && fuzzed.is_called && goal.wish.law == programs::Law::hash &&
         goal.wish.seed <= 3) {
@@ -73,7 +74,9 @@ class LawSearch {
     const auto least =
         driver ? with_.fuzzer.shrink(driver.value().classes, draws, {}, attempt_.patience)
                : std::nullopt;
-    if (least && least->exception == programs::kBrokenLaw) replay(wish, *least, into);
+    if (least && least->exception == programs::kBrokenLaw &&
+        !into.goal.broken.contains(least->subject))
+      replay(wish, *least, into);
   }
 
   void replay(programs::DriverWish wish, const jvm::FailedRun& run, Reached& into) {
@@ -94,7 +97,8 @@ class LawSearch {
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.value().java(run.draws, programs::Notation::statements);
-    into.failures.push_back({std::move(d), driver.value().oddity(run.draws), run.draws});
+    into.failures.push_back(
+        {std::move(d), driver.value().oddity(run.draws), run.draws, false, run.subject});
   }
 
   const ConcreteContext& with_;
@@ -110,10 +114,10 @@ Found search_laws(const ConcreteContext& context, const Search& search,
   return LawSearch(context, search, attempt).run();
 }
 
-void locate(report::Defect& defect, const programs::LawCase& law) {
+void locate(report::Defect& defect, const programs::LawCase& law, const std::string& subject) {
   defect.kind = report::OutcomeKind::assertion_failure;
   defect.exception.clear();
-  defect.where = {law.line, 0, law.sentence()};
+  defect.where = {law.line, 0, law.sentence(subject)};
   defect.cause = {
       .stack = {{law.declared_in, law.method.substr(0, law.method.find('(')), law.line, true}},
       .law = name_of(law.law)};

@@ -13,6 +13,6 @@ Found search_laws(const ConcreteContext& context, const Search& search,
                   const check::Attempt& attempt);
 
 /// Says which law the defect breaks, and where.
-void locate(report::Defect& defect, const programs::LawCase& law);
+void locate(report::Defect& defect, const programs::LawCase& law, const std::string& subject = {});
 
 }  // namespace heapsum::scan

@@ -19,13 +19,16 @@
 #include "hunter.hpp"
 #include "interim.hpp"
 #include "laws.hpp"
-#include "rounds.hpp"
 #include "string_corpus.hpp"
 
 namespace heapsum::scan {
 
 namespace {
 
+using calls::kRounds;
+using calls::Round;
+using calls::Takes;
+using calls::Yield;
 using task::Clock;
 using task::Work;
 
@@ -56,7 +59,7 @@ struct Method {
   bool is_costly = false;                  // a driver with several calls was stopped
   bool is_bounded = false;
   const programs::LawCase* law = nullptr;  // it is searched in place of failures of the method
-  std::optional<Failed> broken{};          // the counterexample of that law
+  std::map<std::string, Failed> broken{};  // the counterexamples of that law, by subject
 };
 
 std::size_t threads_for(const Settings& settings, const cluster::Job* job) {
@@ -98,11 +101,13 @@ class Scan {
   }
 
   report::ScanFindings run() && {
-    for (const Work factor : {Work{1}, kSecondPass, kThirdPass})
-      for (round_ = 0, factor_ = factor; round_ < kRounds.size(); ++round_)
-        for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g)
-          for (const Subjects subjects : {Subjects::methods, Subjects::laws})
-            run_round(g, subjects);
+    calls::Schedule schedule(calls::Schedule::Aim::failures);
+    while (const auto step = schedule.next()) {
+      step_ = *step;
+      for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g)
+        for (const Subjects subjects : {Subjects::methods, Subjects::laws}) run_round(g, subjects);
+      schedule.note(step_, std::exchange(yield_, Yield::idle));
+    }
     for (std::vector<Method>& group : methods_) collect_laws(group);
     if (found_.trouble.empty()) found_.trouble = law_trouble_;
     std::move(collection_).move_into(found_, settings_.baseline);
@@ -124,49 +129,49 @@ class Scan {
     for (const Method& m : all) {
       if (m.law == nullptr) continue;
       ++found_.laws;
-      if (!m.broken && !m.shown.is_called)
+      if (m.broken.empty() && !m.shown.is_called)
         found_.untested_laws.push_back(
             fmt::format("{}: {} law not tested: {}", m.shown.entry, name_of(m.law->law),
                         m.shown.obstacle.empty() ? usual_obstacle(m) : m.shown.obstacle));
       else if (m.law->law == programs::Law::alias)
-        lead[m.law->owner] += m.broken ? -1 : 1;
+        lead[m.law->owner] += m.broken.empty() ? 1 : -1;
     }
     for (Method& m : all)
-      if (m.broken) {
-        locate(m.broken->defect, *m.law);
+      for (auto& [subject, failed] : m.broken) {
+        locate(failed.defect, *m.law, subject);
         const bool is_usual = m.law->law == programs::Law::alias && lead[m.law->owner] < 0;
-        collection_.add(*std::move(m.broken), m.entry, is_usual ? Rank::late : Rank::by_input);
+        collection_.add(std::move(failed), m.entry, is_usual ? Rank::late : Rank::by_input);
       }
   }
 
   /// A law has several objects, so the solver gets only its short drivers.
   [[nodiscard]] bool takes_law(const Method& m) const {
-    if (m.broken || !law_trouble_.empty() || factor_ == kThirdPass) return false;
+    if (m.broken.contains("") || !law_trouble_.empty() || step_.pass > 1) return false;
     // Most methods whose premise no calls have met write to no operand.
     if (m.law->law == programs::Law::alias && !m.shown.is_called && m.samples > 2) return false;
     return is_concrete() ||
-           (round().input == Input::built && round().takes == Takes::unsettled && factor_ == 1);
+           (round().input == Input::built && round().takes == Takes::unsettled && step_.pass == 0);
   }
 
-  [[nodiscard]] const Round& round() const { return kRounds[round_]; }
+  [[nodiscard]] const Round& round() const { return step_.round; }
 
   [[nodiscard]] bool is_concrete() const { return round().input == Input::concrete; }
 
   [[nodiscard]] bool is_round_wanted() const {
-    if (!is_concrete()) return settings_.passes != Passes::concrete && factor_ != kThirdPass;
+    if (!is_concrete()) return settings_.passes != Passes::concrete;
     return settings_.passes != Passes::symbolic && settings_.trust != jvm::Trust::off &&
            found_.trouble.empty();
   }
 
   [[nodiscard]] bool is_taken(const Method& m) const {
     if (m.law != nullptr && !takes_law(m)) return false;
-    if ((m.unreached == 0 || factor_ > 1) && settings_.proved.contains(m.entry)) return false;
+    if ((m.unreached == 0 || step_.pass > 0) && settings_.proved.contains(m.entry)) return false;
     if ((is_concrete() && m.numbers == Numbers::none) ||
         (round().input == Input::prefixed && !m.prefix))
       return false;
     const bool has_suspect = std::ranges::any_of(
         m.suspects, [&](const Location& at) { return !collection_.has_bug(at); });
-    if (factor_ > 1 && !m.stopped[round_]) return false;
+    if (step_.pass > 0 && !m.stopped[step_.number]) return false;
     const bool is_settled = m.is_exhausted && !has_suspect;
     switch (round().takes) {
       case Takes::uncalled: return !m.shown.is_called;
@@ -182,8 +187,8 @@ class Scan {
 
   /// Longer sequences of a method that a shorter one has stopped wait for the second pass.
   bool postponed(Method& m) const {
-    if (factor_ > 1 || round().calls == 0 || is_concrete() || !m.is_costly) return false;
-    m.stopped.set(round_);
+    if (step_.pass > 0 || round().calls == 0 || is_concrete() || !m.is_costly) return false;
+    m.stopped.set(step_.number);
     return true;
   }
 
@@ -203,9 +208,9 @@ class Scan {
     const task::Scheduler::Slice share = scheduler_.time_share(methods);
     if (!share) return {};
     const Clock::duration usual =
-        std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work * factor_);
+        std::chrono::seconds(2) + std::chrono::microseconds(10 * round().work);
     if (round().input != Input::built || round().calls > 0 || round().length > Round{}.length ||
-        factor_ > 1)
+        step_.pass > 0)
       return usual;
     return std::clamp<Clock::duration>(3 * *share, std::chrono::milliseconds(400), usual);
   }
@@ -219,10 +224,8 @@ class Scan {
     if (!is_concrete()) std::ranges::stable_sort(taken, std::greater(), &Method::unreached);
     slice_ = slice_for(taken.size());
     task::Reporter reporter(settings_.on_progress, taken.size());
-    Search common{.group = group,
-                  .input = round().input,
-                  .length = round().length,
-                  .work = round().work * factor_};
+    Search common{
+        .group = group, .input = round().input, .length = round().length, .work = round().work};
     const std::size_t together =
         is_concrete()
             ? std::clamp<Work>(kWorkOfConcreteSearch / common.work, 1,
@@ -257,12 +260,13 @@ class Scan {
       goal.wish.method = m.law->method;
       goal.wish.law = m.law->law;
       goal.wish.constant = m.law->constant;
+      for (const auto& [subject, failed] : m.broken) goal.broken.insert(subject);
     }
     if (round().input == Input::symbolic) goal.extent = m.extent;
     if (is_concrete()) {
       goal.wish.seed = ++m.samples;
       goal.wish.values = programs::Values::drawn;
-      goal.strings = corpus_.newest(m.entry.owner, round().work * factor_);
+      goal.strings = corpus_.newest(m.entry.owner, round().work);
     } else {
       goal.bookmark = std::exchange(bookmark_of(m), {});
     }
@@ -300,7 +304,8 @@ class Scan {
     const auto run = [&](const task::Turn& turn) {
       Found& found = results[turn.task];
       if (limit().empty()) {
-        reporter.doing(fmt::format("pass {}, {}", round_ + 1, batch[turn.task][0]->shown.entry));
+        reporter.doing(
+            fmt::format("pass {}, {}", step_.number + 1, batch[turn.task][0]->shown.entry));
         found = searched(batch[turn.task], common, turn);
       }
       for (std::size_t n = 0; n < batch[turn.task].size(); ++n) reporter.ended();
@@ -323,15 +328,19 @@ class Scan {
 
   void take_progress(Method& m, const Reached& reached) {
     const check::Attempted& result = reached.attempted;
-    m.stopped[round_] = result.is_stopped;
+    m.stopped[step_.number] = result.is_stopped;
+    const bool is_first_call =
+        !m.shown.is_called && result.complete > 0 && round().input != Input::symbolic;
+    const bool covers_more = is_concrete() && reached.unreached < m.unreached;
+    yield_ = std::max(yield_, is_first_call || covers_more ? Yield::something : Yield::nothing);
     m.shown.is_tried = true;
     m.shown.is_complete |= result.complete > 0;
-    m.shown.is_called |= result.complete > 0 && round().input != Input::symbolic;
+    m.shown.is_called |= is_first_call;
     if (m.shown.obstacle.empty() && round().calls == 0) m.shown.obstacle = result.obstacle;
     switch (round().input) {
       case Input::concrete:
         // Another sample has other calls, which may reach the rest.
-        if (factor_ == 1 && reached.unreached > 0) m.stopped.set(round_);
+        if (step_.pass == 0 && reached.unreached > 0) m.stopped.set(step_.number);
         corpus_.add(m.entry.owner, reached.goal.strings);
         m.numbers = reached.goal.numbers;
         m.unreached = std::min(m.unreached, reached.unreached);
@@ -353,7 +362,8 @@ class Scan {
 
   void take_failures(Method& m, Reached reached) {
     if (m.law != nullptr) {
-      if (!reached.failures.empty()) m.broken = std::move(reached.failures[0]);
+      for (const Failed& failed : reached.failures)
+        if (m.broken.emplace(failed.subject, failed).second) yield_ = Yield::something;
       return;
     }
     examined_.merge(reached.examined);
@@ -363,8 +373,9 @@ class Scan {
       if (auto at = failed.oddity ? std::nullopt : collection_.suspect(failed.defect))
         m.suspects.push_back(*std::move(at));
       const report::Defect* kept = collection_.add(std::move(failed), m.entry);
-      if (kept != nullptr && kept->label == report::Label::bug && settings_.on_bug)
-        settings_.on_bug(*kept);
+      if (kept == nullptr || kept->label != report::Label::bug) continue;
+      yield_ = Yield::something;
+      if (settings_.on_bug) settings_.on_bug(*kept);
     }
   }
 
@@ -405,8 +416,8 @@ class Scan {
   std::atomic<bool> is_over_memory_ = false;  // on any rank
   report::ScanFindings found_{};
   task::Scheduler::Slice slice_{};  // of each method in this round
-  std::size_t round_ = 0;
-  Work factor_ = 1;
+  calls::Step step_{};
+  Yield yield_ = Yield::idle;  // of this round
 };
 
 }  // namespace

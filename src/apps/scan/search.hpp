@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/calls/schedule.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/task/ladder.hpp>
 
@@ -15,12 +16,7 @@
 
 namespace heapsum::scan {
 
-enum class Input : std::uint8_t {
-  concrete,  // a driver runs on a JVM
-  prefixed,  // the last calls of such a run are symbolic
-  built,     // a driver is symbolic
-  symbolic   // the method's input is
-};
+using calls::Input;
 
 /// How much code is lowered, as in lower::Demand.
 struct Extent {
@@ -37,7 +33,8 @@ struct Goal {
   Numbers numbers = Numbers::any;
   Extent extent{};
   task::Bookmark bookmark{};
-  jvm::Strings strings{};  // as in jvm::Campaign, and in a result as in jvm::Fuzzed
+  jvm::Strings strings{};          // as in jvm::Campaign, and in a result as in jvm::Fuzzed
+  std::set<std::string> broken{};  // the subjects of a law that have a counterexample
 };
 
 struct Search {

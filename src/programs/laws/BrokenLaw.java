@@ -1,14 +1,26 @@
 package heapsumlaws;
 
 /** The message is built only when it is read, so the engine never formats a symbolic value. */
-public final class BrokenLaw extends java.lang.Error {
+public final class BrokenLaw extends java.lang.Error implements java.util.function.Supplier<String> {
   private static final long serialVersionUID = 1;
   private final String format;
   private final transient Object[] values;
+  private String subject = "";
 
   BrokenLaw(String format, Object... values) {
     this.format = format;
     this.values = values;
+  }
+
+  /** Names the method that is wrong, where one law is about several. */
+  BrokenLaw about(String method) {
+    subject = method;
+    return this;
+  }
+
+  /** Returns that name to a fuzzer, which cannot name this class. */
+  @Override public String get() {
+    return subject;
   }
 
   @Override public String getMessage() {

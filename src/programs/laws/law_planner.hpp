@@ -33,9 +33,6 @@ class LawPlanner {
   Value alias();
   bool add_aliased_calls(const AliasPair& pair, const std::vector<std::size_t>& states);
   Value copy();
-  Value collection();
-  Value viewed(const Expression& all);
-  bool walk(const Expression& all);
 
   Value operand(const ValueType& type);
   /// Objects of successive calls have scripts of one shape, and a fuzzer gives them nearly the same values.
@@ -49,6 +46,28 @@ class LawPlanner {
   [[nodiscard]] bool is_a(const std::string& type) const {
     return p_.api_.hierarchy().is_below(own_.name, type);
   }
+
+  // collections.cpp
+  /// A collection, view or iterator, under an interface of the JDK.
+  struct Compared {
+    std::string type;
+    Expression object;
+    ValueType key, value;  // the elements of a collection count as its keys
+    unsigned depth = 0;    // the calls that led to it
+    bool is_of_map = false, has_entries = false;
+  };
+  using Methods = std::vector<const classfile::Method*>;
+  Value collection();
+  Value own_set(const Expression& all);
+  /// Adds calls on a proxy of the object. Returns the call that ends them.
+  Expression compare(Compared on);
+  Methods methods_of(const Compared& on);
+  /// Each step chooses among `width` methods, and the last among so many views.
+  void add_steps(const Compared& on, std::size_t width, std::size_t views);
+  void add_step(const Compared& on, const Methods& methods, std::size_t most);
+  bool add_call(const Compared& on, const classfile::Method& m);
+  Value argument_of(const Compared& on, const classfile::Method& m, std::size_t n);
+  Value element(const ValueType& type);
 
   // states.cpp
   Expression access(const std::string& type, const Accessor& member, const Values& arguments = {});

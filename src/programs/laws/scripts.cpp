@@ -13,8 +13,7 @@ namespace heapsum::programs {
 namespace {
 
 constexpr std::size_t kCallsOfEach = 3;  // where a law takes several objects
-constexpr std::size_t kMostRelatives = 4, kMostPairs = 3, kMovesOfWalk = 5;
-constexpr const char* kCollection = "java/util/Collection";
+constexpr std::size_t kMostRelatives = 4, kMostPairs = 3;
 
 }  // namespace
 
@@ -228,73 +227,6 @@ LawPlanner::Value LawPlanner::copy() {
   declare_state(own_, views);
   return law_call({"CopyLaw", "check", fmt::format("({0}{0})Z", kLawState)}, {},
                   {state_of(objects[0], views), state_of(objects[1], views)});
-}
-
-/// The steps of this law can break it, so they follow the setup.
-LawPlanner::Value LawPlanner::collection() {
-  const Value all = p_.changed_object(own_.name, {0, p_.wish_.calls});
-  if (!all) return {};
-  builder_.end_setup();
-  if (!is_a(kCollection) && !is_a("java/util/Map"))
-    return law_call({"CollectionLaw", "size", "(Ljava/lang/Iterable;I)Z"}, {},
-                    {*all, p_.invocation({own_.name, "size", "()I"}, *all, {})});
-  const auto check = [&](const Expression& of) {
-    return law_call({"CollectionLaw", "check", "(Ljava/util/Collection;)Z"}, {}, {of});
-  };
-  if (const Value view = viewed(*all)) {
-    const auto act = [&](const Expression& call) {
-      builder_.add(Statement::Kind::action, call);
-      return true;
-    };
-    builder_.choose(
-        {[] { return true; }, [&] { return act(check(*view)); },
-         [&] {
-           return act(law_call({"CollectionLaw", "removeElement", "(Ljava/util/Collection;I)V"}, {},
-                               {*view, p_.parameter("I")}));
-         },
-         [&] { return p_.is_sampled() && walk(*view); },
-         [&] {
-           return p_.is_sampled() &&
-                  act(law_call({"CollectionLaw", "removeMany", "(Ljava/util/Collection;II)V"}, {},
-                               {*view, p_.parameter("I"), p_.parameter("I")}));
-         }},
-        5);
-  }
-  return is_a(kCollection)
-             ? check(*all)
-             : law_call({"CollectionLaw", "checkMap", "(Ljava/util/Map;)Z"}, {}, {*all});
-}
-
-/// Returns the collection, or a set that is a view of it or of the map.
-LawPlanner::Value LawPlanner::viewed(const Expression& all) {
-  Planner::Alternatives views;
-  if (is_a(kCollection)) views.emplace_back([&] { return all; });
-  for (const char* name : {"keySet", "entrySet", "uniqueSet", "elementSet"})
-    if (const auto place = p_.api_.hierarchy().method(own_.name, name, "()Ljava/util/Set;");
-        place && place->method->flags.is_public())
-      views.emplace_back([&, name] {
-        return p_.invocation({own_.name, name, "()Ljava/util/Set;"}, all, {});
-      });
-  return p_.one_of({kCollection}, views);
-}
-
-bool LawPlanner::walk(const Expression& all) {
-  const std::size_t slot =
-      builder_.add_slot({Slot::Kind::variable, "Lheapsumlaws/CollectionLaw;", "CollectionLaw"});
-  builder_.add(Statement::Kind::assignment,
-               law_call({"CollectionLaw", "<init>", "(Ljava/util/Collection;)V"}, {}, {all}), slot);
-  const auto move = [&](const char* name) {
-    return [this, slot, name] {
-      builder_.add(Statement::Kind::action,
-                   law_call({"CollectionLaw", name, "()V"}, builder_.use(slot), {}));
-      return true;
-    };
-  };
-  move("next")();
-  for (std::size_t n = 0; n < kMovesOfWalk; ++n)
-    builder_.choose({[] { return true; }, move("next"), move("remove"), move("previous")},
-                    is_a("java/util/List") ? 4 : 3);
-  return move("finish")();
 }
 
 }  // namespace heapsum::programs

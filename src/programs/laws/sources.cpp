@@ -32,6 +32,14 @@ constexpr auto kLawSources = std::to_array<std::pair<std::string_view, std::stri
 #include <embedded/programs/laws/CopyLaw.java.inc>
     },
     {
+        "ReferenceLaw",
+#include <embedded/programs/laws/ReferenceLaw.java.inc>
+    },
+    {
+        "Deviations",
+#include <embedded/programs/laws/Deviations.java.inc>
+    },
+    {
         "CollectionLaw",
 #include <embedded/programs/laws/CollectionLaw.java.inc>
     },

@@ -108,11 +108,36 @@ constexpr auto kLaws = std::to_array<LawRow>({
     {Law::alias, "alias", "{0}.{1} gives aliased arguments the result of equal copies",
      writes_with_alias},
     {Law::copy, "copy", "calls on a copy from {0}.{1} leave the original unchanged", is_copy},
-    {Law::collection, "collection", "the size, iterator, contains and remove of {0} agree",
-     is_size},
+    {Law::collection, "collection", "{0}.{1} behaves as in the JDK's collections", is_size},
 });
 
 const LawRow& row_of(Law law) { return *std::ranges::find(kLaws, law, &LawRow::law); }
+
+/// A collection that inherits its size from the JDK has the law at the first method that it overrides.
+void add_heir_of_collection(Api& api, const classfile::ClassFile& c, std::vector<LawCase>& all) {
+  const std::string name(c.name);
+  classfile::Hierarchy& hierarchy = api.hierarchy();
+  const char* type =
+      hierarchy.is_below(name, "java/util/Map") ? "java/util/Map" : "java/util/Collection";
+  if (c.flags.is_abstract() || !c.super_name || !hierarchy.is_below(name, type) ||
+      std::ranges::any_of(all, [](const LawCase& one) {
+        return one.law == Law::collection && !classfile::is_of_the_runtime(one.declared_in);
+      }))
+    return;
+  for (const classfile::Method& m : c.methods)
+    if (const auto above = hierarchy.method(std::string(*c.super_name), m.name, m.descriptor);
+        above && m.code && m.name != "<init>" && !m.flags.is_static() &&
+        classfile::is_of_the_runtime(above->owner->name) &&
+        above->owner->name != classfile::kObject) {
+      all.push_back({Law::collection,
+                     name,
+                     std::string(m.name).append(m.descriptor),
+                     {},
+                     name,
+                     m.code->line_of(0).value_or(0)});
+      return;
+    }
+}
 
 void add_comparator_constants(const classfile::ClassFile& c, std::vector<LawCase>& all) {
   const classfile::Method* initializer = declared_method(c, "<clinit>()V");
@@ -134,9 +159,9 @@ std::string LawCase::member() const {
   return constant.empty() ? method.substr(0, method.find('(')) : constant;
 }
 
-std::string LawCase::sentence() const {
+std::string LawCase::sentence(const std::string& subject) const {
   return fmt::format(fmt::runtime(row_of(law).sentence), owner.substr(owner.find_last_of("/$") + 1),
-                     member());
+                     subject.empty() ? member() : subject);
 }
 
 std::vector<LawCase> law_cases(Api& api, const std::string& of_class, const Selection& selection) {
@@ -160,6 +185,7 @@ std::vector<LawCase> law_cases(Api& api, const std::string& of_class, const Sele
                        std::string(owner->name),
                        m->code->line_of(0).value_or(0)});
   }
+  add_heir_of_collection(api, c, all);
   add_comparator_constants(c, all);
   std::erase_if(all, [&](const LawCase& one) { return !selection.has(one.owner, one.member()); });
   return all;

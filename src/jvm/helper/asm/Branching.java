@@ -62,10 +62,16 @@ final class Branching extends MethodVisitor {
 
   @Override
   public void visitJumpInsn(int opcode, Label target) {
-    boolean isConditional = opcode != Opcodes.GOTO && opcode != Opcodes.JSR;
-    if (isConditional) call("takes", "", method + "#" + sites + "j");
-    super.visitJumpInsn(opcode, target);
-    if (isConditional) call("falls", "", method + "#" + sites++ + "f");
+    if (opcode == Opcodes.GOTO || opcode == Opcodes.JSR) {
+      super.visitJumpInsn(opcode, target);
+      return;
+    }
+    if (Branches.isUnary(opcode)) super.visitInsn(Branches.isOfObjects(opcode) ? Opcodes.ACONST_NULL : Opcodes.ICONST_0);
+    super.visitInsn(Opcodes.ICONST_0 + Branches.relationOf(opcode));
+    super.visitLdcInsn(method + "#" + sites + "j");
+    super.visitLdcInsn(method + "#" + sites++ + "f");
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", "jumps", Branches.descriptorOfJumps(opcode), false);
+    super.visitJumpInsn(Opcodes.IFNE, target);
   }
 
   @Override
@@ -82,6 +88,6 @@ final class Branching extends MethodVisitor {
 
   @Override
   public void visitMaxs(int stack, int locals) {
-    super.visitMaxs(stack + 2, locals);
+    super.visitMaxs(stack + 4, locals);
   }
 }

@@ -28,13 +28,19 @@ final class Branching {
           part instanceof TableSwitchInstruction t ? t.cases() : part instanceof LookupSwitchInstruction l ? l.cases() : null;
       if (cases != null)
         call(to.dup(), "selects", "I", Branches.addSwitch(method + "#" + sites++, cases.stream().mapToInt(SwitchCase::caseValue).toArray()));
-      boolean isConditional = part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W;
-      if (isConditional) call(to, "takes", "", method + "#" + sites + "j");
-      to.with(part);
+      if (part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W) jump(to, b, method + "#" + sites++);
+      else to.with(part);
       if (part instanceof LabelTarget at && handlers.contains(at.label())) call(to, "takes", "", method + "#h" + handlers.indexOf(at.label()));
-      if (isConditional) call(to, "falls", "", method + "#" + sites++ + "f");
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));
+  }
+
+  private static void jump(CodeBuilder to, BranchInstruction old, String site) {
+    int opcode = old.opcode().bytecode();
+    if (Branches.isUnary(opcode) && Branches.isOfObjects(opcode)) to.aconst_null();
+    else if (Branches.isUnary(opcode)) to.iconst_0();
+    to.bipush(Branches.relationOf(opcode)).ldc(site + "j").ldc(site + "f")
+        .invokestatic(ClassDesc.of("Branches"), "jumps", MethodTypeDesc.ofDescriptor(Branches.descriptorOfJumps(opcode))).ifne(old.target());
   }
 
   private static void call(CodeBuilder to, String name, String key, String branch) {

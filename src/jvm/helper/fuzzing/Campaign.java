@@ -15,10 +15,12 @@ final class Campaign {
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
   private static final double ODDITY_OF_REPEAT = 0.25, ODDITY_OF_SIGNED_ZERO = 10_000;
-  private static final int ORDINARY_RUNS = 200, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
+  private static final int ORDINARY_RUNS = 200, MOST_NEGATED = 80, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
   private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
   private final Method main;
+  /** Further runs through the branches are returned, which may show them better. */
+  private final boolean hasAlternatives;
   private final List<Trial> corpus = new ArrayList<>();
   private final Set<String> strings = new LinkedHashSet<>();  // of the corpus
   private final Set<Probes.Body> entered = new HashSet<>();
@@ -38,7 +40,8 @@ final class Campaign {
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
 
-  Campaign(Method main, int spare) {
+  Campaign(Method main, int spare, boolean hasAlternatives) {
+    this.hasAlternatives = hasAlternatives;
     this.spare = spare;
     this.main = main;
   }
@@ -95,7 +98,11 @@ final class Campaign {
   /** Adds the latest run to the pool if it meets a new goal, with the most ordinary values that still do. */
   private void pool(Trial trial, String method, boolean mayBeSpare) throws IllegalAccessException {
     if (mayBeSpare && trial.isRepeatable() && spare-- > 0) addToPool(trial, Set.of());
-    if (Pool.isRepeated(trial, method)) return;
+    if (Pool.isRepeated(trial, method)) {
+      Set<String> jumps = hasAlternatives ? Pool.jumpsOfAlternative(trial) : Set.of();
+      if (!jumps.isEmpty()) addToPool(trial, jumps);
+      return;
+    }
     Set<String> fresh = Pool.goalsOf(trial, method);
     fresh.removeAll(Pool.MET);
     if (fresh.isEmpty()) return;
@@ -119,6 +126,22 @@ final class Campaign {
   void repeat(String method, Map<Integer, Value> given) throws IllegalAccessException {
     Trial trial = run(given, null, 10 * Trial.FUEL);
     if (trial.isRepeatable()) addToPool(trial, Pool.goalsOf(trial, method));
+  }
+
+  /** Runs a test again for each jump that it takes, with that negated. Its goals are those that change a result. */
+  void negate() throws IllegalAccessException {
+    Trial trial = run(Map.of(), null, 10 * Trial.FUEL);
+    if (!trial.isRepeatable()) return;
+    long fuel = 4 * Probes.spent + Trial.FUEL / 30;
+    Set<String> shown = new HashSet<>();
+    int left = MOST_NEGATED;
+    for (String branch : new java.util.TreeSet<>(Branches.end())) {
+      if (!Branches.isOfJump(branch) || isStopped || left-- <= 0) continue;
+      Branches.negated = branch;
+      if (!run(Map.of(), null, fuel).hasResultsOf(trial)) shown.add(branch);
+    }
+    Branches.negated = null;
+    addToPool(trial, shown);
   }
 
   private synchronized void keep(Trial trial) {

@@ -37,6 +37,7 @@ final class Fuzzer implements Runnable {
   private final List<String> strings = new ArrayList<>();
   private String[] request;
   private int spare;
+  private boolean hasAlternatives;
   private volatile Campaign campaign;
   private volatile String refusal;
 
@@ -98,6 +99,7 @@ final class Fuzzer implements Runnable {
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
         case "string" -> strings.add(Value.parse("0", request[1]).text);
         case "spare" -> spare = Integer.parseInt(request[1]);
+        case "alternatives" -> hasAlternatives = true;
         case "reset" -> reset();
         case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
         default -> {
@@ -128,6 +130,7 @@ final class Fuzzer implements Runnable {
     System.setErr(System.out);
     if (classes == null) classes = new Classes(path);
     classes.driver = driver;
+    Branches.negated = null;
     Thread thread = new Thread(null, this, "fuzzer", STACK);
     thread.setDaemon(true);
     thread.setContextClassLoader(classes);
@@ -157,10 +160,11 @@ final class Fuzzer implements Runnable {
     try {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
-      campaign = new Campaign(main, spare);
+      campaign = new Campaign(main, spare, hasAlternatives);
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
       else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
+      else if (request[0].equals("negate")) campaign.negate();
       else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
           Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);

@@ -1,6 +1,8 @@
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -8,10 +10,14 @@ import java.util.TreeSet;
 final class Pool {
   static final Set<String> MET = new HashSet<>();
   private static final Set<Long> SEEN = new HashSet<>();
+  /** By branch: the runs that took it on a known path. */
+  private static final Map<String, Integer> VISITS = new HashMap<>();
+  private static final Set<Integer> ALTERNATIVES = Set.of(1, 6, 20);
 
   static void clear() {
     MET.clear();
     SEEN.clear();
+    VISITS.clear();
   }
 
   /** Most runs repeat an earlier one, which a hash tells without building their goals. */
@@ -19,6 +25,16 @@ final class Pool {
     long hash = java.util.Objects.hash(method, trial.key(), trial.isBuilt, trial.isTelling);
     for (String branch : Branches.end()) hash += Long.rotateLeft(branch.hashCode() * 0x9e3779b97f4a7c15L, 31) * branch.hashCode();
     return !SEEN.add(hash);
+  }
+
+  /** Returns the jumps of the latest run, if it is an alternative for one of them. Successive runs are too alike to all be one. */
+  static Set<String> jumpsOfAlternative(Trial trial) {
+    if (trial.failure != null || trial.hasLargeValue()) return Set.of();
+    boolean isWanted = false;
+    for (String branch : Branches.end()) isWanted |= ALTERNATIVES.contains(VISITS.merge(branch, 1, Integer::sum)) && Branches.isOfJump(branch);
+    Set<String> jumps = new HashSet<>(isWanted ? Branches.end() : Set.of());
+    jumps.removeIf(branch -> !Branches.isOfJump(branch));
+    return jumps;
   }
 
   /** Returns the goals of the latest run. One that no test should repeat has none. */

@@ -36,8 +36,8 @@ final class Trial {
   private List<Value> model = List.of();
   private int begin;
   private int results;
-  /** Of a broken law. */
-  String message = "";
+  /** Of a broken law. The subject names the wrong method, if the law is about several. */
+  String message = "", subject = "";
   /** The innermost frame comes first. */
   private List<StackTraceElement> stack = List.of();
 
@@ -103,6 +103,7 @@ final class Trial {
   /** This runs toString of the program, which may use up the fuel. */
   private void explain() {
     try {
+      subject = (String) ((java.util.function.Supplier<?>) brokenLaw).get();
       message = brokenLaw.getMessage();
     } catch (Error e) {
       message = "the values cannot be shown";
@@ -181,7 +182,7 @@ final class Trial {
 
   /** Failures with one key have the same exception, and the same innermost and outermost line of the program. */
   String key() {
-    if (brokenLaw != null) return failure;
+    if (brokenLaw != null) return failure + subject;
     StackTraceElement inner = null, outer = null;
     for (StackTraceElement frame : stack)
       if (isOfProgram(frame) && !frame.getClassName().contains(Fuzzer.DRIVER)) {
@@ -196,6 +197,16 @@ final class Trial {
   /** The run returns soon, or the program throws something that a test can expect. */
   boolean isRepeatable() {
     return isBuilt && !isFatal && !isWithoutEnd() && (failure == null || key() != null);
+  }
+
+  /** A test of the other run passes on this one. */
+  boolean hasResultsOf(Trial other) {
+    if (!isBuilt || !java.util.Objects.equals(failure, other.failure) || seen.size() != other.seen.size()) return false;
+    for (int i = 0; i < seen.size(); i++) {
+      Value a = seen.get(i), b = other.seen.get(i);
+      if (b != Observation.NOTHING && (a.kind != b.kind || a.bits != b.bits || !a.text.equals(b.text))) return false;
+    }
+    return true;
   }
 
   /** Returns the innermost frame of the failure in the measured class, or null. */
@@ -216,9 +227,9 @@ final class Trial {
     for (Map.Entry<Integer, Value> one : drawn.entrySet()) to.append(' ').append(one.getKey()).append(' ').append(one.getValue());
   }
 
-  /** Appends the exception, the message of a broken law, the values, and the frames inside the driver's call after their number. */
+  /** Appends the exception, the message and subject of a broken law, the values, and the frames inside the driver's call after their number. */
   void writeFailure(StringBuilder to) {
-    to.append(' ').append(word(failure)).append(' ').append(Value.of(message));
+    to.append(' ').append(word(failure)).append(' ').append(Value.of(message)).append(' ').append(Value.of(subject));
     writeValues(to);
     List<StackTraceElement> frames = new ArrayList<>();
     for (StackTraceElement frame : stack) {
