@@ -100,7 +100,7 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
           nameable_exception(run.exception, api, programs::package_of(entry.owner));
       // A cast is not a statement.
       const std::string call = s.expression.starts_with('(')
-                                   ? s.expression.substr(s.expression.find(' ') + 1)
+                                   ? s.expression.substr(s.expression.find(") ") + 2)
                                    : s.expression;
       lines.push_back(exception == Thrown::fails
                           ? call + ";"

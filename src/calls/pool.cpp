@@ -44,6 +44,7 @@ void Pool::turn_to(const std::string& of_class) {
   branches_ = Branches(api_, class_);
   methods_.clear();
   sequences_.clear();
+  alternatives_.clear();
   goals_.clear();
   fuzzer_.reset(place_.class_path, class_);
 }
@@ -59,25 +60,27 @@ bool Pool::is_open(const Entry& entry) const {
          !branches_.are_all_met(roots, goals_);
 }
 
-task::Work Pool::extend(const Entry& entry, const Round& round, const cage::Patience& patience) {
+task::Work Pool::extend(const Entry& entry, const Round& round, Sampling sampling,
+                        const cage::Patience& patience) {
   const Method& m = methods_[entry];
   if (m.is_given_up || !trouble_.empty()) return 0;
-  switch (round.by) {
-    case Round::By::chance: return draw(entry, round, patience);
-    case Round::By::solver:
+  switch (round.input) {
+    case Input::concrete: return draw(entry, round, sampling, patience);
+    case Input::built:
       return solve({.owner = entry.owner,
                     .method = entry.method,
                     .calls = round.calls,
                     .is_repeated = round.is_repeated,
                     .is_test = true},
                    round.work, patience);
-    case Round::By::solver_after_chance:
-      return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
+    case Input::prefixed: return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
+    case Input::symbolic: break;
   }
   return 0;
 }
 
-task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patience& patience) {
+task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
+                      const cage::Patience& patience) {
   using End = jvm::Fuzzed::End;
   constexpr std::ptrdiff_t kMostStrings = 60;
   Method& m = methods_[entry];
@@ -88,12 +91,13 @@ task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patien
                   .seed = ++m.samples,
                   .values = Values::drawn,
                   .is_test = true,
-                  .has_null = round.has_null};
+                  .has_null = round.has_null && sampling.has_null};
   const auto driver = drivers_.make(wish);
   if (!driver) return 0;
-  const jvm::Fuzzed fuzzed = fuzzer_.search(
-      driver.value().classes,
-      {goal_of(entry), wish.seed, round.work, m.is_tame, strings_, round.spare}, patience);
+  const jvm::Fuzzed fuzzed = fuzzer_.search(driver.value().classes,
+                                            {goal_of(entry), wish.seed, round.work, m.is_tame,
+                                             strings_, sampling.spare, sampling.has_alternatives},
+                                            patience);
   if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
   m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
                   (fuzzed.end == End::stuck && m.is_tame);
@@ -134,6 +138,12 @@ void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {
   wish.values = Values::given;
   for (const jvm::TestRun& run : fuzzed.tests) {
     wish.given = run.draws;
+    if (!run.goals.empty() && std::ranges::all_of(run.goals, [&](const std::string& goal) {
+          return goals_.contains(goal);
+        })) {
+      alternatives_.emplace_back(wish, run.goals);
+      continue;
+    }
     auto sequence = sequence_of(wish);
     if (!sequence) continue;
     sequences_.push_back(*std::move(sequence));

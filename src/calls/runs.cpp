@@ -51,6 +51,17 @@ Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience)
   return runs;
 }
 
+Runs Pool::brief_runs(std::size_t first, const cage::Patience& patience) {
+  if (first == 0) other_.reset(place_.class_path, class_);
+  Runs runs(sequences_.size() - first);
+  for (std::size_t n = 0; n < runs.size() && !patience.is_expired(); ++n) {
+    const Sequence& one = sequences_[first + n];
+    if (const auto run = fuzzer_.repeat(one.driver.classes, goal_of(one.entry), patience))
+      runs[n] = in_common(*run, other_.repeat(one.driver.classes, goal_of(one.entry), patience));
+  }
+  return runs;
+}
+
 Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& patience) {
   Runs runs = run(all, patience);
   std::vector<std::size_t> order(all.size());

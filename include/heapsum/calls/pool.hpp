@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <heapsum/calls/branches.hpp>
+#include <heapsum/calls/schedule.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/programs/drivers.hpp>
@@ -24,20 +25,14 @@ struct Sequence {
   programs::DriverWish wish{};  // its values are given
   programs::Driver driver{};
   std::vector<programs::JavaStatement> statements{};
+  Goals shown{};  // the branches whose negation changes a result, after Pool::find_effects
 };
 
-/// The effort for one method.
-struct Round {
-  enum class By : std::uint8_t {
-    chance,
-    solver,               // all values are symbolic
-    solver_after_chance,  // the last calls of the best drawn run are symbolic
-  };
-  By by = By::chance;
-  task::Work work = 0;
-  std::size_t calls = 0;  // as in programs::DriverWish, and so are the next two
-  bool is_repeated = false, has_null = false;
-  std::size_t spare = 0;  // as in jvm::Campaign
+/// The kind of sequences that a command wants.
+struct Sampling {
+  bool has_null = false;  // in the rounds that have it
+  std::size_t spare = 0;  // as in jvm::Campaign, and so is the next
+  bool has_alternatives = false;
 };
 
 /// By sequence. One that cannot run, or that ends differently from run to run, has none.
@@ -51,8 +46,10 @@ class Pool {
   /// Empties the pool, and measures this class and its nested classes from now on.
   void turn_to(const std::string& of_class);
   /// Searches for sequences that end in the method. Returns the work.
-  task::Work extend(const programs::Entry& entry, const Round& round,
+  task::Work extend(const programs::Entry& entry, const Round& round, Sampling sampling,
                     const cage::Patience& patience);
+  /// Notes the branches that each sequence shows, and adds the alternatives that show further ones. It ends the search.
+  void find_effects(const cage::Patience& patience);
 
   [[nodiscard]] const std::vector<Sequence>& sequences() const { return sequences_; }
   [[nodiscard]] const Goals& goals() const { return goals_; }
@@ -68,6 +65,8 @@ class Pool {
   Runs run(const std::vector<Sequence>& all, const cage::Patience& patience);
   /// Runs them several times, in other orders and on another JVM. Returns what all runs have in common.
   Runs stable_runs(const std::vector<Sequence>& all, const cage::Patience& patience);
+  /// Runs those from `first` on once on each JVM, and leaves the search as it is. Returns what both runs have in common.
+  Runs brief_runs(std::size_t first, const cage::Patience& patience);
 
  private:
   struct Method {
@@ -77,9 +76,12 @@ class Pool {
     Goals goals{};
   };
 
-  task::Work draw(const programs::Entry& entry, const Round& round, const cage::Patience& patience);
+  task::Work draw(const programs::Entry& entry, const Round& round, Sampling sampling,
+                  const cage::Patience& patience);
   task::Work solve(programs::DriverWish wish, task::Work work, const cage::Patience& patience);
   void add(programs::DriverWish wish, const jvm::Fuzzed& fuzzed);
+  Goals shown_by(const Sequence& sequence, const cage::Patience& patience);
+  Sequence shortened(Sequence sequence, const Goals& wanted, const cage::Patience& patience);
 
   programs::Api& api_;
   programs::JavaPlace place_;
@@ -91,6 +93,7 @@ class Pool {
   std::map<programs::Entry, Method> methods_{};
   jvm::Strings strings_{};
   std::vector<Sequence> sequences_{};
+  std::vector<std::pair<programs::DriverWish, Goals>> alternatives_{};  // with their jumps
   Goals goals_{};
 };
 

@@ -201,6 +201,48 @@ TEST_F(Changes, ATestDrainsAQueue) {
   EXPECT_TRUE(ends(run("junit new STest"), 1, ") offer_returns"));
 }
 
+TEST_F(Changes, ATestHasValuesOnWhichItsBranchMatters) {
+  // The least values that take the first branch make both products equal.
+  versions(R"(public class S {
+      public static int price(boolean isMember, int a, int b) { return isMember ? (a & 1) * (b & 1) * (a & 4) : 0; }
+    })",
+           "s/isMember ?/false ?/");
+  ASSERT_EQ(run("bounded testgen old/S.java").exit_code, 0);
+  EXPECT_TRUE(ends(run("junit new STest"), 1, ") price_returns")) << tests();
+}
+
+TEST_F(Changes, TestsHaveTypeArgumentsUnlessJavacRefusesThemAndNoNeedlessCast) {
+  folder_.write("src/S.java", R"(import java.util.*;
+    public class S<T> {
+      private final List<T> all = new ArrayList<>();
+      public int put(T item) { all.add(item); return all.size(); }
+      public int drop(T item) { return all.remove(item) ? 1 : 0; }
+      public int drop(boolean every) { return every ? all.size() : 0; }
+      public static int count(List<String> words) { return words.isEmpty() ? -1 : words.size(); }
+      public static S<String> ofWords() { S<String> s = new S<>(); s.put("a"); return s; }
+      public static int sizeOf(S<String> s) { return s.all.size(); }
+    })");
+  const ToolRun made = run("bounded testgen src/S.java");
+  ASSERT_EQ(made.exit_code, 0) << made.err;
+  EXPECT_FALSE(says(made, "javac refuses")) << made.out;
+  const std::string all = tests();
+  EXPECT_GE(occurrences(all, R"(S<Integer> s = new S<>\(\);)"), 1) << all;
+  EXPECT_GE(occurrences(all, R"(List<String> list = new java.util.ArrayList<>\(\);)"), 1) << all;
+  EXPECT_GE(occurrences(all, R"(S\.sizeOf\(s)"), 1) << all;
+  EXPECT_EQ(occurrences(all, R"(drop\(\((Object|Integer)\) Integer)"), 0) << all;
+  EXPECT_TRUE(ends(run("junit src STest"), 0, "OK"));
+}
+
+TEST_F(Changes, ACastOfAnArrayFromToArrayIsABugAlsoInAGenericClass) {
+  folder_.write("S.java", R"(public class S<T> {
+    private final java.util.List<String> names = new java.util.ArrayList<>();
+    public String[] names() { return (String[]) names.toArray(); }
+    public int length(T item) { return ((String) item).length(); }
+  })");
+  const ToolRun found = run("bounded scan S.java --search concrete");
+  for (const char* words : {"S.java:3: bug", "\n1 bug\n"}) EXPECT_TRUE(ends(found, 10, words));
+}
+
 TEST_F(Changes, AHandlerGetsATestNamesTellCasesAndNullGetsOneTest) {
   folder_.write("S.java", R"(public class S {
     public static int share(int n) { try { return 1 / (n - 40_507); } catch (ArithmeticException e) { return -77; } }

@@ -69,7 +69,25 @@ JavaliteTests javalite_tests(const syntax::Program& written, const programs::Tar
   return write_javalite(written, all);
 }
 
+GeneratedFile file_of(const programs::Targets& targets, const Settings& settings,
+                      std::string text) {
+  const fs::path subject(targets.file == "-" ? "stdin" : targets.file);
+  return {fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite"),
+          std::move(text), "testgen"};
+}
+
 }  // namespace
+
+GeneratedFile interim_javalite_file(const programs::Targets& targets,
+                                    const std::vector<TestsSoFar>& methods,
+                                    const Settings& settings) {
+  const syntax::Program& first = targets.methods[0].program;
+  const auto program = syntax::load(first.source, syntax::entry_name(first));
+  std::vector<JavaliteMethod> all;
+  all.reserve(methods.size());
+  for (const TestsSoFar& m : methods) all.push_back({&m.target->program, m.tests});
+  return file_of(targets, settings, write_javalite(program.value(), all).text);
+}
 
 Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& targets,
                                                        std::vector<MethodTests>& methods,
@@ -98,10 +116,7 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   tests = javalite_tests(program.value(), targets, methods);
   const std::size_t left = tests.tests.size() + tests.defects.size();
   if (left == 0) return written;
-  const fs::path subject(targets.file == "-" ? "stdin" : targets.file);
-  const GeneratedFile file{
-      fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite"), tests.text,
-      "testgen"};
+  const GeneratedFile file = file_of(targets, settings, tests.text);
   if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
   write_generated(file);
   written.files.emplace_back(file.path, left);

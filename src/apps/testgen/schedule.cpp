@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The order of testgen's attempts: each method in its share, and then higher bounds for the branches that no path takes.
 #include <algorithm>
+#include <map>
+#include <mutex>
 
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/task/scheduler.hpp>
 
 #include "calls/call_tests.hpp"
 #include "method.hpp"
+#include "writing.hpp"
 
 namespace heapsum::testgen {
 
@@ -77,6 +80,23 @@ class TestSchedule {
     return calls_ != nullptr && calls_->done.contains(entry_of(targets_.methods[at]));
   }
 
+  /// Hands the tests over whenever they have grown by an eighth, so that all this writing costs a few times the last.
+  /// Beside tests by calls, a test of a path counts only after a JVM has measured it.
+  void pass_on(std::size_t at) {
+    constexpr std::size_t kPart = 8;
+    if (!settings_.on_interim || calls_ != nullptr || best_[at].made.tests.empty()) return;
+    const std::lock_guard lock(passing_on_);
+    so_far_[at] = {best_[at].target, best_[at].made.tests};
+    std::size_t count = 0;
+    for (const auto& [n, method] : so_far_) count += method.tests.size();
+    if (count <= passed_on_ + passed_on_ / kPart) return;
+    passed_on_ = count;
+    std::vector<TestsSoFar> all;
+    all.reserve(so_far_.size());
+    for (const auto& [n, method] : so_far_) all.push_back(method);
+    pass_on_tests(targets_, all, settings_, {});
+  }
+
   /// Calls take all branches of the method, so its paths can only add defects.
   task::Usage for_defects(const task::Turn& turn) {
     task::Rung brief{turn.applied_to(settings_.how), turn.deadline};
@@ -144,6 +164,7 @@ class TestSchedule {
     if (best.made.entry.empty()) reporter_.ended();
     // An interrupt can stop a further turn before it has caught up.
     if (!takes_more(best, now)) best = std::move(now);
+    pass_on(turn.task);
     return used;
   }
 
@@ -165,6 +186,7 @@ class TestSchedule {
          .lengths = programs::lengths_in(targets_.methods[turn.task], targets_.java.get())},
         keeping_best, &TestAttempt::foothold);
     ladder.climb(best);
+    pass_on(turn.task);
     return {ladder.spent()};
   }
 
@@ -177,6 +199,9 @@ class TestSchedule {
   task::Reporter reporter_;
   std::vector<lower::Demand> demands_;
   std::vector<SharedTarget> widest_{};
+  std::mutex passing_on_{};  // for the next two
+  std::map<std::size_t, TestsSoFar> so_far_{};
+  std::size_t passed_on_ = 0;
 };
 
 }  // namespace

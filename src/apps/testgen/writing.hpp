@@ -17,6 +17,22 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
                                                        std::vector<MethodTests>& methods,
                                                        const Settings& settings);
 
+/// The tests of the paths of one method so far.
+struct TestsSoFar {
+  std::shared_ptr<const programs::Target> target;
+  std::vector<Test> tests;
+};
+
+/// Gives these tests to Settings::on_interim as files. There are either tests of paths or tests by calls.
+void pass_on_tests(const programs::Targets& targets, const std::vector<TestsSoFar>& methods,
+                   const Settings& settings, CallTests calls);
+std::vector<GeneratedFile> interim_java_files(const programs::Targets& targets,
+                                              const std::vector<TestsSoFar>& methods,
+                                              const Settings& settings, CallTests& calls);
+GeneratedFile interim_javalite_file(const programs::Targets& targets,
+                                    const std::vector<TestsSoFar>& methods,
+                                    const Settings& settings);
+
 /// Takes out the tests of these names, as `name` says them of the test of a method.
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,
           const std::function<std::string(std::size_t, const Test&)>& name);

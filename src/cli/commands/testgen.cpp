@@ -9,8 +9,11 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ostream.h>
 
 #include <heapsum/apps/testgen/testgen.hpp>
+#include <heapsum/base/files.hpp>
+#include <heapsum/cluster/codec.hpp>
 #include <heapsum/programs/target_list.hpp>
 
 #include "../budget/run_budget.hpp"
@@ -36,6 +39,10 @@ int without_contracts(const std::string& program) {
                   kBadInput);
 }
 
+void hand_over_files(const std::vector<GeneratedFile>& files) {
+  hand_over(cluster::encoded(files));
+}
+
 int tests_of_class(const programs::TargetList& list, programs::Targets all,
                    const options::Testgen& options, const std::string& label) {
   if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
@@ -52,10 +59,12 @@ int tests_of_class(const programs::TargetList& list, programs::Targets all,
   Progress progress(options.progress, task::Clock::now(), label);
   if (progress.is_on())
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  if (is_supervised()) how.on_interim = hand_over_files;
   const auto calls = testgen::tests_by_calls(list, all, how);
   std::vector<testgen::MethodTests> methods = testgen::tests_on_demand(list, all, how, calls.get());
   if (interrupting_signal() != 0) how.running = testgen::Running::no;
   const auto written = testgen::written(all, methods, how, calls.get());
+  withdraw_findings();
   progress.erase();
   if (!written) return complain(written.error(), kUsage);
   Output out("");
@@ -126,6 +135,22 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
 }
 
 }  // namespace
+
+LastReports last_reports(const options::Testgen& options, const AbruptEnd& end) {
+  const auto files = cluster::decoded<std::vector<GeneratedFile>>(end.findings.back());
+  const auto write = [files, is_quiet = options.quiet](std::ostream& out) {
+    for (const GeneratedFile& file : files)
+      if (const std::string refusal = refusal_to_replace(file); !refusal.empty()) {
+        complain(refusal, kUsage);
+        throw WriteFailure(file.path, "it is not replaced");
+      }
+    for (const GeneratedFile& file : files) {
+      write_generated(file);
+      if (!is_quiet) fmt::print(out, "{}: the tests so far, which were not run\n", file.path);
+    }
+  };
+  return {{{"", write}}};
+}
 
 int run_weave(const options::Weave& options) {
   if (!programs::is_java(options.what.program)) return without_contracts(options.what.program);

@@ -9,6 +9,7 @@
 // Read next: src/apps/testgen/method.cpp (choice), java/junit.cpp and javalite.cpp (writing).
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <ostream>
 #include <string>
@@ -16,6 +17,7 @@
 #include <vector>
 
 #include <heapsum/apps/testgen/test.hpp>
+#include <heapsum/base/generated_files.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
@@ -51,6 +53,8 @@ struct Settings {
   std::string folder = "heapsum-tests";
   task::OnProgress on_progress{};  // one call at a time
   task::BoundKinds raised{};       // while they leave something out, and some branch is not taken
+  /// Gets the files with the tests so far, which JUnit has not run. Each call replaces the one before; one call at a time.
+  std::function<void(const std::vector<GeneratedFile>&)> on_interim{};
 };
 
 /// Of one entry method.

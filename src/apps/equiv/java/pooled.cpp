@@ -2,8 +2,6 @@
 #include "pooled.hpp"
 
 #include <algorithm>
-#include <array>
-#include <span>
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/store.hpp>
@@ -14,25 +12,9 @@ namespace heapsum::equiv {
 
 namespace {
 
-using By = calls::Round::By;
-
-/// A wrong value often takes the same branches as the right one, so each round keeps spare runs.
-constexpr auto kShortRounds = std::to_array<calls::Round>({
-    {.work = 4'000, .spare = 12},
-    {.work = 8'000, .calls = 2, .spare = 12},
-});
-constexpr auto kLongRounds = std::to_array<calls::Round>({
-    {.work = 20'000, .calls = 1, .spare = 20},
-    {.work = 60'000, .calls = 6, .spare = 40},
-    {.work = 20'000, .calls = 2, .is_repeated = true, .spare = 20},
-});
-/// A method gets these while it may lead to a branch that no sequence takes.
-constexpr auto kRoundsIfOpen = std::to_array<calls::Round>({
-    {.work = 60'000, .calls = 1, .is_repeated = true},
-    {.work = 100'000, .calls = 8},
-    {.by = By::solver, .work = 100'000, .calls = 1},
-    {.by = By::solver_after_chance, .work = 100'000},
-});
+/// A wrong value often takes the same branches as the right one, so the rounds that every method gets keep spare runs.
+constexpr std::size_t kSpareOfBrief = 12, kSpareOfThorough = 30;
+constexpr task::Work kLongestRoundOfAll = 30'000;
 constexpr task::Work kWorkOfPool = 10'000'000;
 constexpr int kPartForPool = 3;   // of the limits
 constexpr int kMostSuspects = 3;  // of one method and search
@@ -170,19 +152,27 @@ class PooledComparison {
     std::vector<programs::Entry> entries;
     for (const CalledSubject& m : methods)
       if (std::ranges::count(entries, m.entry) == 0) entries.push_back(m.entry);
-    const auto run = [&](std::span<const calls::Round> rounds, const auto& is_taken) {
-      for (const calls::Round& round : rounds)
-        for (const programs::Entry& entry : entries)
-          if (!is_over(half) && is_taken(entry))
-            left_ -= std::min(left_, guide.extend(entry, round, half));
-    };
-    run(pass == Pass::brief ? std::span<const calls::Round>(kShortRounds) : kLongRounds,
-        [](const programs::Entry&) { return true; });
-    if (pass == Pass::thorough)
-      run(kRoundsIfOpen, [&](const programs::Entry& entry) { return guide.is_open(entry); });
+    fill(guide, entries, pass, half);
     TwoPools both(before_.pool, after_.pool, all);
     const std::vector<DifferingCalls> suspects = both.suspects(guide.sequences());
     for (const CalledSubject& m : methods) examine(m, suspects, both, guide);
+  }
+
+  void fill(calls::Pool& guide, const std::vector<programs::Entry>& entries, Pass pass,
+            const Budget& patience) {
+    calls::Schedule schedule(calls::Schedule::Aim::goals);
+    while (const auto step = schedule.next()) {
+      if (is_over(patience) || (pass == Pass::brief && step->number >= calls::kFirstRounds)) return;
+      const bool is_for_all = step->pass == 0 && step->round.work <= kLongestRoundOfAll;
+      calls::Sampling sampling;
+      if (is_for_all) sampling.spare = pass == Pass::brief ? kSpareOfBrief : kSpareOfThorough;
+      const std::size_t known = guide.goals().size();
+      const task::Work before = left_;
+      for (const programs::Entry& entry : entries)
+        if (!is_over(patience) && (is_for_all || guide.is_open(entry)))
+          left_ -= std::min(left_, guide.extend(entry, step->round, sampling, patience));
+      schedule.note(*step, calls::yield_of(before - left_, guide.goals().size() - known));
+    }
   }
 
   /// With --fail-on bug, another exception in place of the old one is not a difference that counts.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tests by calls for a program that may not run: the solver chooses all values, and the concrete machine gives the results.
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
@@ -21,11 +20,17 @@ struct InterpretedRound {
   std::size_t calls;
   std::uint32_t seed;
 };
-/// Only a sample goes on with a returned object.
-constexpr auto kInterpretedRounds = std::to_array<InterpretedRound>({{.calls = 0, .seed = 0},
-                                                                     {.calls = 1, .seed = 0},
-                                                                     {.calls = 2, .seed = 0},
-                                                                     {.calls = 1, .seed = 1}});
+
+/// Returns the symbolic drivers of a pool's schedule, and one sample: only that goes on with a returned object.
+std::vector<InterpretedRound> interpreted_rounds() {
+  std::vector<InterpretedRound> all;
+  for (const calls::Round& round : calls::kRounds)
+    if (round.input == calls::Input::built && round.takes == calls::Takes::unsettled)
+      all.push_back({.calls = round.calls, .seed = 0});
+  all.push_back({.calls = 1, .seed = 1});
+  return all;
+}
+
 constexpr task::Work kWorkOfInterpreted = 100'000;
 
 bool is_object_type(const classfile::FieldType& type) {
@@ -120,7 +125,7 @@ void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, t
   const std::string file(api.find(subject.name())->source_file.value_or(""));
   const Budget patience = budget.until(end);
   into.is_measured = false;
-  for (const InterpretedRound round : kInterpretedRounds)
+  for (const InterpretedRound round : interpreted_rounds())
     for (const programs::Entry& entry : into.entries) {
       if (patience.is_expired() || budget.work() == 0 || !gains_by_calls(api, entry, round))
         continue;

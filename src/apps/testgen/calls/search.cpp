@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fills a pool for the class, the cheap rounds first, and turns its sequences into tests.
 #include <algorithm>
-#include <array>
 
 #include <heapsum/calls/shared_state.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/selection.hpp>
 
+#include "../writing.hpp"
 #include "call_tests.hpp"
 #include "case_names.hpp"
 
@@ -14,33 +14,15 @@ namespace heapsum::testgen {
 
 namespace {
 
-using By = calls::Round::By;
 using programs::Entry;
 
-/// Every method gets these.
-constexpr auto kFirstRounds = std::to_array<calls::Round>({
-    {.work = 4'000},
-    {.work = 6'000, .calls = 2},
-    {.work = 8'000, .calls = 4},
-    {.work = 6'000, .calls = 1, .has_null = true},
-});
-/// A method with open branches gets these, again and again while they meet new goals.
-constexpr auto kChanceRounds = std::to_array<calls::Round>({
-    {.work = 20'000, .calls = 3, .is_repeated = true},
-    {.work = 30'000, .calls = 2, .has_null = true},
-    {.work = 60'000, .calls = 8},
-    {.work = 60'000, .calls = 4},
-});
-constexpr auto kSolverRounds = std::to_array<calls::Round>({
-    {.by = By::solver, .work = 100'000},
-    {.by = By::solver_after_chance, .work = 100'000},
-    {.by = By::solver, .work = 150'000, .calls = 1},
-    {.by = By::solver, .work = 150'000, .calls = 2},
-});
+/// Every method gets the rounds of the first pass up to this work, and one with open branches gets all.
+constexpr task::Work kLongestRoundOfAll = 10'000;
 /// A method of another class that may change static state gets this.
-constexpr calls::Round kDisturbingRound{.work = 2'000, .spare = 3};
-// In percent of the time: the search ends here, then the calls of other classes, and then the runs with observers.
-constexpr int kEndOfSearch = 45, kEndOfDisturbing = 52, kEndOfRuns = 70;
+constexpr calls::Round kDisturbingRound{calls::Input::concrete, calls::Takes::unsettled, 2'000};
+constexpr calls::Sampling kDisturbingRuns{.spare = 3};
+// In percent of the time: the search ends here, then that for effects, the calls of other classes, and the runs with observers.
+constexpr int kEndOfSearch = 45, kEndOfEffects = 53, kEndOfDisturbing = 58, kEndOfRuns = 72;
 
 /// Calls know nothing of what the user assumes about symbolic inputs.
 bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
@@ -92,8 +74,10 @@ void keep_one_null_test(std::vector<CallTest>& tests) {
 
 class CallSearch {
  public:
-  CallSearch(const programs::TargetList& list, const Settings& settings)
+  CallSearch(const programs::TargetList& list, const programs::Targets& targets,
+             const Settings& settings)
       : list_(list),
+        targets_(targets),
         settings_(settings),
         api_(list.project->class_path(), list.project->classes(), programs::Access::outermost,
              list.project->all_classes()),
@@ -102,23 +86,23 @@ class CallSearch {
     budget_.divide_work(2);
   }
 
-  std::shared_ptr<CallTests> tests(const programs::Targets& targets) && {
-    choose_entries(targets);
+  std::shared_ptr<CallTests> tests() && {
+    choose_entries();
     if (settings_.running == Running::no) return without_jvm();
     pool_.turn_to(list_.java->name());
     // A main method has no result to assert, so it gets only the branches that the others leave.
-    std::vector<Entry> mains;
+    std::vector<Entry> mains, others;
     for (const Entry& entry : found_.entries)
-      (entry.method == "main([Ljava/lang/String;)V" ? mains : searched_).push_back(entry);
-    for (const calls::Round& round : kFirstRounds) run(round, searched_);
-    by_chance();
-    run(kFirstRounds[0], mains);
-    searched_ = found_.entries;
-    for (const calls::Round& round : kSolverRounds) run(round, open_entries());
-    by_chance();
+      (entry.method == "main([Ljava/lang/String;)V" ? mains : others).push_back(entry);
+    search(others);
+    search(mains);
     if (!pool_.trouble().empty()) return nullptr;
+    // A negated guard may do what the program never does, so it needs the sandbox.
+    if (settings_.trust == jvm::Trust::caged) pool_.find_effects(until(kEndOfEffects));
     add_disturbers();
     write_tests();
+    pass_on(found_.tests);
+    if (found_.stop != explore::Stop::interrupted) add_type_arguments();
     return std::make_shared<CallTests>(std::move(found_));
   }
 
@@ -126,6 +110,7 @@ class CallSearch {
   std::shared_ptr<CallTests> without_jvm() {
     add_interpreted(api_, *list_.java, budget_, until(kEndOfSearch).deadline, found_);
     drop_redundant(found_.tests);
+    pass_on(found_.tests);
     return found_.tests.empty() ? nullptr : std::make_shared<CallTests>(std::move(found_));
   }
 
@@ -134,7 +119,7 @@ class CallSearch {
     return budget_.until(begin_ + (*settings_.latest - begin_) / 100 * percent);
   }
 
-  void choose_entries(const programs::Targets& targets) {
+  void choose_entries() {
     const programs::Wanted& wanted = list_.project->wanted();
     const programs::Selection selection(wanted);
     if (wanted.entry.empty()) found_.entries = calls::entries_of(api_, list_.java->name());
@@ -145,23 +130,36 @@ class CallSearch {
       const classfile::Method* m = programs::declared_method(*api_.find(e.owner), e.method);
       return m != nullptr && m->name == "<init>" && m->code && m->code->instructions.size() == 3;
     });
-    for (const programs::Target& target : targets.methods)
+    for (const programs::Target& target : targets_.methods)
       if (std::ranges::count(found_.entries, entry_of(target)) == 0)
         found_.entries.push_back(entry_of(target));
   }
 
-  [[nodiscard]] std::vector<Entry> open_entries() const {
-    std::vector<Entry> all = searched_;
-    std::erase_if(all, [&](const Entry& entry) { return !pool_.is_open(entry); });
-    return all;
+  void search(const std::vector<Entry>& entries) {
+    calls::Schedule schedule(calls::Schedule::Aim::goals);
+    while (const auto step = schedule.next()) {
+      std::vector<Entry> taken = entries;
+      if (step->pass > 0 || step->round.work > kLongestRoundOfAll)
+        std::erase_if(taken, [&](const Entry& entry) { return !pool_.is_open(entry); });
+      if (step->round.input != calls::Input::concrete && !taken.empty()) pass_on_pool();
+      const std::size_t known = pool_.goals().size();
+      const task::Work before = found_.work;
+      run(step->round, taken);
+      if (found_.stop != explore::Stop::finished) return;
+      schedule.note(*step, calls::yield_of(found_.work - before, pool_.goals().size() - known));
+    }
   }
 
-  void by_chance() {
-    std::size_t known = 0;
-    do {
-      known = pool_.goals().size();
-      for (const calls::Round& round : kChanceRounds) run(round, open_entries());
-    } while (pool_.goals().size() > known);
+  /// The solver runs in this process and may end it, so the tests so far are handed over before each of its rounds.
+  void pass_on_pool() {
+    if (!settings_.on_interim || brief_runs_.size() == pool_.sequences().size()) return;
+    std::ranges::move(pool_.brief_runs(brief_runs_.size(), until(kEndOfSearch)),
+                      std::back_inserter(brief_runs_));
+    pass_on(tests_of(brief_runs_));
+  }
+
+  void pass_on(std::vector<CallTest> tests) const {
+    pass_on_tests(targets_, {}, settings_, CallTests{.tests = std::move(tests)});
   }
 
   void run(calls::Round round, const std::vector<Entry>& entries) {
@@ -174,13 +172,14 @@ class CallSearch {
       if (patience.is_late()) found_.stop = explore::Stop::timeout;
       if (patience.is_cancelled()) found_.stop = explore::Stop::interrupted;
       if (found_.stop != explore::Stop::finished) return;
-      if (round.by != By::chance && !pool_.is_open(entry)) continue;
+      if (round.input != calls::Input::concrete && !pool_.is_open(entry)) continue;
       if (settings_.on_progress) settings_.on_progress({.doing = "calls of " + entry.shown()});
       // Some queries take far longer than the work that they count.
-      if (settings_.latest && round.by != By::chance)
+      if (settings_.latest && round.input != calls::Input::concrete)
         patience = patience.within(
             std::max<task::Clock::duration>(kLongestSolving, (patience.end() - begin_) / 8));
-      const task::Work work = pool_.extend(entry, round, patience);
+      const task::Work work =
+          pool_.extend(entry, round, {.has_null = true, .has_alternatives = true}, patience);
       budget_.spend(work);
       found_.work += work;
     }
@@ -193,29 +192,54 @@ class CallSearch {
          calls::disturbers_of(api_, list_.java->name(), list_.project->classes()))
       if (found_.stop != explore::Stop::interrupted && !patience.is_late() &&
           std::ranges::count(found_.entries, entry) == 0)
-        pool_.extend(entry, kDisturbingRound, patience);
+        pool_.extend(entry, kDisturbingRound, kDisturbingRuns, patience);
+  }
+
+  [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence,
+                                           const jvm::TestRun& run) {
+    return asserting(
+        sequence, run, api_,
+        settings_.defects == Expected::success ? calls::Thrown::fails : calls::Thrown::is_expected);
+  }
+
+  /// There is a run for each sequence of the pool.
+  std::vector<CallTest> tests_of(const calls::Runs& runs) {
+    const std::vector<calls::Sequence>& all = pool_.sequences();
+    std::vector<CallTest> tests;
+    for (const Entry& entry : found_.entries)
+      for (std::size_t n = 0; n < all.size(); ++n)
+        if (const auto& run = runs[n]; run && all[n].entry == entry)
+          tests.push_back({entry, source_of(all[n], *run), run->goals, !run->exception.empty(),
+                           fails_on_null(all[n], *run), suffixes_of(all[n], *run), n});
+    for (CallTest& test : tests)
+      for (const std::string& branch : all[test.sequence].shown)
+        test.goals.insert("shows " + branch);
+    keep_one_null_test(tests);
+    drop_redundant(tests);
+    name_cases(tests);
+    return tests;
+  }
+
+  /// The planner does not check generic types, so each test keeps its raw form until javac and JUnit have accepted the other.
+  void add_type_arguments() {
+    for (CallTest& test : found_.tests) {
+      programs::DriverWish wish = pool_.sequences()[test.sequence].wish;
+      wish.has_type_arguments = true;
+      const auto typed = pool_.sequence_of(wish);
+      const auto& run = runs_[test.sequence];
+      if (!typed || !run) continue;
+      if (auto lines = source_of(*typed, *run).statements; lines != test.source.statements)
+        test.raw = std::exchange(test.source.statements, std::move(lines));
+    }
   }
 
   void write_tests() {
     constexpr std::chrono::seconds kAfterInterrupt{2};
-    const std::vector<calls::Sequence>& all = pool_.sequences();
-    const calls::Runs runs =
-        pool_.stable_runs(all, found_.stop == explore::Stop::interrupted
-                                   ? cage::Patience{task::Clock::now() + kAfterInterrupt}
-                                   : until(kEndOfRuns));
-    for (const Entry& entry : found_.entries)
-      for (std::size_t n = 0; n < all.size(); ++n)
-        if (const auto& run = runs[n]; run && all[n].entry == entry)
-          found_.tests.push_back(
-              {entry,
-               asserting(all[n], *run, api_,
-                         settings_.defects == Expected::success ? calls::Thrown::fails
-                                                                : calls::Thrown::is_expected),
-               run->goals, !run->exception.empty(), fails_on_null(all[n], *run),
-               suffixes_of(all[n], *run)});
-    keep_one_null_test(found_.tests);
-    drop_redundant(found_.tests);
-    name_cases(found_.tests);
+    runs_ = pool_.stable_runs(pool_.sequences(),
+                              found_.stop == explore::Stop::interrupted
+                                  ? cage::Patience{task::Clock::now() + kAfterInterrupt}
+                                  : until(kEndOfRuns));
+    found_.tests = tests_of(runs_);
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();
     for (const Entry& entry : found_.entries)
@@ -226,12 +250,13 @@ class CallSearch {
   }
 
   const programs::TargetList& list_;
+  const programs::Targets& targets_;
   const Settings& settings_;
   const task::Clock::time_point begin_ = task::Clock::now();
   programs::Api api_;
   calls::Pool pool_;
   task::Budget budget_;
-  std::vector<Entry> searched_{};
+  calls::Runs brief_runs_{}, runs_{};  // by sequence of the pool
   CallTests found_{};
 };
 
@@ -257,7 +282,7 @@ Entry entry_of(const programs::Target& target) {
 std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
                                           const programs::Targets& targets,
                                           const Settings& settings) {
-  return are_calls_wanted(list, settings) ? CallSearch(list, settings).tests(targets) : nullptr;
+  return are_calls_wanted(list, settings) ? CallSearch(list, targets, settings).tests() : nullptr;
 }
 
 }  // namespace heapsum::testgen

@@ -20,6 +20,22 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Gives each name after its first use a number.
+class Numbering {
+ public:
+  std::string suffix_of(const std::string& name) {
+    const int n = ++seen_[name];
+    return n == 1 ? "" : fmt::format("_{}", n);
+  }
+
+ private:
+  std::map<std::string, int> seen_{};
+};
+
+GeneratedFile in_folder(const SourceFile& file, const Settings& settings) {
+  return {fs::path(settings.folder) / file.name, file.text, "testgen"};
+}
+
 class JavaWriting {
  public:
   JavaWriting(const programs::Targets& targets, std::vector<MethodTests>& methods,
@@ -42,6 +58,8 @@ class JavaWriting {
     for (const SourceFile& f : tests.files) written_.generated += f.tests.size();
     if (settings_.running == Running::yes && !tests.files.empty())
       tests.files = confirmed(std::move(tests.files));
+    else if (calls_ != nullptr)
+      tests.files = raw_files();
     if (const std::string wrong = store(tests.files); !wrong.empty()) return Failure{wrong};
     if (settings_.oracle == Oracle::contract) {
       const std::string woven = (fs::path(settings_.folder) / "woven").string();
@@ -62,14 +80,10 @@ class JavaWriting {
       for (Test& t : methods_[m].tests)
         t.is_forged = all.forged.contains(name(m, t)) || all.wrong.contains(name(m, t));
     keep_additions(targets_, *calls_, settings_, methods_);
-    std::map<std::string, int> seen;
-    const auto number = [&](const std::string& name) {
-      const int n = ++seen[name];
-      return n == 1 ? "" : fmt::format("_{}", n);
-    };
-    for (CallTest& t : calls_->tests) t.source.name += number(t.source.name);
+    Numbering numbers;
+    for (CallTest& t : calls_->tests) t.source.name += numbers.suffix_of(t.source.name);
     for (std::size_t m = 0; m < methods_.size(); ++m)
-      for (Test& t : methods_[m].tests) t.name += number(name(m, t));
+      for (Test& t : methods_[m].tests) t.name += numbers.suffix_of(name(m, t));
     return write();
   }
 
@@ -99,9 +113,7 @@ class JavaWriting {
   }
 
   std::string store(const std::vector<SourceFile>& files) {
-    const auto generated = [&](const SourceFile& f) {
-      return GeneratedFile{fs::path(settings_.folder) / f.name, f.text, "testgen"};
-    };
+    const auto generated = [&](const SourceFile& f) { return in_folder(f, settings_); };
     for (const SourceFile& f : files)
       if (std::string wrong = refusal_to_replace(generated(f)); !wrong.empty()) return wrong;
     for (const SourceFile& f : files) {
@@ -145,6 +157,23 @@ class JavaWriting {
         if (tests.contains(name(m, t))) t.collections = std::min(t.collections, how(m));
   }
 
+  /// Gives those of these tests that have type arguments their raw form. Returns the others.
+  std::map<std::string, std::string> without_typed(std::map<std::string, std::string> tests) {
+    if (calls_ == nullptr) return tests;
+    for (CallTest& t : calls_->tests)
+      if (!t.raw.empty() && tests.erase(t.source.name) > 0)
+        t.source.statements = std::exchange(t.raw, {});
+    return tests;
+  }
+
+  /// Nothing has shown that the type arguments are right.
+  std::vector<SourceFile> raw_files() {
+    if (calls_ != nullptr)
+      for (CallTest& t : calls_->tests)
+        if (!t.raw.empty()) t.source.statements = std::exchange(t.raw, {});
+    return write().files;
+  }
+
   /// What javac refuses takes no other test with it.
   std::vector<SourceFile> confirmed(std::vector<SourceFile> files) {
     auto run = run_junit(targets_.java->place(), files, settings_);
@@ -153,14 +182,15 @@ class JavaWriting {
       if (refused.empty()) {
         written_.trouble = run.error().message;
         written_.is_our_bug = run.error().is_of_source;
-        return files;
+        return raw_files();
       }
-      files = files_without(refused);
+      files = files_without(without_typed(refused));
       if (files.empty()) return {};
       run = run_junit(targets_.java->place(), files, settings_);
     }
     written_.compiled = run.value().ran;
     const auto failed = unexpected(run.value());
+    without_typed(failed);
     fall_back(failed, [this](std::size_t m) { return exactly(m); });
     if (!failed.empty() &&
         !std::ranges::equal(files, write().files, {}, &SourceFile::text, &SourceFile::text))
@@ -177,6 +207,25 @@ class JavaWriting {
 };
 
 }  // namespace
+
+std::vector<GeneratedFile> interim_java_files(const programs::Targets& targets,
+                                              const std::vector<TestsSoFar>& methods,
+                                              const Settings& settings, CallTests& calls) {
+  Numbering numbers;
+  for (CallTest& t : calls.tests) t.source.name += numbers.suffix_of(t.source.name);
+  std::vector<JavaMethod> all;
+  for (const auto& [target, tests] : methods) {
+    JavaMethod& m =
+        all.emplace_back(JavaMethod{&target->program, &*target->java, tests, target.get()});
+    for (Test& t : m.tests) t.name += numbers.suffix_of(method_name(m, t));
+  }
+  std::vector<GeneratedFile> files;
+  for (const SourceFile& f : write_junit(targets.java->classes(), targets.java->name(), all,
+                                         settings, calls.tests.empty() ? nullptr : &calls)
+                                 .files)
+    files.push_back(in_folder(f, settings));
+  return files;
+}
 
 Result<WrittenTests, std::string> write_java_tests(const programs::Targets& targets,
                                                    std::vector<MethodTests>& methods,
