@@ -139,6 +139,7 @@ LastReports last_reports_of([[maybe_unused]] const options::Command& command,
     return {last_reports(*view, end).reports};
   if (const auto* scan = std::get_if<options::Scan>(&command)) return last_reports(*scan, end);
   if (const auto* equiv = std::get_if<options::Equiv>(&command)) return last_reports(*equiv, end);
+  if (const auto* tests = std::get_if<options::Testgen>(&command)) return last_reports(*tests, end);
 #endif
   return {};
 }

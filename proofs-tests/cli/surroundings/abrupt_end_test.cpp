@@ -121,6 +121,30 @@ TEST_F(AbruptEnd, OfAComparisonKeepsItsDifference) {
   expect("grep -l Node.share out r.xml r.html | wc -l", 0, "3");
 }
 
+TEST_F(AbruptEnd, OfTestgenWritesTheTestsOfTheFinishedMethodsUnlessTheirFileWasEdited) {
+  const std::string line = "testgen tangle.javalite --cover paths -o made" + kEndless;
+  kill_worker(line, "Node.count", 5);
+  expect("cat out", 0, "made/tangle-tests.javalite: the tests so far");
+  expect("heapsum check made/tangle-tests.javalite --class Defects", 10, "division by zero");
+  expect("echo '; mine' >> made/tangle-tests.javalite", 0);
+  kill_worker(line, "Node.count", 1);
+  expect("cat made/tangle-tests.javalite", 0, "; mine");
+}
+
+TEST_F(AbruptEnd, OfTestgenWritesTheTestsByCalls) {
+  write("Tree.java", R"(public class Tree {
+  private Tree left, right;
+  public static int sign(int n) { return n < 0 ? -1 : 1; }
+  public int count() { return (left == null ? 0 : left.count()) + (right == null ? 1 : right.count()); }
+})");
+  kill_worker("testgen Tree.java -o made" + kEndless, " paths", 5);
+  expect(
+      "export CLASSPATH=made:/usr/share/java/junit4.jar; javac -d made Tree.java made/*.java && "
+      "grep -q 'assertEquals(-1, Tree.sign(' made/TreeTest.java && java org.junit.runner.JUnitCore "
+      "TreeTest",
+      0, "OK");
+}
+
 TEST_F(AbruptEnd, OfAnotherCommandIsAnErrorThatNamesTheEarlierReport) {
   const std::string count = " tangle.javalite --entry Node.count --k 30 --timeout 0 -o r.json";
   for (const std::string command : {"run -q --mode lazy", "diff", "effects"}) {
