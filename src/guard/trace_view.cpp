@@ -127,7 +127,7 @@ void TraceView::add(const Term& t) {
 void TraceView::add(const Write& w) {
   const TermId earlier =
       w.place.after != kAtEntry ? of_write[w.place.after - 1].newest_base : kNullTerm;
-  of_write.push_back({std::max(earlier, w.place.base), ++serial_});
+  of_write.push_back({w.place.base, w.place.after, std::max(earlier, w.place.base), ++serial_});
   writes.push_back(&w);
   log(w.place.access->field).writes.push_back(static_cast<WriteId>(writes.size()));
   mark(w.place.base);

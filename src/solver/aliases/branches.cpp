@@ -50,7 +50,7 @@ Why Branches::list_writes(const Split& split, std::vector<Branch>& branches) con
   branches.push_back(split.last);
   for (WriteId w = split.from; (w = c_.next_hit(x, w, split.last, why)) != split.last;
        w = ws_.view.before(w)) {
-    if (Why same = 0; c_.find(ws_.view.write(w).place.base, same) == x) {
+    if (Why same = 0; c_.find(ws_.view.base_of(w), same) == x) {
       branches[begin] = w;
       return why | same;
     }
@@ -83,7 +83,7 @@ bool Branches::is_liked(const Split& split, Branch branch) const {
   if (split.kind == Split::Kind::alias)
     return branch != split.term && like_->find(split.term) == branch;
   return split.kind == Split::Kind::read_over_write && branch != split.last &&
-         like_->find(split.term) == like_->find(ws_.view.write(branch).place.base);
+         like_->find(split.term) == like_->find(ws_.view.base_of(branch));
 }
 
 bool Branches::take(const Split& split, Branch branch, Why level) {

@@ -18,7 +18,7 @@ WriteId Closure::next_hit(TermId x, WriteId w, WriteId last, Why& why) const {
   const MarkSet first = mark != kAbsent ? MarkSet::only(mark) : MarkSet();
   for (std::uint32_t misses = 0; w > last; w = ws_.view.before(w)) {
     Why passed = 0;
-    const TermId y = find(ws_.view.write(w).place.base, passed);
+    const TermId y = find(ws_.view.base_of(w), passed);
     if (x == y) return w;
     // On a second visit to x, the bases since the first one have mostly been told from it. This loop is the hottest of all.
     if (first.intersects(nodes_[y].lacks)) {
@@ -50,8 +50,7 @@ bool Closure::miss(TermId t, WriteId from, WriteId last, Why why) {
   if (from <= last) return true;
   if (last == kAtEntry) return lack(t, ws_.bases(from), why);
   for (WriteId w = from; w > last; w = ws_.view.before(w))
-    if (const TermId base = ws_.view.write(w).place.base;
-        base != kNullTerm && !separate(t, base, why))
+    if (const TermId base = ws_.view.base_of(w); base != kNullTerm && !separate(t, base, why))
       return false;
   return true;
 }
@@ -81,7 +80,7 @@ bool Closure::advance(TermId read) {
   // The writes up to an earlier read of the same cell were considered for that read.
   const WriteId last = ws_.view.terms[term.earlier].place.after;
   const WriteId hit = next_hit(x, nodes_[read].position, last, why);
-  if (Why same = why; hit != last && find(ws_.view.write(hit).place.base, same) == x)
+  if (Why same = why; hit != last && find(ws_.view.base_of(hit), same) == x)
     return resolve(read, std::get<TermId>(ws_.view.write(hit).value), same);
   if (hit == last && term.earlier != kNullTerm) return resolve(read, term.earlier, why);
   if (const WriteId position = hit == last ? kInitial : hit; position != nodes_[read].position)

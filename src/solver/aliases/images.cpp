@@ -205,7 +205,7 @@ Images::Reading Images::read_field(const guard::Symbol& read) const {
   const WriteId hit = reading.hit = c_->next_hit(x, place.after, kAtEntry, reading.why);
   if (hit != kAtEntry) {
     Why same = 0;
-    const TermId writer = c_->find(ws_.view.write(hit).place.base, same);
+    const TermId writer = c_->find(ws_.view.base_of(hit), same);
     if (writer == x) return {{ws_.view.write(hit).value, false}, reading.why | same};
     reading.is_open = true;
     reading.classes = class_bit(writer);

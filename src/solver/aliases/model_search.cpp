@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "aliases/model_search.hpp"
 
+#include "aliases/fresh_chain.hpp"
+
 namespace heapsum::solver::aliases {
 namespace {
 
@@ -52,6 +54,14 @@ bool ModelSearch::assume(Closure& c, const Goal& goal) {
 bool ModelSearch::refutes(Closure& c, const Goal& goal) {
   const Attempt attempt(ws_, goal);
   return !assume(c, goal) || !numbers_->holds(c);
+}
+
+bool ModelSearch::is_too_deep(Closure& c, const Goal& goal) {
+  if (goal.beyond != Goal::Beyond::nothing || goal.facts.size() != 1 ||
+      ws_.view.of_term[goal.facts[0].a].deepest <= ws_.view.signature.k)
+    return false;
+  const Attempt attempt(ws_, goal);
+  return !assume(c, goal) || has_too_long_chain(ws_, c, goal.facts[0].a);
 }
 
 Outcome ModelSearch::run(Closure& c, const Goal& goal, std::uint64_t work, Advice* advice) {

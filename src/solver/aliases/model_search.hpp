@@ -53,6 +53,8 @@ class ModelSearch {
 
   /// True if the goal fails without a split.
   bool refutes(Closure& c, const Goal& goal);
+  /// True if the goal needs a longer chain of fresh terms than k admits (fresh_chain.hpp).
+  bool is_too_deep(Closure& c, const Goal& goal);
   Outcome run(Closure& c, const Goal& goal, std::uint64_t work, Advice* advice = nullptr);
 
   static_assert(kSplitNames.size() == Split::kKinds);

@@ -27,7 +27,8 @@ Outcome Portfolio::at_once(Memo& memo, const Goal& goal) {
   if (!bring_up(memo.witness)) memo.witness = memo.root;
   if (Outcome found = search_.run(*memo.witness, goal, 4 * first_budget()); found.model)
     return counted(&Stats::model, found);
-  return refutes(memo, goal) ? counted(&Stats::closure, {Outcome::Form::nothing}) : Outcome{};
+  if (!refutes(memo, goal) && !search_.is_too_deep(*memo.root, goal)) return {};
+  return counted(&Stats::closure, {Outcome::Form::nothing});
 }
 
 bool Portfolio::refutes(Memo& memo, const Goal& goal) {

@@ -20,7 +20,7 @@ const Workspace::Bases& Workspace::collect_bases(WriteId w) {
   Bases all = known != kAtEntry ? bases_[known - 1] : Bases{};
   for (; !missing_.empty(); missing_.pop_back(), ++work) {
     const WriteId next = missing_.back();
-    if (const TermId base = view.write(next).place.base; base != kNullTerm) {
+    if (const TermId base = view.base_of(next); base != kNullTerm) {
       const MarkSet own = MarkSet::only(view.marks[base]);
       all.repeats += all.marks.includes(own) ? 1U : 0U;
       all.marks = all.marks.with(own);

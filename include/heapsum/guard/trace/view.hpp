@@ -54,6 +54,8 @@ class TraceView {
     std::uint32_t deepest;  // no input gives this term or an earlier one a greater depth
   };
   struct WriteIndex {
+    TermId base;  // as in the write, where a walk over a log would miss the cache
+    WriteId before;
     TermId newest_base;  // of this write and those before it in its log
     std::uint64_t serial;
   };
@@ -72,7 +74,8 @@ class TraceView {
 
   [[nodiscard]] TermId term_count() const { return static_cast<TermId>(terms.size()); }
   [[nodiscard]] const Write& write(WriteId w) const { return *writes[w - 1]; }
-  [[nodiscard]] WriteId before(WriteId w) const { return write(w).place.after; }
+  [[nodiscard]] WriteId before(WriteId w) const { return of_write[w - 1].before; }
+  [[nodiscard]] TermId base_of(WriteId w) const { return of_write[w - 1].base; }
   Log& log(FieldId field);
   /// Returns kAbsent if the object has no term.
   [[nodiscard]] TermId term_of_object(std::uint32_t label) const {

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// A walk that has followed every reference it found cannot find a new one once it has met an alias. So beyond the bound it is
+// on a cycle, and finds no null. These lemmas show that in one pass, where splits would try each pair of tail and cycle.
+//
+//   new value    t.f differs from all earlier values of f  ⇒  t differs from the base of each earlier read of f
+//   followed     t differs from those bases, and each earlier term is one of them  ⇒  fresh(t)
+//
+// A fresh term is a new value, so the two alternate up the chain of bases.
+#pragma once
+
+#include "aliases/closure.hpp"
+
+namespace heapsum::solver::aliases {
+
+/// True if these lemmas make a term before the read `t` fresh and deeper than k. Then the closure has no input.
+bool has_too_long_chain(Workspace& ws, const Closure& c, TermId t);
+
+}  // namespace heapsum::solver::aliases
