@@ -15,6 +15,8 @@ constexpr Heights kLowest{.k = 1, .unwind = 2, .array_length = 2};
 constexpr Heights kHighest{.k = 64, .unwind = 4096, .array_length = 100};
 // Queries about longer paths cost much more than is counted.
 constexpr std::uint32_t kBriefIterations = 128;
+// Merging can gain nothing that matters while single paths have used less.
+constexpr Work kFirstShare = 50'000;
 
 std::uint32_t by_half(std::uint32_t n) { return n + std::max(n / 2, 1U); }
 
@@ -38,11 +40,10 @@ double part_done(const Bookmark& paused) {
   return part;
 }
 
-/// Returns the rung for an attempt that may well fail, with at most so many quarters of the work.
-Rung side_rung(Rung rung, Work most, Work quarters = 1) {
+/// Returns the rung for an attempt that may well fail.
+Rung side_rung(Rung rung, Work most) {
   rung.most = std::min(most, rung.most.value_or(most));
-  if (const auto work = rung.how.budget.work())
-    rung.most = std::min(*rung.most, *work / 4 * quarters);
+
   if (rung.deadline) *rung.deadline -= (*rung.deadline - Clock::now()) / 2;
   rung.how.budget.bookmark = nullptr;
   return rung;
@@ -112,30 +113,49 @@ std::vector<Rung> leaps_from(const Rung& rung, const Foothold& last, const Leewa
   if (last.is_decided || last.is_stopped || !last.left_out.arrays || !leeway.raised.arrays ||
       least == leeway.lengths.end())
     return {};
+  const Work most = std::min(kWorkOfLeap, rung.how.budget.work().value_or(4 * kWorkOfLeap) / 4);
   std::vector<Rung> all;
   for (const std::uint32_t length : programs::Lengths{*least, *leeway.lengths.rbegin()})
-    all.emplace_back(side_rung(rung, kWorkOfLeap)).how.limits =
+    all.emplace_back(side_rung(rung, most)).how.limits =
         with_length(rung.how.limits, length, leeway.raised);
   return all;
 }
 
-Rung until_many_paths(Rung rung) {
-  constexpr Work kFewest = 64, kMost = 1000, kWorkOfPath = 2000;
-  Budget& budget = rung.how.budget;
-  budget.max_paths =
-      budget.work() ? std::clamp(*budget.work() / kWorkOfPath, kFewest, kMost) : kMost;
+Race::Race(const Rung& rung) : all_(rung.how.budget.work()) {
+  constexpr Work kFewest = 64, kMost = 250, kWorkOfPath = 2000;
+  paths_ = all_ ? std::clamp(*all_ / kWorkOfPath, kFewest, kMost) : kMost;
+}
+
+Rung Race::of_single_paths(Rung rung) const {
+  if (paths_) rung.how.budget.max_paths = paths_;
   return rung;
 }
 
-Rung with_merging(Rung rung) {
-  constexpr Work kWorkOfMerging = 3'000'000;
-  constexpr double kHopelessPart = 0.01;  // single paths will hardly end in time
+Work Race::note_pause(Work work) {
+  // Without a limit, a search that resumes counts the work before its pause too.
+  const Work repeated = all_ ? 0 : std::min(single_, work);
+  single_ += work - repeated;
+  if (paths_) *paths_ *= std::max<Work>(2, kFirstShare / std::max(single_ / 2, kWorkOfSetup));
+  return repeated;
+}
+
+std::optional<Rung> Race::of_merging(Rung rung) {
+  constexpr Work kMostBesideProgress = 3'000'000;
+  constexpr double kHopelessPart = 0.01;  // single paths will hardly end within the limit
+  if (!paths_ || single_ < kFirstShare) return {};
+  Work share = single_;
+  const Work left = rung.how.budget.work().value_or(~Work{0});
+  if (const Bookmark& paused = *rung.how.budget.bookmark;
+      paused.nodes.empty() || part_done(paused) >= kHopelessPart) {
+    const Work most = std::min(kMostBesideProgress, all_.value_or(~Work{0}) / 4);
+    share = std::min(share, most - std::min(most, merging_));
+  } else if (left < 4 * single_) {
+    share = left - left / 10;  // no further turn of both would fit
+  }
+  if (share <= last_share_) return {};
+  merging_ += last_share_ = share;
   rung.how.merge = explore::Merge::all;
-  const Bookmark* paused = rung.how.budget.bookmark;
-  const bool is_hopeless =
-      paused != nullptr && !paused->nodes.empty() && part_done(*paused) < kHopelessPart;
-  const Work quarters = is_hopeless ? 3 : 1;
-  return side_rung(std::move(rung), quarters * kWorkOfMerging, quarters);
+  return side_rung(std::move(rung), share);
 }
 
 }  // namespace heapsum::task

@@ -2,7 +2,7 @@
 // The ladder of bounds of check, scan, equiv and testgen. A rung is one attempt within certain bounds.
 //
 // From the given bounds the ladder leaps to the lengths that the code names, and then raises whatever left something out.
-// On a rung with many paths it pauses the search and tries merging. A bound that the user gave is never raised.
+// On a rung with many paths, single paths and merging take turns. A bound that the user gave is never raised.
 #pragma once
 
 #include <algorithm>
@@ -60,10 +60,26 @@ Limits with_length(Limits limits, std::uint32_t length, BoundKinds raised = kAll
 std::optional<Rung> rung_above(Rung rung, const Foothold& last, const Leeway& leeway);
 /// Returns brief rungs for the least and the greatest length of the code that a few steps do not reach.
 std::vector<Rung> leaps_from(const Rung& rung, const Foothold& last, const Leeway& leeway);
-/// Returns the rung with a limit on paths, beyond which merging is worth a try.
-Rung until_many_paths(Rung rung);
-/// Returns the rung with merging, and with a part of its budget.
-Rung with_merging(Rung rung);
+
+/// The turns of single paths and of merging on one rung. Single paths pause at a number of paths that at least doubles, and resume
+/// from their bookmark. Merging starts anew in each turn, with the work that single paths have used so far.
+class Race {
+ public:
+  explicit Race(const Rung& rung);
+
+  /// Returns the next turn of single paths. It has no limit on paths once merging has left the race.
+  [[nodiscard]] Rung of_single_paths(Rung rung) const;
+  /// Takes the work of the turn that has just paused. Returns how much of it an earlier turn has reported too.
+  Work note_pause(Work work);
+  /// Returns nothing if merging sits this turn out.
+  std::optional<Rung> of_merging(Rung rung);
+  void end_merging() { paths_.reset(); }
+
+ private:
+  std::optional<Work> all_;  // the limit on work
+  std::optional<std::uint64_t> paths_;
+  Work single_ = 0, merging_ = 0, last_share_ = 0;
+};
 
 /// `Found` is the result of an attempt, with its cost in the member `work`.
 template <typename Found>
@@ -132,21 +148,29 @@ class Ladder {
   Found explored(Goal goal) {
     if (!leeway_.may_merge) return paid(rung_);
     if (rung_.how.budget.bookmark == nullptr) rung_.how.budget.bookmark = &bookmark_;
-    const Rung brief = until_many_paths(rung_);
-    Found paused = paid(brief);
-    const Foothold so_far = judge_(paused);
-    if (!so_far.is_stopped || so_far.paths < *brief.how.budget.max_paths) return paused;
-    if (so_far.is_decided) return paid(rung_);
-    Found merged = paid(with_merging(rung_));
-    const Foothold all = judge_(merged);
-    leeway_.may_merge = !all.is_stopped;
-    if (!all.is_stopped && (all.is_decided || (goal == Goal::height && all.left_out.any())))
-      return merged;
-    Found resumed = paid(rung_);
-    const Foothold single = judge_(resumed);
-    const bool is_worse =
-        single.is_stopped && !single.is_decided && (all.is_decided || !all.is_stopped);
-    return is_worse ? std::move(merged) : std::move(resumed);
+    Race race(rung_);
+    std::optional<Found> merged;
+    for (;;) {
+      const Rung turn = race.of_single_paths(rung_);
+      Found single = paid(turn);
+      spent_ -= race.note_pause(single.work);
+      const Foothold so_far = judge_(single);
+      if (!so_far.is_stopped || so_far.paths < turn.how.budget.max_paths.value_or(~0ULL))
+        return merged && is_better(judge_(*merged), so_far) ? *std::move(merged)
+                                                            : std::move(single);
+      if (so_far.is_decided) race.end_merging();
+      const std::optional<Rung> rival = race.of_merging(rung_);
+      if (!rival) continue;
+      merged = paid(*rival);
+      const Foothold all = judge_(*merged);
+      if (!all.is_stopped && (all.is_decided || (goal == Goal::height && all.left_out.any())))
+        return *std::move(merged);
+      if (!all.is_stopped || all.is_decided) race.end_merging();
+    }
+  }
+
+  static bool is_better(const Foothold& merged, const Foothold& single) {
+    return single.is_stopped && !single.is_decided && (merged.is_decided || !merged.is_stopped);
   }
 
   Rung rung_;
