@@ -13,6 +13,17 @@ function placeButton(where) {
   return make("button", { type: "button", class: "plain", "aria-label": `Show line ${where.line}`, onclick: () => { showSourceTab(); pointAt(where.line); } }, make("code", {}, placeText(where)));
 }
 
+/** A defect's condition has its tests, and then the entries that explain their short names. */
+function failingInputs(condition) {
+  const mark = "where: ";
+  const list = (texts) => make("ul", { class: "conjuncts" }, texts.map((text) => make("li", {}, text)));
+  const tests = condition.filter((text) => !text.startsWith(mark));
+  const legend = condition.filter((text) => text.startsWith(mark)).map((text) => text.slice(mark.length));
+  return make("section", {}, make("h3", {}, "Inputs that fail in the same way"),
+    tests.length ? list(tests) : make("p", {}, "every input"),
+    legend.length ? [make("p", { class: "soft" }, "where"), list(legend)] : null);
+}
+
 function defectCard(defect, at) {
   const confirmed = !defect.because;
   const steps = defect.decisions.map((step) => make("li", {}, make("span", { class: "soft" }, `${placeText(step.where)}: `), stepWords(step)));
@@ -23,8 +34,7 @@ function defectCard(defect, at) {
     make("section", {}, make("h3", {}, "Counterexample"), codeBox(defect.call, "the call"),
       defect.heap?.objects.length ? drawnHeap(defect.heap, "The input") : null,
       defect.input ? make("details", {}, make("summary", {}, "as --heap reads it"), codeBox(literalText(defect.input), "the input")) : null),
-    make("section", {}, make("h3", {}, "Inputs that fail in the same way"), defect.condition.length
-      ? make("ul", { class: "conjuncts" }, defect.condition.map((text) => make("li", {}, text))) : make("p", {}, "every input")),
+    failingInputs(defect.condition),
     steps.length ? make("details", {}, make("summary", {}, plural(steps.length, "step")), make("ol", {}, steps)) : null,
     confirmed && defect.replayed_on ? make("p", { class: "soft" }, `Reproduced on ${defect.replayed_on}.`) : null,
     defect.refused?.length ? make("p", { class: "note" }, `The sandbox refused ${defect.refused.join(", ")}`) : null);
