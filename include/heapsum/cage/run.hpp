@@ -26,8 +26,6 @@ using Clock = std::chrono::steady_clock;
 
 /// How long one waits for a program.
 using Patience = Budget;
-const std::atomic<bool>* cancel = nullptr;  // null: nobody cancels
-};
 
 /// ended: with an exit code · killed: by a signal · late, cancelled: the patience was over · chatty: it wrote more than
 /// its limit · not_started: see `output`

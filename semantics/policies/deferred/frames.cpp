@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "ceks/rules.hpp"
 #include "policies/deferred/store.hpp"
 
 namespace heapsum::semantics::deferred {
@@ -52,7 +53,7 @@ class WrittenCells {
     const auto* r = std::get_if<Reference>(&now);
     return s_.terms.implies(
         counts, r != nullptr ? store_.same(r->location(), std::get<Reference>(before).location())
-                             : equal(s_.terms, before, now));
+                             : ceks::equal(s_.terms, before, now));
   }
 
   /// A program with a frame reads each cell before it writes it (deferred/write).
