@@ -35,6 +35,7 @@
 #include "exit_codes.hpp"
 #include "interrupt.hpp"
 #include "job/job.hpp"
+#include "supervisor/failing_paths.hpp"
 #include "supervisor/last_reports.hpp"
 #include "texts.hpp"
 
@@ -130,10 +131,10 @@ bool explores(const options::Command& command) {
       command);
 }
 
-LastReports last_reports_of([[maybe_unused]] const options::Command& command,
-                            [[maybe_unused]] const AbruptEnd& end) {
-#ifndef HEAPSUM_CORE_BUILD
+LastReports last_reports_of(const options::Command& command, const AbruptEnd& end) {
   if (end.findings.empty()) return {};
+  if (const auto* run = std::get_if<options::Run>(&command)) return last_reports(*run, end);
+#ifndef HEAPSUM_CORE_BUILD
   if (const auto* check = std::get_if<options::Check>(&command)) return last_reports(*check, end);
   if (const auto* view = std::get_if<options::View>(&command))
     return {last_reports(*view, end).reports};

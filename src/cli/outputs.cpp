@@ -11,6 +11,7 @@
 
 #include <heapsum/base/read_files.hpp>
 
+#include "colours.hpp"
 #include "exit_codes.hpp"
 
 namespace heapsum::cli {
@@ -32,6 +33,17 @@ Result<OutputPtr, std::string> open_output(const std::string& file,
   if (const std::string why = output->failure(); !why.empty())
     return Failure{cannot_write(file, why)};
   return output;
+}
+
+std::unique_ptr<report::Writer> path_writer(const options::Run& options,
+                                            const options::Report<options::Format>& to,
+                                            std::ostream& out) {
+  if (to.kind == options::Format::json) return report::make_json_writer(out);
+  if (to.kind == options::Format::dot) return report::make_dot_writer(out);
+  return report::make_text_writer({.color = in_color(options.color, to.file),
+                                   .show_stats = options.stats,
+                                   .verbose = options.verbose},
+                                  out);
 }
 
 bool try_writing(const std::function<std::string()>& write) {

@@ -12,6 +12,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/options/options.hpp>
+#include <heapsum/report/writers.hpp>
 
 namespace heapsum::cli {
 
@@ -62,6 +63,11 @@ bool finish_all(const OpenReports<Kind>& reports) {
   for (const OpenReport<Kind>& report : reports) is_whole = report.out->finish() && is_whole;
   return is_whole;
 }
+
+/// Returns the writer of a report of `run` in text, JSON or DOT.
+std::unique_ptr<report::Writer> path_writer(const options::Run& options,
+                                            const options::Report<options::Format>& to,
+                                            std::ostream& out);
 
 /// Runs a step whose failure must not hide a finding. Prints its WriteFailure or the error that it returns, and then returns false.
 bool try_writing(const std::function<std::string()>& write);

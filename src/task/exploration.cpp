@@ -88,9 +88,9 @@ class Exploration {
  private:
   report::PathFinding described(Desk& desk, const Config& ended) const {
     report::PathFinding path = desk.describe(ended, writer_->formulas());
-    if (!wish_.witness) return path;
-    if (const auto input = desk.input_of(ended))
+    if (const auto input = wish_.witness ? desk.input_of(ended) : std::nullopt)
       path.witness = task_.target.front_end()->described(*input);
+    if (hooks_.on_error && semantics::is_error(path.outcome)) hooks_.on_error(path);
     return path;
   }
 

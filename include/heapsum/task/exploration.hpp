@@ -39,6 +39,8 @@ struct Hooks {
   cluster::Job* job = nullptr;          // other ranks, or a checkpoint
   std::function<void()> on_explored{};  // the search has ended; paths may remain to be written
   bool describes_paths = false;         // `on_path` does, which counts as work
+  /// Gets each described path that ends in an error. Any thread may call it.
+  std::function<void(const report::PathFinding&)> on_error{};
 };
 
 /// What a document about the task begins with.

@@ -22,12 +22,13 @@
 #include "lower.hpp"
 
 #include "../budget/run_budget.hpp"
-#include "../colours.hpp"
+
 #include "../exit_codes.hpp"
 #include "../input.hpp"
 #include "../interrupt.hpp"
 #include "../outputs.hpp"
 #include "../progress.hpp"
+#include "../supervisor/failing_paths.hpp"
 
 namespace heapsum::cli {
 
@@ -37,18 +38,9 @@ using semantics::Config;
 
 std::unique_ptr<report::Writer> writer_of(const task::Task& task, const options::Run& options,
                                           const OpenReport<options::Format>& to) {
-  std::ostream& out = to.out->stream();
-  const report::TextStyle style{.color = in_color(options.color, to.file),
-                                .show_stats = options.stats,
-                                .verbose = options.verbose};
-  switch (to.kind) {
-    case options::Format::text:
-    case options::Format::html: break;
-    case options::Format::json: return report::make_json_writer(out);
-    case options::Format::dot: return report::make_dot_writer(out);
-    case options::Format::smt2: return report::make_smt_writer(task.program(), out);
-  }
-  return report::make_text_writer(style, out);
+  return to.kind == options::Format::smt2
+             ? report::make_smt_writer(task.program(), to.out->stream())
+             : path_writer(options, to, to.out->stream());
 }
 
 bool shows_decisions(const options::Run& options) {
@@ -214,6 +206,8 @@ int explore(const task::Task& task, const options::Run& options,
     };
     hooks.on_described = [&](report::PathFinding& path) { path.printed = text.out; };
   }
+  FailingPaths failing(options, task::head_of(task));
+  hooks.on_error = [&](const report::PathFinding& path) { failing.hand_over(path); };
   Sink sink(task, options, reports);
   task::Wish wish = options.wish;
   wish.decisions = shows_decisions(options);
