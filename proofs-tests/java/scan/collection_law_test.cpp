@@ -30,8 +30,9 @@ class CollectionLaw : public ::testing::Test {
   }
   /// Returns "Class.method" for each finding, and checks that every law was tested.
   Names broken(const std::string& flags = "") const {
-    const ToolRun run = scan(flags);
-    EXPECT_TRUE(says(run, "(100 %)")) << run.out << run.err;
+    const ToolRun run = scan("-v " + flags);
+    EXPECT_TRUE(says(run, "Laws tested")) << run.out << run.err;
+    EXPECT_FALSE(says(run, "collection law not tested")) << run.out;
     Names all;
     for (std::size_t at = 0; (at = run.out.find("broken law: ", at)) != std::string::npos;) {
       at += std::string("broken law: ").size();

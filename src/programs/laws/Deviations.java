@@ -11,7 +11,8 @@ public final class Deviations {
 
   /** A call, and the reference's contents before it. A call on an iterator or entry has none. */
   static final class Call {
-    String path, name;
+    /** The subject is the method to blame. */
+    String path, name, subject;
     java.lang.reflect.Method method;
     Object[] arguments;
     java.util.List<Object> before;
@@ -58,7 +59,7 @@ public final class Deviations {
   Call begin(String path, java.lang.reflect.Method method, Object[] arguments, java.util.List<Object> before) {
     Call call = new Call();
     call.path = path;
-    call.name = method.getName();
+    call.name = call.subject = method.getName();
     call.method = method;
     call.arguments = arguments;
     call.before = before;
@@ -67,6 +68,7 @@ public final class Deviations {
       if (parameters[i] == Object.class) note(arguments[i]);
       else if (parameters[i] == java.util.Collection.class || parameters[i] == java.util.Map.class)
         for (Object element : CollectionLaw.contents(arguments[i])) note(element);
+    if (orders != null && before != null && hasDuplicates(before)) orders = null;  // any of them may be the one that goes
     hasInserted |= before == null && arguments.length > 0;
     return call;
   }
@@ -107,15 +109,17 @@ public final class Deviations {
   Object headOf(java.util.Queue<Object> reference, Call call, Object shown) {
     java.util.List<Object> queued = call.before;
     for (Object element : queued) if (!(element instanceof Integer)) orders = null;
-    if (hasDuplicates(queued)) orders = null;
     Object head = queued.contains(shown) ? shown : queued.get(0);
     if (orders != null) {
       java.util.List<Object> heads = java.util.Arrays.asList(queued.get(0), queued.get(queued.size() - 1),
           java.util.Collections.min(queued, null), java.util.Collections.max(queued, null));
       Order likeliest = java.util.Collections.min(orders);
       for (Order order : Order.values()) if (!heads.get(order.ordinal()).equals(shown)) orders.remove(order);
-      if (orders.isEmpty()) head = heads.get(likeliest.ordinal());
-      if (orders.isEmpty()) orders = null;
+      if (orders.isEmpty()) {
+        head = heads.get(likeliest.ordinal());
+        call.subject = "poll";
+        orders = null;
+      }
     }
     if (call.name.equals("poll") || call.name.equals("remove")) reference.remove(head);
     return head;
@@ -133,6 +137,8 @@ public final class Deviations {
 
   boolean excuseWalk(String path, java.util.List<Object> left, java.util.List<Object> right) {
     if (hasOwnEquality(path) || hasInserted && isPolicy(initial, left, right)) return true;
+    // This fault is the JDK's: once hasNext is false, the iterator of a WeakHashMap removes the key null in place of the last one.
+    if (all instanceof java.util.WeakHashMap) return true;
     return path.contains("values") && left.size() == right.size() && hasDuplicates(values);
   }
 

@@ -172,7 +172,7 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
     ReferenceLaw seen = wrong == null ? view : wrong;
     java.util.List<Object> left = seen.contents(), rightLeft = CollectionLaw.contents(seen.expected);
     if (deviations.excuse(call, result, left, rightLeft)) throw leave();
-    String subject = origin.isEmpty() ? call.name : origin;
+    String subject = origin.isEmpty() ? call.subject : origin;
     if (isRight) throw new BrokenLaw("%s%s on %s leaves %s, but the JDK leaves %s", path, call.text(), call.before, left, rightLeft).about(subject);
     throw new BrokenLaw("%s%s on %s %s, but the JDK %s", path, call.text(), call.before == null ? left : call.before, worded(result), worded(right))
         .about(subject);

@@ -116,13 +116,15 @@ LawPlanner::Methods LawPlanner::methods_of(const Compared& on) {
                             hierarchy.is_below(on.type, kSet) || hierarchy.is_below(on.type, kMap);
   Methods all;
   std::set<std::pair<std::string_view, std::string_view>> seen;
-  for (const classfile::Klass* k : hierarchy.above_of(on.type))
+  for (const classfile::Klass* k : hierarchy.above_of(on.type)) {
+    if (!k->is_interface()) continue;
     for (const classfile::Method& m : k->file->methods)
-      if (k->is_interface() && has_comparable_effect(m) &&
+      if (has_comparable_effect(m) &&
           (has_equality || (m.name != "equals" && m.name != "hashCode")) &&
           !(on.is_of_map && m.name.starts_with("add")) &&
           seen.emplace(m.name, m.descriptor.substr(0, m.descriptor.find(')'))).second)
         all.push_back(&m);
+  }
   return all;
 }
 
