@@ -83,6 +83,7 @@ task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
                       const cage::Patience& patience) {
   using End = jvm::Fuzzed::End;
   constexpr std::ptrdiff_t kMostStrings = 60;
+  constexpr std::size_t kMostSamples = 1500;
   Method& m = methods_[entry];
   DriverWish wish{.owner = entry.owner,
                   .method = entry.method,
@@ -94,10 +95,11 @@ task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
                   .has_null = round.has_null && sampling.has_null};
   const auto driver = drivers_.make(wish);
   if (!driver) return 0;
-  const jvm::Fuzzed fuzzed = fuzzer_.search(driver.value().classes,
-                                            {goal_of(entry), wish.seed, round.work, m.is_tame,
-                                             strings_, sampling.spare, sampling.has_alternatives},
-                                            patience);
+  const jvm::Fuzzed fuzzed =
+      fuzzer_.search(driver.value().classes,
+                     {goal_of(entry), wish.seed, round.work, m.is_tame, strings_, sampling.spare,
+                      sampling.has_alternatives, sampling.rival != nullptr ? kMostSamples : 0},
+                     patience);
   if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
   m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
                   (fuzzed.end == End::stuck && m.is_tame);
@@ -105,6 +107,10 @@ task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
   strings_.insert(strings_.end(), fuzzed.strings.begin(), fuzzed.strings.end());
   strings_.erase(strings_.begin(), strings_.end() - std::min(std::ssize(strings_), kMostStrings));
   add(wish, fuzzed);
+  if (!fuzzed.samples.empty())
+    add_differing(
+        wish, fuzzed.samples,
+        sampling.rival->fuzzer_.resample(driver.value().classes, fuzzed.samples, patience));
   wish.values = Values::after_prefix;
   wish.given = fuzzed.witness;
   if (driver.value().has_prefix(fuzzed.witness) && !round.is_repeated) m.prefix = wish;
@@ -131,6 +137,21 @@ std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
   if (!driver) return {};
   return Sequence{
       {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+}
+
+/// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other.
+void Pool::add_differing(DriverWish wish, const std::vector<jvm::TestRun>& own,
+                         const std::vector<jvm::TestRun>& others) {
+  constexpr int kMostAlike = 3;
+  std::map<std::pair<std::string, std::string>, int> added;
+  wish.values = Values::given;
+  for (std::size_t n = 0; n < std::min(own.size(), others.size()); ++n) {
+    if ((own[n].exception == others[n].exception && own[n].seen == others[n].seen) ||
+        ++added[{own[n].exception, others[n].exception}] > kMostAlike)
+      continue;
+    wish.given = own[n].draws;
+    if (auto sequence = sequence_of(wish)) sequences_.push_back(*std::move(sequence));
+  }
 }
 
 void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {

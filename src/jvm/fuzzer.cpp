@@ -90,6 +90,7 @@ Fuzzed read_fuzzed(const std::string& reply) {
   for (auto& [number, draw] : read_draws(words)) all.strings.push_back(std::move(draw.units));
   std::size_t tests = 0;
   for (words >> tests; tests > 0 && words; --tests) all.tests.push_back(read_test(words));
+  for (words >> tests; tests > 0 && words; --tests) all.samples.push_back(read_test(words));
   while (words >> word) {
     const std::string message = java::escaped(read_draw(words).units, java::Style::report);
     const std::string subject = java::escaped(read_draw(words).units, java::Style::report);
@@ -129,7 +130,7 @@ void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
 
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
-  std::string lines = fmt::format("spare {}\n", campaign.spare);
+  std::string lines = fmt::format("spare {}\nsamples {}\n", campaign.spare, campaign.samples);
   if (campaign.has_alternatives) lines += "alternatives\n";
   for (const std::vector<char16_t>& text : campaign.strings)
     lines += "string " + word_of(text) + "\n";
@@ -170,6 +171,14 @@ std::optional<TestRun> Fuzzer::repeat(const DriverClasses& driver, const std::st
           patience);
   if (result.tests.empty() || result.end != Fuzzed::End::done || result.is_refused) return {};
   return std::move(result.tests[0]);
+}
+
+std::vector<TestRun> Fuzzer::resample(const DriverClasses& driver,
+                                      const std::vector<TestRun>& samples,
+                                      const cage::Patience& patience) {
+  std::string lines;
+  for (const TestRun& run : samples) lines += "sample\n" + value_lines(run.draws);
+  return ask(driver, lines + "resample " + driver.begin()->first, patience).samples;
 }
 
 std::set<std::string> Fuzzer::shown_branches(const DriverClasses& driver,

@@ -28,11 +28,15 @@ struct Sequence {
   Goals shown{};  // the branches whose negation changes a result, after Pool::find_effects
 };
 
+class Pool;
+
 /// The kind of sequences that a command wants.
 struct Sampling {
   bool has_null = false;  // in the rounds that have it
   std::size_t spare = 0;  // as in jvm::Campaign, and so is the next
   bool has_alternatives = false;
+  /// The pool of another version, turned to the same class. It repeats the runs, and some that end differently join this pool.
+  Pool* rival = nullptr;
 };
 
 /// By sequence. One that cannot run, or that ends differently from run to run, has none.
@@ -80,6 +84,8 @@ class Pool {
                   const cage::Patience& patience);
   task::Work solve(programs::DriverWish wish, task::Work work, const cage::Patience& patience);
   void add(programs::DriverWish wish, const jvm::Fuzzed& fuzzed);
+  void add_differing(programs::DriverWish wish, const std::vector<jvm::TestRun>& own,
+                     const std::vector<jvm::TestRun>& others);
   Goals shown_by(const Sequence& sequence, const cage::Patience& patience);
   Sequence shortened(Sequence sequence, const Goals& wanted, const cage::Patience& patience);
 

@@ -39,8 +39,8 @@ struct TestRun {
   std::string exception{};  // "p.C"; empty: it returns
   Draws draws{};
   std::set<std::string> goals{};
-  std::vector<Seen>
-      seen{};  // if the driver's values are given: one for each call and observer that ended
+  /// One for each call and observer that ended. Unless the values are given, no observer runs and objects show nothing.
+  std::vector<Seen> seen{};
 };
 
 struct Campaign {
@@ -52,6 +52,8 @@ struct Campaign {
   std::size_t spare = 0;   // so many runs of a test are returned although they meet no new goal
   /// A few further runs through each branch are returned. Their goals are only their jumps, which are not new.
   bool has_alternatives = false;
+  /// So many runs of a test are returned with their results, as far as the work goes.
+  std::size_t samples = 0;
 };
 
 struct Fuzzed {
@@ -75,7 +77,8 @@ struct Fuzzed {
   Strings strings{};          // of the runs that took a new branch, in their order
   std::vector<FailedRun> failures{};
   std::vector<TestRun> tests{};  // that met a goal for the first time since reset()
-  bool is_refused = false;       // the sandbox refused something, so a run would do more without it
+  std::vector<TestRun> samples{};
+  bool is_refused = false;  // the sandbox refused something, so a run would do more without it
 };
 
 class HelperSession;
@@ -102,6 +105,9 @@ class Fuzzer {
   /// Runs such a test once more for each jump that it takes, with that negated. Returns those for which a result changes.
   /// This leaves the static fields in a state that the program cannot reach.
   std::set<std::string> shown_branches(const DriverClasses& driver, const cage::Patience& patience);
+  /// Runs a driver on the samples of another JVM. Returns the runs in that order, or only the first ones.
+  std::vector<TestRun> resample(const DriverClasses& driver, const std::vector<TestRun>& samples,
+                                const cage::Patience& patience);
   Fuzzed search(const DriverClasses& driver, const Campaign& campaign,
                 const cage::Patience& patience);
   /// Returns the same failure with the most ordinary values that it finds; nothing if it does not fail again.

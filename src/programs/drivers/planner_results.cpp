@@ -118,7 +118,15 @@ void Planner::follow(const ValueType& type, const Expression& result, unsigned d
 
 bool Planner::follow_by(const Member& method, const ValueType& type, const Expression& result,
                         unsigned depth) {
-  const Value made = call(method, {type.name, result}, {kDeepestResult - 1});
+  const Method& m = *method.method;
+  Value made;
+  // These take any Object, but only an element does something.
+  if ((m.name == "remove" || m.name == "contains") && m.descriptor == "(Ljava/lang/Object;)Z" &&
+      is_collection(type) && !type.argument(0).is_variable)
+    if (const Value element = value(type.argument(0), {kDeepestResult - 1}))
+      made = invocation({type.name, std::string(m.name), std::string(m.descriptor)}, result,
+                        {*element});
+  if (!made) made = call(method, {type.name, result}, {kDeepestResult - 1});
   if (!made) return false;
   require_element({type.name, result}, *method.method);
   ValueType next;

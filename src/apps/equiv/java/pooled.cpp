@@ -60,12 +60,16 @@ struct CalledSubject {
   std::string goal{};  // that a run has to meet, if the entry is another method
 };
 
-/// A class that callers cannot name, such as an iterator, is reached through the methods that return its objects.
+/// A class that is not public, such as an iterator or a view, is reached through the methods that return its objects.
 std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, programs::Api& api) {
   const classfile::MemberName& m = *subject.method;
   const programs::Entry own{m.owner, m.name + m.descriptor};
-  if (api.is_named(m.owner, programs::package_of(m.owner))) return {{n, own, subject.role}};
   std::vector<CalledSubject> all;
+  if (api.is_named(m.owner, programs::package_of(m.owner))) {
+    all.push_back({n, own, subject.role});
+    if (programs::is_public(*api.find(m.owner)) || classfile::top_level(m.owner) == m.owner)
+      return all;
+  }
   for (const programs::Entry& entry : calls::entries_of(api, classfile::top_level(m.owner))) {
     const auto type = classfile::parse_method_descriptor(
         std::string_view(entry.method).substr(entry.method.find('(')));
@@ -164,7 +168,7 @@ class PooledComparison {
     while (const auto step = schedule.next()) {
       if (is_over(patience) || (pass == Pass::brief && step->number >= calls::kFirstRounds)) return;
       const bool is_for_all = step->pass == 0 && step->round.work <= kLongestRoundOfAll;
-      calls::Sampling sampling;
+      calls::Sampling sampling{.rival = &guide == &before_.pool ? &after_.pool : &before_.pool};
       if (is_for_all) sampling.spare = pass == Pass::brief ? kSpareOfBrief : kSpareOfThorough;
       const std::size_t known = guide.goals().size();
       const task::Work before = left_;

@@ -30,6 +30,9 @@ final class Campaign {
   private final List<String> pooled = new ArrayList<>();
   /** So many runs may still join the pool without a new goal. */
   private int spare;
+  /** So many runs are still to be returned with their results. */
+  private int samples;
+  private final List<String> sampled = new ArrayList<>();
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
@@ -40,7 +43,8 @@ final class Campaign {
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
 
-  Campaign(Method main, int spare, boolean hasAlternatives) {
+  Campaign(Method main, int spare, boolean hasAlternatives, int samples) {
+    this.samples = samples;
     this.hasAlternatives = hasAlternatives;
     this.spare = spare;
     this.main = main;
@@ -85,10 +89,11 @@ final class Campaign {
       // A loop over a large number is mostly just long, so only a thorough search has it examined.
       boolean isExplained = isCostly && last.hasLargeValue() && (most < THOROUGH || !Trial.ENDLESS.equals(last.failure));
       if (last.isBuilt && !isStopped && !isExplained) record(last);
+      if (samples > 0 && last.isRepeatable() && !isCostly) sample(last);
       if (Branches.measured != null && last.isBuilt && !isStopped) pool(last, method, n % 8 == 0);
       // A wrong result needs no new branch.
       if (isOfLaw) isSaturated = last.drawn.isEmpty() || n > 4 * latest + PATIENCE_OF_LAW;
-      else isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
+      else isSaturated = last.drawn.isEmpty() || (isCalled && samples <= 0 && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
     }
     if (witness != null)
       for (Value v : witness.drawn.values())
@@ -116,6 +121,17 @@ final class Campaign {
 
   private synchronized void addToPool(Trial trial, Set<String> goals) {
     pooled.add(Pool.written(trial, goals));
+  }
+
+  private synchronized void sample(Trial trial) {
+    samples--;
+    sampled.add(Pool.written(trial, Set.of()));
+  }
+
+  /** Runs the samples of another version. */
+  void resample(List<Map<Integer, Value>> all) throws IllegalAccessException {
+    for (Map<Integer, Value> given : all)
+      if (!isStopped) sample(run(given, null, Trial.FUEL));
   }
 
   void offer(String method, Map<Integer, Value> given) throws IllegalAccessException {
@@ -286,6 +302,7 @@ final class Campaign {
     int number = 0;
     for (String text : strings) all.append(' ').append(number++).append(' ').append(Value.of(text));
     all.append(' ').append(pooled.size()).append(String.join("", pooled));
+    all.append(' ').append(sampled.size()).append(String.join("", sampled));
     for (Trial failure : failures.values()) failure.writeFailure(all);
     return all.toString();
   }

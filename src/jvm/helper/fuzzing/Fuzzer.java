@@ -33,10 +33,11 @@ final class Fuzzer implements Runnable {
 
   private final List<URL> path = new ArrayList<>();
   private final Map<String, byte[]> driver = new HashMap<>();
-  private final Map<Integer, Value> given = new HashMap<>();
+  private Map<Integer, Value> given = new HashMap<>();
   private final List<String> strings = new ArrayList<>();
   private String[] request;
-  private int spare;
+  private final List<Map<Integer, Value>> batch = new ArrayList<>();
+  private int spare, samples;
   private boolean hasAlternatives;
   private volatile Campaign campaign;
   private volatile String refusal;
@@ -100,6 +101,8 @@ final class Fuzzer implements Runnable {
         case "string" -> strings.add(Value.parse("0", request[1]).text);
         case "spare" -> spare = Integer.parseInt(request[1]);
         case "alternatives" -> hasAlternatives = true;
+        case "samples" -> samples = Integer.parseInt(request[1]);
+        case "sample" -> batch.add(given = new HashMap<>());
         case "reset" -> reset();
         case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
         default -> {
@@ -160,10 +163,11 @@ final class Fuzzer implements Runnable {
     try {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
-      campaign = new Campaign(main, spare, hasAlternatives);
+      campaign = new Campaign(main, spare, hasAlternatives, samples);
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
       else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
+      else if (request[0].equals("resample")) campaign.resample(batch);
       else if (request[0].equals("negate")) campaign.negate();
       else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),

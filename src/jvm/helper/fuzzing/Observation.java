@@ -30,6 +30,13 @@ final class Observation {
     }
   }
 
+  /** Shows only numbers, strings and arrays of numbers, so it runs no code of the program. */
+  static Value plain(Object o) {
+    if (o == null || o instanceof String || o instanceof Boolean || o instanceof Character) return of(o);
+    Class<?> c = o.getClass();
+    return (c.isArray() ? c.getComponentType().isPrimitive() : o instanceof Number && c.getClassLoader() == null) ? of(o) : OBJECT;
+  }
+
   private static Value ofText(char kind, String text) {
     return text.length() > LONGEST || text.contains(Fuzzer.DRIVER) ? OBJECT : new Value(kind, 0, text);
   }

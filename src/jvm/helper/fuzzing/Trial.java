@@ -74,13 +74,9 @@ final class Trial {
 
     public static void begin() { Branches.begin(); }
     public static void end() { Branches.end(); }
-    public static void note(Object result) { current.isTelling |= current.results++ == 0 && Observation.isTelling(result); }
+    public static void note(Object result) { current.add(result, Observation.plain(result)); }
     public static void seeNothing() { current.seen.add(Observation.NOTHING); }
-
-    public static void see(Object result) {
-      note(result);
-      current.seen.add(Observation.of(result));
-    }
+    public static void see(Object result) { current.add(result, Observation.of(result)); }
   }
 
   /** Runs the driver. A value that is not given comes from the generator, and is 0 or empty without one. */
@@ -98,6 +94,11 @@ final class Trial {
     isBuilt &= !Probes.hasExited;
     if (isBuilt && Probes.isExhausted()) findLoop();
     if (brokenLaw != null) explain();
+  }
+
+  private void add(Object result, Value shown) {
+    isTelling |= results++ == 0 && Observation.isTelling(result);
+    seen.add(shown);
   }
 
   /** This runs toString of the program, which may use up the fuel. */
