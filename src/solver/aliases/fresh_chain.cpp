@@ -15,7 +15,10 @@ bool is_new_value(Workspace& ws, const Closure& c, TermId t) {
     return y != x && c.are_apart(x, y, why);
   };
   return std::ranges::all_of(log.writes,
-                             [&](WriteId w) { return differs(ws.view.write(w).value); }) &&
+                             [&](WriteId w) {
+                               return w > ws.view.terms[t].place.after ||
+                                      differs(ws.view.write(w).value);
+                             }) &&
          std::ranges::all_of(log.reads, [&](const auto& read) {
            return read.terms_before >= t || differs(read.value);
          });
