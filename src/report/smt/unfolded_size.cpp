@@ -25,7 +25,8 @@ void UnfoldedSize::add(std::string_view lines) {
 }
 
 UnfoldedSize::Size UnfoldedSize::applied(std::string_view name, Size operands) const {
-  if (name == "r" || name == "i") return {0, 1};  // the parameters of all our functions
+  // These are the parameters of all our functions. With a sort as its operand, one is being declared.
+  if (name == "r" || name == "i") return {0, operands.nodes == 0 ? 1.0 : 0.0};
   const auto known = defined_.find(name);
   if (known == defined_.end()) return {operands.nodes + 1, operands.arguments};
   const Size body = known->second;
