@@ -16,7 +16,7 @@ constexpr Heights kHighest{.k = 64, .unwind = 4096, .array_length = 100};
 // Queries about longer paths cost much more than is counted.
 constexpr std::uint32_t kBriefIterations = 128;
 // Merging can gain nothing that matters while single paths have used less.
-constexpr Work kFirstShare = 50'000;
+constexpr Work kFirstShare = 100'000;
 
 std::uint32_t by_half(std::uint32_t n) { return n + std::max(n / 2, 1U); }
 
@@ -150,7 +150,7 @@ std::optional<Rung> Race::of_merging(Rung rung) {
     const Work most = std::min(kMostBesideProgress, all_.value_or(~Work{0}) / 4);
     share = std::min(share, most - std::min(most, merging_));
   } else if (left < 4 * single_) {
-    share = left - left / 10;  // no further turn of both would fit
+    share = left - left / 4;  // no further turn of both would fit
   }
   if (share <= last_share_) return {};
   merging_ += last_share_ = share;

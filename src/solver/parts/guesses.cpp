@@ -22,6 +22,23 @@ void add(std::vector<std::int64_t>& all, std::int64_t value) {
     all.push_back(value);
 }
 
+/// Returns the bits that the conjuncts (x & m) != 0 and (x & m) = v ask for. Alone, each of them satisfies only one test on flags.
+std::int64_t wanted_flags(const guard::Terms& terms, const Question& q) {
+  std::int64_t flags = 0;
+  for (const guard::Formula f : q.sent) {
+    if (f.is_constant() || terms.node(f).kind != guard::FormulaKind::equal) continue;
+    const guard::FormulaNode& test = terms.node(f);
+    const auto [value, masked] = test.left.is_literal() ? std::pair(test.left, test.right)
+                                                        : std::pair(test.right, test.left);
+    if (!value.is_literal() || masked.is_literal()) continue;
+    const guard::NumberNode& n = terms.node(masked);
+    const NumberTerm mask = n.left.is_literal() ? n.left : n.right;
+    if (n.kind != guard::NumberKind::bit_and || !mask.is_literal()) continue;
+    flags |= f.negated() ? mask.value() & ~value.value() : value.value();
+  }
+  return flags;
+}
+
 }  // namespace
 
 Guesses::Guesses(const guard::Terms& terms, const Question& q)
@@ -34,6 +51,7 @@ Guesses::Guesses(const guard::Terms& terms, const Question& q)
     add(doubles_, guard::bits_of(static_cast<double>(x)));
   }
   read_literals(terms);
+  if (const std::int64_t flags = wanted_flags(terms, q); flags != 0) integers_.push_back(flags);
 }
 
 void Guesses::read_literals(const guard::Terms& terms) {

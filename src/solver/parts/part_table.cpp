@@ -61,6 +61,13 @@ const PartAnswer& PartTable::ask(std::span<const Formula> formulas, const ModelP
   PartAnswer found = answer(sorted, base, turn);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
   stats_->seconds += spent.count();
+  // The flat rate of a query covers a few hundred evaluations.
+  constexpr std::uint64_t kCovered = 500, kNodesOfUnit = 100, kNodesOfModel = 20;
+  if (const auto count =
+          std::exchange(small_.evaluations, 0) + std::exchange(ranges_.evaluations, 0);
+      count > kCovered)
+    *counted_work_ +=
+        (count - kCovered) * (kNodesOfModel + nodes_of(sorted) / sorted.size()) / kNodesOfUnit;
   if (found.answer == Answer::unknown) return open_ = std::move(found);
   return known_.emplace(std::move(key), std::move(found)).first->second;
 }

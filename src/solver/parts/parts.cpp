@@ -23,7 +23,7 @@ constexpr std::uint32_t kMostRounds = 256;
 }  // namespace
 
 Parts::Parts(const guard::Terms& terms, const Limits& limits, Stats& stats)
-    : terms_(&terms), limits_(limits), stats_(&stats) {}
+    : terms_(&terms), limits_(limits), stats_(&stats), arithmetic_(terms) {}
 
 void Parts::begin(const Question& q, const guard::ModelPtr& base, unsigned turn_of_z3) {
   if (!table_ || table_->is_full()) {
@@ -81,10 +81,12 @@ std::vector<std::vector<const Reason*>> Parts::parts_of(const std::vector<Reason
   std::vector<std::vector<const Reason*>> parts(reasons.size());
   for (std::size_t i = 0; i < reasons.size(); ++i)
     if (!reasons[i].residual.is_true()) parts[root(i)].push_back(&reasons[i]);
-  std::erase_if(parts, [&](const auto& part) {
-    return std::ranges::none_of(
-        part, [&](const Reason* r) { return table_->has_arithmetic(r->residual); });
-  });
+  // The core has values for the other sets. It has none if it took a sum for opaque that the proposal reduces to an order.
+  const auto is_opaque = [&](const Reason* r) {
+    return table_->has_arithmetic(r->residual) ||
+           arithmetic_.needed(r->because.front()) == Reasoning::arithmetic;
+  };
+  std::erase_if(parts, [&](const auto& part) { return std::ranges::none_of(part, is_opaque); });
   return parts;
 }
 

@@ -53,6 +53,7 @@ class Parts {
   const guard::Terms* terms_;
   Limits limits_;
   Stats* stats_;
+  Arithmetic arithmetic_;  // of the query's own formulas
   std::unique_ptr<PartTable> table_;
   std::unique_ptr<Reasons> reasons_;
   const Question* question_ = nullptr;

@@ -148,6 +148,7 @@ SmallSets::Words SmallSets::made(Formula f, const Group& g, std::span<const Unkn
     if (limits_.budget.is_over()) return everything(bits_together(g.unknowns));
     Box box = std::move(open.back());
     open.pop_back();
+    ++evaluations;
     const Boxes::Truth truth = boxes_.truth(f, box);
     if (truth == Boxes::Truth::yes) for_each_point(box, add);
     if (truth != Boxes::Truth::open) continue;
@@ -175,6 +176,7 @@ void SmallSets::add_points(Formula f, const Box& box, std::span<const Unknown> s
   for (;;) {
     const auto model = std::make_shared<guard::Model>();
     for (const Boxes::Side& side : point) set_value(*model, side.unknown, side.range.least);
+    ++evaluations;
     if (evaluator_->holds(f, model)) for_each_point(point, add);
     std::size_t i = 0;
     const auto is_at_end = [&] { return point[i].range.least == box[i].range.greatest; };

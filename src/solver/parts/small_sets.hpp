@@ -35,6 +35,8 @@ class SmallSets {
   /// Into the model; false: there are no more, or none.
   bool next(guard::Model& model);
 
+  std::uint64_t evaluations = 0;  // of formulas, on a box or at a point
+
  private:
   using Words = std::vector<std::uint64_t>;  // a bit for each combination of values
   using Box = std::vector<Boxes::Side>;      // a side for each unknown of a group

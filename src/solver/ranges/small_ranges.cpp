@@ -76,6 +76,7 @@ SmallRanges::Result SmallRanges::try_each(const Question& q, std::span<const Box
   std::vector<std::int64_t> values;
   for (const Boxes::Side& side : box) values.push_back(side.range.least);
   for (bool is_left = true; is_left; is_left = step(values, box)) {
+    ++evaluations;
     const guard::ModelPtr model = model_of(q.unknowns, values);
     const auto fails = [&](guard::Formula f) { return !evaluator_->holds(f, model); };
     if (std::any_of(core.rbegin(), core.rend(), fails)) continue;

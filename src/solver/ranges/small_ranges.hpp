@@ -30,6 +30,8 @@ class SmallRanges {
   Result solve(const Question& q, const SmallSets::UnknownsOf& unknowns_of,
                std::uint64_t most_points);
 
+  std::uint64_t evaluations = 0;  // of formulas, on a box or at a point
+
  private:
   void narrow(Boxes::Side& side, guard::Formula f);
   Result try_each(const Question& q, std::span<const Boxes::Side> box,

@@ -7,6 +7,7 @@
 #include <heapsum/guard/walk.hpp>
 
 #include "layers.hpp"
+#include "limits.hpp"
 #include "z3_core.hpp"
 
 namespace heapsum::solver {
@@ -14,9 +15,9 @@ namespace heapsum::solver {
 namespace {
 
 /// Z3 reads a whole formula before it looks at its limit, so a turn has to cover that.
-bool is_too_large_for_its_turn(const guard::Terms& terms, const Question& q) {
+bool is_too_large_for(unsigned effort, const guard::Terms& terms, const Question& q) {
   constexpr std::size_t kNodesOfEffort = 50;
-  const std::size_t most = kNodesOfEffort * q.turn;
+  const std::size_t most = kNodesOfEffort * effort;
   std::unordered_set<guard::NodeRef, guard::NodeHash> seen;
   std::vector<guard::NodeRef> open{{false, q.goal.node()}};
   for (const guard::Formula f : q.sent) open.push_back({false, f.node()});
@@ -32,10 +33,16 @@ bool is_too_large_for_its_turn(const guard::Terms& terms, const Question& q) {
 class Z3Layer : public Layer {
  public:
   Z3Layer(const guard::Terms& terms, const Limits& limits, Stats& stats)
-      : terms_(terms), core_(terms, limits, &stats.counted_work), stats_(stats) {}
+      : terms_(terms),
+        core_(terms, limits, &stats.counted_work),
+        stats_(stats),
+        effort_(limits.effort) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
-    if (q.turn != 0 && is_too_large_for_its_turn(terms_, q)) return std::nullopt;
+    if (q.turn != 0 && is_too_large_for(q.turn, terms_, q)) return std::nullopt;
+    // The other stages have had the whole effort, and failed.
+    if (q.turn == 0 && q.in_doubt && effort_ != 0 && is_too_large_for(effort_, terms_, q))
+      return unknown_verdict(kTooMuchWork);
     Found found = core_.solve(q);
     if (found.answer == guard::Answer::unknown && q.turn != 0) {
       stats_.counted_work += work_of_lost_turn(q.turn);
@@ -53,6 +60,7 @@ class Z3Layer : public Layer {
   const guard::Terms& terms_;
   Z3Core core_;
   Stats& stats_;
+  unsigned effort_;
 };
 
 }  // namespace
