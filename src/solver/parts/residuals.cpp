@@ -2,6 +2,8 @@
 // Operands before operations, with a stack of its own; of cases only the one that is proposed.
 #include "parts/residuals.hpp"
 
+#include <bit>
+
 #include "linear_form.hpp"
 
 namespace heapsum::solver {
@@ -36,9 +38,17 @@ const NumberTerm* Residuals::find(NumberTerm t) const {
 }
 
 /// A table has a case for each of many rows: a proposal for each, and a reason of so many conditions, would say little.
+/// A test of one flag selects no row.
 bool Residuals::is_of_table(const guard::NumberNode& n) const {
   const guard::FormulaNode& condition = compared(n);
-  return compares(condition.kind) && condition.left.is_literal() != condition.right.is_literal();
+  if (!compares(condition.kind) || condition.left.is_literal() == condition.right.is_literal())
+    return false;
+  const guard::NumberNode& row =
+      terms_->node(condition.left.is_literal() ? condition.right : condition.left);
+  const auto is_flag = [](NumberTerm mask) {
+    return mask.is_literal() && std::has_single_bit(static_cast<std::uint64_t>(mask.value()));
+  };
+  return row.kind != NumberKind::bit_and || !(is_flag(row.left) || is_flag(row.right));
 }
 
 Formula Residuals::made(FormulaKind kind, NumberTerm left, NumberTerm right) {
