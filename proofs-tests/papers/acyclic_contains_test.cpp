@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "published.hpp"
+#include "shipped.hpp"
 
 namespace heapsum::testing::acyclic_contains_test {
 namespace {
@@ -57,8 +58,9 @@ TEST(AcyclicContains, IsExact) {
 
 TEST(AcyclicContains, HasTheFlowsOfTheFormulaForLongListsToo) {
   for (const std::uint32_t n : {10U, 20U})
-    EXPECT_EQ(explored(loaded(kProgram), PolicyName::summary, nodes(n)).result.complete(),
-              std::uint64_t{n + 1} * (n + 2) / 2)
+    EXPECT_EQ(
+        explored(loaded(kProgram), as_shipped(PolicyName::summary), nodes(n)).result.complete(),
+        std::uint64_t{n + 1} * (n + 2) / 2)
         << n;
 }
 

@@ -17,6 +17,7 @@
 #include <fmt/format.h>
 
 #include "published.hpp"
+#include "shipped.hpp"
 
 namespace heapsum::testing::ehs_linked_list_test {
 namespace {
@@ -61,7 +62,8 @@ std::uint64_t flows_of_run(std::uint64_t calls, std::uint64_t k) { return 1 + fl
 TEST(EhsLinkedList, TheFlowsAreThePlacesAtWhichTheValuesAreFoundOrTheLengths) {
   for (std::uint32_t calls = 1; calls <= 5; ++calls)
     for (std::uint32_t k = 1; k <= 3; ++k)
-      EXPECT_EQ(explored(loaded(figure_1(calls)), PolicyName::summary, nodes(k)).result.complete(),
+      EXPECT_EQ(explored(loaded(figure_1(calls)), as_shipped(PolicyName::summary), nodes(k))
+                    .result.complete(),
                 flows_of_run(calls, k))
           << calls << " calls, k = " << k;
 }
@@ -75,7 +77,8 @@ TEST(EhsLinkedList, TwoCallsHaveThePublishedPathsLess2k) {
   const std::vector<std::uint64_t> published{25, 39, 56, 76, 99, 125, 154, 186};
   const syntax::Program program = loaded(figure_1(2));
   for (std::uint32_t k = 3; k <= 10; ++k) {
-    const std::uint64_t ours = explored(program, PolicyName::summary, nodes(k)).result.complete();
+    const std::uint64_t ours =
+        explored(program, as_shipped(PolicyName::summary), nodes(k)).result.complete();
     EXPECT_EQ(ours + 2U * k, published[k - 3]) << k;
     EXPECT_EQ(ours, flows_of_run(2, k)) << k;
   }

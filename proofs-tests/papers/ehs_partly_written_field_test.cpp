@@ -16,6 +16,7 @@
 
 #include "programs.hpp"
 #include "published.hpp"
+#include "shipped.hpp"
 
 namespace heapsum::testing::ehs_partly_written_field_test {
 namespace {
@@ -105,7 +106,7 @@ const std::multiset<std::string> kFlows{"N", "N", "=T=", "=T#", "#F#"};
 
 TEST(PartlyWrittenField, HasFiveFlowsAtK1) {
   const syntax::Program program = loaded(kPartlyWritten);
-  EXPECT_EQ(flows(explored(program, PolicyName::summary, bounds(1)).ended), kFlows);
+  EXPECT_EQ(flows(explored(program, as_shipped(PolicyName::summary), bounds(1)).ended), kFlows);
   std::set<std::string> of_heaps;
   for (const Judged& j : enumerate(program, {.bounds = bounds(1)}))
     of_heaps.insert(j.verdict.decisions);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "published.hpp"
+#include "shipped.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing {
@@ -28,7 +29,7 @@ inline syntax::Program experiment(const std::string& file, const std::string& en
 
 inline std::uint64_t paths(const syntax::Program& program, PolicyName policy,
                            const Bounds& bounds) {
-  return explored(program, policy, bounds).result.complete();
+  return explored(program, as_shipped(policy), bounds).result.complete();
 }
 
 /// What a lazy path decides of its input: its references.

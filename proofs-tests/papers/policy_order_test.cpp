@@ -12,6 +12,7 @@
 
 #include "exploring.hpp"
 #include "javalite_text.hpp"
+#include "shipped.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::policy_order_test {
@@ -49,7 +50,8 @@ const std::map<std::string, Counts> kExceptions{
 Counts counts(const syntax::Program& program, std::uint32_t k) {
   Counts all;
   for (const PolicyName policy : semantics::kSymbolicPolicies) {
-    const Explored e = explored(program, policy, {.k = k, .unwind = k + 1, .scope = {}});
+    const Explored e =
+        explored(program, as_shipped(policy), {.k = k, .unwind = k + 1, .scope = {}});
     EXPECT_EQ(e.result.stop, explore::Stop::finished);
     all.push_back(e.result.complete());
   }

@@ -10,6 +10,7 @@
 
 #include "exactness.hpp"
 #include "javalite_text.hpp"
+#include "shipped.hpp"
 
 namespace heapsum::testing {
 
@@ -27,7 +28,7 @@ inline std::ostream& operator<<(std::ostream& out, const PathCounts& c) {
 
 inline PathCounts complete_paths(const syntax::Program& program, const Bounds& bounds) {
   return {explored(program, PolicyName::lazy, bounds).result.complete(),
-          explored(program, PolicyName::summary, bounds).result.complete()};
+          explored(program, as_shipped(PolicyName::summary), bounds).result.complete()};
 }
 
 /// Every heap of the judge satisfies exactly one path, with the same end, decisions and final heap,

@@ -79,7 +79,9 @@ bool Engine::spend() {
   }
   --work_.steps;
   work_.hard -= more;
-  if (limits_.budget.is_expired()) give_up_for_good("the time is over");
+  if (limits_.budget.is_over())
+    give_up_for_good(limits_.budget.is_expired() ? "the time is over"
+                                                 : "there is too much to look at");
   return !why_not_;
 }
 

@@ -30,8 +30,8 @@ constexpr double kNotSlow = 0.001;  // seconds; what takes less is not slow
 
 class Chain : public Solver {
  public:
-  explicit Chain(const Terms& terms)
-      : terms_(&terms), supports_(terms), trail_(supports_), arithmetic_(terms) {}
+  Chain(const Terms& terms, const Limits& limits)
+      : terms_(&terms), limits_(limits), supports_(terms), trail_(supports_), arithmetic_(terms) {}
 
   Trail& trail() { return trail_; }
   void add(LayerPtr layer, std::uint64_t Stats::*answered = nullptr,
@@ -61,6 +61,7 @@ class Chain : public Solver {
       std::optional<Verdict> verdict = timed(steps_[i], spent);
       if (!verdict) continue;
       record(i, *verdict, spent);
+      charge();
       return std::move(*verdict);
     }
   }
@@ -135,6 +136,12 @@ class Chain : public Solver {
     for (std::size_t i = 0; i < by; ++i) steps_[i].layer->told(question_, verdict);
   }
 
+  void charge() {
+    if (limits_.budget.account == nullptr) return;
+    const std::uint64_t all = work_of(stats_, limits_.effort);
+    limits_.budget.charge(all - std::exchange(charged_, all));
+  }
+
   [[nodiscard]] std::uint64_t Stats::*answerer(std::size_t by) {
     if (steps_[by].answered != &Stats::sat || !speaks_of_integers()) return steps_[by].answered;
     return arithmetic_.needed(question_) == Reasoning::arithmetic ? &Stats::parts : &Stats::orders;
@@ -174,6 +181,8 @@ class Chain : public Solver {
   }
 
   const Terms* terms_;
+  Limits limits_;
+  std::uint64_t charged_ = 0;
   Supports supports_;
   Trail trail_;
   Arithmetic arithmetic_;
@@ -223,7 +232,7 @@ class BareZ3 : public Solver {
 }  // namespace
 
 std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
-  auto chain = std::make_unique<Chain>(terms);
+  auto chain = std::make_unique<Chain>(terms, o.limits);
   Trail& trail = chain->trail();
   chain->add(syntactic_layer(terms, trail), &Stats::syntactic);
   if (o.table_rows > 0) chain->add_table(o);

@@ -51,7 +51,7 @@ class Trial(NamedTuple):
 
 class Run(NamedTuple):
     code: int
-    seconds: float
+    seconds: float  # of the processor under a limit on work
     megabytes: int
     is_forced: bool  # the watchdog ended it
     gap: float  # the longest that the meter has seen, from 0.3 s on
@@ -65,32 +65,38 @@ def options_of(limit: str, seconds: float) -> list[str]:
             "work": ["--max-work", str(round(seconds * 1_000_000))]}[limit]
 
 
-def peak_of(pid: int) -> int:
-    """Returns the peak in megabytes of heapsum or of a process that it has forked. JVMs do not count."""
+def usage_of(pid: int) -> tuple[int, float]:
+    """Returns the peak in megabytes and the processor seconds of heapsum and the processes that it has forked, without JVMs."""
     try:
         status = Path(f"/proc/{pid}/status").read_text()
+        ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
         children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
     except OSError:
-        return 0
+        return 0, 0
     peak = re.search(r"VmHWM:\s*(\d+)", status)
-    own = int(peak[1]) // 1024 if peak and status.startswith("Name:\theapsum") else 0
-    return max([own, *(peak_of(int(child)) for child in children)])
+    is_own = peak and status.startswith("Name:\theapsum")
+    own = (int(peak[1]) // 1024, sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")) if peak and is_own else (0, 0.0)
+    usages = [own, *(usage_of(int(child)) for child in children)]
+    return max(megabytes for megabytes, _ in usages), sum(seconds for _, seconds in usages)
 
 
 def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
-    begin, peak, is_signal_due = time.monotonic(), 0, limit == "signal"
+    begin, peak, computed, is_signal_due = time.monotonic(), 0, 0.0, limit == "signal"
     errors = folder / "errors.txt"
     metered = {**os.environ, "HEAPSUM_METER": "on"}
     with errors.open("w") as log, subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log, env=metered) as child:
         while child.poll() is None:
-            peak = max(peak, peak_of(child.pid))
+            usage = usage_of(child.pid)
+            peak, computed = max(peak, usage[0]), max(computed, usage[1])
+            # A limit on work says nothing about the clock, so those runs do not need an idle machine.
+            took = computed if limit == "work" else time.monotonic() - begin
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if time.monotonic() - begin > 3 * seconds + PATIENCE or peak > 20 * MEGABYTES:
+            if took > 3 * seconds + PATIENCE or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
-    took, said = time.monotonic() - begin, errors.read_text()
+    took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()
     gaps = [(int(text.split()[0]) / 1000, re.findall(r"heapsum\(\+(0x\w+)\)", text)) for text in said.split("heapsum: meter: ")[1:]]
     return Run(child.returncode, took, peak, "the run did not stop" in said, *max(gaps, default=(0.0, [])))
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "../experiments.hpp"
+#include "../shipped.hpp"
 
 namespace heapsum::testing::kiasan_experiments_test {
 namespace {
@@ -177,7 +178,8 @@ TEST(KiasanSort, HasOnePathAnOrder) {
 
 TEST(KiasanAbs, HasTwoPathsAndNoneOnWhichItIsNegative) {
   for (const PolicyName mode : kAllModes) {
-    const Explored found = explored(experiment("kiasan-sort", "Sort.abs"), mode, arrays_to(1));
+    const Explored found =
+        explored(experiment("kiasan-sort", "Sort.abs"), as_shipped(mode), arrays_to(1));
     EXPECT_EQ(found.result.complete(), 2U);
     EXPECT_EQ(found.result.count(semantics::OutcomeKind::returned), 2U);
   }

@@ -18,6 +18,7 @@
 #include <fmt/format.h>
 
 #include "../published.hpp"
+#include "../shipped.hpp"
 
 namespace heapsum::testing::kiasan_search_tree_test {
 namespace {
@@ -93,7 +94,7 @@ TEST(KiasanSearchTree, InsertHasOnePathAShapeAndPlace) {
 TEST(KiasanSearchTree, InsertKeepsTheInvariant) {
   EXPECT_EQ(counts(kInsertKeeps, 2), alike({4, 21}));
   for (const PolicyName policy : {PolicyName::lazy, PolicyName::summary}) {
-    const Explored e = explored(loaded(tree(kInsertKeeps)), policy, height_below(2));
+    const Explored e = explored(loaded(tree(kInsertKeeps)), as_shipped(policy), height_below(2));
     EXPECT_EQ(e.result.count(semantics::OutcomeKind::assertion_failure), 0U);
   }
 }

@@ -14,21 +14,12 @@
 
 #include "exactness.hpp"
 #include "javalite_text.hpp"
+#include "path_lines.hpp"
 #include "samples.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::same_paths_test {
 namespace {
-
-std::vector<std::string> paths_of(const Explored& e) {
-  std::vector<std::string> all;
-  for (const semantics::Config& c : e.ended)
-    if (c.outcome().bound != semantics::Bound::inputs)
-      all.push_back(fmt::format("{} {} at {}{}", decisions(c), word(c.outcome().kind),
-                                c.outcome().where.value,
-                                c.heaps_left_out.is_false() ? "" : ", heaps left out"));
-  return all;
-}
 
 void expect_same_paths(const syntax::Program& program, const semantics::Bounds& bounds,
                        const Effort& effort, Tally& tally) {
@@ -68,6 +59,35 @@ TEST(DeferredSets, ALoopAroundACycleTakesWorkInProportionToItsIterations) {
   const Effort effort{.most_paths = 100, .most_steps = 1'000'000, .most_work = 400'000};
   EXPECT_EQ(explored(program, kDeferred, {.k = 2, .unwind = 2000, .scope = {}}, effort).result.stop,
             explore::Stop::finished);
+}
+
+std::string walk_by_two(const std::string& write) {
+  return fmt::format(
+      "(((class N ([N next] [N other]) ((N m{} (var N n := this in (begin"
+      " (while ((n != null) and ((n $ next) != null)) (var N m := (n $ next) in (begin {} (n := (m "
+      "$ next)))))"
+      " n)))))) (N m))",
+      write.find(" a)") != std::string::npos ? " [N a]" : "", write);
+}
+
+TEST(DeferredSets, FindNoNullBeyondTheBoundWithoutTryingEachCycle) {
+  const Effort effort{.most_paths = 1000, .most_steps = 1'000'000, .most_work = 200'000};
+  const Explored e = explored(loaded(walk_by_two("(n $ next := (m $ next))")), kDeferred,
+                              {.k = 300, .unwind = 301, .scope = {}}, effort);
+  EXPECT_EQ(e.result.stop, explore::Stop::finished);
+}
+
+// A parameter that nobody follows, or a written null, lets a walk end beyond the bound.
+TEST(BothSets, AgreeOnWalksBeyondTheBound) {
+  Tally tally;
+  for (const char* write :
+       {"n", "(n $ next := (m $ next))", "(n $ next := null)", "(n $ next := a)", "(n $ other)",
+        "(n $ next := (n $ other))", "(n $ next := (new N))"})
+    for (std::uint32_t k = 0; k <= 3; ++k) {
+      SCOPED_TRACE(fmt::format("{} --k {}", write, k));
+      expect_same_paths(loaded(walk_by_two(write)), {.k = k, .unwind = 4, .scope = {}}, {}, tally);
+    }
+  EXPECT_EQ(tally[kSkipped], 0U);
 }
 
 TEST(BothSets, AgreeThatUnsharedFieldsAreEqualExactlyWhereTheirHoldersAre) {

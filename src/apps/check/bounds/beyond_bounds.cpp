@@ -8,6 +8,7 @@
 #include <heapsum/induction/prove.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
+#include <heapsum/task/ladder.hpp>
 
 #include "recursion.hpp"
 
@@ -59,9 +60,13 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
   const programs::ContractPrimitives& p = task.target.contracts.primitives;
-  const induction::Proof proof =
-      induction::prove(program, limits_of(task, rounds),
-                       {p.each, p.test_at, p.total, p.value_at, p.loop_head, p.snapshots});
+  induction::Limits limits = limits_of(task, rounds);
+  WorkAccount account;
+  if (const auto work = task.settings.budget.work())
+    account.most = std::max(*work, task::kBriefWork);
+  limits.budget.account = &account;
+  const induction::Proof proof = induction::prove(
+      program, limits, {p.each, p.test_at, p.total, p.value_at, p.loop_head, p.snapshots});
   if (proof.why_not) return nothing(*proof.why_not);
   BeyondBounds result;
   result.report.shows = Shows::part;
