@@ -121,9 +121,22 @@ TEST_F(AbruptEnd, OfAComparisonKeepsItsDifference) {
   expect("grep -l Node.share out r.xml r.html | wc -l", 0, "3");
 }
 
+TEST_F(AbruptEnd, OfARunKeepsItsFailingPaths) {
+  write("deep.javalite", R"((((class Node ([Node left] [Node right]) ((int count
+  ((if ((this $ left) = null) 0 else ((this $ left) @ count)) + (if ((this $ right) = null) 1 else ((this $ right) @ count))))
+  (int both [int n] ((if (n = 0) (6 / n) else 1) + (this @ count)))))) (Node both)))");
+  kill_worker("run deep.javalite -o r.txt --report json=r.json" + kEndless, " pa", 5);
+  const json report = valid("findings.schema.json");
+  EXPECT_EQ(report["complete"], false);
+  ASSERT_EQ(report["paths"].size(), 1U);
+  EXPECT_EQ(report["paths"][0]["outcome"], "division by zero");
+  expect("cat r.txt", 0, "was ended by signal 9");
+  expect("cat r.txt", 0, "path 1  division by zero");
+}
+
 TEST_F(AbruptEnd, OfAnotherCommandIsAnErrorThatNamesTheEarlierReport) {
   const std::string count = " tangle.javalite --entry Node.count --k 30 --timeout 0 -o r.json";
-  for (const std::string command : {"run -q --mode lazy", "diff", "effects"}) {
+  for (const std::string command : {"diff", "effects"}) {
     SCOPED_TRACE(command);
     kill_worker(command + count, " pa", 1);
     expect("cat err", 0, "r.json is not replaced, and is from an earlier run");

@@ -24,8 +24,7 @@ nlohmann::json search_of(const nlohmann::json& run) {
 void expect_same_search(const std::string& file, const std::string& entry,
                         const std::string& text) {
   const nlohmann::json java = findings(file, {"--entry", entry, "--k", "2"});
-  EXPECT_EQ(java["stats"]["sets"], file == kTwins ? "deferred" : "listed, for arrays and strings")
-      << entry;
+  EXPECT_EQ(java["stats"]["sets"], "deferred") << entry;
   EXPECT_EQ(search_of(findings(ScratchFile(text).name(), {"--k", "2"})), search_of(java)) << entry;
 }
 

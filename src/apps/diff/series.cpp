@@ -30,9 +30,10 @@ constexpr std::uint64_t kSpareDiscards = 20;  // beyond one for each program tha
 /// False for the rules of a policy that is on neither side, and for those that `diff` never runs: it ignores contracts, and bounds
 /// the lengths of arrays.
 bool is_rule_of(const Settings& settings, std::string_view rule) {
-  constexpr std::array<std::string_view, 5> kNeverRun{"ceks/fresh", "ceks/unchanged",
-                                                      "ceks/call-by-contract",
-                                                      "ceks/element-beyond", "ceks/element-cut"};
+  constexpr std::array<std::string_view, 7> kNeverRun{
+      "ceks/fresh",         "ceks/unchanged",        "deferred/fresh",
+      "deferred/unchanged", "ceks/call-by-contract", "ceks/element-beyond",
+      "ceks/element-cut"};
   if (std::ranges::count(kNeverRun, rule) > 0) return false;
   const std::string_view folder = rule.substr(0, rule.find('/'));
   const bool defers = settings.how.sets != task::Sets::listed && !settings.has_published_rule;

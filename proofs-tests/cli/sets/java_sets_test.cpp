@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Java stays on deferred sets unless a feature needs listed ones, and merging gets only the work that single paths have used.
+#include <gtest/gtest.h>
+
+#include "../surroundings/cases.hpp"
+
+namespace heapsum::testing::java_sets_test {
+namespace {
+
+class JavaSets : public CopiedCases {
+ public:
+  void SetUp() override {
+    CopiedCases::SetUp();
+    write("Org.java", R"(class Org {
+  static final class Unit { Unit above; }
+  int asked;
+  private static Unit top(Unit u) { while (u.above != null) u = u.above; return u; }
+  static boolean related(Unit a, Unit b) { return a != null && b != null && top(a) == top(b); }
+  static boolean counted(Unit a, Unit b) { int[] calls = {0}; calls[0]++; return related(a, b); }
+  static int[] stored(int[] all, int i) { all[i] = 7; return all; }
+  //@ assignable asked;
+  boolean framed(Unit a, Unit b) { asked++; return related(a, b); }
+})");
+  }
+};
+
+const std::string kWithinBounds = " --accept k,unwind --replay off --induction off -j 1";
+
+TEST_F(JavaSets, AnArrayDoesNotChooseListedSets) {
+  expect("heapsum run Org.java --entry counted -q --stats", 0, "deferred");
+  expect("heapsum run Org.java --entry stored", 0, "all[i] := 7");
+}
+
+TEST_F(JavaSets, AFrameTakesLittleWork) {
+  expect(
+      "heapsum check Org.java --entry framed --k 12 --unwind 13 --max-work 300000" + kWithinBounds,
+      0, "safe within bounds");
+}
+
+TEST_F(JavaSets, ManyCheapPathsLoseNoWorkToMerging) {
+  expect(
+      "heapsum check Org.java --entry related --k 24 --unwind 25 --max-work 300000" + kWithinBounds,
+      0, "1248 complete paths");
+}
+
+TEST_F(JavaSets, MergingWinsWherePathsAreMillionsAndValuesFew) {
+  write("Gauge.java", R"(class Gauge {
+  private static int step(int level, boolean up) {
+    if (up) return level < 4 ? level + 1 : 4;
+    return level > 0 ? level - 1 : 0;
+  }
+  private static int four(int l, int w) {
+    return step(step(step(step(l, (w & 1) != 0), (w & 2) != 0), (w & 4) != 0), (w & 8) != 0);
+  }
+  static void run(int a, int b, int c, int d, int e) {
+    int level = four(four(four(four(four(0, a), b), c), d), e);
+    assert level >= 0 && level <= 4;
+  }
+})");
+  expect("bounded check Gauge.java --entry run", 0, "merge all");
+}
+
+TEST_F(JavaSets, ListsOfBoxesNeedFewQueriesOfZ3) {
+  write("Both.java", R"(import java.util.*;
+class Both {
+  static int count(List<Integer> a, List<Integer> b) {
+    if (a == null || b == null) return 0;
+    List<Integer> kept = new ArrayList<>(a);
+    kept.retainAll(b);
+    return kept.size();
+  }
+})");
+  expect("heapsum check Both.java --unwind 8 --accept k,unwind,arrays -j 1 --max-work 6000000", 0,
+         "safe within bounds");
+}
+
+}  // namespace
+}  // namespace heapsum::testing::java_sets_test
