@@ -7,6 +7,8 @@
 #include <heapsum/guard/extent.hpp>
 #include "rules.hpp"
 
+#include "case_extent.hpp"
+
 namespace heapsum::guard {
 
 namespace {
@@ -71,7 +73,10 @@ NumberTerm Terms::intern(const NumberNode& n) {
   if (added) {
     numbers_.push_back(n);
     number_shapes_.push_back(shape_of(n));
-    extents_.push_back(extent_of(n, extent(n.left), extent(n.right)));
+    extents_.push_back(n.kind == NumberKind::if_then_else
+                           ? extent_of(n, extent_under(*this, n.condition, n.left),
+                                       extent_under(*this, !n.condition, n.right))
+                           : extent_of(n, extent(n.left), extent(n.right)));
   }
   return number_term(at->second);
 }

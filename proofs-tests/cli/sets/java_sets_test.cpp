@@ -11,16 +11,18 @@ class JavaSets : public CopiedCases {
  public:
   void SetUp() override {
     CopiedCases::SetUp();
-    write("Org.java", R"(class Org {
+    const std::string members = R"(
   static final class Unit { Unit above; }
   int asked;
   private static Unit top(Unit u) { while (u.above != null) u = u.above; return u; }
   static boolean related(Unit a, Unit b) { return a != null && b != null && top(a) == top(b); }
   static boolean counted(Unit a, Unit b) { int[] calls = {0}; calls[0]++; return related(a, b); }
   static int[] stored(int[] all, int i) { all[i] = 7; return all; }
-  //@ assignable asked;
-  boolean framed(Unit a, Unit b) { asked++; return related(a, b); }
-})");
+  )";
+    write("Org.java", "class Org {" + members + "}");
+    write("Framed.java", "class Framed {" + members +
+                             "//@ assignable asked;\nboolean framed(Unit a, Unit b) { asked++; "
+                             "return related(a, b); } }");
   }
 };
 
@@ -32,9 +34,9 @@ TEST_F(JavaSets, AnArrayDoesNotChooseListedSets) {
 }
 
 TEST_F(JavaSets, AFrameTakesLittleWork) {
-  expect(
-      "heapsum check Org.java --entry framed --k 12 --unwind 13 --max-work 300000" + kWithinBounds,
-      0, "safe within bounds");
+  expect("heapsum check Framed.java --entry framed --k 12 --unwind 13 --max-work 300000" +
+             kWithinBounds,
+         0, "safe within bounds");
 }
 
 TEST_F(JavaSets, ManyCheapPathsLoseNoWorkToMerging) {

@@ -6,8 +6,10 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <heapsum/syntax/parse.hpp>
+
 #include "exactness.hpp"
-#include "javalite_text.hpp"
+
 #include "path_lines.hpp"
 #include "samples.hpp"
 
@@ -75,7 +77,9 @@ TEST(BothSets, HaveTheSamePathsOnProgramsWithFrames) {
        tally["programs"] - tally[kSkipped] < sampled(2000U) && !HasFailure();
        ++seed, ++tally["programs"]) {
     const std::string text = FramedProgram(seed).text();
-    const syntax::Program program = loaded(text);
+    const syntax::Program program =
+        syntax::load(Source("framed", text), {}, {}, syntax::Unfit::wrong, syntax::ByContract{})
+            .value();
     const semantics::Bounds bounds{.k = 1 + seed % 3, .unwind = 2, .scope = {}, .array_length = 2};
     const Explored deferred = explored(program, kDeferred, bounds, kEffort),
                    listed = explored(program, kListed, bounds, kEffort);

@@ -12,6 +12,23 @@ namespace {
 using syntax::Exempt;
 using syntax::HeapPart;
 
+/// An allocated object that a term may be has been stored, and so has a term itself. Equations with those read better in a
+/// report than a test of the term's kind.
+Formula is_allocated(const Step& s, Store& store, Location l) {
+  const guard::TraceView& view = s.traces->view();
+  const auto has_origin = [](const guard::Kind& kind) {
+    return kind.origin == guard::Kind::Origin::allocated;
+  };
+  const auto& kinds = view.signature.kinds[store.kinds(l)];
+  if (std::ranges::none_of(kinds, has_origin)) return guard::no();
+  if (std::ranges::all_of(kinds, has_origin)) return guard::yes();
+  Formula any = guard::no();
+  for (const TermId t : view.objects)
+    if (const Location object = location_of(view, t); object.is_object() && !object.is_input())
+      any = s.terms.either(any, store.same(l, object));
+  return any;
+}
+
 class WrittenCells {
  public:
   WrittenCells(const Step& s, Config& c, const syntax::Unchanged& e)
@@ -67,9 +84,10 @@ class WrittenCells {
   }
 
   Formula was_at_entry(Location l) {
-    return store_.among(l, [&](const guard::Kind& kind) {
-      return kind.is_input() && ClassId(kind.of) != s_.program.string;
+    const Formula counts = store_.among(l, [&](const guard::Kind& kind) {
+      return !kind.is_null() && ClassId(kind.of) != s_.program.string;
     });
+    return s_.terms.both(counts, !is_allocated(s_, store_, l));
   }
 
   Formula is_exempt(Location l, const guard::Access& field) {
@@ -102,11 +120,10 @@ class WrittenCells {
 
 // RULE   deferred/fresh                                      ours
 //   from   ⟨T φ η t (fresh * → k)⟩
-//   to     ⟨T φ η (t is an allocated object) k⟩
+//   to     ⟨T φ η ∨ {t = l | l an allocated object of T} k⟩
 void fresh(const Step& s, Config& c, const Reference& r) {
-  c.yields(Store(s, c).among(r.location(), [](const guard::Kind& kind) {
-    return kind.origin == guard::Kind::Origin::allocated;
-  }));
+  Store store(s, c);
+  c.yields(is_allocated(s, store, r.location()));
   s.fired(RuleId::deferred_fresh, c);
 }
 

@@ -54,7 +54,10 @@ std::optional<Value> Store::known_at(const guard::Place& at) {
     return default_value(field_type(s_, ClassId(at.access->owner), FieldSlot(at.access->slot)));
   }
   const auto* read = last_read(at);
-  if (read == nullptr || read->place.after < at.after) return std::nullopt;
+  if (read == nullptr) return std::nullopt;
+  // A write of the value that was read changes nothing, whether or not it hits.
+  for (WriteId w = at.after; w > read->place.after; w = view_.before(w))
+    if (view_.write(w).value != read->value) return std::nullopt;
   return value_of(view_, read->value);
 }
 
@@ -131,7 +134,7 @@ void Store::bound_length(const guard::Place& at, NumberTerm length) {
 //   from   ⟨T φ η t (* $ f → k)⟩
 //   when   t is not null: common/read-null has split that off
 //          w is the last write of T to f whose base the literals of φ do not tell from t
-//   to     ⟨T φ η v k⟩                    if w writes v to t itself, or v is a read of t.f since w
+//   to     ⟨T φ η v k⟩                    if w writes v to t itself, or v is a read of t.f and each later write wrote v
 //          ⟨T + t.f@w φ′ η t.f@w k⟩       otherwise, with φ′ by deferred/initialise
 //   also   a field of an allocated object is in the ordinary heap until deferred/publish
 //          if t is a choice among such objects, v is the same choice among their fields
