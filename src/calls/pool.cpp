@@ -60,7 +60,7 @@ bool Pool::is_open(const Entry& entry) const {
          !branches_.are_all_met(roots, goals_);
 }
 
-task::Work Pool::extend(const Entry& entry, const Round& round, Sampling sampling,
+task::Work Pool::extend(const Entry& entry, const Round& round, const Sampling& sampling,
                         const cage::Patience& patience) {
   const Method& m = methods_[entry];
   if (m.is_given_up || !trouble_.empty()) return 0;
@@ -79,7 +79,7 @@ task::Work Pool::extend(const Entry& entry, const Round& round, Sampling samplin
   return 0;
 }
 
-task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
+task::Work Pool::draw(const Entry& entry, const Round& round, const Sampling& sampling,
                       const cage::Patience& patience) {
   using End = jvm::Fuzzed::End;
   constexpr std::ptrdiff_t kMostStrings = 60;
@@ -95,11 +95,17 @@ task::Work Pool::draw(const Entry& entry, const Round& round, Sampling sampling,
                   .has_null = round.has_null && sampling.has_null};
   const auto driver = drivers_.make(wish);
   if (!driver) return 0;
-  const jvm::Fuzzed fuzzed =
-      fuzzer_.search(driver.value().classes,
-                     {goal_of(entry), wish.seed, round.work, m.is_tame, strings_, sampling.spare,
-                      sampling.has_alternatives, sampling.rival != nullptr ? kMostSamples : 0},
-                     patience);
+  jvm::Campaign campaign{.method = goal_of(entry),
+                         .seed = wish.seed,
+                         .work = round.work,
+                         .is_tame = m.is_tame,
+                         .strings = strings_,
+                         .spare = sampling.spare,
+                         .has_alternatives = sampling.has_alternatives,
+                         .samples = sampling.rival != nullptr ? kMostSamples : 0,
+                         .numbers = sampling.hints.numbers};
+  std::ranges::copy(sampling.hints.strings, std::back_inserter(campaign.strings));
+  const jvm::Fuzzed fuzzed = fuzzer_.search(driver.value().classes, campaign, patience);
   if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
   m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
                   (fuzzed.end == End::stuck && m.is_tame);

@@ -131,6 +131,7 @@ void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
   std::string lines = fmt::format("spare {}\nsamples {}\n", campaign.spare, campaign.samples);
+  for (const std::int64_t number : campaign.numbers) lines += fmt::format("number {}\n", number);
   if (campaign.has_alternatives) lines += "alternatives\n";
   for (const std::vector<char16_t>& text : campaign.strings)
     lines += "string " + word_of(text) + "\n";

@@ -30,6 +30,12 @@ struct Sequence {
 
 class Pool;
 
+/// Values that matter to the class, such as those of a counterexample.
+struct Hints {
+  jvm::Strings strings{};
+  std::set<std::int64_t> numbers{};
+};
+
 /// The kind of sequences that a command wants.
 struct Sampling {
   bool has_null = false;  // in the rounds that have it
@@ -37,6 +43,7 @@ struct Sampling {
   bool has_alternatives = false;
   /// The pool of another version, turned to the same class. It repeats the runs, and some that end differently join this pool.
   Pool* rival = nullptr;
+  Hints hints{};
 };
 
 /// By sequence. One that cannot run, or that ends differently from run to run, has none.
@@ -50,7 +57,7 @@ class Pool {
   /// Empties the pool, and measures this class and its nested classes from now on.
   void turn_to(const std::string& of_class);
   /// Searches for sequences that end in the method. Returns the work.
-  task::Work extend(const programs::Entry& entry, const Round& round, Sampling sampling,
+  task::Work extend(const programs::Entry& entry, const Round& round, const Sampling& sampling,
                     const cage::Patience& patience);
   /// Notes the branches that each sequence shows, and adds the alternatives that show further ones. It ends the search.
   void find_effects(const cage::Patience& patience);
@@ -80,7 +87,7 @@ class Pool {
     Goals goals{};
   };
 
-  task::Work draw(const programs::Entry& entry, const Round& round, Sampling sampling,
+  task::Work draw(const programs::Entry& entry, const Round& round, const Sampling& sampling,
                   const cage::Patience& patience);
   task::Work solve(programs::DriverWish wish, task::Work work, const cage::Patience& patience);
   void add(programs::DriverWish wish, const jvm::Fuzzed& fuzzed);

@@ -54,6 +54,7 @@ struct Campaign {
   bool has_alternatives = false;
   /// So many runs of a test are returned with their results, as far as the work goes.
   std::size_t samples = 0;
+  std::set<std::int64_t> numbers{};  // half of the numbers are among these
 };
 
 struct Fuzzed {

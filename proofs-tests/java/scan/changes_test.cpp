@@ -99,6 +99,27 @@ TEST_F(Changes, ManyCallsAConstantOfTheJdkAndAReturnedIteratorShowDifferences) {
     EXPECT_TRUE(ends(found, 10, calls));
 }
 
+TEST_F(Changes, ARareWrongValueOnKnownBranchesIsShownAsCalls) {
+  versions(R"(public class S {
+      private final int mask, shift;
+      public S(int mask) { this.mask = mask; shift = Integer.numberOfTrailingZeros(mask); }
+      public int of(int bits) { return (bits & mask) >> shift; }
+    })",
+           "s/>>/>>>/");
+  EXPECT_TRUE(ends(run("bounded equiv old new"), 10, "calls   S s = new S("));
+}
+
+TEST_F(Changes, TheValuesOfACounterexampleWithFieldsLeadToCalls) {
+  versions(R"(public class S {
+      private int base = 3;
+      public void rebase(int to) { base = to; }
+      public int of(int n) { return Integer.signum(n * 7 ^ 864_199) * Integer.signum(n * 7 ^ 864_199) * base; }
+    })",
+           "s/ return Int.*base;/ return base;/");
+  const ToolRun found = run("bounded equiv old new");
+  EXPECT_TRUE(ends(found, 10, "s.of(123457)"));
+}
+
 TEST_F(Changes, AChangedObserverIsNotBlamedOnAnotherMethod) {
   versions(R"(public class S {
       private int n, hidden;

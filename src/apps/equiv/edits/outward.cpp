@@ -23,8 +23,15 @@ class Outward {
   Outward(Versions& versions, Comparisons& comparisons)
       : versions_(versions), subjects_(versions.subjects), comparisons_(comparisons) {}
 
-  Rows all(const Pooled& pooled, const Settings& settings) && {
-    compare_methods();
+  Rows all(Pooled pooled, Settings settings) && {
+    const task::Clock::time_point begin = task::Clock::now();
+    mark_shown(pooled);
+    compare_edited();
+    // The values of the solver's counterexamples are often all that the calls lacked.
+    settings.spent += task::Clock::now() - begin;
+    pooled = with_hinted_differences(pooled, hints_in(rows_, pooled), versions_, settings);
+    mark_shown(pooled);
+    compare_callers();
     for (const auto& [n, row] : rows_) reinterpreted_.learn_from(subjects_[n], row);
     std::vector<Row> of_classes = compare_calls();
     if (wants_second_opinion(settings)) test_lockstep_proofs();
@@ -42,12 +49,21 @@ class Outward {
  private:
   using Role = Subject::Role;
 
-  void compare_methods() {
+  void mark_shown(const Pooled& pooled) {
+    for (const auto& [n, calls] : pooled.by_subject)
+      versions_.subjects[n].is_shown =
+          pooled.are_all_counted && !calls.difference.is_likely_fix && !calls.observer;
+  }
+
+  void compare_edited() {
     add_implied();
     const std::vector<Topic> edited = open_from(Role::edited);
-    const bool are_all = edited.size() == open_from(Role::caller).size();
-    compare(edited, are_all ? 1 : kPartForEdits);
-    if (!are_all) {
+    are_all_edited_ = edited.size() == open_from(Role::caller).size();
+    compare(edited, are_all_edited_ ? 1 : kPartForEdits);
+  }
+
+  void compare_callers() {
+    if (!are_all_edited_) {
       add_implied();
       compare(open_from(Role::caller), 1);
     }
@@ -168,15 +184,13 @@ class Outward {
   Comparisons& comparisons_;
   std::map<std::size_t, Row> rows_{};  // by subject
   Reinterpreted reinterpreted_{};
+  bool are_all_edited_ = false;
 };
 
 }  // namespace
 
 Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job,
              OnRow on_row) {
-  for (const auto& [n, calls] : pooled.by_subject)
-    versions.subjects[n].is_shown =
-        pooled.are_all_counted && !calls.difference.is_likely_fix && !calls.observer;
   return Outward(versions, *comparisons(versions, settings, job, std::move(on_row)))
       .all(pooled, settings);
 }

@@ -84,16 +84,20 @@ std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, pr
 class PooledComparison {
  public:
   PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
-                   const Settings& settings)
+                   const Settings& settings, calls::Hints hints = {},
+                   std::map<std::size_t, ShownByCalls> known = {})
       : subjects_(subjects),
         before_(before),
         after_(after),
         settings_(settings),
-        end_(task::deadline_of(settings.how.budget.timeout_seconds / kPartForPool,
-                               task::Clock::now())),
-        left_(std::min(
-            kWorkOfPool,
-            settings.how.budget.work().value_or(kPartForPool * kWorkOfPool) / kPartForPool)) {}
+        hints_(std::move(hints)),
+        found_(std::move(known)) {
+    const int part = is_hinted() ? 2 * kPartForPool : kPartForPool;
+    const task::Clock::time_point now = task::Clock::now();
+    end_ = task::deadline_of(settings.how.budget.timeout_seconds, now - settings.spent);
+    if (end_) end_ = now + std::min((*end_ - now + settings.spent) / part, *end_ - now);
+    left_ = std::min(kWorkOfPool, settings.how.budget.work().value_or(part * kWorkOfPool) / part);
+  }
 
   /// The cheap rounds come first for all classes. In each pass, the classes with an edited method come first.
   std::map<std::size_t, ShownByCalls> differences() && {
@@ -110,13 +114,18 @@ class PooledComparison {
     });
     for (const Pass pass : {Pass::brief, Pass::thorough})
       for (const ClassToCall& one : classes)
-        for (VersionPool* guide : {&before_, &after_}) search(one, pass, guide->pool);
+        for (VersionPool* guide : {&before_, &after_})
+          if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
     return std::move(found_);
   }
 
  private:
   enum class Pass : std::uint8_t { brief, thorough };
   using ClassToCall = std::pair<std::string, std::vector<CalledSubject>>;
+
+  [[nodiscard]] bool is_hinted() const {
+    return !hints_.strings.empty() || !hints_.numbers.empty();
+  }
 
   /// Lower is better. The first says that the method may not be the cause, and the second that it is a likely fix.
   using Weakness = std::pair<bool, bool>;
@@ -168,7 +177,8 @@ class PooledComparison {
     while (const auto step = schedule.next()) {
       if (is_over(patience) || (pass == Pass::brief && step->number >= calls::kFirstRounds)) return;
       const bool is_for_all = step->pass == 0 && step->round.work <= kLongestRoundOfAll;
-      calls::Sampling sampling{.rival = &guide == &before_.pool ? &after_.pool : &before_.pool};
+      calls::Sampling sampling{.rival = &guide == &before_.pool ? &after_.pool : &before_.pool,
+                               .hints = hints_};
       if (is_for_all) sampling.spare = pass == Pass::brief ? kSpareOfBrief : kSpareOfThorough;
       const std::size_t known = guide.goals().size();
       const task::Work before = left_;
@@ -207,9 +217,10 @@ class PooledComparison {
   const std::vector<Subject>& subjects_;
   VersionPool &before_, &after_;
   const Settings& settings_;
-  task::Deadline end_;
-  task::Work left_;
-  std::map<std::size_t, ShownByCalls> found_{};
+  calls::Hints hints_;
+  std::map<std::size_t, ShownByCalls> found_;
+  task::Deadline end_{};
+  task::Work left_ = 0;
 };
 
 }  // namespace
@@ -228,7 +239,21 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
   if (!before || !after) return {};
   // The calls that build an input run other methods than that of --entry.
   return {PooledComparison(versions.subjects, *before, *after, settings).differences(),
-          is_unrestricted && sources.before.entry.empty()};
+          is_unrestricted && sources.before.entry.empty(), true};
+}
+
+Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
+                               const Settings& settings) {
+  if (!known.has_run || (hints.strings.empty() && hints.numbers.empty()) || !versions.java_before ||
+      !versions.java_after)
+    return known;
+  const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
+  const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
+  if (before && after)
+    known.by_subject =
+        PooledComparison(versions.subjects, *before, *after, settings, hints, known.by_subject)
+            .differences();
+  return known;
 }
 
 }  // namespace heapsum::equiv

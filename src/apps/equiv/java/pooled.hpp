@@ -5,6 +5,8 @@
 
 #include <map>
 
+#include <heapsum/calls/pool.hpp>
+
 #include "../versions.hpp"
 
 namespace heapsum::equiv {
@@ -21,10 +23,14 @@ struct Pooled {
   std::map<std::size_t, ShownByCalls> by_subject{};
   /// No option rules out any of them. Otherwise they only confirm the differences that the solver finds.
   bool are_all_counted = false;
+  bool has_run = false;
 };
 
 /// It takes up to a third of the timeout.
 Pooled pooled_differences(const Versions& versions, const Sources& sources,
                           const Settings& settings);
+/// Adds the differences of a brief search with these values. It takes up to a sixth of the timeout.
+Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
+                               const Settings& settings);
 
 }  // namespace heapsum::equiv

@@ -122,7 +122,32 @@ class RowsWithCalls {
   std::vector<TestByCalls> tests_{};
 };
 
+void add_hints(const java::Scenario& scenario, calls::Hints& to) {
+  const auto add = [&](const java::Value& value) {
+    const auto* number = std::get_if<java::Primitive>(&value);
+    if (number != nullptr && number->kind != classfile::TypeKind::float_ &&
+        number->kind != classfile::TypeKind::double_)
+      to.numbers.insert(number->bits);
+  };
+  for (const java::Argument& argument : scenario.call.arguments) add(argument.value);
+  for (const java::Object& o : scenario.input.objects) {
+    if (const auto* text = o.as<java::String>()) to.strings.push_back(text->units);
+    if (const auto* box = o.as<java::Box>()) add(box->value);
+    for (const java::Field& f : o.fields)
+      if (f.member.role == java::JavaField::Role::declared) add(f.value);
+  }
+}
+
 }  // namespace
+
+calls::Hints hints_in(const std::map<std::size_t, Row>& by_subject, const Pooled& pooled) {
+  calls::Hints all;
+  for (const auto& [n, row] : by_subject)
+    if (!pooled.by_subject.contains(n) &&
+        std::ranges::none_of(row.method.differences, has_plain_input))
+      for (const VersionDifference& d : row.method.differences) add_hints(d.scenario, all);
+  return all;
+}
 
 std::vector<TestByCalls> show_by_calls(const Pooled& pooled, const Settings& settings,
                                        std::map<std::size_t, Row>& by_subject,

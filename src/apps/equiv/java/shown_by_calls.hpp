@@ -15,4 +15,7 @@ std::vector<TestByCalls> show_by_calls(const Pooled& pooled, const Settings& set
                                        std::map<std::size_t, Row>& by_subject,
                                        std::vector<Row>& of_classes);
 
+/// Returns the strings and integers in the counterexamples that set fields, where no calls show their row.
+calls::Hints hints_in(const std::map<std::size_t, Row>& by_subject, const Pooled& pooled);
+
 }  // namespace heapsum::equiv

@@ -16,7 +16,7 @@ namespace {
 using programs::JavaStatement;
 using programs::Role;
 
-constexpr std::size_t kSuffixes = 3;
+constexpr std::size_t kSuffixes = 5;
 
 std::string capitalized_word(std::string_view text) {
   std::string word;
@@ -39,19 +39,43 @@ std::string result_suffix(const jvm::TestRun& run) {
   return fmt::format("{}{}", value.bits < 0 ? "Minus" : "", std::abs(value.bits));
 }
 
-std::string argument_suffix(const JavaStatement& tested) {
+/// Names the most unusual argument in the calls.
+std::string mark_of(std::string words, std::string_view prefix) {
   constexpr auto kMarks =
       std::to_array<std::pair<std::string_view, std::string_view>>({{" null ", "Null"},
                                                                     {R"( "" )", "Empty"},
                                                                     {" {} ", "Empty"},
+                                                                    {"MIN_VALUE", "MinValue"},
+                                                                    {"MAX_VALUE", "MaxValue"},
+                                                                    {"NaN", "NaN"},
                                                                     {" -", "Negative"},
                                                                     {" 0 ", "Zero"}});
-  std::string words = tested.expression;
   std::ranges::replace_if(
       words, [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
   for (const auto& [mark, name] : kMarks)
-    if (words.find(mark) != std::string::npos) return fmt::format("_with{}", name);
+    if (words.find(mark) != std::string::npos) return fmt::format("{}{}", prefix, name);
   return {};
+}
+
+std::string setup_suffix(const std::vector<JavaStatement>& statements) {
+  std::string calls;
+  for (const JavaStatement& s : statements)
+    if (s.role == Role::setup) calls += s.expression;
+  return mark_of(calls, "_on");
+}
+
+/// Tells overloads apart: "_ofStringInt".
+std::string parameter_suffix(const programs::Entry& entry) {
+  const auto type = classfile::parse_method_descriptor(
+      std::string_view(entry.method).substr(entry.method.find('(')));
+  std::string words;
+  for (const classfile::FieldType& parameter :
+       type ? type->parameters : std::vector<classfile::FieldType>()) {
+    const std::string name = java_name(parameter);
+    words += capitalized_word(name.substr(name.find_last_of(".$") + 1)) +
+             (parameter.is_array() ? "s" : "");
+  }
+  return words.empty() ? "" : "_of" + words;
 }
 
 /// Names the last call that changes an object, and says how often it is made.
@@ -71,8 +95,10 @@ std::string history_suffix(const std::vector<JavaStatement>& statements) {
 
 std::vector<std::string> suffixes_of(const calls::Sequence& sequence, const jvm::TestRun& run) {
   const auto tested = std::ranges::find(sequence.statements, Role::tested, &JavaStatement::role);
-  return {result_suffix(run), tested == sequence.statements.end() ? "" : argument_suffix(*tested),
-          history_suffix(sequence.statements)};
+  return {result_suffix(run),
+          tested == sequence.statements.end() ? "" : mark_of(tested->expression, "_with"),
+          parameter_suffix(sequence.entry), history_suffix(sequence.statements),
+          setup_suffix(sequence.statements)};
 }
 
 void name_cases(std::vector<CallTest>& tests) {

@@ -20,7 +20,7 @@ using programs::Entry;
 constexpr task::Work kLongestRoundOfAll = 10'000;
 /// A method of another class that may change static state gets this.
 constexpr calls::Round kDisturbingRound{calls::Input::concrete, calls::Takes::unsettled, 2'000};
-constexpr calls::Sampling kDisturbingRuns{.spare = 3};
+constexpr std::size_t kDisturbingRuns = 3;
 // In percent of the time: the search ends here, then that for effects, the calls of other classes, and the runs with observers.
 constexpr int kEndOfSearch = 45, kEndOfEffects = 53, kEndOfDisturbing = 58, kEndOfRuns = 72;
 
@@ -192,7 +192,7 @@ class CallSearch {
          calls::disturbers_of(api_, list_.java->name(), list_.project->classes()))
       if (found_.stop != explore::Stop::interrupted && !patience.is_late() &&
           std::ranges::count(found_.entries, entry) == 0)
-        pool_.extend(entry, kDisturbingRound, kDisturbingRuns, patience);
+        pool_.extend(entry, kDisturbingRound, {.spare = kDisturbingRuns}, patience);
   }
 
   [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence,

@@ -40,6 +40,8 @@ final class Campaign {
   /** The values that are being shrunk broke a law. */
   private boolean isOfBrokenLaw;
   private long work;
+  /** As in Generator. */
+  List<Long> hints = List.of();
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
 
@@ -68,6 +70,7 @@ final class Campaign {
   void search(String method, long seed, long most, boolean isTame, List<String> accepted, List<String> earlier)
       throws IllegalAccessException {
     Generator generator = new Generator(seed + 31L * method.hashCode(), accepted, earlier);
+    generator.hints = hints;
     Probes.forgetEdges();
     isOfLaw = method.isEmpty();
     Trial last = null;

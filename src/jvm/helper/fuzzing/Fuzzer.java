@@ -35,6 +35,7 @@ final class Fuzzer implements Runnable {
   private final Map<String, byte[]> driver = new HashMap<>();
   private Map<Integer, Value> given = new HashMap<>();
   private final List<String> strings = new ArrayList<>();
+  private final List<Long> hints = new ArrayList<>();
   private String[] request;
   private final List<Map<Integer, Value>> batch = new ArrayList<>();
   private int spare, samples;
@@ -99,6 +100,7 @@ final class Fuzzer implements Runnable {
         case "class" -> driver.put(request[1].replace('/', '.'), HexFormat.of().parseHex(request[2]));
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
         case "string" -> strings.add(Value.parse("0", request[1]).text);
+        case "number" -> hints.add(Long.valueOf(request[1]));
         case "spare" -> spare = Integer.parseInt(request[1]);
         case "alternatives" -> hasAlternatives = true;
         case "samples" -> samples = Integer.parseInt(request[1]);
@@ -164,6 +166,7 @@ final class Fuzzer implements Runnable {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
       campaign = new Campaign(main, spare, hasAlternatives, samples);
+      campaign.hints = hints;
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
       else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);

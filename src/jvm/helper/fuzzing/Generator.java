@@ -32,6 +32,8 @@ final class Generator {
   private final List<String> letters = new ArrayList<>();
   private final Set<Object> known = new HashSet<>();
   private final List<String> accepted, untried;
+  /** Numbers that are worth trying often. */
+  List<Long> hints = List.of();
   /** No large value is returned. */
   boolean isTame;
   /** Only ordinary values are returned. */
@@ -98,6 +100,7 @@ final class Generator {
   }
 
   private Number number(char kind) {
+    if (!hints.isEmpty() && below(2) == 0) return pick(hints);
     if (kind == 'C') return (int) letter().charAt(0);
     if (kind == 'B' && below(4) == 0) return below(256);
     if ((kind == 'F' || kind == 'D') && below(2) == 0) return pick(floats);
