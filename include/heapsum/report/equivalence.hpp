@@ -34,6 +34,9 @@ struct VersionDifference {
   bool is_likely_fix = false;  // only the old version fails
   std::string replayed_on{};
   java::Scenario scenario{};  // of Java only: the run of the old version
+
+  /// The Java input has state in the objects of the program, or static state.
+  [[nodiscard]] bool sets_fields() const;
 };
 
 /// lockstep: both bodies perform the same operations. callees: the body is unchanged. In both, all changed callees are equivalent.

@@ -129,6 +129,7 @@ TEST_F(Changes, AChangedObserverIsNotBlamedOnAnotherMethod) {
            "s/77/78/");
   const ToolRun found = run("bounded equiv old new");
   EXPECT_TRUE(ends(found, 10, "S.java:3: difference: this.hidden: 77 → 78"));
+  EXPECT_EQ(occurrences(found.out, "input   sets fields directly"), 1) << found.out;
   EXPECT_EQ(occurrences(found.out, R"(s\.get\(\))"), 1) << found.out;
 }
 

@@ -102,6 +102,18 @@ std::vector<std::string> remarks_on(const EquivFindings& findings) {
   return all;
 }
 
+bool VersionDifference::sets_fields() const {
+  const java::Heap& heap = scenario.input;
+  return std::ranges::any_of(heap.objects, [&](const java::Object& o) {
+    const bool has_statics = heap.statics && &o == &heap.objects[*heap.statics];
+    const auto state =
+        has_statics ? java::JavaField::Role::initial_value : java::JavaField::Role::declared;
+    return std::holds_alternative<java::Plain>(o.content) &&
+           std::ranges::any_of(o.fields,
+                               [&](const java::Field& f) { return f.member.role == state; });
+  });
+}
+
 void write_text(const VersionDifference& difference, const EquivStyle& style, std::ostream& out) {
   constexpr std::size_t kLongestCondition = 270;
   const std::string condition = condition_text(difference);
@@ -120,6 +132,8 @@ void write_text(const VersionDifference& difference, const EquivStyle& style, st
   write_labelled("old", difference.before.outcome, out);
   write_labelled("new", difference.after.outcome, out);
   write_labelled("replay", "on " + difference.replayed_on, out);
+  if (difference.sets_fields())
+    write_labelled("input", "sets fields directly; no calls were found that build it", out);
 }
 
 void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out) {

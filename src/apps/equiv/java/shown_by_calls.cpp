@@ -16,16 +16,8 @@ using report::VersionDifference;
 
 /// A caller can write the input down: it has no null argument, no state of the program's objects and no static state.
 bool has_plain_input(const VersionDifference& d) {
-  const java::Heap& input = d.scenario.input;
-  const auto is_plain = [&](const java::Object& o) {
-    if (o.as<java::Plain>() == nullptr) return o.as<java::Stub>() == nullptr;
-    const bool has_statics = input.statics && &o == &input.objects[*input.statics];
-    const auto state =
-        has_statics ? java::JavaField::Role::initial_value : java::JavaField::Role::declared;
-    return std::ranges::none_of(o.fields,
-                                [&](const java::Field& f) { return f.member.role == state; });
-  };
-  return std::ranges::all_of(input.objects, is_plain) &&
+  const auto is_stub = [](const java::Object& o) { return o.as<java::Stub>() != nullptr; };
+  return !d.sets_fields() && std::ranges::none_of(d.scenario.input.objects, is_stub) &&
          std::ranges::count(d.scenario.call.arguments, java::Value(java::Null{}),
                             &java::Argument::value) == 0;
 }
