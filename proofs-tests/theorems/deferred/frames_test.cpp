@@ -94,7 +94,8 @@ TEST(BothSets, HaveTheSamePathsOnProgramsWithFrames) {
   }
   report(tally);
   EXPECT_LT(tally[kSkipped] * 10, tally["programs"]);
-  EXPECT_GT(tally["frames on traces"], tally["programs"]);
+  // A third of the programs promise a fresh result, and most of those fail before their frame.
+  EXPECT_GT(tally["frames on traces"], tally["programs"] / 2);
 }
 
 }  // namespace
