@@ -47,8 +47,7 @@ Stats operator+(const Stats& a, const Stats& b) {
 Stats since(const Stats& now, const Stats& before) { return added(now, before, -1); }
 
 std::uint64_t work_of(const Stats& asked, unsigned effort) {
-  constexpr std::uint64_t kWorkOfEffort = 1000, kWorkOfZ3 = 6'000, kBriefEffort = 200;
-  constexpr std::uint64_t kQuery = 10, kPropagation = 10, kSearch = 200, kIntegers = 2000;
+  constexpr std::uint64_t kQuery = 10, kPropagation = 10, kSearch = 40, kIntegers = 2000;
   return asked.counted_work + kQuery * asked.queries + kPropagation * asked.glances +
          kSearch * (asked.sat + asked.orders + asked.parts) + kIntegers * asked.of_parts.integers +
          kWorkOfZ3 * (asked.z3 + asked.of_parts.ranges + asked.of_parts.z3) +

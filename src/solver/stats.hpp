@@ -12,6 +12,4 @@ namespace heapsum::solver {
 std::vector<SlowQuestion> slowest_of(std::vector<SlowQuestion> a,
                                      const std::vector<SlowQuestion>& b);
 
-std::uint64_t work_of(const Stats& asked, unsigned effort);
-
 }  // namespace heapsum::solver

@@ -35,11 +35,16 @@ std::string_view need_of_listed(const syntax::Program& program, const Settings& 
 std::unique_ptr<solver::Solver> solver_for(const syntax::Program& program, const Settings& settings,
                                            const semantics::Bounds& bounds, guard::Terms& terms,
                                            solver::ChainOptions options) {
-  constexpr std::size_t kTableRows = 131072;
+  constexpr std::size_t kTableRows = 131072, kJavaRowsWithNumbers = 16;
   if (!is_plain_summary(program, settings)) return solver::make_chain(terms, options);
   if (settings.sets != Sets::listed && need_of_listed(program, settings, bounds).empty())
     return solver::make_trace_solver(terms, options);
-  if (options.table_rows == 0) options.table_rows = kTableRows;
+  // The JDK's code tests many numbers, and each test may split every row. So Java has a table only for its aliases, and none
+  // where it merely falls back on listed sets.
+  const bool is_java = program.is_from_class_files();
+  if (options.table_rows == 0 && (!is_java || need_of_listed(program, settings, bounds).empty()))
+    options.table_rows = kTableRows;
+  if (is_java) options.table_rows_with_numbers = kJavaRowsWithNumbers;
   return solver::make_chain(terms, options);
 }
 

@@ -15,8 +15,6 @@ constexpr Heights kLowest{.k = 1, .unwind = 2, .array_length = 2};
 constexpr Heights kHighest{.k = 64, .unwind = 4096, .array_length = 100};
 // Queries about longer paths cost much more than is counted.
 constexpr std::uint32_t kBriefIterations = 128;
-// Merging can gain nothing that matters while single paths have used less.
-constexpr Work kFirstShare = 100'000;
 
 std::uint32_t by_half(std::uint32_t n) { return n + std::max(n / 2, 1U); }
 
@@ -121,21 +119,16 @@ std::vector<Rung> leaps_from(const Rung& rung, const Foothold& last, const Leewa
   return all;
 }
 
-Race::Race(const Rung& rung) : all_(rung.how.budget.work()) {
-  constexpr Work kFewest = 64, kMost = 250, kWorkOfPath = 2000;
-  paths_ = all_ ? std::clamp(*all_ / kWorkOfPath, kFewest, kMost) : kMost;
-}
-
 Rung Race::of_single_paths(Rung rung) const {
   if (paths_) rung.how.budget.max_paths = paths_;
   return rung;
 }
 
-Work Race::note_pause(Work work) {
+Work Race::note_turn(Work work, std::uint64_t paths) {
   // Without a limit, a search that resumes counts the work before its pause too.
   const Work repeated = all_ ? 0 : std::min(single_, work);
   single_ += work - repeated;
-  if (paths_) *paths_ *= std::max<Work>(2, kFirstShare / std::max(single_ / 2, kWorkOfSetup));
+  if (paths_) paths_ = 2 * std::max(paths, *paths_);
   return repeated;
 }
 

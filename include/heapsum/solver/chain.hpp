@@ -54,6 +54,7 @@ struct ChainOptions {
   bool cross_check = false;       // every answer is checked against bare Z3 and by evaluation; slow
   bool has_free_indices = false;  // no bound keeps indices small, so bit-blasting does not pay
   std::size_t table_rows = 0;     // the most live rows of the case table; 0: there is none
+  std::size_t table_rows_with_numbers = 8192;  // the same, once a row compares numbers
 };
 
 /// Parts of pure numbers by who answered them; those that were asked before are not counted.
@@ -95,6 +96,13 @@ struct Stats {
 Stats operator+(const Stats& a, const Stats& b);
 /// Counts and seconds since `before`; the slowest are those of `now`.
 Stats since(const Stats& now, const Stats& before);
+
+/// The work of one unit of Limits::effort, and of one query that Z3 answers.
+inline constexpr std::uint64_t kWorkOfEffort = 1000, kWorkOfZ3 = 6'000;
+/// The effort for one query where there is little work to spend.
+inline constexpr unsigned kBriefEffort = 200;
+/// Returns the work of these queries, which a chain also charges to its budget. One without an answer counts as `effort`.
+std::uint64_t work_of(const Stats& asked, unsigned effort);
 
 class Solver : public guard::Oracle {
  public:

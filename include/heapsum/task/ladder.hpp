@@ -39,6 +39,7 @@ struct Foothold {
   BoundKinds left_out{};
   report::Options bounds{};
   std::uint64_t paths = 0;
+  bool is_paused = false;  // its turn has ended, and no limit of the user
 };
 
 /// The growth of lengths and iterations. Two versions have the square of the paths, so equiv takes small steps.
@@ -65,19 +66,22 @@ std::vector<Rung> leaps_from(const Rung& rung, const Foothold& last, const Leewa
 /// from their bookmark. Merging starts anew in each turn, with the work that single paths have used so far.
 class Race {
  public:
-  explicit Race(const Rung& rung);
+  /// Merging can gain nothing that matters while single paths have used less, so they do not pause before.
+  static constexpr Work kFirstShare = 100'000;
+
+  explicit Race(const Rung& rung) : all_(rung.how.budget.work()) {}
 
   /// Returns the next turn of single paths. It has no limit on paths once merging has left the race.
   [[nodiscard]] Rung of_single_paths(Rung rung) const;
-  /// Takes the work of the turn that has just paused. Returns how much of it an earlier turn has reported too.
-  Work note_pause(Work work);
+  /// Takes the work and all paths of the turn that has just ended. Returns how much of the work an earlier turn has reported too.
+  Work note_turn(Work work, std::uint64_t paths);
   /// Returns nothing if merging sits this turn out.
   std::optional<Rung> of_merging(Rung rung);
   void end_merging() { paths_.reset(); }
 
  private:
   std::optional<Work> all_;  // the limit on work
-  std::optional<std::uint64_t> paths_;
+  std::optional<std::uint64_t> paths_ = 64;
   Work single_ = 0, merging_ = 0, last_share_ = 0;
 };
 
@@ -151,11 +155,10 @@ class Ladder {
     Race race(rung_);
     std::optional<Found> merged;
     for (;;) {
-      const Rung turn = race.of_single_paths(rung_);
-      Found single = paid(turn);
-      spent_ -= race.note_pause(single.work);
+      Found single = paid(race.of_single_paths(rung_));
       const Foothold so_far = judge_(single);
-      if (!so_far.is_stopped || so_far.paths < turn.how.budget.max_paths.value_or(~0ULL))
+      spent_ -= race.note_turn(single.work, so_far.paths);
+      if (!so_far.is_paused)
         return merged && is_better(judge_(*merged), so_far) ? *std::move(merged)
                                                             : std::move(single);
       if (so_far.is_decided) race.end_merging();

@@ -10,6 +10,7 @@
 
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/task/desk.hpp>
+#include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
 
 #include "bounds/any_length.hpp"
@@ -88,8 +89,11 @@ class MethodRun {
         return e.kind == semantics::Event::Kind::branch ||
                std::holds_alternative<syntax::Invoke>(program_[e.where].node);
       });
+    explore::Budget budget = desk_.budget();
+    std::uint64_t paths = 0;
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
+      if (beyond_.takes_turns) put_off_pause(budget, ++paths);
       if (is_left_out(task_.target, c.outcome(), beyond_.ignored))
         return ledger_.look_at(c.history);
       if (semantics::is_error(c.outcome().kind) || c.outcome().kind == OutcomeKind::cut)
@@ -104,9 +108,17 @@ class MethodRun {
       return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
     };
     const auto joins = [this](const Config& c) { ledger_.look_at(c.history); };
-    explore::Budget budget = desk_.budget();
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return desk_.search(budget, hooks, {joins});
+  }
+
+  /// Merging is of no use after a failure, and a search that resumes would follow each failing path again.
+  void put_off_pause(explore::Budget& budget, std::uint64_t paths) const {
+    if (!budget.max_paths) return;
+    if (!ledger_.failures().empty())
+      budget.max_paths.reset();
+    else if (paths >= *budget.max_paths && desk_.work(0) < task::Race::kFirstShare)
+      budget.max_paths = 2 * paths;
   }
 
   /// Where the invariant is searched for, and nothing satisfies it.
@@ -141,6 +153,7 @@ class MethodRun {
     checked_.is_stopped = result.stop != explore::Stop::finished;
     checked_.is_cut_short = checked_.is_stopped;
     checked_.is_late = result.stop == explore::Stop::timeout;
+    checked_.is_paused = beyond_.takes_turns && result.stop == explore::Stop::max_paths;
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
     is_accepted_ = java_.hunt == nullptr && !m.vacuous &&
                    task::are_all_reasons(beyond_.accepted, task_, result);

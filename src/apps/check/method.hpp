@@ -33,6 +33,7 @@ struct CheckedMethod {
   bool is_stopped = false;              // before the end of the exploration
   bool is_cut_short = false;            // the same, but not by an attempt at higher bounds
   bool is_late = false;                 // it was the time that stopped it
+  bool is_paused = false;               // for a turn of merging
   bool is_out_of_work = false;          // it was the limit on work
   Work work = 0;                        // of its explorations
   std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
@@ -71,6 +72,7 @@ struct Beyond {
       false;  // there is little time: --unwind counts rounds and calls that consult no input too
   std::set<semantics::OutcomeKind> ignored{};  // kinds of defect that nobody asks about
   std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
+  bool takes_turns = false;                    // its limit on paths is a pause for merging
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,

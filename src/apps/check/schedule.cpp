@@ -205,9 +205,12 @@ class Checker {
     const auto judge = [this, until](const CheckedMethod& m) {
       const report::MethodCheck& c = m.method;
       return task::Foothold{
-          verdict_of(m) == Verdict::safe || (until == Until::defect && has_defect(m)), m.is_stopped,
-          is_open(m) ? m.left_out_by : task::BoundKinds{}, c.options,
-          c.complete + c.cut + c.excluded};
+          verdict_of(m) == Verdict::safe || (until == Until::defect && has_defect(m)),
+          m.is_stopped,
+          is_open(m) ? m.left_out_by : task::BoundKinds{},
+          c.options,
+          c.complete + c.cut + c.excluded,
+          m.is_paused && m.is_stopped};
     };
     return {std::move(given), std::move(leeway), attempt, judge};
   }

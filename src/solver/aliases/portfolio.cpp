@@ -83,13 +83,13 @@ guard::Verdict Portfolio::ask_learner(Formula f, unsigned effort) {
 /// Its size and effort are in proportion to the work that the query has taken.
 Outcome Portfolio::relaxed(Memo& memo, const Goal& goal, std::uint64_t work) {
   constexpr std::uint64_t kWorkOfNode = 32, kMostNodes = 100'000, kLeastEffort = 200,
-                          kWorkOfEffort = 250 * kWorkOfUnit;
+                          kWorkOfLearnerEffort = 250 * kWorkOfUnit;
   const Relaxed query =
       relaxed_query(ws_, terms_, {*memo.root, goal}, std::min(work / kWorkOfNode, kMostNodes));
   if (query.formula.is_true()) return {};
   for (const Formula f : {query.formula, terms_.both(query.formula, query.congruence)}) {
     const guard::Verdict verdict =
-        ask_learner(f, static_cast<unsigned>(kLeastEffort + work / kWorkOfEffort));
+        ask_learner(f, static_cast<unsigned>(kLeastEffort + work / kWorkOfLearnerEffort));
     if (!verdict.may_hold()) return {Outcome::Form::nothing};
     if (!verdict.model) break;
     // The model ignores bounds and classes, so its aliases are only where a short search starts.

@@ -66,10 +66,11 @@ class SatLayer : public Layer {
   void won(unsigned turn) { first_turn_ = std::min(turn, BitCore::kMostEffort / kGrowth); }
   void lost() { first_turn_ = std::max(first_turn_ / kGrowth, kShortestTurn); }
 
-  /// The work counter has a flat rate for each search, which covers the short ones.
+  /// The work counter has a flat rate for each search, which covers the shortest. The first assignments stand for the encoding too.
   void count(const Found& found) {
-    constexpr std::uint64_t kAssignmentsOfUnit = 50, kCovered = 4000;
-    *counted_work_ += (std::max(found.assignments, kCovered) - kCovered) / kAssignmentsOfUnit;
+    constexpr std::uint64_t kAssignmentsOfUnit = 50, kFirst = 1000, kFirstOfUnit = 10;
+    *counted_work_ +=
+        found.assignments / kAssignmentsOfUnit + std::min(found.assignments, kFirst) / kFirstOfUnit;
   }
 
   guard::Verdict verdict_of(const Question& q, const Found& found) {

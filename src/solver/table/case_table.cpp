@@ -10,11 +10,12 @@ using guard::Formula;
 
 constexpr std::size_t kWordsPerRow = 4;
 
-CaseTable::CaseTable(const guard::Terms& terms, const Limits& limits, std::size_t most_rows)
+CaseTable::CaseTable(const guard::Terms& terms, const ChainOptions& options)
     : terms_(terms),
-      most_rows_(most_rows),
-      constraints_(limits),
-      truths_(terms, rows_, constraints_, kWordsPerRow * most_rows) {}
+      most_rows_(options.table_rows),
+      most_with_numbers_(options.table_rows_with_numbers),
+      constraints_(options.limits),
+      truths_(terms, rows_, constraints_, kWordsPerRow * most_rows_) {}
 
 CaseTable::Mark CaseTable::mark() { return {rows_.mark(), truths_.mark(), constraints_.size()}; }
 
@@ -103,12 +104,12 @@ bool CaseTable::assume(std::size_t level, Formula f, bool is_fact) {
 /// Rows that multiply at every level are independent choices, which the SAT core handles well, so they overflow early. Rows
 /// that grow slowly are the cycles of a walk, which it refutes only by a long search.
 std::size_t CaseTable::row_limit() const {
-  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 4, kRowsWithNumbers = 8192;
+  constexpr std::size_t kFewRows = 2048, kGrowth = 3, kLevels = 4;
   const std::size_t earlier =
       levels_.size() > kLevels ? levels_[levels_.size() - 1 - kLevels].before.rows.rows : 0;
   const std::size_t most = std::min(std::max(kFewRows, kGrowth * earlier), most_rows_);
   // A comparison of numbers is evaluated for each row, and not for 64 at once.
-  return constraints_.size() > 1 ? std::min(most, kRowsWithNumbers) : most;
+  return constraints_.size() > 1 ? std::min(most, most_with_numbers_) : most;
 }
 
 /// Lists a split for each row in which f is open. Returns false as soon as they would give too many live rows.

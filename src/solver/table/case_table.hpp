@@ -20,7 +20,7 @@ class CaseTable {
  public:
   using Conjuncts = std::span<const guard::PathNode* const>;
 
-  CaseTable(const guard::Terms& terms, const Limits& limits, std::size_t most_rows);
+  CaseTable(const guard::Terms& terms, const ChainOptions& options);
 
   /// Goes to the path with these conjuncts. Returns false if the table has overflowed; nothing else may be called then.
   bool follow(Conjuncts conjuncts);
@@ -79,7 +79,7 @@ class CaseTable {
   [[nodiscard]] guard::ModelPtr model_of(Row row, const std::optional<Restriction>& goal) const;
 
   const guard::Terms& terms_;
-  std::size_t most_rows_;
+  std::size_t most_rows_, most_with_numbers_;
   Rows rows_;
   Constraints constraints_;
   Truths truths_;

@@ -11,10 +11,7 @@ class TableLayer : public Layer {
  public:
   TableLayer(const guard::Terms& terms, const Trail& trail, const ChainOptions& options,
              std::uint64_t& counted_work)
-      : terms_(terms),
-        trail_(trail),
-        table_(terms, options.limits, options.table_rows),
-        counted_work_(counted_work) {}
+      : terms_(terms), trail_(trail), table_(terms, options), counted_work_(counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     if (terms_.choice_count() == 0) return std::nullopt;

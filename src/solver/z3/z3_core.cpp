@@ -111,7 +111,6 @@ class Z3Core::Session {
 
   /// Returns the work of all queries so far, at the rate that limits those with floats.
   [[nodiscard]] std::uint64_t work() const {
-    constexpr std::uint64_t kWorkOfEffort = 1000;
     const z3::stats counts = solver_.statistics();
     for (unsigned i = 0; i < counts.size(); ++i)
       if (counts.key(i) == "rlimit count" && counts.is_uint(i))

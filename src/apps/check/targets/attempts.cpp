@@ -64,6 +64,7 @@ CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline dea
   const programs::TargetList& list = targets_.list();
   if (!list.is_ready && is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
+  beyond.takes_turns = how.budget.max_paths != settings_.how.budget.max_paths;
   CheckedMethod best;
   for (Work spent = 0;;) {
     if (list.project) reporter_.doing("lowering " + list.methods[at].shown());

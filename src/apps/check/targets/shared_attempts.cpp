@@ -29,7 +29,7 @@ SharedAttempts::Reply SharedAttempts::answer(const Request& request, task::Deadl
   const CheckedMethod& m = reply.checked;
   reply.note = targets_.note(request.at);
   reply.is_final = !m.is_late && !here_.is_over(deadline) &&
-                   (!m.is_stopped || m.is_out_of_work || request.beyond.most ||
+                   (!m.is_stopped || m.is_out_of_work || request.beyond.most || m.is_paused ||
                     m.method.complete + m.method.cut + m.method.excluded == request.max_paths);
   if (job_->is_helper()) targets_.make_room(request.at);
   return reply;
