@@ -382,7 +382,7 @@ class Stretch {
         c_.control = jump_;
         end = End::stop;
       } else {
-        if (to->back) ++k.back_edges[to->target];
+        if (to->back) ceks::count_round(k, to->target);
         fired(RuleId::ceks_goto);
         end = eval(s_.node<syntax::Blocks>(k.at).blocks[to->target].body);
       }

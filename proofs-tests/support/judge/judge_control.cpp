@@ -166,6 +166,8 @@ InputValue Interpreter::blocks(const Blocks& e, Locals& x) {
       if (next <= now)
         bound_iterations(went.at, back_edges[went.label]++,
                          choice != nullptr ? choice->condition : went.at);
+      for (auto later = next + 1; next <= now && later != e.blocks.end(); ++later)
+        back_edges.erase(later->label);
       now = next;
     }
   }

@@ -23,6 +23,12 @@ inline void note_begun(const Step& s, Config& c, ExprId begun, std::uint32_t cou
     c.closed.push_back(begun);
 }
 
+/// Counts a back edge. The loops that begin after its target are inside this one or behind it, so their counts start anew.
+inline void count_round(BlocksOf& k, std::uint32_t head) {
+  ++k.back_edges[head];
+  std::fill(k.back_edges.begin() + head + 1, k.back_edges.end(), 0);
+}
+
 /// The jump may be cut or noted; so many back edges have led to its target.
 inline bool is_at_bound(const Step& s, const syntax::Goto& to, std::uint32_t rounds) {
   if (s.bounds.forces_closed_rounds) return rounds + (to.back ? 1 : 0) >= s.bounds.unwind;

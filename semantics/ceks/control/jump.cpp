@@ -55,7 +55,7 @@ bool is_last_round(const Step& s, const Config& c, std::uint32_t rounds, ExprId 
 //   when   it is no back edge, or fewer than --unwind led to l so far; also where e begins with a comparison of numbers that
 //          the program has made, and fewer than its :independent-iterations led to l; under `check` also where
 //          no input was consulted since l was last begun
-//   to     ⟨L R φ η e (blocks … (l *) … → k)⟩      a back edge is counted
+//   to     ⟨L R φ η e (blocks … (l *) … → k)⟩      a back edge is counted, and the counts of the blocks after l start anew
 // RULE   ceks/goto-cut                                       ours, design S11
 //   when   it is a back edge, and ceks/goto does not fire
 //   to     cut
@@ -67,7 +67,7 @@ void jump_at_blocks(const Step& s, Config& c, Jump jump, BlocksOf k) {
     c.ends({.kind = OutcomeKind::cut, .where = jump.at, .bound = Bound::iterations});
     return s.fired(RuleId::ceks_goto_cut, c);
   }
-  if (e->back) ++k.back_edges[e->target];
+  if (e->back) count_round(k, e->target);
   note_begun(s, c, block, k.back_edges[e->target]);
   c.eval(block);
   c.kont.push(std::move(k));
