@@ -173,6 +173,7 @@ class Planner {
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first
+  ValueType wanted_{};            // of the innermost object of the program that is being built
   std::map<std::string, std::vector<std::size_t>>
       earlier_{};            // by type: slots with the latest objects
   std::string lacking_{};    // the type of an argument that cannot be built

@@ -69,6 +69,13 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
   std::vector<const Producer*> all;
   for (const Producer& p : api_.open_producers(type, package_))
     if (is_receiver ? !overrides(p) : is_repeatable(p)) all.push_back(&p);
+  std::erase_if(all, [&](const Producer* p) {
+    const bool is_factory = p->method != nullptr && p->method->type->returns;
+    return wanted_.name == type &&
+           contradicts(api_,
+                       is_factory ? result_type(*p->owner, *p->method, {}) : ValueType{p->yields},
+                       wanted_);
+  });
   // A test or law that changed a shared constant would disturb the others.
   const auto is_constant = [](const Producer* p) { return p->method == nullptr; };
   const auto is_setter = [](const Member& m) { return !m.method->type->returns; };
@@ -209,7 +216,8 @@ Planner::Value Planner::changed_object(const std::string& type, Effort effort) {
       if (other.type == type && !other.value.code.empty())
         alternatives.emplace_back([value = other.value] { return value; });
   for (const auto& [other, slots] : earlier_)
-    if (is_shared && api_.hierarchy().is_below(other, type))
+    if (is_shared && api_.hierarchy().is_below(other, type) &&
+        !(wanted_.name == type && contradicts(api_, {other}, wanted_)))
       for (const std::size_t slot : slots)
         alternatives.emplace_back([this, slot] {
           builder_.add(Statement::Kind::condition, builder_.use(slot));

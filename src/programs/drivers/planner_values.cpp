@@ -106,8 +106,11 @@ Planner::Value Planner::own_value(const ValueType& type, Effort effort) {
   if (Value function = lambda(type)) return function;
   // Calls go on the method's own arguments, and on the further nodes of a linked structure.
   const bool is_linked = std::ranges::count(around_, type.name, &Object::type) > 0;
-  return changed_object(type.name,
-                        {effort.depth, effort.depth == 0 || is_linked ? effort.calls : 0});
+  const ValueType outer = std::exchange(wanted_, type);
+  Value built =
+      changed_object(type.name, {effort.depth, effort.depth == 0 || is_linked ? effort.calls : 0});
+  wanted_ = outer;
+  return built;
 }
 
 Expression Planner::parameter(const std::string& descriptor) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "value_type.hpp"
 
+#include <algorithm>
+
 #include <utility>
 
 #include <heapsum/classfile/bytecode.hpp>
@@ -95,6 +97,18 @@ TypeBindings bindings_in(Api& api, const ValueType& type, const classfile::Class
     while (const auto above = signature.next()) known.emplace(above->name, resolved(*above, own));
   }
   return {};
+}
+
+bool contradicts(Api& api, const ValueType& given, const ValueType& wanted) {
+  const classfile::ClassFile* of = wanted.arguments.empty() ? nullptr : api.find(wanted.name);
+  if (of == nullptr) return false;
+  const TypeBindings needed = bindings_in(api, wanted, *of);
+  const auto is_class = [](const ValueType& t) { return !t.is_variable && t.dimensions == 0; };
+  return std::ranges::any_of(bindings_in(api, given, *of), [&](const auto& binding) {
+    const ValueType &has = binding.second, &needs = needed.at(binding.first);
+    return is_class(has) && is_class(needs) && !api.hierarchy().is_below(has.name, needs.name) &&
+           !api.hierarchy().is_below(needs.name, has.name);
+  });
 }
 
 std::vector<ValueType> parameter_types(const classfile::ClassFile& c, const classfile::Method& m,

@@ -32,6 +32,9 @@ using TypeBindings = std::map<std::string, ValueType>;
 /// Returns the type arguments that a type gives to itself or to one of its supertypes.
 TypeBindings bindings_in(Api& api, const ValueType& type, const classfile::ClassFile& supertype);
 
+/// No value of type `given` is a `wanted`, because they give its class unrelated type arguments.
+bool contradicts(Api& api, const ValueType& given, const ValueType& wanted);
+
 /// A wildcard, or a type variable without a binding, stands for its bound.
 std::vector<ValueType> parameter_types(const classfile::ClassFile& c, const classfile::Method& m,
                                        const TypeBindings& bindings);
