@@ -78,7 +78,7 @@ void JavaInput::meet(const java::Value& value, const std::string& wish) {
 }
 
 void JavaInput::meet_fields(const Object& o) {
-  if (is_atom(o)) return;
+  if (is_atom(o) || o.as<java::String>() != nullptr) return;
   if (is_collection(o)) return meet_contents(o);
   const Stub* stub = scene_.stub_of(o);
   for (const Answer& a : stub != nullptr ? stub->answers : std::vector<Answer>{})
@@ -198,6 +198,11 @@ bool JavaInput::make(std::size_t object, bool by_force) {
     declare(object, scene_.type(constant_of.empty() ? of : constant_of), value.value_or("null"));
     return true;
   }
+  if (const auto* builder = o.as<java::String>())
+    return declare(object, scene_.type(of),
+                   fmt::format("new {}({})", scene_.type(of),
+                               java::literal(builder->units, java::Style::test))),
+           true;
   if (o.as<java::Array>() != nullptr) return make_array(object, of);
   if (of == "java/lang/Object") return declare(object, "Object", "new Object()"), true;
   if (const Stub* stub = scene_.stub_of(o)) return make_stub(object, *stub), true;
@@ -271,7 +276,7 @@ bool JavaInput::construct(std::size_t object, const std::string& of, bool by_for
 void JavaInput::fill(std::size_t object) {
   const Object& o = input_.objects[object];
   const std::string& holder = variables_.at(object);
-  if (is_atom(o)) return;
+  if (is_atom(o) || o.as<java::String>() != nullptr) return;
   if (o.as<java::Array>() != nullptr) return fill_array(object);
   if (is_collection(o)) return;
   set_lambdas(object);
