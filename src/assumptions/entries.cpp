@@ -11,7 +11,7 @@ namespace heapsum::assumptions {
 namespace {
 
 /// Returns the objects that the method returns, and those in them whose type its result type names.
-std::set<SiteId> results_of(Escape& escape, const OwnMethod& m) {
+std::set<SiteId> results_of(OwnCode& code, Escape& escape, const OwnMethod& m) {
   const std::string_view signature = m.place.method->signature.value_or(m.place.method->descriptor);
   const std::string_view result = signature.substr(signature.rfind(')') + 1);
   Sites returned;
@@ -21,8 +21,10 @@ std::set<SiteId> results_of(Escape& escape, const OwnMethod& m) {
   std::set<SiteId> all = escape.with_contents(returned);
   const std::string type = returned.empty() ? "" : name_of(*m.place.method->type->returns);
   std::erase_if(all, [&](SiteId id) {
-    return (type == kObject || std::ranges::count(returned, id) == 0) &&
-           result.find(escape.site(id).type) == std::string_view::npos;
+    // The points-to graph has no types: the JDK may return whatever it was given.
+    const bool is_result = type != kObject && std::ranges::count(returned, id) > 0 &&
+                           code.hierarchy().is_below(escape.site(id).type, type);
+    return !is_result && result.find(escape.site(id).type) == std::string_view::npos;
   });
   return all;
 }
@@ -65,7 +67,7 @@ std::set<std::string> Facts::open_obligations(const classfile::Method& entry) {
   if (!parts_->audits) parts_->audits = invariant_audits(code, parts_->escape);
   for (InvariantAudit& audit : *parts_->audits) all.merge(audit.open_writes(*m));
   if (entry.type->returns && entry.type->returns->class_name == classfile::kString) return all;
-  for (const SiteId id : results_of(parts_->escape, *m))
+  for (const SiteId id : results_of(code, parts_->escape, *m))
     if (const OwnLambda* lambda = parts_->lambda(id);
         lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty())
       all.insert(fmt::format("not checked: calls of the returned method reference {}::{}",

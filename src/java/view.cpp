@@ -244,6 +244,17 @@ bool JavaView::is_users(std::string_view name) const {
                                             : !libraries_.contains(std::string(name));
 }
 
+/// The model of a hash table allocates an array of nodes so that the bound limits the entries of an input.
+bool JavaView::is_capacity(ExprId at) const {
+  const auto* array = std::get_if<syntax::NewArray>(&program_[at].node);
+  if (array == nullptr || is_users(at)) return false;
+  const syntax::Type element = syntax::element_type(program_, array->type.resolved.of);
+  const std::string_view of =
+      element.kind == syntax::Type::Kind::object ? internal_name(element.of) : "";
+  return !(lower::is_in_model(program_, at) && of.starts_with("java/util/") &&
+           (of.ends_with("$Node") || of.ends_with("$Entry")));
+}
+
 bool JavaView::is_users(ExprId at) const {
   if (users_.empty()) {
     users_.resize(program_.exprs.size());

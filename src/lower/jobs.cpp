@@ -67,6 +67,12 @@ void lower_nothing(World& world, const Job& job) {
       fmt::format("the {} method {}", job.is_missing ? "missing" : "native", java_name(job.place)));
 }
 
+std::string call_on_other(const Klass& other, const classfile::Method& m) {
+  return fmt::format(
+      "a call of {} on a {} of an unknown class", m.name,
+      classfile::java_name(other.interfaces.empty() ? other.super : other.interfaces[0]));
+}
+
 void lower_deferred(World& world, const Job& job, Resumption& resumption) {
   end_at(world, job, fmt::format("{}, which was not lowered in time", java_name(job.place)));
   resumption.never_skip(job.id);
@@ -80,6 +86,8 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
   const classfile::Method& m = *job.place.method;
   if (wish.bodies == Bodies::left_out)
     end_at(world, job, java_name(job.place) + ", for which --timeout left no time");
+  else if (world.classes.is_opaque(job.place.owner->name))
+    end_at(world, job, call_on_other(*job.place.owner, m));
   else if (job.is_refused)
     end_at(world, job, "the inherited method " + java_name(job.place));
   else if (const auto answer = world.answers.text(job.place))

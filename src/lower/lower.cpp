@@ -135,8 +135,8 @@ std::optional<std::string> apply(syntax::Program& program) {
 
 /// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
 bool begins_between_calls(const Start& start, const classfile::Method& entry) {
-  return start.makes_stubs && !start.is_main && start.unknown.empty() &&
-         start.by_contract.empty() && (!entry.flags.is_private() || entry.flags.is_synthetic());
+  return !start.is_main && start.unknown.empty() && start.by_contract.empty() &&
+         (!entry.flags.is_private() || entry.flags.is_synthetic());
 }
 
 /// With the bodies that methods have, until the deadline, or with none.
@@ -151,11 +151,12 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
   if (start.makes_stubs) world.fields.pass_over();
-  if (start.makes_stubs) world.kept.take_collections_as_built();
+  const bool has_inputs = start.makes_stubs || !start.is_main;
+  if (has_inputs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (wish.bodies == Bodies::own) world.deadline = demand.deadline;
   world.compares_versions = wish.compares_versions;
-  if (start.makes_stubs && !wish.compares_versions) world.kept.build_views();
+  if (has_inputs && !wish.compares_versions) world.kept.build_views();
   world.by_contract = start.by_contract;
   world.serves_contracts = start.serves_contracts || !start.by_contract.empty();
   const auto entry = find_entry(world, start.entry);
@@ -215,10 +216,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
 
 }  // namespace
 
-bool has_objects(classfile::ClassPath& classes, const std::string& internal_name,
-                 bool makes_stubs) {
+bool has_objects(classfile::ClassPath& classes, const std::string& internal_name) {
   assumptions::Facts none(classes, {}, {});
-  return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
+  return !World(classes, none, false, true, false).stubs.with_objects(internal_name).empty();
 }
 
 std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,

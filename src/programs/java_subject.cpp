@@ -217,9 +217,7 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   return made;
 }
 
-bool JavaSubject::has_objects() {
-  return lower::has_objects(classes_, name_, wanted_.purpose == Purpose::judge);
-}
+bool JavaSubject::has_objects() { return lower::has_objects(classes_, name_); }
 
 bool JavaSubject::turn_to(const std::string& of_class) {
   std::string wanted = of_class;

@@ -135,11 +135,10 @@ std::vector<std::string> package_in_jar(const std::string& jar, const std::strin
   return all;
 }
 
-/// Where `java` looks for it. A verdict knows the classes of its package, as it does for a class file.
+/// Where `java` looks for it. The classes of its package are known, as they are for a class file.
 Result<Subject, std::string> named_class(const Wanted& wanted) {
   Subject subject{wanted.program, {}, {}};
   std::ranges::replace(subject.name, '.', '/');
-  if (!wanted.all_classes) return subject;
   std::istringstream entries(wanted.class_path + ":");
   for (std::string entry; subject.beside.empty() && std::getline(entries, entry, ':');) {
     const fs::path file = fs::absolute(fs::path(entry) / (subject.name + ".class"));

@@ -45,6 +45,8 @@ struct LengthAmong {
 struct Apart {
   const classfile::Field* other;  // never holds the same object
 };
+/// The object was allocated before the one that has the field, so such fields form no cycle.
+struct Older {};
 /// The lambda captures nothing, or the object itself.
 struct HoldsLambda {
   Lambda lambda;
@@ -67,7 +69,7 @@ struct WithoutNull {
 
 struct Fact {
   FieldName subject;
-  std::variant<NotNull, ClassAmong, LengthAmong, Apart, HoldsLambda, Constructed, Invariant,
+  std::variant<NotNull, ClassAmong, LengthAmong, Apart, Older, HoldsLambda, Constructed, Invariant,
                WithoutNull>
       predicate;
   Ground ground;
@@ -85,7 +87,6 @@ struct FieldFacts {
   bool is_unmodelled = false;       // it may hold a JDK object that no input can be
   bool is_confined = false;  // it is private, and no method returns the containers that it holds
   bool may_contain_itself = false;  // the program may put its container into that container
-  bool is_acyclic = false;    // it is final, and assigned before anything can refer to its object
   bool is_immutable = false;  // it holds only results of `of` and `copyOf` of List, Set or Map
   std::optional<Factory> view_factory{};  // builds each unmodelled object from a usual collection
 };

@@ -27,6 +27,9 @@ classfile::TypeKind kind_of(syntax::Type::Kind kind);
 /// "boolean", "int", …
 std::string primitive_name(syntax::Type::Kind kind);
 
+inline constexpr const char* kCapacityIsNoInput =
+    "--accept does not cover an array that a library allocates, since that is no input";
+
 class JavaView {
  public:
   /// The program and the names outlive the view. `libraries` has the internal names of library classes beyond the JDK's.
@@ -68,6 +71,8 @@ class JavaView {
   [[nodiscard]] bool is_users(std::string_view name) const;
   /// True if the expression comes from the bytecode of such a class.
   [[nodiscard]] bool is_users(syntax::ExprId at) const;
+  /// The expression allocates an array inside a library. The bound on arrays may cut a path there whose input is within all bounds.
+  [[nodiscard]] bool is_capacity(syntax::ExprId at) const;
 
  private:
   [[nodiscard]] const std::vector<JavaField>& fields(syntax::ClassId of) const;

@@ -65,6 +65,8 @@ struct JavaNames {
     std::string name, of;  // internal names
     bool of_interface;
     std::vector<Answer> answers;  // of all methods that have no body above
+    bool is_opaque =
+        false;  // it stands for the JDK's other classes, and a call on it is unsupported
   };
   std::map<std::string, std::string> classes;                    // by Javalite name
   std::map<std::pair<std::string, std::string>, Member> fields;  // by class that declares, name
@@ -107,10 +109,12 @@ struct JavaNames {
   assumptions::Used grounds{};
   std::set<const classfile::Method*> reached{};  // the program's own methods that were lowered
   bool are_shared = false;  // with other programs, so a qualified name shows no ambiguity here
-  /// Fields with FieldFacts::is_confined, may_contain_itself and is_acyclic.
-  std::set<Member> confined{}, self_containing{}, acyclic{};
+  /// Fields with FieldFacts::is_confined and may_contain_itself.
+  std::set<Member> confined{}, self_containing{};
   /// For a field like List<Item>: the program's classes that its type arguments admit, at any depth.
   std::map<Member, std::set<std::string>> declared_contents{};
+  /// The instructions that the operations and calls of the program's own methods come from.
+  std::map<syntax::ExprId, classfile::Pc> instructions{};
 };
 
 struct Lowered {
@@ -129,7 +133,7 @@ struct Start {
   syntax::Unfit unfit = syntax::Unfit::wrong;
   bool is_main = false;      // its only argument is an empty array of strings
   bool keeps_output = true;  // what is printed; else no text is made of numbers, and none is kept
-  bool makes_stubs = false;  // of types of the input that no class of the program is below
+  bool makes_stubs = false;  // it gets a verdict; a program with an input has stubs in any case
   std::vector<std::string> unknown{};  // "p.C.m", where * is any text: methods that answer anything
   // Later, the entry is all that is lowered, and its body is (unsupported "…").
   std::optional<std::chrono::steady_clock::time_point> deadline{};
@@ -142,7 +146,7 @@ struct Start {
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.
-bool has_objects(classfile::ClassPath& classes, const std::string& internal_name, bool makes_stubs);
+bool has_objects(classfile::ClassPath& classes, const std::string& internal_name);
 
 /// The pattern, "p.C.m", names the method; * is any text.
 bool names_method(const std::string& pattern, std::string_view owner, std::string_view method);

@@ -15,8 +15,8 @@
 namespace heapsum::programs {
 
 /// What a Java program is read for.
-/// run: its output is kept; a reference of a type without classes is null.
-/// judge: its output is dropped; a type without classes has a stub, whose methods answer anything.
+/// run: its output is kept.
+/// judge: its output is dropped, and a path goes on behind an unsupported statement of an initializer.
 enum class Purpose : std::uint8_t { run, judge };
 
 /// What contracts in the text are for: code that runs, or nothing.

@@ -86,6 +86,43 @@ bool is_acyclic(OwnCode& code, const FieldPlace& field) {
          });
 }
 
+/// Final fields of the types could lead back to the field's object, and a recursion could follow them without an end.
+bool may_close_cycle(OwnCode& code, const FieldPlace& field) {
+  if (std::ranges::none_of(code.methods(), &OwnMethod::is_recursive)) return false;
+  std::set<const Klass*> seen;
+  for (std::vector waiting{field.field}; !waiting.empty();) {
+    const std::string type = name_of(waiting.back()->type);
+    waiting.pop_back();
+    for (const Klass* sub : code.subtypes(type))
+      for (const Klass* k : code.hierarchy().above_of(sub->name)) {
+        if (k->name == field.owner->name) return true;
+        if (!code.is_own(k->name) || !seen.insert(k).second) continue;
+        for (const classfile::Field& f : k->file->fields)
+          if (f.flags.is_final() && !f.flags.is_static() && f.type.is_reference())
+            waiting.push_back(&f);
+      }
+  }
+  return false;
+}
+
+/// A value of the type may be a container of the JDK, or an array of such.
+bool admits_containers(std::string_view name) {
+  return classfile::is_of_the_runtime(name) && !is_value_class(name) &&
+         name != "java/lang/StringBuilder";
+}
+
+/// False for types such as String, int[] and List<String>.
+bool may_contain_containers(const classfile::Field& f) {
+  if (!f.type.class_name.empty() && !classfile::is_of_the_runtime(f.type.class_name))
+    return f.signature.has_value() || !f.type.is_array();  // it may extend a container
+  if (!admits_containers(f.type.class_name)) return false;
+  const auto type = classfile::Signatures(f.signature.value_or("")).whole();
+  return !type || type->dimensions > 0 || type->arguments.empty() ||
+         std::ranges::any_of(type->arguments, [](const classfile::GenericType& argument) {
+           return argument.is_variable || argument.is_open || admits_containers(argument.name);
+         });
+}
+
 bool is_immutable_collection(const Site& site) {
   return site.kind == Site::Kind::library && site.at.in != nullptr &&
          site.at.op() == Opcode::invokestatic && site.type == site.at.called().owner.name &&
@@ -102,7 +139,7 @@ class Finder {
     if (f.type.is_reference()) find_classes();
     if (f.type.is_reference()) find_nesting();
     if (f.flags.is_static() || !is_closed(f)) return std::move(all_);
-    all_.is_acyclic = is_acyclic(code_, field_);
+    if (is_acyclic(code_, field_) && may_close_cycle(code_, field_)) add(Older{}, {});
     all_.is_immutable = holds_immutable(f);
     if (all_.is_immutable && f.flags.is_final()) find_copies(name_of(f.type));
     if (f.flags.is_synthetic() && f.name.starts_with("this$")) {
@@ -149,8 +186,15 @@ class Finder {
       else if (id != kOutside && !escape_.is_own(id))
         add_library_class(site, is_direct && is_abstract_container(type) ? type : known_type(site));
     }
+    // The points-to graph has no types, so it also finds objects that the field cannot have.
+    std::erase_if(unmodelled_, [&](const Site* site) {
+      const bool is_direct =
+          std::ranges::any_of(held, [&](SiteId id) { return &escape_.site(id) == site; });
+      const bool fits = !field_.field->type.is_array() && admits_containers(type);
+      return !(is_direct && fits) && !may_contain_containers(*field_.field);
+    });
     all_.is_unmodelled = !unmodelled_.empty();
-    if (field_.field->flags.is_final() && !field_.field->flags.is_static()) find_views(type);
+    if (!field_.field->flags.is_static()) find_views(type);
   }
 
   void find_nesting() {

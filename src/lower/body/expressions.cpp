@@ -23,6 +23,7 @@ syntax::Type::Kind conversion(Type::Kind to) {
 Expressions::ExprId Expressions::add(syntax::Node node) {
   const ExprId id(body_.exprs.size());
   body_.exprs.push_back({std::move(node), span_});
+  body_.instructions.push_back(pc_);
   return id;
 }
 
@@ -145,12 +146,14 @@ Expressions::ExprId Expressions::called(const Value& on, const std::string& name
 }
 
 void Expressions::go_to(const classfile::Instruction& i) {
+  pc_ = i.pc;
   line_ = method_.code().line_of(i.pc).value_or(0);
   span_ = method_.symbols.line(line_);
 }
 
 void Expressions::begin_last_pass() {
   body_.exprs.clear();
+  body_.instructions.clear();
   is_last_ = true;
 }
 

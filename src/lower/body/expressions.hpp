@@ -63,6 +63,7 @@ class Expressions {
   RelocatableBody& body_;
   Span span_{};
   std::uint32_t line_ = 0;
+  classfile::Pc pc_ = 0;
   bool is_last_ = false, may_throw_ = false;
 };
 

@@ -30,6 +30,21 @@ std::optional<syntax::ExprId> filled(const Filler& filler, const HoleSite& site)
   return site.operands.empty() ? std::nullopt : std::optional(site.operands[0]);
 }
 
+template <typename... Forms>
+bool is_one_of(const syntax::Node& node) {
+  return (std::holds_alternative<Forms>(node) || ...);
+}
+
+/// Notes the instruction of each expression that can fail, for the labels of defects.
+void note_instructions(const RelocatableBody& body,
+                       const std::vector<std::optional<syntax::ExprId>>& copies, World& world) {
+  for (std::size_t n = 0; n < body.exprs.size(); ++n)
+    if (is_one_of<syntax::Invoke, syntax::ReadField, syntax::WriteField, syntax::ReadElement,
+                  syntax::WriteElement, syntax::Arithmetic, syntax::Cast, syntax::NewArray>(
+            body.exprs[n].node))
+      world.remarks.instructions.emplace(copies[n].value(), body.instructions[n]);
+}
+
 }  // namespace
 
 std::vector<Binding> resolve_symbols(const RelocatableBody& body, World& world, const Job& job) {
@@ -60,6 +75,8 @@ void link_body(const RelocatableBody& body, const std::vector<Binding>& bindings
       copies.emplace_back(site.operands.size() == 1 ? site.operands[0] : site.add(std::move(node)));
   }
   for (const syntax::ExprId e : body.decisions) world.remarks.decides(copies[e.index()].value());
+  if (!world.part.is_stored_ && !classfile::is_of_the_runtime(job.place.owner->name))
+    note_instructions(body, copies, world);
   syntax::Method& method = world.program.methods[job.id.index()];
   for (std::size_t i = 0; i < method.parameters.size(); ++i)
     method.parameters[i].name = body.parameters.at(i);

@@ -15,7 +15,8 @@ struct RelocatableBody {
   std::vector<syntax::Expr> exprs{};  // each after its parts
   /// A hole is written as a `begin` of its operands.
   std::map<syntax::ExprId, SymbolId> holes{};
-  std::vector<syntax::ExprId> decisions{};  // the branches of the bytecode
+  std::vector<syntax::ExprId> decisions{};    // the branches of the bytecode
+  std::vector<classfile::Pc> instructions{};  // by expression
   std::vector<std::string> parameters{};
   syntax::ExprId root{};
 };

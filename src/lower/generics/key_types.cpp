@@ -63,8 +63,12 @@ std::string KeyTypes::answer(const std::string& question) {
   const bool is_of_values = question.ends_with("-value");
   for (std::size_t i = 0; i < types_.size(); ++i) {
     const std::string& of = is_of_values ? types_[i].second : types_[i].first;
-    if (is_of_values ? checked_.contains(of)
-                     : question == "is-key" || std::ranges::count(kValueClasses, of) > 0)
+    if (const auto of_constants =
+            model("#late", question + "-as-constants", kept_.late().at(question));
+        of_constants && !of.starts_with('[') && hierarchy_.is_below(of, std::string(kEnum)))
+      all = fmt::format("(if (p0 = {}) {} else {})", i + 1, *of_constants, all);
+    else if (is_of_values ? checked_.contains(of)
+                          : question == "is-key" || std::ranges::count(kValueClasses, of) > 0)
       all = fmt::format("(if (p0 = {}) {} else {})", i + 1, replaced(text, "KEY", of), all);
   }
   return models_.resolved(all);

@@ -39,6 +39,15 @@ Elements elements_used_by(const MethodRef& ref) {
   return ref.name == "sort" || ref.name == "stream" ? Elements::of_lists : Elements::keys;
 }
 
+/// getClass tells each class of a type from all others.
+void note_exact_test(Body& b, const MethodRef& ref) {
+  if (ref.name != "getClass" || ref.descriptor != "()Ljava/lang/Class;" ||
+      classfile::is_of_the_runtime(b.method.owner().name) || b.stack.size() == 0)
+    return;
+  const std::string of = b.stack.below_top(0).type.of;
+  b.symbols.note("exact " + of, [of](World& w) { w.implementations.note_test(of, {}); });
+}
+
 /// What is given to it is evaluated before.
 void no_call(Body& b, const std::string& what, const std::vector<Value>& values) {
   for (const Value& v : values) b.stack.drop(v);
@@ -71,6 +80,7 @@ bool call_instruction(Body& b, const Instruction& i) {
   if (b.frames.instruction(i, ref) || switch_on_string(b, i)) return true;
   const bool of_class = i.opcode == Opcode::invokestatic;
   note_stores(b, i, ref);
+  note_exact_test(b, ref);
   note_default_locale(b, ref);
   note_default_charset(b, ref);
   make_message(b, ref);

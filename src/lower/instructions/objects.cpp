@@ -52,11 +52,23 @@ Value read_with_facts(Body& b, const FieldPlace& place, const Value& base) {
   return held;
 }
 
+/// String's initializer does not run, so a model allocates its comparator.
+void push_case_order(Body& b) {
+  const Member m =
+      b.symbols.model({std::string(kString), "case-order", "()Ljava/util/Comparator;"});
+  b.stack.push({object("java/util/Comparator"),
+                Value::How::effect,
+                {},
+                b.expr.called(b.expr.holder(m), m.name, {})});
+}
+
 void get_field(Body& b, const Instruction& i, bool of_class) {
   const auto& ref = b.method.named<classfile::FieldRef>(i);
   if (!of_class && access_by_model(b, i)) return;
   if (of_class && is_assertions_off(ref)) return b.stack.push(b.expr.literal(0));
   if (of_class && push_known_field(b, ref)) return;
+  if (of_class && ref.owner.name == kString && ref.name == "CASE_INSENSITIVE_ORDER")
+    return push_case_order(b);
   if (of_class && ref.name == "TYPE" && ref.type.class_name == "java/lang/Class")
     if (const std::string name = name_in_box(ref.owner.name); !name.empty())
       return push_class(b, name);
@@ -111,6 +123,14 @@ void mark_assigned(Body& b, const FieldPlace& place, const std::string& base) {
   b.stack.emit(b.expr.hole(b.symbols.hole(name.key("assigned " + base), resolve)));
 }
 
+/// What the program stores is no view, whatever the input had in the field.
+void mark_replaced(Body& b, const MemberName& name, const std::string& base) {
+  const auto resolve = [name, base](World& w) {
+    return code_of(w.kept.replaced(name.field_in(w), base));
+  };
+  b.stack.emit(b.expr.hole(b.symbols.input_hole(name.key("replaced " + base), resolve)));
+}
+
 void note_starts_empty(Body& b, const MemberName& name) {
   b.symbols.note(name.key("empty"), [name](World& w) {
     const FieldPlace place = name.field_in(w);
@@ -141,6 +161,9 @@ void put_field(Body& b, const Instruction& i, bool of_class) {
   b.stack.pop();
   b.stack.emit(b.expr.add(syntax::WriteField{base, {}, member.name, b.expr.fitted(v, type)}));
   mark_assigned(b, *place, base);
+  if (type.kind == Type::Kind::object && !classfile::is_of_the_runtime(place->owner->name) &&
+      !place->field->flags.is_final())
+    mark_replaced(b, MemberName(*place), base);
 }
 
 /// The value, of which the types of the source promise that it is of the type.
@@ -157,17 +180,18 @@ Value promised(Body& b, const Value& v, const Type& type) {
 /// An input may have the type that the user's code tests for.
 void note_tested(Body& b, const Instruction& i, const std::string& type) {
   b.symbols.may_be_given(type);
-  if (type.starts_with('[') || !classfile::is_of_the_runtime(type) ||
-      !b.hierarchy.find(type).is_abstract() || b.method.owner().is_made() ||
-      b.stack.below_top(0).type.kind == Type::Kind::null ||
-      b.method.owner().name.starts_with("heapsum/Jml"))
+  const Value& v = b.stack.below_top(0);
+  const bool is_cast = i.opcode == Opcode::checkcast;
+  if (type.starts_with('[') || v.type.kind != Type::Kind::object ||
+      b.method.owner().name.starts_with("heapsum/Jml") || (is_cast && b.types.promises(v, type)))
     return;
-  // The flow analysis has no operand for a cast.
+  // The flow analysis has no operand for a cast, and does not know generated code.
+  const bool is_followed = !is_cast && !b.method.owner().is_made();
   b.symbols.note(
-      fmt::format("tested {} {}", i.pc, type),
-      [type, pc = i.pc, is_cast = i.opcode == Opcode::checkcast](World& w, const MethodPlace& in) {
-        if (!w.part.is_stored_ && (is_cast || w.assumed.may_be_input(*in.method, pc, 0)))
-          w.stubs.is_tested(type);
+      fmt::format("tested {} {} {}", i.pc, v.type.of, type),
+      [of = v.type.of, type, pc = i.pc, is_followed](World& w, const MethodPlace& in) {
+        if (!w.part.is_stored_ && (!is_followed || w.assumed.may_be_input(*in.method, pc, 0)))
+          w.implementations.note_test(of, type);
       });
 }
 

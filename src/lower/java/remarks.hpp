@@ -28,6 +28,7 @@ class Remarks {
   }
 
   assumptions::Used used{};
+  std::map<syntax::ExprId, classfile::Pc> instructions{};  // as in JavaNames
   std::set<std::string> doubts{};  // on inputs that are left out without a ground
 
  private:

@@ -118,13 +118,14 @@ bool Stubs::can_have_stub(const Klass& k) {
 bool Stubs::wants_stub(const Klass& k) {
   if (!can_have_stub(k)) return false;
   const bool is_of_runtime = classfile::is_of_the_runtime(k.name);
-  if (is_of_runtime && !is_answering(k)) return false;
+  // No caller's iterator() returns null, so an Iterable has usual classes instead.
+  if (is_of_runtime && (!is_answering(k) || k.name == "java/lang/Iterable")) return false;
   const bool may_be_given = asked_types_.contains(k.name) || fields_.own_types().contains(k.name);
   if (k.name == kIterator && !may_be_given) return false;  // the runtime's classes make their own
   return std::ranges::none_of(classes_.order(), [&](const std::string& c) {
     return !(is_of_runtime && classfile::is_of_the_runtime(c)) &&
            !hierarchy_.find(c).is_abstract() && !(may_be_given && hierarchy_.find(c).is_lambda()) &&
-           hierarchy_.is_below(c, k.name);
+           !classes_.is_opaque(c) && hierarchy_.is_below(c, k.name);
   });
 }
 
@@ -133,22 +134,32 @@ void Stubs::may_be_given(const std::string& type) {
     asked_types_.emplace(t.class_name);
 }
 
-std::set<std::string> Stubs::doubts() {
-  std::set<std::string> all;
-  for (const std::string& type : tested_types_)
-    if (is_on_ && std::ranges::none_of(classes_.order(), [&](const std::string& c) {
-          return !hierarchy_.find(c).is_abstract() && hierarchy_.is_below(c, type);
-        }))
-      all.insert(fmt::format("no subtype of {} is known: no input had that type",
-                             classfile::java_name(type)));
-  return all;
+bool Stubs::has_stub(const std::string& type) const {
+  return std::ranges::count(stubs_, type, &JavaNames::Stub::of) > 0;
+}
+
+void Stubs::make_other(const Klass& k) {
+  JavaNames::Stub stub{
+      free_class("Other" + classfile::simple_name(k.name)), k.name, k.is_interface(), {}, true};
+  for (const Method* m : without_body(hierarchy_, k))
+    stub.answers.push_back({std::string(m->name), std::string(m->descriptor)});
+  hierarchy_.add(stub_class(k, stub, {}));
+  Classes::Reached& other = classes_.reach(stub.name);
+  other.is_opaque = true;
+  // Only a parameter or a cast relates the type to values of a wider one.
+  for (const Klass* above : hierarchy_.above_of(k.name))
+    if (above != &k && !asked_types_.contains(k.name))
+      other.as.never_as.push_back(classes_.reach(above->name).as.name);
+  if (!asked_types_.contains(k.name)) other.as.never_as.emplace_back(syntax::kObject);
+  stubs_.push_back(std::move(stub));
 }
 
 std::set<std::string> Stubs::types_without_stub() {
   std::set<std::string> all = asked_types_;
   for (const std::string& type : fields_.types())
     if (fields_.own_types().contains(type) || is_stubbed(hierarchy_.find(type))) all.insert(type);
-  for (const JavaNames::Stub& stub : stubs_) all.erase(stub.of);
+  for (const JavaNames::Stub& stub : stubs_)
+    if (!stub.is_opaque) all.erase(stub.of);
   std::erase_if(all, [&](const auto& t) { return t == kObject || wants_stub(hierarchy_.find(t)); });
   return all;
 }
@@ -170,7 +181,8 @@ bool Stubs::add() {
 void Stubs::stand_for_lambdas() {
   for (const JavaNames::Stub& stub : stubs_)
     for (const std::string& name : std::vector<std::string>(classes_.order()))
-      if (hierarchy_.find(name).is_lambda() && hierarchy_.is_below(name, stub.of))
+      if (!stub.is_opaque && hierarchy_.find(name).is_lambda() &&
+          hierarchy_.is_below(name, stub.of))
         classes_.home(name).never_as.push_back(classes_.home(stub.of).name);
 }
 

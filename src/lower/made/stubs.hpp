@@ -15,21 +15,22 @@ namespace heapsum::lower {
 
 class Stubs : Part {
  public:
-  Stubs(const Part& part, SharedObjects& shared, bool is_on)
-      : Part(part), shared_(shared), is_on_(is_on) {}
+  Stubs(const Part& part, SharedObjects& shared, bool is_for_verdict)
+      : Part(part),
+        shared_(shared),
+        is_for_verdict_(is_for_verdict),
+        is_on_(is_for_verdict || has_input_) {}
 
   /// The class, or a stub in the place of an abstract one; empty: there can be no object.
   std::string with_objects(const std::string& name);
   /// An unknown may be of this type, a class or an array.
   void may_be_given(const std::string& type);
-  /// The program casts an input to the type, or tests it with `instanceof`.
-  void is_tested(const std::string& type) { tested_types_.insert(type); }
-  /// Returns a sentence for each such type that no class of the program has, since no input passes that test.
-  std::set<std::string> doubts();
+  /// Generates the opaque class that stands for the JDK's unlisted classes below an open type.
+  void make_other(const Klass& k);
+  [[nodiscard]] bool has_stub(const std::string& type) const;
   /// Objects of this type are stubs; what the runtime has below it does not count.
   [[nodiscard]] bool is_stubbed(const Klass& k) { return is_on_ && is_answering(k); }
-  /// The program is lowered for a verdict.
-  [[nodiscard]] bool is_on() const { return is_on_; }
+  [[nodiscard]] bool is_for_verdict() const { return is_for_verdict_; }
   /// What may_be_given was told.
   [[nodiscard]] const std::set<std::string>& asked_types() const { return asked_types_; }
   /// The types of unknowns that have and get no stub, so that they stand for the program's classes.
@@ -51,8 +52,7 @@ class Stubs : Part {
   bool can_have_stub(const Klass& k);
 
   SharedObjects& shared_;
-  bool is_on_;
-  std::set<std::string> tested_types_{};
+  bool is_for_verdict_, is_on_;
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names
   std::vector<JavaNames::Stub> stubs_{};
 };

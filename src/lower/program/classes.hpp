@@ -37,6 +37,7 @@ class Classes {
   struct Reached {
     const Klass* klass;
     syntax::Class as;
+    bool is_opaque = false;  // each call on its objects is unsupported
   };
 
   explicit Classes(Hierarchy& hierarchy);
@@ -58,6 +59,9 @@ class Classes {
   std::string class_of_objects() { return made(kObjectMethods).name; }
 
   [[nodiscard]] bool has(const std::string& name) const { return reached_.contains(name); }
+  [[nodiscard]] bool is_opaque(const std::string& name) const {
+    return has(name) && reached_.at(name).is_opaque;
+  }
   /// Those with class files, in the order in which they were reached.
   [[nodiscard]] const std::vector<std::string>& order() const { return order_; }
   [[nodiscard]] const Klass& klass(const std::string& name) const {

@@ -103,7 +103,7 @@ std::string Kept::own_condition(const FieldPlace& field) {
                                    seen({field.owner, apart.other}));
               },
               [&](const Constructed& checked) { return accepted(*field.owner, checked.condition); },
-              [](const HoldsLambda&) { return std::string(); },
+              [&](Older) { return older(); }, [](const HoldsLambda&) { return std::string(); },
               [](const Invariant&) { return std::string(); },
               [](WithoutNull) { return std::string(); }},
         fact.predicate);
@@ -112,6 +112,13 @@ std::string Kept::own_condition(const FieldPlace& field) {
   }
   add(first_.condition(field));
   return all;
+}
+
+/// Each object of the input has a symbolic age, so the solver finds no cycle of such fields.
+std::string Kept::older() {
+  return fmt::format("((not (p0 instanceof {0})) or (((cast {0} p0) $ {1}) > (p1 $ {1})))",
+                     classes_.class_of_objects(),
+                     fields_.added(std::string(kObjectMethods), "object-age", "I", false));
 }
 
 /// An input may hold whatever the program stores in the field.
@@ -131,7 +138,6 @@ void Kept::note_held(const FieldPlace& field) {
   }
   if (known.is_confined) confined_.insert(member);
   if (known.may_contain_itself) self_containing_.insert(member);
-  if (known.is_acyclic) acyclic_.insert(member);
   if (known.is_unmodelled && !has_view(field))
     remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
 }
@@ -294,7 +300,18 @@ bool Kept::has_view(const FieldPlace& field) {
   return builds_views_ && facts_.of({field.owner->name, field.field}).view_factory;
 }
 
-/// The input has the collection, and says whether the final field holds a view of it. The JDK's factory builds that view once.
+std::string Kept::is_replaced(const FieldPlace& field) {
+  return fields_.added(field.owner->name,
+                       fmt::format("is-replaced-{}-of-{}!", member_name(field.field->name),
+                                   classes_.home(field.owner->name).name),
+                       "Z", false);
+}
+
+std::string Kept::replaced(const FieldPlace& field, const std::string& variable) {
+  return has_view(field) ? fmt::format("({} $ {} := true)", variable, is_replaced(field)) : "";
+}
+
+/// The input has the collection, and says whether the field holds a view of it. The JDK's factory builds that view once.
 std::string Kept::with_view(const FieldPlace& field) {
   const std::string &of = field.owner->name, descriptor(field.field->descriptor);
   const std::string name =
@@ -306,9 +323,10 @@ std::string Kept::with_view(const FieldPlace& field) {
                     is_view = fields_.added(of, "is-view-" + name, "Z", false),
                     view = fields_.added(of, fmt::format("view-{}!", name), descriptor, false);
   return fmt::format(
-      "(begin {0} (if (or (p1 $ {1}) (p0 = null) (not (p1 $ {2}))) p0 else (if ((p1 $ {3}) != "
+      "(begin {0} (if (or (p1 $ {1}) (p1 $ {6}) (p0 = null) (not (p1 $ {2}))) p0 else (if ((p1 $ "
+      "{3}) != "
       "null) (p1 $ {3}) else (p1 $ {3} := ({4} @ {5} p0)))))",
-      assumed, is_made, is_view, view, factory.owner, factory.name);
+      assumed, is_made, is_view, view, factory.owner, factory.name, is_replaced(field));
 }
 
 bool Kept::may_have_facts(const FieldPlace& field) {

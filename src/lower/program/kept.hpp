@@ -31,6 +31,8 @@ class Kept : Part {
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
   /// nothing true of the field. That of a static field takes no object.
   std::optional<Member> read(const FieldPlace& field);
+  /// Returns the code that follows an assignment to the field of the object in the variable; empty if none is needed.
+  std::string replaced(const FieldPlace& field, const std::string& variable);
   /// There are facts with which `read` returns a method for the instance field.
   [[nodiscard]] static bool may_have_facts(const FieldPlace& field);
   /// Of arrays that fields of the program's own classes are known to hold.
@@ -42,7 +44,6 @@ class Kept : Part {
   [[nodiscard]] const std::set<JavaNames::Member>& self_containing() const {
     return self_containing_;
   }
-  [[nodiscard]] const std::set<JavaNames::Member>& acyclic() const { return acyclic_; }
   /// Returns JavaNames::declared_contents, once nothing more is reached.
   std::map<JavaNames::Member, std::set<std::string>> declared_contents();
   /// What a constructor of the class does first, in Javalite; empty where nothing asks for it.
@@ -57,6 +58,8 @@ class Kept : Part {
   std::string with_lambda(const FieldPlace& field, const LambdaSite& site);
   bool has_view(const FieldPlace& field);
   std::string with_view(const FieldPlace& field);
+  std::string is_replaced(const FieldPlace& field);
+  std::string older();
   std::string condition(const FieldPlace& field);
   std::string held(const std::set<std::string>& made);
   std::string length(const std::set<std::int32_t>& lengths);
@@ -76,7 +79,7 @@ class Kept : Part {
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<JavaNames::Lambda> lambdas_{};
-  std::set<JavaNames::Member> confined_{}, self_containing_{}, acyclic_{};
+  std::set<JavaNames::Member> confined_{}, self_containing_{};
   std::map<JavaNames::Member, std::set<std::string>> content_types_{};
   std::set<std::uint32_t> lengths_{};
   std::set<const classfile::Field*> captured_{};

@@ -125,7 +125,9 @@ Methods::Request Methods::overriding(const MethodPlace& resolved, const MethodPl
 /// A call that resolves to `resolved` runs `selected` on objects of the class.
 void Methods::implement(const Klass& k, const MethodPlace& resolved, const MethodPlace& selected) {
   Request call = overriding(resolved, selected);
-  call.is_refused = selected.owner != &k && excludes_subclasses(selected.owner->name);
+  call.is_refused = classes_.is_opaque(k.name)
+                        ? selected.method->name != "getClass"
+                        : selected.owner != &k && excludes_subclasses(selected.owner->name);
   if (call.is_refused || (call.is_missing && !k.is_abstract()))
     request({&k, selected.method}, call);
   if (!call.is_missing) request(selected, call);

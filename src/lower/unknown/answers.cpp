@@ -66,7 +66,7 @@ bool Answers::is_unknown(const MethodPlace& place) const {
 Purpose Answers::purpose() const {
   if (is_stored_) return Purpose::bug_hunt;
   if (!is_symbolic()) return Purpose::concrete_run;
-  return stubs_.is_on() ? Purpose::verdict : Purpose::exploration;
+  return stubs_.is_for_verdict() ? Purpose::verdict : Purpose::exploration;
 }
 
 /// Returns the model that depends on the purpose or on the JDK, if one applies.
@@ -76,7 +76,7 @@ std::optional<std::string> Answers::special_model(const MethodPlace& place) {
   if (auto text = logger_model(place, purpose())) return text;
   for (const auto& [prefix, applies] :
        {std::pair("likely", purpose() == Purpose::bug_hunt),
-        std::pair("open", is_symbolic() && stubs_.is_on()), std::pair("native", !m.code)})
+        std::pair("open", is_symbolic() && stubs_.is_for_verdict()), std::pair("native", !m.code)})
     if (applies)
       if (const auto text =
               model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor))

@@ -24,6 +24,7 @@ constexpr Usual kUsual[] = {
     {"java/lang/Appendable", "java/lang/StringBuilder"},
     {"java/lang/CharSequence", "java/lang/String", "java/lang/StringBuilder"},
     {kComparable, "java/lang/Integer"},
+    {"java/lang/Iterable", "java/util/ArrayList", "java/util/HashSet"},
     {"java/lang/Number", "java/lang/Integer", "java/lang/Double"},
     {"java/util/AbstractCollection", "java/util/ArrayList"},
     {"java/util/AbstractList", "java/util/ArrayList"},
@@ -107,12 +108,47 @@ bool Implementations::compares_elements() const {
          std::ranges::count(stubs_.asked(), kComparable, &JavaNames::Stub::of) > 0;
 }
 
-bool Implementations::add() {
-  if (is_about_runtime_) return false;
+std::set<std::string> Implementations::input_types() const {
   std::set<std::string> types = stubs_.asked_types();
   types.insert(fields_.own_types().begin(), fields_.own_types().end());
+  return types;
+}
+
+/// Only the tests count that an input of the type can meet, and that some such input fails.
+bool Implementations::fails_all_tests(const std::string& name, const std::string& type) {
+  return std::ranges::none_of(tests_, [&](const auto& test) {
+    const auto& [of, tested] = test;
+    if (tested.empty()) return of == type;
+    return hierarchy_.is_below(type, of) && !hierarchy_.is_below(type, tested) &&
+           hierarchy_.is_below(name, tested);
+  });
+}
+
+/// The user's own choice of classes is complete.
+bool Implementations::needs_other(const std::string& type) {
+  if (type.empty() || !is_open(hierarchy_.find(type)) || stubs_.has_stub(type) ||
+      chosen_.contains(type))
+    return false;
+  std::vector<std::string> known = of(type);
+  for (const std::string& name : classes_.order())
+    if (!classfile::is_of_the_runtime(name) && !classes_.klass(name).is_abstract() &&
+        !classes_.is_opaque(name) && hierarchy_.is_below(name, type))
+      known.push_back(name);
+  return std::ranges::none_of(known,
+                              [&](const std::string& name) { return fails_all_tests(name, type); });
+}
+
+bool Implementations::add_others() {
+  const std::size_t before = classes_.order().size();
+  for (const std::string& type : input_types())
+    if (needs_other(type)) stubs_.make_other(hierarchy_.find(type));
+  return classes_.order().size() > before;
+}
+
+bool Implementations::add() {
+  if (is_about_runtime_) return false;
   bool more = false;
-  for (const std::string& type : types) {
+  for (const std::string& type : input_types()) {
     if (type == kComparable && !chosen_.contains(type) && !compares_elements()) continue;
     const std::vector<std::string> all = of(type);
     if (all.empty() || !used_.emplace(type, all).second) continue;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What an unknown is whose type is an abstract one of the runtime, such as java.util.List: an object of one of the classes that
-// people hand in, or of one that the program itself names. The runtime has many more below such a type, most of them made
-// by its own methods only, in states of which just these methods know what they keep true.
+// The classes that an input may have whose type is an interface or abstract class of the JDK, such as java.util.List: its usual
+// classes, those that the program names, and one opaque class for all others. The JDK has many more, but only its own methods
+// allocate most of them, and only these know their invariants.
 #pragma once
 
 #include <map>
@@ -23,6 +23,12 @@ class Implementations : Part {
   [[nodiscard]] bool is_open(const Klass& k) const;
   /// Reaches what unknowns of the program may be; true: there are more classes than before.
   bool add();
+  /// The program casts a value of type `of` that may be an input to a type, or tests it with `instanceof`. An empty `type` stands
+  /// for a test of its exact class.
+  void note_test(const std::string& of, const std::string& type) { tests_.emplace(of, type); }
+  /// Gives each open type the opaque class, unless a usual class or one of the program fails all tests and can so stand for the
+  /// others. Returns whether there are more classes than before.
+  bool add_others();
   /// Something may be handed in as this one.
   [[nodiscard]] bool is_usual(const std::string& name) const { return usual_.contains(name); }
   /// The types that may be handed in, and what of the runtime they are then.
@@ -33,11 +39,15 @@ class Implementations : Part {
  private:
   [[nodiscard]] std::vector<std::string> of(const std::string& type) const;
   [[nodiscard]] bool compares_elements() const;
+  [[nodiscard]] std::set<std::string> input_types() const;
+  bool fails_all_tests(const std::string& name, const std::string& type);
+  bool needs_other(const std::string& type);
   std::string internal_name(const std::string& written);
 
   Stubs& stubs_;
   std::map<std::string, std::vector<std::string>> chosen_{}, used_{};
   std::set<std::string> usual_{};
+  std::set<std::pair<std::string, std::string>> tests_{};
 };
 
 }  // namespace heapsum::lower

@@ -9,7 +9,8 @@ bool LambdaInputs::add() {
   std::set<std::string> types = stubs_.asked_types();
   types.insert(fields_.types().begin(), fields_.types().end());
   types.erase(std::string(kObject));
-  for (const JavaNames::Stub& stub : stubs_.asked()) types.erase(stub.of);
+  for (const JavaNames::Stub& stub : stubs_.asked())
+    if (!stub.is_opaque) types.erase(stub.of);
   const std::size_t before = classes_.order().size();
   for (const assumptions::Lambda& lambda : facts_.lasting_lambdas()) {
     const LambdaSite site = lambda_site(*lambda.file, *lambda.method, *lambda.instruction);

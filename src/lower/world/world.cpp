@@ -61,7 +61,7 @@ std::optional<Job> World::next() {
         shared.settle() || names_more || tells_more || classes.order().size() > before;
     methods.add_texts();
     if (!more && !methods.has_job() && !implementations.add() && !stubs.add() &&
-        !(makes_stubs_ && entry.has_input() && lambda_inputs.add()))
+        !(entry.has_input() && (lambda_inputs.add() || implementations.add_others())))
       return {};
   }
   const Job job = methods.next_job();
@@ -112,6 +112,7 @@ void World::finish() {
 JavaNames World::java_names() {
   JavaNames names;
   names.decisions = remarks.decisions();
+  names.instructions = remarks.instructions;
   names.stubs = stubs.asked();
   names.unknown = answers.asked();
   names.implementations = implementations.used();
@@ -121,7 +122,6 @@ JavaNames World::java_names() {
   names.lambdas = kept.lambdas();
   names.confined = kept.confined();
   names.self_containing = kept.self_containing();
-  names.acyclic = kept.acyclic();
   names.declared_contents = kept.declared_contents();
   names.are_collections_built = kept.are_collections_built();
   names.lambda_classes = lambda_inputs.classes();
@@ -138,9 +138,7 @@ JavaNames World::java_names() {
     if (fields.has_added(std::string(of), std::string(kIsShared)))
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
-  std::set<std::string> doubts = stubs.doubts();
-  doubts.insert(remarks.doubts.begin(), remarks.doubts.end());
-  if (entry.has_input()) names.assumed.assign(doubts.begin(), doubts.end());
+  if (entry.has_input()) names.assumed.assign(remarks.doubts.begin(), remarks.doubts.end());
   return names;
 }
 

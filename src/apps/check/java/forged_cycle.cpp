@@ -58,21 +58,6 @@ bool breaks_type_arguments(const lower::JavaNames& names, const java::Heap& heap
   return false;
 }
 
-/// No order of constructor calls can close such a cycle.
-bool has_final_cycle(const lower::JavaNames& names, const java::Heap& heap) {
-  std::set<const java::Object*> unbuilt;
-  for (const java::Object& object : heap.objects) unbuilt.insert(&object);
-  const auto can_be_built = [&](const java::Object* object) {
-    return std::ranges::none_of(object->fields, [&](const java::Field& field) {
-      return unbuilt.contains(heap.find(field.value)) &&
-             names.acyclic.contains({field.member.owner, field.member.name});
-    });
-  };
-  while (!unbuilt.empty())
-    if (std::erase_if(unbuilt, can_be_built) == 0) return true;
-  return false;
-}
-
 bool has_forged_nesting(const java::JavaView& view, const java::Scenario& scenario) {
   const java::Heap& heap = scenario.input;
   Values nested_by_program, confined, shared;
@@ -111,11 +96,10 @@ bool has_forged_nesting(const java::JavaView& view, const java::Scenario& scenar
 bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
                       const semantics::InputHeap& input) {
   const bool is_own_recursion = recurses_in_users_code(view, cut);
-  if (is_own_recursion && view.names().declared_contents.empty() && view.names().acyclic.empty())
-    return false;
+  if (is_own_recursion && view.names().declared_contents.empty()) return false;
   const java::Scenario scenario = java::scenario_of(view, input);
   const java::Heap& heap = scenario.input;
-  return breaks_type_arguments(view.names(), heap) || has_final_cycle(view.names(), heap) ||
+  return breaks_type_arguments(view.names(), heap) ||
          (!is_own_recursion && has_forged_nesting(view, scenario));
 }
 

@@ -11,8 +11,7 @@ namespace heapsum::check {
 
 /// `cut` was cut in a recursion, and `input` takes its path. Returns true if only a library recurses, and the input has a collection
 /// that contains itself although the program never puts it there, or shares one that the program never hands out. It also returns
-/// true, for any recursion, if the contents of a collection contradict the type arguments of its field, or final fields form a cycle
-/// that no constructor can close.
+/// true, for any recursion, if the contents of a collection contradict the type arguments of its field.
 bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
                       const semantics::InputHeap& input);
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package java.lang;
 
-/** The models are English. For equiv, these methods mark the calls whose result another default locale could change. */
+/**
+ * The models are English. For equiv, these methods mark the calls whose result another default locale could change.
+ * They also give such a call another subject if the input says so, which shows where its result goes.
+ */
 final class HeapsumLocale {
   private static final int LOWER = -1, UPPER = -2, PATTERN = -3;
   private static int conversions$;
@@ -11,23 +14,23 @@ final class HeapsumLocale {
   /** Both versions must call this with the same set of arguments. */
   static void use(int kind, String subject) {}
 
-  static String lower(String s) {
-    if (s != null) use(LOWER, s);
-    return s;
+  private static native boolean isEnglish();
+
+  private static String marked(int kind, String s) {
+    if (s == null) return null;
+    use(kind, s);
+    return isEnglish() ? s : "?";
   }
 
-  static String upper(String s) {
-    if (s != null) use(UPPER, s);
-    return s;
-  }
+  static String lower(String s) { return marked(LOWER, s); }
 
-  static String pattern(String s) {
-    if (s != null) use(PATTERN, s);
-    return s;
-  }
+  static String upper(String s) { return marked(UPPER, s); }
+
+  static String pattern(String s) { return marked(PATTERN, s); }
 
   /** The arguments of a conversion are not known here, so its serial number identifies it. */
   static String format(String s) {
+    int before = conversions$;
     for (int i = 0, start = -1; s != null && i < s.length(); i++) {
       char c = s.charAt(i);
       if (start < 0) {
@@ -37,6 +40,6 @@ final class HeapsumLocale {
         start = -1;
       }
     }
-    return s;
+    return conversions$ == before || isEnglish() ? s : "?";
   }
 }
