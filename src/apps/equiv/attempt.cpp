@@ -257,6 +257,11 @@ class Exploration {
     all.cuts.insert(after.cuts.begin(), after.cuts.end());
     found_.left_out_by = task::left_out_by(all);
     doubts_.merge(left.others);
+    if (context_.settings.accepted.arrays && places_.java() != nullptr &&
+        std::ranges::any_of(all.cuts, [&](const auto& cut) {
+          return places_.java()->is_capacity(cut.first.where);
+        }))
+      doubts_.insert(java::kCapacityIsNoInput);
     for (const Initialiser& one : programs_.forced())
       if (!is_self_contained(pair_, one))
         doubts_.insert(

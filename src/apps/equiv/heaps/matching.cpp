@@ -347,7 +347,7 @@ class Matching {
     std::map<Location, Earlier> seen;
     for (std::size_t n = 1; n < nodes_.size(); ++n) {
       const Partners& node = nodes_[n];
-      if (!is_new(node.*side)) continue;
+      if (!is_new(node.*side) || schema_[before_.object(node.before).of].is_value_based) continue;
       Earlier& earlier = seen[node.*side];
       const Formula twice = terms_.both(earlier.reach, reach[n]);
       earlier.reach = terms_.either(earlier.reach, reach[n]);

@@ -16,6 +16,17 @@ namespace {
 using syntax::ClassId;
 using syntax::FieldSlot;
 
+struct ValueBased {
+  std::string_view of;
+  std::ptrdiff_t fields;  // a program has only those that it uses
+};
+constexpr ValueBased kValueBased[] = {
+    {"java/time/Duration", 2},      {"java/time/Instant", 2},        {"java/time/LocalDate", 3},
+    {"java/time/LocalDateTime", 2}, {"java/time/LocalTime", 4},      {"java/time/MonthDay", 2},
+    {"java/time/Period", 3},        {"java/time/Year", 1},           {"java/time/YearMonth", 2},
+    {"java/util/Optional", 1},      {"java/util/OptionalDouble", 2}, {"java/util/OptionalInt", 2},
+    {"java/util/OptionalLong", 2}};
+
 Shape shape_for(const java::Layout& layout) {
   using enum java::Layout::Kind;
   switch (layout.kind) {
@@ -51,6 +62,14 @@ const ClassSchema& Schema::operator[](ClassId of) {
     if (!syntax::has_slot(program(), of, FieldSlot(f))) continue;
     auto field = java_ != nullptr ? of_java(of, FieldSlot(f)) : of_javalite(of, FieldSlot(f));
     if (field) schema.fields.push_back(*std::move(field));
+  }
+  if (java_ != nullptr) {
+    const auto* row = std::ranges::find(kValueBased, java_->internal_name(of), &ValueBased::of);
+    schema.is_value_based =
+        row != std::end(kValueBased) &&
+        std::ranges::count_if(schema.fields, [&](const ComparedField& f) {
+          return java_->field(of, f.slot).role == report::JavaField::Role::declared;
+        }) == row->fields;
   }
   return schema;
 }

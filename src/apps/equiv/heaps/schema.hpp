@@ -44,6 +44,8 @@ struct ClassSchema {
   std::vector<ComparedField> fields{};   // none for an array
   std::string doubt{};                   // why new objects of the class cannot be compared
   bool is_lambda = false;
+  bool is_value_based =
+      false;  // the JDK gives the identity of its objects no meaning, and `fields` has all their state
   const JavaPair::Lambda* lambda = nullptr;  // of the program
 
   [[nodiscard]] bool is_list() const { return layout != nullptr && layout->is_plain_list(); }

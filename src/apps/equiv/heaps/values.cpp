@@ -28,7 +28,7 @@ Formula Equality::same_argument(const Held& a, const Held& b) {
 
 bool Equality::may_be_value(const HeapView& heap, Location l) {
   return l.is_object() && std::ranges::any_of(heap.classes(l), [&](const auto& c) {
-           return is_value(schema_[c.value].shape);
+           return is_value(schema_[c.value].shape) || schema_[c.value].is_value_based;
          });
 }
 
@@ -52,10 +52,23 @@ Formula Equality::same_value(Location a, Location b) {
   for (const auto& [when, of] : before_.classes(a))
     for (const auto& [other_when, other] : after_.classes(b)) {
       const Shape shape = schema_[of].shape;
+      if (of == other && schema_[of].is_value_based)
+        all = terms_.either(all, terms_.both(terms_.both(when, other_when), same_fields(a, b, of)));
       if (!is_value(shape) || shape != schema_[other].shape) continue;
       if (shape == Shape::constant ? schema_.enum_of(of) == schema_.enum_of(other) : of == other)
         all = terms_.either(all, terms_.both(terms_.both(when, other_when), same_value(a, b, of)));
     }
+  return all;
+}
+
+/// An Optional of the input may contain itself.
+Formula Equality::same_fields(Location a, Location b, ClassId of) {
+  if (!comparing_.emplace(a, b).second) return guard::no();
+  Formula all = guard::yes();
+  for (const ComparedField& f : schema_[of].fields)
+    if (!syntax::field(schema_.program(), of, f.slot).is_ghost && !f.is_hash)
+      all = terms_.both(all, same(before_.at(a, f.slot), after_.at(b, f.slot)));
+  comparing_.erase({a, b});
   return all;
 }
 

@@ -86,11 +86,7 @@ std::set<Pc> changed_instructions(const classfile::ClassFile& file, const classf
     if (goes_on(i)) changed.insert(std::next(&i)->pc);
     follows_change = next.empty() && goes_on(i);
   }
-  std::vector<Pc> exempt = impossible_cases(file, code);
-  // The handler of a `finally` repeats code that the method has without an exception too.
-  for (const classfile::ExceptionHandler& h : code.handlers)
-    if (!h.catch_type) exempt.push_back(h.handler_pc);
-  for (const Pc first : exempt)
+  for (const Pc first : impossible_cases(file, code))
     for (std::size_t n = code.index_of(first); n < all.size(); ++n) {
       changed.erase(all[n].pc);
       if (classfile::ends_a_path(all[n].opcode) && targets(all[n]).empty()) break;
