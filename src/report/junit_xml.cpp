@@ -32,6 +32,7 @@ JUnitCase junit_case(const CheckFindings& f, const Property& p) {
     case Standing::not_reached: return {name, JUnitCase::Status::skipped, "", "not reached"};
     case Standing::fail: break;
   }
+  if (p.is_excused) return {name, JUnitCase::Status::skipped, "", "it fails, and is excused"};
   const Defect* d = defect_of(f, p);
   return {name, JUnitCase::Status::failure, rule_id(p.kind), d == nullptr ? kind : d->call,
           d == nullptr ? kind : defect_text(f, *d)};
@@ -51,7 +52,7 @@ void write_junit_xml(const CheckFindings& f, std::ostream& out) {
   JUnitSuite suite{JUnitSuite::Of::properties, "heapsum check " + f.file, f.file, f.seconds};
   for (const Property& p : f.properties) suite.cases.push_back(junit_case(f, p));
   for (const MethodCheck& m : f.methods) {
-    if (m.verdict == Verdict::inconclusive) suite.cases.push_back(junit_case(f, m));
+    if (m.gate() == Verdict::inconclusive) suite.cases.push_back(junit_case(f, m));
     for (const std::string& reason : m.reasons)
       suite.output += fmt::format("{}: {}\n", m.entry, reason);
   }

@@ -28,7 +28,7 @@ class Log {
     for (const auto& [text, rule] : kinds_) log.rules.push_back({rule, text});
     for (const MethodCheck& m : f_.methods)
       for (const std::string& reason : m.reasons)
-        log.notes.push_back({m.entry, reason, m.verdict == Verdict::inconclusive});
+        log.notes.push_back({m.entry, reason, m.gate() == Verdict::inconclusive});
     return log;
   }
 

@@ -38,6 +38,11 @@ struct Cause {
     std::string method;  // as lowering or a JVM names it
     std::uint32_t line = 0;
     bool is_users = false;
+    std::optional<std::uint32_t> instruction{};  // its offset in the bytecode, if a path tells it
+  };
+  /// The `throw` by which a handler passed the failure on. Earlier releases took it for the defect.
+  struct Rethrow {
+    std::string title, text;
   };
 
   std::vector<Frame> stack{};                 // the innermost first, without generated methods
@@ -46,6 +51,7 @@ struct Cause {
   std::vector<std::size_t> null_arguments{};  // the path needs these parameters to be null
   bool is_plain = false;  // the input has no object of the program and no static state
   std::string law{};      // the name of the law that is broken; then the stack has just its method
+  std::optional<Rethrow> rethrow{};
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
@@ -92,6 +98,7 @@ struct Property {
   OutcomeKind kind = OutcomeKind::assertion_failure;
   PlaceInSource where;
   Standing standing = Standing::not_reached;
+  bool is_excused = false;  // it fails, but not the check
 };
 
 /// What induction on loops and calls shows where bounds leave something out.
@@ -130,7 +137,9 @@ struct MethodCheck {
   std::optional<Induction> induction{};  // none: nobody asked it
   std::uint64_t complete = 0, cut = 0, excluded = 0;
   std::vector<UnreachedLines> unreached{};
+  std::optional<Verdict> apart_from_excused{};  // only if a defect is excused
 
+  [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.
   [[nodiscard]] bool lists_unreached() const {
     return !unreached.empty() && verdict != Verdict::violation && verdict != Verdict::inconclusive;
@@ -165,6 +174,12 @@ struct CheckFindings {
   double seconds = 0;
   std::uint64_t work = 0;   // of the explorations of all methods; no report shows it
   bool is_stopped = false;  // a limit on time, work or memory ended the exploration of a method
+  /// The defects that a baseline or --fail-on excuses. They count for the verdict, but not for the exit code.
+  std::size_t excused = 0;
+  std::optional<Verdict> apart_from_excused{};
+
+  /// Returns the verdict that chooses the exit code.
+  [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
 };
 
 const char* word(Verdict verdict);

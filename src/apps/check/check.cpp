@@ -47,12 +47,12 @@ report::Standing worse(report::Standing a, report::Standing b) {
   return Standing::not_reached;
 }
 
+auto weight(const report::Defect& d) {
+  return std::pair(!d.is_warning, d.label == report::Label::bug);
+}
+
 /// What several methods found at one place is one finding.
-CheckFindings together(std::vector<CheckedMethod> checked,
-                       const std::vector<programs::LeftOut>& left_out,
-                       std::vector<report::Defect> excused) {
-  for (const programs::LeftOut& part : left_out)
-    checked.push_back(open_obligation(part.entry, part.why));
+CheckFindings together(std::vector<CheckedMethod> checked) {
   CheckFindings f;
   f.methods = methods_of(checked);
   f.verdict = verdict_of(checked);
@@ -65,18 +65,53 @@ CheckFindings together(std::vector<CheckedMethod> checked,
     }
     for (report::Defect& d : one.defects) {
       const auto [at, added] = defects.try_emplace(key(d), d);
-      if (!added && d.label == report::Label::bug && at->second.label != d.label)
-        at->second = std::move(d);
+      if (!added && weight(d) > weight(at->second)) at->second = std::move(d);
     }
     for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
     f.work += one.work;
     f.is_stopped |= one.is_cut_short;
   }
-  for (report::Defect& d : excused) defects.try_emplace(key(d), std::move(d));
-  for (auto& [at, p] : properties) f.properties.push_back(std::move(p));
+  for (auto& [at, p] : properties) {
+    p.is_excused = defects.contains(at) && defects.at(at).is_warning;
+    f.properties.push_back(std::move(p));
+  }
   for (auto& [at, d] : unconfirmed)
     if (!defects.contains(at)) f.unconfirmed.push_back(std::move(d));
   for (auto& [at, d] : defects) f.defects.push_back(std::move(d));
+  return f;
+}
+
+/// Adds the obligations that no exploration of a method has: those of subclasses, and the parts that were not read.
+std::vector<CheckedMethod> all_obligations(std::vector<CheckedMethod> checked,
+                                           const programs::Targets& outlines,
+                                           const std::vector<programs::LeftOut>& left_out) {
+  include_subclasses(outlines, checked);
+  for (const programs::LeftOut& part : left_out)
+    checked.push_back(open_obligation(part.entry, part.why));
+  return checked;
+}
+
+/// The verdicts count every defect. The same rules without the excused defects give the exit code.
+CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& settings,
+                        const programs::Targets& outlines,
+                        const std::vector<programs::LeftOut>& left_out) {
+  mark_excused(settings, checked);
+  const auto has_excused = [](const CheckedMethod& m) {
+    return std::ranges::any_of(m.defects, &report::Defect::is_warning);
+  };
+  if (std::ranges::none_of(checked, has_excused))
+    return together(all_obligations(std::move(checked), outlines, left_out));
+  const auto rest = all_obligations(without_excused(checked), outlines, left_out);
+  CheckFindings f = together(all_obligations(std::move(checked), outlines, left_out));
+  f.excused =
+      static_cast<std::size_t>(std::ranges::count_if(f.defects, &report::Defect::is_warning));
+  f.apart_from_excused = verdict_of(rest);
+  for (std::size_t n = 0; n < rest.size(); ++n) {
+    report::MethodCheck& row = f.methods[n];
+    row.apart_from_excused = verdict_of(rest[n]);
+    for (const std::string& reason : rest[n].method.reasons)
+      if (std::ranges::count(row.reasons, reason) == 0) row.reasons.push_back(reason);
+  }
   return f;
 }
 
@@ -154,7 +189,7 @@ void finish(CheckFindings& f, const programs::TargetList& targets, const Setting
   for (const programs::LeftOut& method : targets.left_out)
     if (targets.java) reopen_lines_of(method, targets.java->classes(), f.properties);
   for (report::MethodCheck& m : f.methods)
-    if (!settings.ignored.empty() && m.verdict <= Verdict::within_bounds)
+    if (!settings.ignored.empty() && m.gate() <= Verdict::within_bounds)
       m.reasons.emplace_back("not checked: the kinds of defect that --property leaves out");
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
@@ -226,9 +261,7 @@ report::CheckFindings judged(const programs::Targets& targets, const Settings& s
     tell_what_makes(targets, settings, begin - targets.took, java.get(), found);
   });
   add_reached(supply, settings, checked);
-  std::vector<report::Defect> excused = take_excused(settings, checked);
-  include_subclasses(targets, checked);
-  CheckFindings f = together(std::move(checked), targets.left_out, std::move(excused));
+  CheckFindings f = concluded(std::move(checked), settings, targets, targets.left_out);
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(targets, nullptr, f.methods);
   f.sources = source_files(targets, f);
@@ -249,9 +282,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
   if (targets.java) finish_classes(supply, settings, start, java.get(), checked);
-  std::vector<report::Defect> excused = take_excused(settings, checked);
-  include_subclasses(supply.outlines(), checked);
-  CheckFindings f = together(std::move(checked), targets.left_out, std::move(excused));
+  CheckFindings f = concluded(std::move(checked), settings, supply.outlines(), targets.left_out);
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
   f.sources =

@@ -66,7 +66,9 @@ class Confirmer {
         java_(java) {}
 
   /// The first of the paths that is confirmed, else the first whose collections can be built.
-  void confirm(const Site& site, const std::vector<Config>& paths) {
+  void confirm(const Ledger::Origin& origin, const std::vector<Config>& paths) {
+    const Site& site = origin.site;
+    is_rethrown_ = origin.first.has_value();
     std::optional<report::Defect> first;
     has_hung_ = false;
     for (const Config& path : paths) {
@@ -74,7 +76,7 @@ class Confirmer {
       has_moved_keys_ = false;
       report::Defect d = defect(site, path);
       if (d.unconfirmed.empty()) {
-        all_.failing.emplace(site, d.where);
+        (is_rethrown_ ? all_.rethrown : all_.failing).emplace(origin.first.value_or(site), d.where);
         all_.confirmed.push_back(std::move(d));
         return;
       }
@@ -172,6 +174,24 @@ class Confirmer {
     d.scenario.outcome = {
         java::Outcome::Kind::throws,
         jvm::thrown_by(path.outcome().kind, program_, view->names(), path.outcome().of)};
+    if (const auto raised = is_rethrown_ ? first_raised(program_, input, path) : std::nullopt)
+      move_to(*raised, d);
+  }
+
+  /// What a handler throws again is a defect of the expression that threw it first.
+  void move_to(const Raised& raised, report::Defect& d) const {
+    d.cause->rethrow = {title(d), d.where.stable_text()};
+    d.kind = raised.kind;
+    if (d.kind != OutcomeKind::exception) d.exception.clear();
+    const auto& stack = raised.stack;
+    const auto own = std::ranges::find_if(
+        stack, [&](const auto& a) { return explored_.places.java()->is_users(a.at); });
+    if (own == stack.end()) return;
+    d.where = explored_.place_of(own->at);
+    const auto in_source = std::ranges::find_if(
+        stack.begin(), own, [&](const auto& a) { return explored_.place_of(a.at).line != 0; });
+    d.thrown_at.reset();
+    if (in_source != own) d.thrown_at = explored_.place_of(in_source->at);
   }
 
   /// A hunt shows neither conditions nor decisions.
@@ -388,6 +408,7 @@ class Confirmer {
   task::Desk& desk_;
   const Java& java_;
   Defects all_{};
+  bool is_rethrown_ = false;                        // the paths that are being confirmed
   bool has_hung_ = false, has_moved_keys_ = false;  // the last replay in Java
 };
 
@@ -399,8 +420,7 @@ report::PlaceInSource Explored::place_of(syntax::ExprId at) const {
 
 Defects defects_of(const Explored& explored, const Java& java, Recursions recursions) {
   Confirmer confirmer(explored, java);
-  for (const auto& [origin, paths] : explored.ledger.failures())
-    confirmer.confirm(origin.first, paths);
+  for (const auto& [origin, paths] : explored.ledger.failures()) confirmer.confirm(origin, paths);
   const bool is_driver = java.hunt != nullptr && java.hunt->is_driver;
   if (java.machine != nullptr && recursions == Recursions::tried && (is_driver || !java.hunt))
     confirmer.overflow(explored.ledger);

@@ -15,7 +15,8 @@ namespace heapsum::check {
 
 struct Defects {
   std::vector<report::Defect> confirmed{}, unconfirmed{};
-  Failing failing{};                  // of the confirmed ones, and where they are shown
+  Failing failing{};   // of the confirmed ones, and where they are shown
+  Failing rethrown{};  // the same for those that a handler throws again, by their first throw
   std::set<Site> overflows{};         // of these; the stack may be full at any call
   std::vector<std::string> doubts{};  // about what failed only on inputs that no calls make
   std::set<syntax::ExprId>

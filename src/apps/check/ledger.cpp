@@ -5,6 +5,7 @@
 
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/task/clauses.hpp>
 
 #include "java/forged_cycle.hpp"
 #include "labels/cause.hpp"
@@ -12,6 +13,25 @@
 namespace heapsum::check {
 
 using semantics::OutcomeKind;
+
+namespace {
+
+/// Returns each expression at which the path has thrown, after the user's last expression before it.
+std::vector<syntax::ExprId> throws_of(const java::JavaView& view,
+                                      const std::vector<semantics::Event>& events) {
+  std::vector<syntax::ExprId> all;
+  syntax::ExprId own{};
+  for (const semantics::Event& e : events) {
+    if (!semantics::is_decision(e)) continue;
+    const syntax::Node& node = view.program()[e.where].node;
+    if (view.is_users(e.where)) own = e.where;
+    if (std::holds_alternative<syntax::Throw>(node) || is_run_time_error(node, e))
+      all.insert(all.end(), {own, e.where});
+  }
+  return all;
+}
+
+}  // namespace
 
 void Ledger::look_at(const semantics::History& history) {
   const std::size_t seen = history.shared_with(last_looked_at_);
@@ -24,11 +44,44 @@ void Ledger::look_at(const semantics::History& history) {
   }
 }
 
+/// The code of a contract throws again what the contract does not allow, and that is its own failure.
+bool Ledger::may_throw_again(syntax::ExprId at) {
+  return throws_variable(program_, at) &&
+         task::as_written(target_, places_[at]).text == places_[at].text;
+}
+
+std::optional<Ledger::Origin> Ledger::by_concrete_run(const Site& site,
+                                                      const semantics::Config& failed) {
+  const bool is_again = may_throw_again(site.where);
+  const auto input = desk_.any_input_of(failed);
+  const auto raised = input ? first_raised(program_, *input, failed) : std::nullopt;
+  has_lost_origin_ |= is_again && !raised;
+  if (!raised) return {};
+  Origin origin{site};
+  if (is_again && raised->stack.front().at != site.where)
+    origin.first = Site{raised->kind, raised->stack.front().at};
+  for (const explore::Active& call : raised->stack)
+    if (places_.java()->is_users(call.at) && (calls_ == Calls::all || origin.calls.empty()))
+      origin.calls.insert(call.at);
+  return origin;
+}
+
 /// Finding the call takes a concrete run, so it is done for a few of the paths that end alike.
 std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantics::Config& failed) {
-  if (places_.java() == nullptr || places_.java()->is_users(site.where))
-    return Origin(site, std::nullopt);
+  if (places_.java() == nullptr) return Origin{site};
+  const bool is_again = may_throw_again(site.where), is_own = places_.java()->is_users(site.where);
+  if (is_own && !is_again && calls_ != Calls::all) return Origin{site};
   const std::vector<semantics::Event> events = failed.history.events();
+  // Merged flows may have thrown at different expressions.
+  has_lost_origin_ |= is_again && std::ranges::count(events, semantics::Event::Kind::join,
+                                                     &semantics::Event::kind) > 0;
+  if (is_again && calls_ != Calls::all &&
+      ++rethrown_alike_[{site, throws_of(*places_.java(), events), needs_null(failed)}] >
+          2 * kPathsKept)
+    return {};
+  if (is_again || calls_ == Calls::all)
+    if (auto origin = by_concrete_run(site, failed)) return origin;
+  if (is_own) return Origin{site};
   const auto own = std::find_if(events.rbegin(), events.rend(), [&](const semantics::Event& e) {
     return semantics::is_decision(e) && places_.java()->is_users(e.where);
   });
@@ -37,7 +90,9 @@ std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantic
   if (++alike_[{site, last, after, needs_null(failed)}] > 2 * kPathsKept) return {};
   const auto call =
       report::library_call(places_.source(), failed, [&] { return desk_.any_input_of(failed); });
-  return Origin(site, call ? call : last);
+  Origin origin{site};
+  if (call || last) origin.calls = {call ? *call : *last};
+  return origin;
 }
 
 bool Ledger::needs_null(const semantics::Config& failed) const {
@@ -80,7 +135,7 @@ void Ledger::see(const semantics::Config& ended) {
   const Site site{outcome.kind, outcome.where};
   looked_at_.insert(site);
   // Failures in other orders must leave room for one that a JVM shows.
-  const auto is_here = [&](const auto& kept) { return kept.first.first == site; };
+  const auto is_here = [&](const auto& kept) { return kept.first.site == site; };
   if (java::has_other_order(program_, ended) && std::ranges::any_of(failures_, is_here)) return;
   const std::optional<Origin> origin = origin_of(site, ended);
   if (origin) keep(failures_[*origin], ended);

@@ -25,12 +25,26 @@ class Ledger {
   /// confirm than that of another. Of Java, as many again are kept that need a null argument, after the others.
   static constexpr std::size_t kPathsKept = 3;
 
-  /// A site, and for one inside a library the user's call that led there.
-  using Origin = std::pair<Site, std::optional<syntax::ExprId>>;
+  /// Paths with one origin have one defect.
+  struct Origin {
+    Site site;                    // where the path ends
+    std::optional<Site> first{};  // where the exception was first thrown, if that is another
+    std::set<syntax::ExprId>
+        calls{};  // of the user's, which led there: the one into a library, or all
+    auto operator<=>(const Origin&) const = default;
+  };
+  /// The label of a failure depends on all calls that lead to it.
+  enum class Calls : std::uint8_t { into_libraries, all };
 
   /// `java` is null for Javalite.
-  Ledger(task::Desk& desk, const report::DescribedPlaces& places)
-      : program_(places.program()), desk_(desk), places_(places), assertions_(program_) {}
+  Ledger(task::Desk& desk, report::DescribedPlaces& places, const programs::Target& target,
+         Calls calls)
+      : program_(places.program()),
+        target_(target),
+        desk_(desk),
+        places_(places),
+        calls_(calls),
+        assertions_(program_) {}
 
   void see(const semantics::Config& ended);
   /// What a state that is about to be joined has done.
@@ -58,22 +72,31 @@ class Ledger {
   /// No input satisfies what is assumed: paths were seen, and all are excluded.
   [[nodiscard]] bool is_vacuous() const { return paths_ > 0 && paths_ == excluded_; }
   [[nodiscard]] std::uint64_t paths() const { return paths_; }
+  /// A path ends where an exception is thrown again, and its first throw is not known.
+  [[nodiscard]] bool has_lost_origin() const { return has_lost_origin_; }
 
  private:
   /// Returns nothing if enough paths like this one were seen.
   std::optional<Origin> origin_of(const Site& site, const semantics::Config& failed);
+  std::optional<Origin> by_concrete_run(const Site& site, const semantics::Config& failed);
+  bool may_throw_again(syntax::ExprId at);
 
   [[nodiscard]] bool needs_null(const semantics::Config& failed) const;
   [[nodiscard]] bool seems_forged(const semantics::Config& cut) const;
   void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
 
   const syntax::Program& program_;
+  const programs::Target& target_;
   task::Desk& desk_;
-  const report::DescribedPlaces& places_;
+  report::DescribedPlaces& places_;
+  const Calls calls_;
   Assertions assertions_;
   TakenBranches taken_{program_};
   /// Counts paths by their site, their last event in the user's code, the number of events after that, and a null argument.
   std::map<std::tuple<Site, std::optional<syntax::ExprId>, std::size_t, bool>, std::size_t> alike_;
+  /// The same for paths that throw again, by what they have thrown on their way.
+  std::map<std::tuple<Site, std::vector<syntax::ExprId>, bool>, std::size_t> rethrown_alike_;
+  bool has_lost_origin_ = false;
   std::set<Site> looked_at_;
   semantics::History last_looked_at_;  // the next path mostly shares its beginning
   std::map<Origin, std::vector<semantics::Config>> failures_;

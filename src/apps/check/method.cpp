@@ -16,6 +16,7 @@
 #include "defects.hpp"
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
+#include "labels/cause.hpp"
 #include "ledger.hpp"
 
 namespace heapsum::check {
@@ -40,7 +41,8 @@ class MethodRun {
         reporter_(reporter),
         desk_(task),
         places_(std::in_place, program_, task.target.java, libraries()),
-        ledger_(desk_, *places_) {}
+        ledger_(desk_, *places_, task.target,
+                beyond.excuses_by_label ? Ledger::Calls::all : Ledger::Calls::into_libraries) {}
 
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
@@ -144,6 +146,25 @@ class MethodRun {
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
     is_accepted_ = java_.hunt == nullptr && !m.vacuous &&
                    task::are_all_reasons(beyond_.accepted, task_, result);
+    if (is_accepted_ && places_->java() != nullptr) refuse_cuts_of_libraries(result);
+  }
+
+  /// An accepted bound is about the user's inputs and loops. A library may reach it on an input that is within all bounds.
+  void refuse_cuts_of_libraries(const explore::Result& result) {
+    const java::JavaView& view = *places_->java();
+    report::MethodCheck& m = checked_.method;
+    std::string_view reason;
+    for (const auto& [cut, paths] : result.cuts)
+      if (view.is_capacity(cut.where))
+        reason = java::kCapacityIsNoInput;
+      else if (reason.empty() && cut.bound == semantics::Bound::iterations &&
+               !view.is_users(cut.where) && (m.complete == 0 || !m.unreached.empty()))
+        reason =
+            "--accept does not cover a loop of a library while code that may lie behind it is "
+            "unreached";
+    if (reason.empty()) return;
+    is_accepted_ = false;
+    m.reasons.emplace_back(reason);
   }
 
   void confirm() {
@@ -154,6 +175,7 @@ class MethodRun {
     checked_.defects = std::move(found.confirmed);
     checked_.unconfirmed = std::move(found.unconfirmed);
     confirmed_ = std::move(found.failing);
+    rethrown_ = std::move(found.rethrown);
     checked_.unsupported.merge(found.deferred);
     overflows_ = std::move(found.overflows);
     is_accepted_ &= found.doubts.empty();
@@ -201,11 +223,13 @@ class MethodRun {
     const bool all_shown = checked_.unconfirmed.empty();
     const bool whole = m.reasons.empty() && all_shown;
     const bool accepted = is_accepted_ && all_shown;
-    for (const auto& [site, where] : confirmed_)
-      checked_.properties.push_back({site.kind, where, Standing::fail});
+    for (const Failing* failing : {&confirmed_, &rethrown_})
+      for (const auto& [site, where] : *failing)
+        checked_.properties.push_back({site.kind, where, Standing::fail});
     const bool is_hidden = hides_origin(whole || accepted);
     for (const Site& site : sites(program_))
-      if (!confirmed_.contains(site) && is_listed(site))
+      if (!confirmed_.contains(site) && !rethrown_.contains(site) && !passes_on(site) &&
+          is_listed(site))
         checked_.properties.push_back(
             {site.kind, explored_.place_of(site.where),
              is_hidden ? Standing::open : standing(site, whole || accepted)});
@@ -221,18 +245,19 @@ class MethodRun {
   /// so it says nothing of the other sites while such a throw is open.
   bool hides_origin(bool is_settled) const {
     if (!program_.is_from_class_files()) return false;
-    const auto throws_again = [&](const Site& site) {
-      const auto* thrown = std::get_if<syntax::Throw>(&program_[site.where].node);
-      return thrown != nullptr &&
-             std::holds_alternative<syntax::Variable>(program_[thrown->value].node);
-    };
     const auto is_open = [&](const Site& site) {
-      return site.kind == OutcomeKind::exception && throws_again(site) && !shown_.shows(site);
+      return site.kind == OutcomeKind::exception && throws_variable(program_, site.where) &&
+             !shown_.shows(site);
     };
-    return std::ranges::any_of(
-               ledger_.failures(),
-               [&](const auto& failure) { return throws_again(failure.first.first); }) ||
+    return ledger_.has_lost_origin() ||
            (!is_settled && std::ranges::any_of(sites(program_), is_open));
+  }
+
+  /// Paths end at the site with what other sites threw, so it neither passes nor fails by itself.
+  bool passes_on(const Site& site) const {
+    return std::ranges::any_of(ledger_.failures(), [&](const auto& failure) {
+      return failure.first.first && failure.first.site == site;
+    });
   }
 
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
@@ -267,6 +292,7 @@ class MethodRun {
   Ledger ledger_;
   const Explored explored_{task_, desk_, *places_, ledger_};
   Failing confirmed_{};  // and where they are shown
+  Failing rethrown_{};   // a proof takes these for caught
   std::set<Site> overflows_{};
   CheckedMethod checked_{};
   bool is_accepted_ = false;          // what is left out, by who accepts it

@@ -71,6 +71,7 @@ struct Beyond {
       false;  // there is little time: --unwind counts rounds and calls that consult no input too
   std::set<semantics::OutcomeKind> ignored{};  // kinds of defect that nobody asks about
   std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
+  bool excuses_by_label = false;               // so each chain of calls to a failure needs its own
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,

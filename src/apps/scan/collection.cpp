@@ -180,11 +180,16 @@ void Collection::join_duplicates() {
 }
 
 /// A fingerprint has neither lines nor the entry, which depends on the order of the search. One that no finding has any more
-/// serves a finding that has got another label, or its expression.
+/// serves a finding that has got another label or its expression, or that was reported where a handler threw it again.
 void Collection::mark_known(const std::vector<Defect*>& defects,
                             const std::set<std::string>& baseline) const {
   const auto fingerprint = [&](const Defect& d, Label label, const std::string& text, int number) {
     return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), method_key(d), text, number));
+  };
+  const auto former_fingerprint = [&](const Defect& d, Label label, const std::string& text,
+                                      int number) {
+    const std::string key = d.cause->rethrow->title + method_key(d).substr(title(d).size());
+    return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), key, text, number));
   };
   std::set<std::string> unused = baseline;
   std::map<std::string, int> seen;
@@ -199,8 +204,12 @@ void Collection::mark_known(const std::vector<Defect*>& defects,
     for (const Label label : {Label::bug, Label::broken_law, Label::rejected_argument,
                               Label::unreached_state, Label::null_argument})
       for (int n = 0; n < kMostAlike && !d->is_known && !unused.empty(); ++n)
-        d->is_known = unused.erase(fingerprint(*d, label, d->where.stable_text(), n)) > 0 ||
-                      unused.erase(fingerprint(*d, label, "", n)) > 0;
+        d->is_known =
+            unused.erase(fingerprint(*d, label, d->where.stable_text(), n)) > 0 ||
+            unused.erase(fingerprint(*d, label, "", n)) > 0 ||
+            (d->cause && d->cause->rethrow &&
+             (unused.erase(former_fingerprint(*d, label, d->cause->rethrow->text, n)) > 0 ||
+              unused.erase(former_fingerprint(*d, label, "", n)) > 0));
 }
 
 void Collection::move_into(report::ScanFindings& found, const std::set<std::string>& baseline) && {

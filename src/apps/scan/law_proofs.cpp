@@ -274,8 +274,9 @@ class LawCheck {
       report::Defect& d = all_.defects[at];
       report::MethodCheck& row = all_.methods[n];
       d.is_warning = is_excused(d);
-      row.verdict = d.is_warning ? Verdict::inconclusive : Verdict::violation;
-      if (d.is_known) row.verdict = Verdict::safe;
+      row.verdict = Verdict::violation;
+      if (d.is_warning) row.apart_from_excused = d.is_known ? Verdict::safe : Verdict::inconclusive;
+      all_.properties[n].is_excused = d.is_warning;
       if (d.is_warning)
         row.reasons.emplace_back(d.is_known ? "not counted: defects in the baseline"
                                             : "it has a counterexample that --fail-on leaves out");
@@ -286,10 +287,16 @@ class LawCheck {
     for (std::size_t n = 0; n < proofs_.size(); ++n)
       if (const Verdict v = all_.methods[n].verdict; v == Verdict::violation)
         all_.properties[n].standing = report::Standing::fail;
-      else if (v == Verdict::safe && !defects_.contains(n))
+      else if (v == Verdict::safe)
         all_.properties[n].standing = report::Standing::pass;
+    all_.excused =
+        static_cast<std::size_t>(std::ranges::count_if(all_.defects, &report::Defect::is_warning));
+    if (all_.excused > 0) all_.apart_from_excused = Verdict::safe;
     for (const Verdict v : {Verdict::within_bounds, Verdict::inconclusive, Verdict::violation})
-      if (std::ranges::count(all_.methods, v, &report::MethodCheck::verdict) > 0) all_.verdict = v;
+      for (const report::MethodCheck& row : all_.methods) {
+        if (row.verdict == v) all_.verdict = v;
+        if (row.gate() == v && all_.excused > 0) all_.apart_from_excused = v;
+      }
     std::set<std::string> files;
     for (const report::Property& p : all_.properties) files.insert(p.where.file);
     all_.sources = check::sources_in(project_, files);

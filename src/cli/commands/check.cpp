@@ -236,7 +236,7 @@ int concluded(const CheckFindings& found, const programs::Targets& targets,
   const bool is_whole = are_written && are_drawn;
   if (is_whole && !options.labels.new_baseline.empty())
     return record_defects(found, options.labels, *outputs.baseline);
-  return is_whole || findings.verdict == Verdict::violation ? exit_code(findings.verdict) : kUsage;
+  return is_whole || findings.gate() == Verdict::violation ? exit_code(findings.gate()) : kUsage;
 }
 
 /// --class and --entry select laws as --include does. Contracts play no part.
@@ -317,7 +317,7 @@ LastReports last_reports(const options::Check& options, const AbruptEnd& end) {
   const auto found =
       std::make_shared<const CheckFindings>(listed(check_findings_of(end), options.labels));
   LastReports last{.fails_build =
-                       found->verdict == Verdict::violation && options.labels.new_baseline.empty()};
+                       found->gate() == Verdict::violation && options.labels.new_baseline.empty()};
   for (const options::ReportWish& wish : options.reports)
     last.reports.push_back({wish.file, [found, &options, &wish](std::ostream& out) {
                               write_report(*found, {}, options, wish, out);

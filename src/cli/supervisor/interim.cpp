@@ -40,7 +40,11 @@ DefectKey key_of(const report::Defect& d) {
 void judge_interim(report::CheckFindings& all, const std::string& reason) {
   using report::Verdict;
   for (const report::Defect& d : all.defects)
-    if (!d.is_warning) all.properties.push_back({d.kind, d.where, report::Standing::fail});
+    all.properties.push_back({d.kind, d.where, report::Standing::fail, d.is_warning});
+  all.excused =
+      static_cast<std::size_t>(std::ranges::count_if(all.defects, &report::Defect::is_warning));
+  if (all.excused > 0 && all.excused == all.defects.size())
+    all.apart_from_excused = Verdict::inconclusive;
   report::MethodCheck& row = all.methods.emplace_back();
   row.entry = all.file;
   row.verdict = Verdict::inconclusive;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Writes the Java that applies a law to its parameters, which `check` then takes as symbolic objects.
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -190,17 +191,37 @@ LawProof order_proof(Api& api, const LawCase& law) {
   return proof;
 }
 
+/// Returns the farthest superclass that the class's package can name, apart from those of the language; empty if there is none.
+std::string top_superclass(Api& api, const std::string& of) {
+  std::string top;
+  std::set<std::string> seen;
+  for (const classfile::ClassFile* c = api.find(of); c != nullptr && c->super_name;) {
+    const std::string name(*c->super_name);
+    if (name.starts_with("java/lang/") || !seen.insert(name).second) break;
+    if (api.is_named(name, package_of(of))) top = name;
+    c = api.find(name);
+  }
+  return top;
+}
+
 LawProof equality_proof(Api& api, const LawCase& law, const char* method) {
   const classfile::Method* hash = declared_method(*api.find(law.owner), "hashCode()I");
   const bool has_cache = hash != nullptr && hash->code &&
                          std::ranges::count(hash->code->instructions, classfile::Opcode::putfield,
                                             &classfile::Instruction::opcode) > 0;
-  return {
-      .of = law,
-      .parameters = source_name({law.owner}) + " first, java.lang.Object second",
-      .body = fmt::format(
-          "if (first != null && second != null) heapsumlaws.EqualsLaw.{}(first, second);", method),
-      .has_cache = has_cache};
+  std::string body = fmt::format(
+      "if (first == null || second == null) return; heapsumlaws.EqualsLaw.{}(first, second);",
+      method);
+  // A superclass's equals may accept an object of this class, which has to agree with that.
+  if (const std::string top = top_superclass(api, law.owner); !top.empty())
+    body += fmt::format(
+        " if (second instanceof {} && !(second instanceof {})) heapsumlaws.EqualsLaw.{}(second, "
+        "first);",
+        source_name({top}), source_name({law.owner}), method);
+  return {.of = law,
+          .parameters = source_name({law.owner}) + " first, java.lang.Object second",
+          .body = std::move(body),
+          .has_cache = has_cache};
 }
 
 std::vector<LawProof> alias_proofs(Api& api, const LawCase& law) {

@@ -23,7 +23,7 @@ void write_item(const std::string& text, std::ostream& out) {
 }
 
 bool claims_safety(const MethodCheck& method) {
-  return method.verdict == Verdict::safe || method.verdict == Verdict::within_bounds;
+  return method.gate() == Verdict::safe || method.gate() == Verdict::within_bounds;
 }
 
 }  // namespace

@@ -94,6 +94,7 @@ void write_json(const CheckFindings& f, std::ostream& out) {
               {"defects", json_of(f.defects)},
               {"unconfirmed", json_of(f.unconfirmed)},
               {"seconds", f.seconds}};
+  if (f.excused > 0) all["excused"] = {{"defects", f.excused}, {"verdict_of_rest", word(f.gate())}};
   all["assumptions"] = to_json(f.grounds);
   for (const ProvedFact& fact : f.grounds.proved)
     if (fact.predicate == "invariant") all["kept"][fact.of].push_back(fact.condition);

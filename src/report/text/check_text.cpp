@@ -43,7 +43,7 @@ class CheckText {
     write_trusted(f_, out_);
     if (style_.verbose) each_property();
     properties();
-    fmt::print(out_, "{}\n", in_color(f_.verdict));
+    fmt::print(out_, "{}{}\n", in_color(f_.verdict), excuses());
   }
 
   void defect(const Defect& d) {
@@ -91,6 +91,15 @@ class CheckText {
                  title(*d), d->where.text, word(*d->label));
     if (!others.empty())
       fmt::print(out_, "-v shows the counterexamples of these {} defects.\n\n", others.size());
+  }
+
+  [[nodiscard]] std::string excuses() const {
+    if (f_.excused == 0) return {};
+    return fmt::format(": {} excused, and {}", counted(f_.excused, "defect is", "defects are"),
+                       f_.gate() == Verdict::violation      ? "at least one is not"
+                       : f_.gate() == Verdict::inconclusive ? "the rest is inconclusive"
+                       : f_.gate() == Verdict::safe         ? "nothing else fails"
+                                                            : "nothing else fails within bounds");
   }
 
   std::string in_color(Verdict v) const {

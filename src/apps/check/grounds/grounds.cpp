@@ -58,7 +58,7 @@ report::Grounds grounds_of(const programs::Targets& targets, const programs::Pro
     for (const assumptions::Used::Proved& fact : java.grounds.proved)
       grounds.proved.insert({fact.of, fact.predicate, fact.condition});
     // A counterexample that was replayed rests on nothing.
-    if (methods[n].verdict == report::Verdict::violation) continue;
+    if (methods[n].gate() == report::Verdict::violation) continue;
     for (const programs::TrustedByContract& fact : targets.methods[n].contracts.trusted)
       if (!is_proved(fact.proved_by, methods)) grounds.trusted.insert({fact.name, fact.sentence});
     for (const auto& [what, subjects] : java.grounds.trusted)

@@ -5,6 +5,7 @@
 #include <map>
 
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/operators.hpp>
 #include <heapsum/task/clauses.hpp>
 
 namespace heapsum::check {
@@ -48,6 +49,19 @@ std::vector<ExprId> returning_parts(const syntax::Program& program, ExprId at) {
   return all;
 }
 
+/// The machine records a check wherever it evaluates such an expression.
+bool is_always_checked(const syntax::Program& program, ExprId at) {
+  const syntax::Node& node = program[at].node;
+  if (const auto* sum = std::get_if<syntax::Arithmetic>(&node))
+    return syntax::row(sum->op).fails == syntax::Fails::by_zero && !program[at].type.is_floating();
+  const auto* call = std::get_if<syntax::Invoke>(&node);
+  return (call != nullptr && !call->of_class) ||
+         std::holds_alternative<syntax::ReadElement>(node) ||
+         std::holds_alternative<syntax::WriteElement>(node);
+}
+
+}  // namespace
+
 bool is_run_time_error(const syntax::Node& at, const semantics::Event& event) {
   using Kind = semantics::Event::Kind;
   if (event.result) return event.kind == Kind::null_check || event.kind == Kind::zero_check;
@@ -56,12 +70,12 @@ bool is_run_time_error(const syntax::Node& at, const semantics::Event& event) {
          (event.kind == Kind::branch && std::holds_alternative<syntax::Assert>(at));
 }
 
-}  // namespace
-
 void TakenBranches::note(const semantics::Event& event) {
   has_run_time_error_ |= is_run_time_error(program_[event.where].node, event);
   if (event.kind == semantics::Event::Kind::handler && event.result)
     handlers_.emplace(event.where, event.target);
+  if (event.where.index() >= checked_.size()) checked_.resize(program_.exprs.size());
+  checked_[event.where.index()] = true;
   if (event.kind != semantics::Event::Kind::branch) return;
   const std::size_t index = side_index(event.where, event.result);
   if (index >= sides_.size()) sides_.resize(2 * program_.exprs.size());  // a linked program grows
@@ -100,16 +114,22 @@ std::vector<ExprId> TakenBranches::entered_from(ExprId at) const {
 std::vector<report::UnreachedLines> TakenBranches::unreached(const programs::Target& target,
                                                              const java::JavaView& view) const {
   std::map<std::string, std::map<std::uint32_t, bool>> is_reached;  // by file and line
+  std::set<std::pair<std::string, std::uint32_t>> with_unchecked;
   for (const syntax::Method& method : program_.methods) {
     if (method.kind == syntax::Method::Kind::abstract || !view.is_users(method.body)) continue;
     ExprId code =
         method.body;  // Its declarations and its list of blocks have no line of their own.
     while (const auto* local = std::get_if<syntax::Let>(&program_[code].node)) code = local->body;
     const auto reached = closure_of(code, [&](ExprId at) { return entered_from(at); });
-    const auto has_branched = [&](ExprId at) { return is_taken(at, true) || is_taken(at, false); };
-    if (&method != &program_[program_.entry] && std::ranges::none_of(reached, has_branched))
+    if (&method != &program_[program_.entry] && !method.name.starts_with("lambda") &&
+        std::ranges::none_of(reached, [&](ExprId at) { return is_checked(at); }))
       continue;
     auto all = closure_of(code, [&](ExprId at) { return returning_parts(program_, at); });
+    for (const ExprId at : all)
+      if (const std::uint32_t offset = program_[at].where.begin;
+          is_always_checked(program_, at) && !is_checked(at) &&
+          view.names().instructions.contains(at))
+        with_unchecked.emplace(program_.source.file_at(offset), program_.source.place(offset).line);
     all.insert(reached.begin(), reached.end());
     for (const ExprId at : all) {
       if (std::holds_alternative<syntax::Blocks>(program_[at].node)) continue;
@@ -122,7 +142,8 @@ std::vector<report::UnreachedLines> TakenBranches::unreached(const programs::Tar
   for (const auto& [file, lines] : is_reached) {
     report::UnreachedLines found{file, {}};
     for (const auto& [line, is] : lines)
-      if (!is && task::as_written(target, {line, 0, {}, file}).text.empty())
+      if ((!is || with_unchecked.contains({file, line})) &&
+          task::as_written(target, {line, 0, {}, file}).text.empty())
         found.lines.push_back(line);
     if (!found.lines.empty()) files.push_back(std::move(found));
   }

@@ -10,6 +10,9 @@ report::Verdict verdict_of(const CheckedMethod& obligation) {
   using enum report::Verdict;
   if (!obligation.defects.empty()) return violation;
   if (!obligation.unconfirmed.empty() || obligation.coverage == Coverage::open) return inconclusive;
+  if (std::ranges::count(obligation.properties, report::Standing::open,
+                         &report::Property::standing) > 0)
+    return inconclusive;
   return obligation.coverage == Coverage::all ? safe : within_bounds;
 }
 

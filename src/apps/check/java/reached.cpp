@@ -63,25 +63,26 @@ void add_failure(CheckedMethod& to, Defect bug) {
   to.defects.push_back(std::move(bug));
 }
 
-/// Induction leaves out the source locations of defects, so beyond the bounds one may fail without a null argument.
+/// Returns why the excused defect may hide one that is not; empty if it cannot.
+std::string_view risk_of(const Defect& d, const CheckedMethod& m) {
+  if (!d.is_known && is_unreached(d)) return "fails in a state for which no calls were found";
+  // Induction leaves out the source locations of defects, whoever calls them and with whatever arguments.
+  if (!m.method.induction || m.method.induction->shows != report::Induction::Shows::all) return {};
+  if (!d.is_known && d.label == Label::null_argument)
+    return "may fail without a null argument beyond the bounds";
+  const bool is_in_callee = d.cause && d.cause->stack.size() > 1 && !d.cause->is_by_throw;
+  return d.thrown_at || (!d.is_known && is_in_callee)
+             ? "may fail for another call beyond the bounds"
+             : "";
+}
+
 void excuse(const Defect& d, CheckedMethod& m) {
-  const bool is_open =
-      !d.is_known &&
-      (is_unreached(d) || (d.label == Label::null_argument && m.method.induction &&
-                           m.method.induction->shows == report::Induction::Shows::all));
-  const auto is_its = [&](const report::Property& p) {
-    return p.kind == d.kind && shown(p.where) == shown(d.where) && p.where.text == d.where.text;
-  };
-  std::erase_if(m.properties, is_its);
   std::string reason =
       fmt::format("not counted: {}",
                   d.is_known ? "defects in the baseline" : "defects that --fail-on leaves out");
-  if (is_open) {
+  if (const std::string_view risk = risk_of(d, m); !risk.empty()) {
     m.coverage = Coverage::open;
-    m.properties.push_back({d.kind, d.where, report::Standing::open});
-    reason = fmt::format("{} {}", shown(d.where),
-                         is_unreached(d) ? "fails in a state for which no calls were found"
-                                         : "may fail without a null argument beyond the bounds");
+    reason = fmt::format("{} {}", shown(d.where), risk);
   }
   if (std::ranges::count(m.method.reasons, reason) == 0)
     m.method.reasons.push_back(std::move(reason));
@@ -172,22 +173,24 @@ void add_reached(const Supply& supply, const Settings& settings,
       add_failure(checked[at], std::move(bug));
 }
 
-std::vector<Defect> take_excused(const Settings& settings, std::vector<CheckedMethod>& checked) {
-  std::vector<Defect> excused;
-  if (!settings.failing || settings.callers == nullptr) return excused;
+void mark_excused(const Settings& settings, std::vector<CheckedMethod>& checked) {
+  if (!settings.failing || settings.callers == nullptr) return;
   std::vector<Defect*> all;
   for (CheckedMethod& m : checked)
     for (Defect& d : m.defects) all.push_back(&d);
   settings.callers->mark_known(all);
-  for (CheckedMethod& m : checked)
-    for (Defect& d : std::exchange(m.defects, {})) {
-      const bool fails =
-          !d.is_known && settings.failing->contains(d.label.value_or(Label::unreached_state));
-      d.is_warning = !fails;
-      if (!fails) excuse(d, m);
-      (fails ? m.defects : excused).push_back(std::move(d));
-    }
-  return excused;
+  for (Defect* d : all)
+    d->is_warning =
+        d->is_known || !settings.failing->contains(d->label.value_or(Label::unreached_state));
+}
+
+std::vector<CheckedMethod> without_excused(std::vector<CheckedMethod> checked) {
+  for (CheckedMethod& m : checked) {
+    for (const Defect& d : m.defects)
+      if (d.is_warning) excuse(d, m);
+    std::erase_if(m.defects, [](const Defect& d) { return d.is_warning; });
+  }
+  return checked;
 }
 
 }  // namespace heapsum::check

@@ -27,9 +27,10 @@ std::vector<report::Defect> failures_by_calls(const Supply& supply, std::size_t 
 void add_reached(const Supply& supply, const Settings& settings,
                  std::vector<CheckedMethod>& checked);
 
-/// Takes out the defects that are not to fail the check, and returns them. A method stays open if calls may reach one.
-std::vector<report::Defect> take_excused(const Settings& settings,
-                                         std::vector<CheckedMethod>& checked);
+/// Marks the defects that are not to fail the check.
+void mark_excused(const Settings& settings, std::vector<CheckedMethod>& checked);
+/// Returns the methods without these defects. A method stays open if such a defect may hide another.
+std::vector<CheckedMethod> without_excused(std::vector<CheckedMethod> checked);
 
 /// Calls make the method fail, and a brief attempt lists all its properties.
 bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Settings& settings);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Traces the operands of a failing operation back to the arguments of the outermost method. It reads bytecode, so it serves the
-// stack trace of a JVM as well as a path. All operations of the line that can fail in this way count.
+// stack trace of a JVM as well as a path. A stack trace has only lines, so there all operations of the line that can fail in this way count.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@ struct CodeLine {
   const classfile::Method* method;  // it has code
   std::uint32_t line;
   std::string_view callee;  // the name of the method that it is calling; empty if it calls none
+  std::optional<std::uint32_t> instruction{};  // that fails or calls
 };
 
 struct ArgumentFlow {

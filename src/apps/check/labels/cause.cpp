@@ -2,6 +2,7 @@
 #include "cause.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include <heapsum/jvm/thrown.hpp>
@@ -18,36 +19,10 @@ using semantics::OutcomeKind;
 
 constexpr std::uint64_t kStepsAfterPath = 10'000;
 
-struct Raised {
-  OutcomeKind kind;
-  std::vector<Active> stack;
-  std::optional<syntax::ClassId> of;
-};
-
-std::optional<syntax::ClassId> class_of(const syntax::Program& program, const semantics::Config& c,
-                                        const semantics::Thrown& thrown) {
-  if (thrown.kind != OutcomeKind::exception) return semantics::error_class(program, thrown.kind);
-  if (!thrown.object.is_certain() || !thrown.object.location().is_object()) return {};
-  return c.heap[thrown.object.location()].of;
-}
-
-/// `finally`, `synchronized` and many handlers throw again what they caught; its first throw counts.
-std::optional<Raised> last_raised(const syntax::Program& program, const semantics::InputHeap& input,
-                                  std::uint64_t most_steps) {
-  std::optional<Raised> last;
-  bool was_thrown = false;
-  const auto each = [&](const guard::Terms&, const semantics::Config& c) {
-    const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
-    if (std::exchange(was_thrown, thrown != nullptr) || thrown == nullptr) return;
-    const auto* statement = std::get_if<syntax::Throw>(&program[thrown->at].node);
-    const auto of = class_of(program, c, *thrown);
-    const bool is_again = last && last->of == of && statement != nullptr &&
-                          std::holds_alternative<syntax::Variable>(program[statement->value].node);
-    if (!is_again) last = Raised{thrown->kind, active_methods(program, c, thrown->at), of};
-  };
-  explore::follow_concretely(program, input, most_steps, each,
-                             [](const guard::Terms&, const semantics::Config&) {});
-  return last;
+/// A run-time error gets its object where it is caught, which is the next one that the run allocates.
+semantics::Location object_of(const semantics::Config& c, const semantics::Thrown& thrown) {
+  const bool has_object = thrown.object.is_certain() && thrown.object.location().is_object();
+  return has_object ? thrown.object.location() : semantics::Location::made(c.heap.made_count());
 }
 
 bool is_driver(std::string_view owner) {
@@ -78,6 +53,35 @@ bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {
 }
 
 }  // namespace
+
+bool throws_variable(const syntax::Program& program, syntax::ExprId at) {
+  const auto* statement = std::get_if<syntax::Throw>(&program[at].node);
+  return statement != nullptr &&
+         std::holds_alternative<syntax::Variable>(program[statement->value].node);
+}
+
+std::optional<Raised> first_raised(const syntax::Program& program,
+                                   const semantics::InputHeap& input,
+                                   const semantics::Config& failed) {
+  if (!failed.kont.empty() || !program.throwable)
+    return Raised{failed.outcome().kind, active_methods(program, failed, failed.outcome().where)};
+  if (!program.by_contract.empty()) return {};  // the concrete machine runs no contracts
+  std::map<semantics::Location, Raised> by_object;
+  std::optional<Raised> last;
+  bool was_thrown = false;
+  const auto each = [&](const guard::Terms&, const semantics::Config& c) {
+    const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
+    if (std::exchange(was_thrown, thrown != nullptr) || thrown == nullptr) return;
+    const semantics::Location object = object_of(c, *thrown);
+    if (!by_object.contains(object) || !throws_variable(program, thrown->at))
+      by_object.insert_or_assign(object,
+                                 Raised{thrown->kind, active_methods(program, c, thrown->at)});
+    last = by_object.at(object);
+  };
+  explore::follow_concretely(program, input, failed.steps + kStepsAfterPath, each,
+                             [](const guard::Terms&, const semantics::Config&) {});
+  return last;
+}
 
 std::vector<std::size_t> null_arguments(const syntax::Program& program,
                                         const semantics::Config& ended) {
@@ -124,6 +128,9 @@ report::Cause cause_at(const report::JavaView& java, const semantics::InputHeap&
     const std::string owner(java.internal_name(m.owner));
     const std::uint32_t line = program.source.place(program[active.at].where.begin).line;
     cause.stack.push_back({owner, m.name, line, java.is_users(active.at)});
+    if (const auto at = java.names().instructions.find(active.at);
+        at != java.names().instructions.end())
+      cause.stack.back().instruction = at->second;
   }
   cause.is_plain = is_plain(java, input);
   return cause;
@@ -133,10 +140,9 @@ report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& nam
                        const semantics::InputHeap& input, const semantics::Config& failed) {
   const syntax::Program& program = java.program();
   const semantics::Outcome& outcome = failed.outcome();
-  Raised raised{outcome.kind, active_methods(program, failed, outcome.where), {}};
-  // An exception has unwound the stack. The concrete machine runs no contracts.
-  if (failed.kont.empty() && program.throwable && program.by_contract.empty())
-    raised = last_raised(program, input, failed.steps + kStepsAfterPath).value_or(raised);
+  const Raised raised =
+      first_raised(program, input, failed)
+          .value_or(Raised{outcome.kind, active_methods(program, failed, outcome.where)});
   report::Cause cause = cause_at(java, input, raised.stack);
   cause.thrown = jvm::thrown_by(outcome.kind, program, names, outcome.of);
   std::ranges::replace(cause.thrown, '.', '/');

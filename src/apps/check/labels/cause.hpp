@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include <heapsum/explore/concrete.hpp>
@@ -10,6 +11,19 @@
 #include <heapsum/report/java_view.hpp>
 
 namespace heapsum::check {
+
+/// The first throw of the exception that ends a run.
+struct Raised {
+  semantics::OutcomeKind kind;
+  std::vector<explore::Active> stack;  // the innermost first
+};
+
+/// `input` takes the path, which ends in an error. Returns nothing if the stack is unwound, and no concrete run tells.
+std::optional<Raised> first_raised(const syntax::Program& program,
+                                   const semantics::InputHeap& input,
+                                   const semantics::Config& failed);
+/// The expression throws what a variable holds, as `finally`, `synchronized` and many handlers do.
+bool throws_variable(const syntax::Program& program, syntax::ExprId at);
 
 /// Returns the parameters that the path has decided to be null.
 std::vector<std::size_t> null_arguments(const syntax::Program& program,

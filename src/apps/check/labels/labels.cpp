@@ -219,7 +219,8 @@ class Labeller::Rules {
     for (const Cause::Frame* frame = own_.front(); frame <= own_.back(); ++frame) {
       const Method* m = code_.method(*frame);
       if (m == nullptr || !m->code) continue;
-      all.push_back({code_.find(frame->owner), m, frame->line, std::exchange(callee, m->name)});
+      all.push_back({code_.find(frame->owner), m, frame->line, std::exchange(callee, m->name),
+                     frame->instruction});
     }
     return all;
   }

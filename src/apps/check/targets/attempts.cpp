@@ -67,6 +67,9 @@ CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline dea
   const programs::TargetList& list = targets_.list();
   if (!list.is_ready && is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
+  beyond.excuses_by_label =
+      settings_.failing && !(settings_.failing->contains(report::Label::rejected_argument) &&
+                             settings_.failing->contains(report::Label::null_argument));
   CheckedMethod best;
   for (Work spent = 0;;) {
     if (list.project) reporter_.doing("lowering " + list.methods[at].shown());

@@ -66,8 +66,8 @@ void Interim::pass_on(std::vector<report::Defect> labelled, const programs::Targ
   for (const Likeness& likeness : changed)
     for (const auto& [position, d] : defects_[likeness]) alike[0].defects.push_back(d);
   report::CheckFindings found;
-  found.defects = take_excused(settings_, alike);
-  std::ranges::move(alike[0].defects, std::back_inserter(found.defects));
+  mark_excused(settings_, alike);
+  found.defects = std::move(alike[0].defects);
   found.sources =
       list_.is_project() ? source_files(*list_.project, found) : source_files(outline, found);
   settings_.on_interim(found);
