@@ -20,10 +20,11 @@ class T {
   static Object castWrong(Temporal due) { return (LocalDate) due; }
   static void testsWrong(Queue<Integer> q) { assert q == null || q instanceof LinkedList || q instanceof ArrayDeque; }
   static void exactWrong(Map<Integer, Integer> m) { assert m == null || m.getClass() == HashMap.class; }
+  static void literalWrong(Set<Integer> s) { assert s == null || HashSet.class.isInstance(s); }
   static int oneTest(List<Integer> l) { return l == null || l instanceof LinkedList ? 0 : l.size(); }
   static boolean iterable(Iterable<Integer> all) { return all != null && all.iterator().hasNext(); }
 })");
-  expect_named_verdicts(found, 8);
+  expect_named_verdicts(found, 9);
   EXPECT_NE(found.dump().find("a call of java.nio.file.Path.getNameCount"), std::string::npos);
 }
 

@@ -85,6 +85,10 @@ void push_constant(Body& b, const classfile::Constant& c) {
 }
 
 void push_class(Body& b, const std::string& of) {
+  // isInstance and cast test any value for the class.
+  if (!classfile::is_of_the_runtime(b.method.owner().name) && !of.starts_with('['))
+    b.symbols.note("tested by " + of,
+                   [of](World& w) { w.implementations.note_test(std::string(kObject), of); });
   const auto resolve = [of](World& w) { return code_of(w.constants.class_object(of)); };
   const syntax::ExprId made = b.expr.hole(b.symbols.hole("class " + of, resolve));
   b.stack.push({object("java/lang/Class"), Value::How::effect, {}, made});
