@@ -73,6 +73,7 @@ struct Beyond {
   std::set<semantics::OutcomeKind> ignored{};  // kinds of defect that nobody asks about
   std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
   bool takes_turns = false;                    // its limit on paths is a pause for merging
+  bool excuses_by_label = false;               // so each chain of calls to a failure needs its own
 };
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
