@@ -27,6 +27,19 @@ foreach(class_file IN LISTS class_files)
   string(APPEND java "{\"${name}\", ${is_required}, ${bytes}},\n")
 endforeach()
 
+# The abstract models are ordinary classes, which get the JDK's names when they are loaded.
+file(GLOB_RECURSE sources ${folder}/abstract/*.java)
+file(REMOVE_RECURSE ${classes}.abstract)
+execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
+                        -g:source,vars -proc:none -Xlint:-options -d ${classes}.abstract ${sources}
+                COMMAND_ERROR_IS_FATAL ANY)
+file(GLOB_RECURSE class_files RELATIVE ${classes}.abstract ${classes}.abstract/*.class)
+foreach(class_file IN LISTS class_files)
+  string(REGEX REPLACE "\\.class$" "" name ${class_file})
+  string_literal(${classes}.abstract/${class_file} bytes)
+  string(APPEND abstract "{\"${name}\", false, ${bytes}},\n")
+endforeach()
+
 file(GLOB texts ${ROOT}/src/lower/models/texts/*.txt)
 foreach(path IN LISTS texts)
   file(READ ${path} text)
@@ -37,8 +50,10 @@ file(WRITE ${OUT} "#include \"embedded.hpp\"
 namespace heapsum::models {
 using namespace std::string_view_literals;
 constexpr EmbeddedClass kClasses[] = {\n${java}};
+constexpr EmbeddedClass kAbstract[] = {\n${abstract}};
 constexpr std::string_view kTexts[] = {\n${javalite}};
 std::span<const EmbeddedClass> embedded_classes() { return kClasses; }
+std::span<const EmbeddedClass> abstract_classes() { return kAbstract; }
 std::span<const std::string_view> javalite_files() { return kTexts; }
 }
 ")

@@ -13,6 +13,7 @@
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
+#include "abstract_models.hpp"
 #include "attributes.hpp"
 #include "body/flow.hpp"
 #include "contracts/freshness.hpp"
@@ -145,8 +146,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
                                                      Wish wish) {
   const bool is_raw = start.is_library_raw || classfile::is_of_the_runtime(parts(start.entry).of);
   const auto selection = is_raw ? models::Selection::required : models::Selection::all;
-  World world(models::applied_to(classes, selection), *start.facts, start.makes_stubs,
-              !start.is_main, is_main(parts(start.entry)));
+  World world(models::applied_to(
+                  classes, demand.has_abstract_models ? models::Selection::abstract : selection),
+              *start.facts, start.makes_stubs, !start.is_main, is_main(parts(start.entry)));
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
@@ -183,6 +185,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
       return false;
     return deferral.is_deferred(job);
   };
+  AbstractModels abstract;
+  if (demand.has_abstract_models)
+    wish.on_job = [&](const Job& job) { note_primitive(job, abstract); };
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
@@ -190,6 +195,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);
+  if (demand.has_abstract_models)
+    names.abstract_models = completed(std::move(abstract), world, is_raw);
   const auto printing = world.printing();
   const Freshness freshness(world);
   world.finish();

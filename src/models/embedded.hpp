@@ -14,5 +14,7 @@ struct EmbeddedClass {
 };
 
 std::span<const EmbeddedClass> embedded_classes();
+/// Returns those of src/models/abstract.
+std::span<const EmbeddedClass> abstract_classes();
 
 }  // namespace heapsum::models

@@ -12,6 +12,7 @@
 #include <heapsum/classfile/constant_table.hpp>
 #include <heapsum/classfile/read.hpp>
 
+#include "abstract_models.hpp"
 #include "embedded.hpp"
 #include "overlay.hpp"
 
@@ -95,9 +96,15 @@ SharedClass with_models(std::string_view name, const SharedClass& library) {
   return merged->file.name.empty() ? library : SharedClass(merged, &merged->file);
 }
 
+SharedClass with_abstract_models(std::string_view name, const SharedClass& library) {
+  const SharedClass model = abstract_model(name, library);
+  return model ? model : with_models<Selection::required>(name, library);
+}
+
 }  // namespace
 
 classfile::ClassPath& applied_to(classfile::ClassPath& path, Selection selection) {
+  if (selection == Selection::abstract) return path.rewritten(with_abstract_models);
   return path.rewritten(selection == Selection::all ? with_models<Selection::all>
                                                     : with_models<Selection::required>);
 }

@@ -35,6 +35,8 @@ struct Demand {
   /// So much bytecode is lowered nearest to the entry, and as much again nearest to the needed methods. None: no limit.
   std::optional<std::size_t> instructions{};
   std::set<std::string> needed{};
+  /// Strings and collections have the models of src/models/abstract. Only the prover can evaluate such a program.
+  bool has_abstract_models = false;
 
   /// Adds the deferred methods at which paths ended, and raises the limit. Returns false if there are none.
   bool widen(const Deferred& deferred, const std::set<syntax::ExprId>& reached);

@@ -43,6 +43,15 @@ struct Printing {
   std::string value, coder;    // fields
 };
 
+/// The parts of a program with abstract models that have a meaning beyond Javalite (src/models/abstract/README.md).
+struct AbstractModels {
+  std::map<syntax::MethodId, std::string> primitives{};  // with their names in Primitives.java
+  std::set<std::string> of_identity{};  // Javalite classes for which hasOnlyIdentity holds
+  /// The Javalite classes of a collection's keys and values, by the number in its field `keys!` less one. Empty: any class.
+  std::vector<std::pair<std::string, std::string>> declared{};
+  std::string refusal{};  // why the models do not apply to this program; empty: they do
+};
+
 /// What things of the program are in Java; what lowering made has no name there. Names of classes are internal
 /// ones: "p/Outer$Inner".
 struct JavaNames {
@@ -111,6 +120,7 @@ struct JavaNames {
   std::set<Member> confined{}, self_containing{}, acyclic{};
   /// For a field like List<Item>: the program's classes that its type arguments admit, at any depth.
   std::map<Member, std::set<std::string>> declared_contents{};
+  std::optional<AbstractModels> abstract_models{};  // with Demand::has_abstract_models
 };
 
 struct Lowered {

@@ -11,8 +11,14 @@ namespace heapsum::models {
 
 enum class Selection {
   required,  // the library's bytecode runs wherever it can
-  all
+  all,
+  abstract  // the required models, and those of src/models/abstract
 };
+
+/// The package of the abstract models that replace no public class, such as Primitives and the iterators.
+inline constexpr std::string_view kAbstractPackage = "java/lang/models/";
+/// Returns whether an abstract model replaces the whole class.
+bool has_abstract_model(std::string_view internal_name);
 
 /// Returns the classes of the path with the Java models applied. The result lives as long as the path.
 classfile::ClassPath& applied_to(classfile::ClassPath& path, Selection selection);

@@ -114,6 +114,22 @@ struct Induction {
   std::vector<Recursion> recursions{};
 };
 
+/// The prover's own result, whatever the search found.
+struct Proof {
+  /// A failure that is not ruled out, or code that the prover does not understand.
+  struct Open {
+    std::string what;       // "NullPointerException", "the native method java.lang.String.intern"
+    PlaceInSource where{};  // the user's line that leads there
+    bool is_failure = true;
+  };
+  std::string why_not{};  // the prover gave up; then nothing is proved
+  std::vector<Open> open{};
+  std::uint32_t loops = 0;  // that have invariants
+  bool is_used = false;     // the verdict covers all inputs because of this proof
+
+  [[nodiscard]] bool is_complete() const { return why_not.empty() && open.empty(); }
+};
+
 /// One entry method.
 /// Lines of the user's Java code that no explored path reached, in ascending order.
 struct UnreachedLines {
@@ -130,6 +146,7 @@ struct MethodCheck {
   std::optional<Induction> induction{};  // none: nobody asked it
   std::uint64_t complete = 0, cut = 0, excluded = 0;
   std::vector<UnreachedLines> unreached{};
+  std::optional<Proof> proof{};  // none: the prover did not run
 
   /// Only a verdict that claims safety lists its unreached lines.
   [[nodiscard]] bool lists_unreached() const {

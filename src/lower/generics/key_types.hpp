@@ -30,6 +30,7 @@ class KeyTypes : Part {
   void settle();
   /// Once nothing more is reached: the methods that answer.
   void add_answers();
+  [[nodiscard]] const auto& types() const { return types_; }
 
  private:
   std::string answer(const std::string& question);

@@ -109,10 +109,7 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
   }
 
   @Override
-  public void forEach(BiConsumer<? super K, ? super V> action) {
-    nonNull(action);
-    table.<K>forEach(Part.KEY, key -> action.accept(key, table.value(nameOf(key))));
-  }
+  public void forEach(BiConsumer<? super K, ? super V> action) { table.forEachPair(action); }
 
   /** The methods that take a function may enlarge the table first, which the JDK does not count as a modification. */
   private V valueAfterGrowth(K key) {

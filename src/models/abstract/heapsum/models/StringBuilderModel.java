@@ -44,6 +44,9 @@ public final class StringBuilderModel
   @Override
   public String toString() { return StringModel.anyOfLength(length(), length()); }
 
+  /** Lowering ends a concatenation with this call. */
+  String toNewString() { return toString(); }
+
   public String substring(int begin) { return substring(begin, length()); }
 
   public String substring(int begin, int end) {

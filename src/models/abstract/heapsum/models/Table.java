@@ -22,12 +22,23 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The content of a hash table. The name of each key is marked, and indexes its cells. All keys are plain. */
+/**
+ * The content of a hash table. The name of each key is marked, and indexes its cells.
+ * An input may also have keys that are not plain, at indices that are no key's name. The JDK calls only the methods of
+ * the key that it looks for, so they are harmless until one is looked for.
+ */
 final class Table<K, V> {
   /** What an iteration yields. */
-  enum Part { KEY, VALUE, ENTRY }
+  static final class Part {
+    static final int KEY = 0;
+    static final int VALUE = 1;
+    static final int ENTRY = 2;
+
+    private Part() {}
+  }
 
   private static final int KEYS = 0;
   private static final int VALUES = 1;
@@ -38,7 +49,7 @@ final class Table<K, V> {
   /** Also counts the events at which the JDK may move or replace its nodes, and may not tell its iterators. */
   private int layout$;
   /** Marks the names for which an iteration has yielded an entry, and has that entry in its cells. */
-  private final Object yielded = new Object();
+  private final Owner yielded = new Owner();
   /** The marks of an input are arbitrary until the first entry clears them. */
   private boolean hasYielded$;
 
@@ -66,7 +77,7 @@ final class Table<K, V> {
 
   private K key(int name) {
     K key = cell(this, KEYS, name);
-    assume(Keys.isPlain(key) && name(key) == name);
+    assume(!Keys.isPlain(key) || name(key) == name);
     return key;
   }
 
@@ -101,7 +112,7 @@ final class Table<K, V> {
   }
 
   /** The JDK's forEach goes on after a change, and throws only at its end. */
-  <T> void forEach(Part part, Consumer<? super T> action) {
+  <T> void forEach(int part, Consumer<? super T> action) {
     nonNull(action);
     int before = layout$;
     for (Iterator<T> all = iterator(part); all.hasNext(); ) {
@@ -110,21 +121,31 @@ final class Table<K, V> {
     }
   }
 
+  void forEachPair(BiConsumer<? super K, ? super V> action) {
+    nonNull(action);
+    int before = layout$;
+    for (Cursor<K> all = new Cursor<>(Part.KEY); all.hasNext(); ) {
+      int name = all.nextName();
+      action.accept(key(name), value(name));
+      refuseIfChanged(before, layout$);
+    }
+  }
+
   /** Unlike a list, a table marks the end before it stores an element, which may fail. */
-  <T> T[] toArray(Part part, T[] given) {
+  <T> T[] toArray(int part, T[] given) {
     if (nonNull(given).length > size()) given[size()] = null;
     Elements<Object> all = new Elements<>();
     for (Iterator<Object> each = iterator(part); each.hasNext(); ) all.insert(all.count(), each.next());
     return all.toArray(given);
   }
 
-  <T> Iterator<T> iterator(Part part) { return new Cursor<>(part); }
+  <T> Iterator<T> iterator(int part) { return new Cursor<>(part); }
 
   @Replaces({"java.util.HashMap$KeyIterator", "java.util.HashMap$ValueIterator", "java.util.HashMap$EntryIterator",
       "java.util.LinkedHashMap$LinkedKeyIterator", "java.util.LinkedHashMap$LinkedValueIterator",
       "java.util.LinkedHashMap$LinkedEntryIterator"})
   private final class Cursor<T> implements Iterator<T> {
-    private final Part part;
+    private final int part;
     private final int order = anyOrder(Table.this);
     private final int count = size();
     private int position;
@@ -132,7 +153,7 @@ final class Table<K, V> {
     private int expectedModCount = modCount$;
     private int expectedLayout = layout$;
 
-    Cursor(Part part) { this.part = part; }
+    Cursor(int part) { this.part = part; }
 
     private void checkUnmodified() {
       if (modCount$ != expectedModCount) throw new ConcurrentModificationException();
@@ -143,14 +164,19 @@ final class Table<K, V> {
     @Override
     public boolean hasNext() { return position < count; }
 
-    @Override
-    @SuppressWarnings("unchecked")
-    public T next() {
+    int nextName() {
       checkUnmodified();
       if (!hasNext()) throw new NoSuchElementException();
       int name = indexAt(order, position++);
       assume(has(name));
       mayRemove = true;
+      return name;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public T next() {
+      int name = nextName();
       return (T) (part == Part.KEY ? key(name) : part == Part.VALUE ? value(name) : entry(name));
     }
 
@@ -158,7 +184,7 @@ final class Table<K, V> {
     public void remove() {
       if (!mayRemove) throw new IllegalStateException();
       checkUnmodified();
-      Table.this.remove(indexAt(order, position - 1));
+      Table.this.remove(Keys.nameOf(key(indexAt(order, position - 1))));
       mayRemove = false;
       expectedModCount = modCount$;
       expectedLayout = layout$;
@@ -170,7 +196,7 @@ final class Table<K, V> {
     if (!hasYielded$) clearMarks(yielded);
     hasYielded$ = true;
     Node node = isMarked(yielded, name) ? cell(yielded, 0, name) : null;
-    if (node == null || node.validAt != layout$ && anyBoolean()) node = new Node(key(name));
+    if (node == null || node.validAt != layout$ && anyBoolean()) node = new Node(name);
     node.validAt = layout$;
     setMark(yielded, name, true);
     setCell(yielded, 0, name, node);
@@ -179,10 +205,14 @@ final class Table<K, V> {
 
   @Replaces({"java.util.HashMap$Node", "java.util.HashMap$TreeNode", "java.util.LinkedHashMap$Entry"})
   private final class Node implements Map.Entry<K, V> {
+    private final int name;
     private final K key;
     private int validAt;
 
-    Node(K key) { this.key = key; }
+    Node(int name) {
+      this.name = name;
+      key = key(name);
+    }
 
     @Override
     public K getKey() { return key; }
@@ -190,13 +220,13 @@ final class Table<K, V> {
     @Override
     public V getValue() {
       if (validAt != layout$) throw refuse("an entry of a table that has changed");
-      return value(name(key));
+      return value(name);
     }
 
     @Override
     public V setValue(V value) {
       V old = getValue();
-      put(name(key), key, value);
+      put(name, key, value);
       return old;
     }
 

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "abstract_models.hpp"
+
+#include <string>
+
+#include <fmt/format.h>
+
+#include <heapsum/models/models.hpp>
+#include <heapsum/syntax/standard.hpp>
+
+namespace heapsum::lower {
+
+namespace {
+
+constexpr std::uint16_t kMajorOfJava17 = 61;
+
+/// A stub stands for classes that may have any methods.
+bool has_only_identity(Hierarchy& hierarchy, const Klass& k) {
+  const auto is_of_object = [&](std::string_view name, std::string_view descriptor) {
+    const auto place = hierarchy.method(k.name, name, descriptor);
+    return place && place->owner->name == kObject;
+  };
+  return !k.is_made() && !hierarchy.is_below(k.name, "java/lang/Comparable") &&
+         is_of_object("equals", "(Ljava/lang/Object;)Z") && is_of_object("hashCode", "()I");
+}
+
+std::string refusal_of_models(World& world, bool is_raw) {
+  if (is_raw) return "the JDK's own code is checked";
+  const classfile::ClassFile* object = world.hierarchy.object().file;
+  if (object == nullptr || object->major_version != kMajorOfJava17)
+    return "the abstract models describe only Java 17";
+  for (const std::string& name : world.classes.order())
+    if (const std::string& super = world.classes.klass(name).super;
+        models::has_abstract_model(super) && !models::has_abstract_model(name))
+      return fmt::format("{} extends {}", classfile::java_name(name), classfile::java_name(super));
+  return {};
+}
+
+}  // namespace
+
+void note_primitive(const Job& job, AbstractModels& models) {
+  if (job.place.owner->name.starts_with(models::kAbstractPackage) &&
+      job.place.method->flags.is_native())
+    models.primitives.emplace(job.id, job.place.method->name);
+}
+
+AbstractModels completed(AbstractModels models, World& world, bool is_raw) {
+  models.refusal = refusal_of_models(world, is_raw);
+  models.of_identity.emplace(syntax::kObject);
+  for (const std::string& name : world.classes.order())
+    if (has_only_identity(world.hierarchy, world.classes.klass(name)))
+      models.of_identity.insert(world.classes.home(name).name);
+  const auto lowered_name = [&](const std::string& of) {
+    return world.classes.has(of) && of != kObject ? world.classes.home(of).name : std::string();
+  };
+  for (const auto& [keys, values] : world.keys.types())
+    models.declared.emplace_back(lowered_name(keys), lowered_name(values));
+  return models;
+}
+
+}  // namespace heapsum::lower

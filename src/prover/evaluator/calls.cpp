@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// Calls are inlined. A recursion is refused.
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/models/models.hpp>
+
+#include "evaluator.hpp"
+
+namespace heapsum::prover {
+
+Value Evaluator::of(State& s, ExprId at, const syntax::Invoke& e) {
+  if (const auto value = constant(s, at, e)) return *value;
+  std::vector<Value> values{e.of_class ? Value{} : eval(s, e.object)};
+  for (const ExprId argument : e.arguments) values.push_back(eval(s, argument));
+  if (s.is_dead || (!e.of_class && !is_object(s, values[0], at))) return {};
+  if (e.of_class || !program_[e.target].overridden) return call(s, at, e.target, std::move(values));
+  return dispatch(s, at, e, std::move(values));
+}
+
+/// Returns the value of a call that lowering has made of a string literal or a class literal.
+std::optional<Value> Evaluator::constant(State& s, ExprId at, const syntax::Invoke& e) {
+  if (!library_ || !e.of_class || !e.arguments.empty()) return {};
+  const auto [known, is_new] = constants_.try_emplace(e.target);
+  if (is_new) known->second = lower::constant_returned_by(program_, e);
+  const std::optional<lower::ConstantOrigin>& origin = known->second;
+  if (!origin) return {};
+  if (!origin->is_class) return library_->literal({origin->text.begin(), origin->text.end()});
+  if (std::string(origin->text.begin(), origin->text.end())
+          .starts_with(classfile::java_name(models::kAbstractPackage))) {
+    refuse(s, {kTrue, "the class of an iterator, entry or view"}, at);
+    return Value{};
+  }
+  early_.add({e.method, stack_.back().method, at});
+  return {};
+}
+
+Value Evaluator::initialise(State& s, ExprId at, const syntax::If& e) {
+  constexpr std::string_view kBeforeClass = "is-";
+  const std::string& flag = std::get<syntax::ReadField>(program_[e.condition].node).field;
+  const std::string of = flag.substr(kBeforeClass.size());
+  const Term has_begun = eval(s, e.condition).term;
+  const auto skip = [&](State& x) {
+    watch_.note_begun(of);
+    return eval(x, e.then_branch);
+  };
+  return branch(s, has_begun, skip, [&](State& x) {
+    early_.add({flag, stack_.back().method, at});
+    watch_.enter(of);
+    const Value v = eval(x, e.else_branch);
+    watch_.leave();
+    return v;
+  });
+}
+
+Value Evaluator::dispatch(State& s, ExprId at, const syntax::Invoke& e, std::vector<Value> values) {
+  const Kinds declared = m_.objects.subtypes(program_[e.object].type.of);
+  const Value receiver =
+      m_.paths.narrowed(s, {values[0].term, m_.objects.common(values[0].kinds, declared)});
+  std::map<syntax::MethodId, std::vector<Kind>> targets;
+  for (const Kind kind : m_.objects[receiver.kinds])
+    targets[syntax::implementation(program_, kind.of, e.target)].push_back(kind);
+  const State before = std::exchange(s, {});
+  Value result;
+  for (const auto& [method, kinds] : targets) {
+    State side = before;
+    values[0].kinds = m_.objects.kinds(kinds);
+    if (targets.size() > 1) m_.paths.assume(side, m_.objects.is_among(receiver.term, values[0].kinds));
+    if (side.is_dead) continue;
+    const Value v = call(side, at, method, values);
+    m_.paths.join(s, result, std::move(side), v);
+  }
+  return result;
+}
+
+/// A library method may be active twice without any recursion of the user's, as when a callback calls it again.
+bool Evaluator::is_recursion(syntax::MethodId method, Value receiver) const {
+  constexpr std::ptrdiff_t kMostActivations = 4;
+  const auto active = std::ranges::count(stack_, method, &Activation::method);
+  if (active == 0) return false;
+  if (active == kMostActivations) return true;
+  if (receiver.term != kNoTerm && t_.is_constant(receiver.term)) return false;
+  const auto is_named = [&](std::string_view name) {
+    return receiver.term != kNoTerm && lower::may_be_lowered_as(name, program_[method].name);
+  };
+  return !library_ || library_->is_users(method) || is_named("toString") || is_named("hashCode") ||
+         is_named("equals");
+}
+
+Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values) {
+  const syntax::Method& callee = program_[method];
+  if (const auto result =
+          library_ ? library_->primitive(s, method, std::span(values).subspan(1)) : std::nullopt) {
+    refuse(s, result->refusal, at);
+    return result->value;
+  }
+  const bool is_abstract = callee.kind == syntax::Method::Kind::abstract;
+  if (is_abstract || is_recursion(method, values[0])) {
+    refuse(s,
+           {kTrue, fmt::format("{} {}.{}", is_abstract ? "the abstract method" : "a recursion of",
+                               program_[callee.owner].name,
+                               lower::source_member(program_, callee.name))},
+           at);
+    return {};
+  }
+  std::vector<Value> caller = std::exchange(s.variables, std::move(values));
+  s.variables.resize(callee.locals);
+  const std::size_t from = flights_.size();
+  stack_.push_back({method, at});
+  const Value v = eval(s, callee.body);
+  stack_.pop_back();
+  for (Flight& flight : std::span(flights_).subspan(from)) flight.state.variables = caller;
+  s.variables = std::move(caller);
+  return v;
+}
+
+}  // namespace heapsum::prover

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns a program into obligations and candidates, without a solver.
+//
+// An expression takes a state to the state after it, and returns its value, which means nothing if that state is dead. A state
+// that jumps or throws becomes a *flight*, and waits there for the expression that it goes to.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include <heapsum/lower/origin.hpp>
+#include <heapsum/syntax/block_order.hpp>
+#include <heapsum/syntax/liveness.hpp>
+
+#include "formulas/numbers.hpp"
+#include "java/initialisers.hpp"
+#include "java/library.hpp"
+#include "loops/frame.hpp"
+
+namespace heapsum::prover {
+
+struct Evaluation {
+  struct Reached {
+    Obligation obligation;
+    Term when;
+    syntax::ExprId at;  // the innermost expression
+  };
+
+  std::vector<Reached> obligations{};
+  std::vector<Candidate> candidates{};
+  std::vector<syntax::ExprId> loops{};  // by their heads, once for each evaluation that counts
+  Term returns = kFalse;
+};
+
+class Evaluator {
+ public:
+  /// `java` is null for Javalite.
+  Evaluator(const syntax::Program& program, const lower::JavaNames* java, Meter& meter,
+            EarlyInitialisers& early);
+
+  void run();
+  [[nodiscard]] const Evaluation& result() const { return result_; }
+  Terms& terms() { return t_; }
+  /// If so, the result is void.
+  [[nodiscard]] bool ran_initialiser_too_early() const { return watch_.is_contradicted(); }
+
+ private:
+  using ExprId = syntax::ExprId;
+  using OutcomeKind = semantics::OutcomeKind;
+  /// Takes a state from the head of a loop to the head. The states that leave the loop become flights.
+  using Body = std::function<void(State&)>;
+
+  struct Target {
+    enum class Is : std::uint8_t { label, end, handler };
+    Is is = Is::handler;
+    ExprId of{};  // a loop or blocks
+    std::uint32_t label = 0;
+    bool operator==(const Target&) const = default;
+  };
+  struct Flight {
+    Target to;
+    State state;
+    Value value{};
+    Evaluation::Reached failure{};  // if no handler takes it
+  };
+  struct Activation {
+    syntax::MethodId method;
+    ExprId call;
+  };
+  struct Mark {
+    std::size_t flights, obligations, candidates, loops;
+    Effects::Mark effects;
+  };
+
+  // evaluator.cpp
+  void run_entry(State& s);
+  void run_early(State& s, const EarlyInitialisers::Start& start);
+  [[nodiscard]] Mark mark() const;
+  void undo(const Mark& m);
+  const std::vector<syntax::Type>& variable_types();
+
+  // expressions.cpp
+  Value eval(State& s, ExprId at);
+  Value branch(State& s, Term condition, const std::function<Value(State&)>& yes,
+               const std::function<Value(State&)>& no);
+  Value of(State& s, ExprId at, const syntax::Variable& e);
+  Value of(State& s, ExprId at, const syntax::Assign& e);
+  Value of(State& s, ExprId at, const syntax::Let& e);
+  Value of(State& s, ExprId at, const syntax::Begin& e);
+  Value of(State& s, ExprId at, const syntax::If& e);
+  Value of(State& s, ExprId at, const syntax::And& e);
+  Value of(State& s, ExprId at, const syntax::Or& e);
+  Value of(State& s, ExprId at, const syntax::Not& e);
+  Value of(State& s, ExprId at, const syntax::Equal& e);
+  Value of(State& s, ExprId at, const syntax::Compare& e);
+  Value of(State& s, ExprId at, const syntax::Arithmetic& e);
+  Value of(State& s, ExprId at, const syntax::Unary& e);
+  Value of(State& s, ExprId at, const syntax::Convert& e);
+  Value of(State& s, ExprId at, const syntax::Assert& e);
+  Value of(State& s, ExprId at, const syntax::Assume& e);
+
+  // accesses.cpp
+  Value of(State& s, ExprId at, const syntax::Text& e);
+  Value of(State& s, ExprId at, const syntax::InstanceOf& e);
+  Value of(State& s, ExprId at, const syntax::Cast& e);
+  Value of(State& s, ExprId at, const syntax::NewArray& e);
+  Value of(State& s, ExprId at, const syntax::ReadField& e);
+  Value of(State& s, ExprId at, const syntax::WriteField& e);
+  Value of(State& s, ExprId at, const syntax::ReadElement& e);
+  Value of(State& s, ExprId at, const syntax::WriteElement& e);
+  bool may_access(State& s, FieldId field, Value object, ExprId at);
+  bool has_element(State& s, Value array, Term index, ExprId at);
+  Term does_not_fit(Value array, Value element);
+
+  // failures.cpp. The functions that return a bool say whether the state goes on.
+  Value of(State& s, ExprId at, const syntax::Throw& e);
+  Value of(State& s, ExprId at, const syntax::Try& e);
+  Value with_handlers(State& s, const syntax::Try& e);
+  [[nodiscard]] Evaluation::Reached reached(OutcomeKind kind, std::string what, ExprId at) const;
+  bool refuse(State& s, const Refusal& refusal, ExprId at);
+  bool unless(State& s, Term fails, OutcomeKind kind, ExprId at);
+  bool is_object(State& s, Value v, ExprId at);
+  void raise(State s, Value thrown, Evaluation::Reached failure);
+  void pass_on(Flight flight);
+
+  // calls.cpp
+  Value of(State& s, ExprId at, const syntax::Invoke& e);
+  std::optional<Value> constant(State& s, ExprId at, const syntax::Invoke& e);
+  Value dispatch(State& s, ExprId at, const syntax::Invoke& e, std::vector<Value> values);
+  Value call(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values);
+  [[nodiscard]] bool is_recursion(syntax::MethodId method, Value receiver) const;
+  Value initialise(State& s, ExprId at, const syntax::If& e);
+
+  // jumps.cpp
+  Value of(State& s, ExprId at, const syntax::While& e);
+  Value of(State& s, ExprId at, const syntax::Blocks& e);
+  Value fly(State& s, Target to, Value value = {});
+  std::vector<Flight> take_flights(std::size_t from, const std::optional<Target>& to);
+  Value land(State& s, std::size_t from, Target to);
+  void run_blocks(ExprId at, std::optional<std::uint32_t> head, std::size_t from);
+  void loop(State entry, ExprId head, const Body& body);
+  std::optional<Frame> unroll(State& entry, ExprId head, const Body& body);
+  void drop_dead_variables(State& s, ExprId head);
+
+  const syntax::Program& program_;
+  Meter& meter_;
+  EarlyInitialisers& early_;
+  Memory m_;
+  Terms& t_ = m_.t;
+  Numbers numbers_{t_};
+  std::optional<Library> library_;
+  InitialiserWatch watch_{m_};
+  Evaluation result_;
+
+  Value statics_;
+  std::vector<Activation> stack_;
+  std::vector<Flight> flights_;
+  int tries_ = 0;  // around the expression
+  Time nest_ = 0;  // of the outermost loop around it
+  /// Each Java exception notes where it was first thrown, by an index of `origins_` plus one.
+  std::optional<ColumnId> origin_;
+  std::vector<Evaluation::Reached> origins_;
+
+  std::map<ExprId, syntax::BlockOrder> orders_;
+  std::map<syntax::MethodId, syntax::Liveness> liveness_;
+  std::map<syntax::MethodId, std::vector<syntax::Type>> types_;
+  std::map<syntax::MethodId, std::optional<lower::ConstantOrigin>> constants_;
+};
+
+}  // namespace heapsum::prover

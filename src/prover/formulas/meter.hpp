@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// The limits of one proof. No other file of the prover reads them.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include <heapsum/prover/prove.hpp>
+
+namespace heapsum::prover {
+
+/// Ends a proof without a result. Only prove.cpp catches it.
+struct GiveUp {
+  std::string why;
+};
+
+class Meter {
+ public:
+  explicit Meter(const Limits& limits)
+      : limits_(limits), steps_(limits.steps), solver_work_(limits.solver_work) {}
+
+  /// Counts one step that nests in others. The limit on the depth protects the stack.
+  class Step {
+   public:
+    explicit Step(Meter& meter) : meter_(meter) {
+      meter.step();
+      if (meter.depth_ == kDeepest) throw GiveUp{"calls or branches nest too deeply"};
+      ++meter.depth_;
+    }
+    Step(const Step&) = delete;
+    Step& operator=(const Step&) = delete;
+    ~Step() { --meter_.depth_; }
+
+   private:
+    Meter& meter_;
+  };
+
+  void step() {
+    if (steps_ == 0) throw GiveUp{"there is too much code"};
+    if (--steps_ % kStepsBetweenLooks == 0) check_time();
+  }
+  void check_time() const {
+    if (limits_.budget.is_over()) throw GiveUp{kBudgetIsOver};
+  }
+  [[nodiscard]] std::uint64_t solver_work() const { return solver_work_; }
+  void spend_in_solver(std::uint64_t work) { solver_work_ -= std::min(solver_work_, work); }
+
+ private:
+  static constexpr int kDeepest = 1500;
+  static constexpr std::uint64_t kStepsBetweenLooks = 4096;
+
+  const Limits& limits_;
+  std::uint64_t steps_, solver_work_;
+  int depth_ = 0;
+};
+
+}  // namespace heapsum::prover

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Javalite's operations on numbers. Linear ones are exact, and wrap around. The others, and all on floats, are uninterpreted
+// functions, of which some bounds are known. A float is a number that stands for its bits.
+#pragma once
+
+#include <map>
+#include <tuple>
+
+#include <heapsum/syntax/ast.hpp>
+
+#include "terms.hpp"
+
+namespace heapsum::prover {
+
+/// Requires a type of numbers.
+Range range_of(syntax::Type type);
+
+class Numbers {
+ public:
+  explicit Numbers(Terms& terms) : t_(terms) {}
+
+  /// The result means nothing for a divisor of zero.
+  Term binary(syntax::ArithmeticOp op, syntax::Type result, Term a, Term b);
+  Term unary(syntax::UnaryOp op, syntax::Type from, syntax::Type to, Term a);
+  Term converted(syntax::Type from, syntax::Type to, Term a);
+  Term compared(syntax::CompareOp op, syntax::Type type, Term a, Term b);
+  Term equal(syntax::Type type, Term a, Term b);
+
+ private:
+  enum class Family : std::uint8_t { binary, unary, conversion, comparison, equality };
+  using Operation = std::tuple<Family, int, syntax::Type::Kind, syntax::Type::Kind>;
+
+  Term uninterpreted(const Operation& operation, Sort sort, Term a, Term b = kNoTerm);
+  Term uninterpreted(syntax::ArithmeticOp op, syntax::Type type, Term a, Term b);
+  Term product(syntax::Type type, Term a, Term b);
+  Term division(syntax::ArithmeticOp op, syntax::Type type, Term a, Term b);
+  Term shifted(syntax::ArithmeticOp op, syntax::Type type, Term a, Term b);
+  Term bitwise(syntax::ArithmeticOp op, syntax::Type type, Term a, Term b);
+
+  Terms& t_;
+  std::map<Operation, Symbol> symbols_;
+};
+
+}  // namespace heapsum::prover

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// The guessed invariants of a loop, each with the condition under which it is broken.
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <span>
+
+#include "frame.hpp"
+
+namespace heapsum::prover {
+
+namespace {
+
+constexpr std::size_t kMostBounds = 8, kMostConstants = 3, kMostInPairs = 8;
+
+enum Moment : std::uint8_t { at_entry, at_start, at_end };
+
+/// A variable, or a field of one object.
+struct Quantity {
+  std::array<Term, 3> at;  // by Moment
+  Term exists = kTrue;     // the object has the field
+};
+
+class Guesser {
+ public:
+  Guesser(const Frame& frame, const Iteration& iteration, Term is_invariant, Memory& m)
+      : frame_(frame),
+        iteration_(iteration),
+        end_(iteration.back.is_dead ? iteration.start : iteration.back),
+        is_invariant_(is_invariant),
+        is_repeated_(m.paths.reached(iteration.back)),
+        m_(m),
+        t_(m.t) {}
+
+  std::vector<Candidate> all(const std::vector<syntax::Type>& variables) && {
+    for (const auto& [slot, kinds] : frame_.variables) of_variable(slot, variables[slot]);
+    for (const auto& [column, regions] : frame_.columns)
+      for (const Region& region : regions) of_region(column, region);
+    const std::vector<Term> bounds = bounds_of_body();
+    for (const Quantity& x : numbers_) of_number(x, bounds);
+    numbers_.resize(std::min(numbers_.size(), kMostInPairs));
+    for (const Quantity& x : numbers_)
+      for (const Quantity& y : numbers_)
+        if (&x != &y) of_pair(x, y);
+    for (const Quantity& x : counters_)
+      for (const Quantity& y : counters_)
+        if (&x < &y)
+          add(t_.both(x.exists, y.exists), [&](Moment i) { return t_.equal(x.at[i], y.at[i]); });
+    return std::move(candidates_);
+  }
+
+ private:
+  /// `premise` has one value in all iterations.
+  void add(Term premise, const std::function<Term(Moment)>& claim) {
+    const Term first = claim(at_entry), assumed = claim(at_start), last = claim(at_end);
+    if (premise == kFalse || first == kFalse || assumed == kTrue) return;
+    const Term active = t_.fresh(kBool, 0);
+    t_.add_fact(is_invariant_, {t_.implies(t_.both(is_invariant_, premise), assumed), active});
+    const Term fails_first = t_.both(m_.paths.reached(iteration_.entry), t_.no(first));
+    const Term fails_later = t_.both(is_repeated_, t_.no(last));
+    candidates_.push_back({active, t_.both(premise, t_.either(fails_first, fails_later)), 0});
+  }
+
+  void of_variable(std::size_t slot, syntax::Type type) {
+    using enum Relation;
+    if (type.is_floating()) return;
+    const Quantity x{{iteration_.entry.variables[slot].term, iteration_.start.variables[slot].term,
+                      end_.variables[slot].term}};
+    for (const Relation r : type.is_reference() ? std::vector{is_object, stays_object, old_or_newer}
+                                                : std::vector{rises, falls})
+      add(kTrue, [&](Moment i) { return m_.heap.holds(r, x.at[at_entry], x.at[i], frame_.time); });
+    if (type.is_number() && type.kind != syntax::Type::Kind::character) numbers_.push_back(x);
+  }
+
+  Value any_object(Kinds kinds) {
+    return {t_.fresh(m_.objects.references(kinds, m_.now()), m_.now()), kinds};
+  }
+
+  /// Returns objects that stand for all of the region after the iteration, each with the condition that it is one of them.
+  std::vector<std::pair<Value, Term>> members_of(const Region& region) {
+    const auto member = [&](const Region& of, Time loop) {
+      const Value object = of.objects.term != kNoTerm ? of.objects : any_object(of.objects.kinds);
+      const Term is_of_kind = m_.objects.is_among(object.term, object.kinds);
+      return std::pair(object, t_.both(is_of_kind, m_.heap.covers(of, object, loop)));
+    };
+    std::vector all{member(region, frame_.time)};
+    if (region.extent != Region::Extent::born) return all;
+    for (const Effects::Birth& b : std::span(m_.effects.births).subspan(iteration_.since.births)) {
+      const Kinds kinds = m_.objects.common(b.objects.kinds, region.objects.kinds);
+      if (kinds == Kinds{}) continue;
+      auto [object, is_one] = b.objects.term != kNoTerm
+                                  ? std::pair(b.objects, kTrue)
+                                  : member({Region::Extent::born, {kNoTerm, kinds}}, b.time);
+      all.emplace_back(object, t_.both(b.when, is_one));
+    }
+    return all;
+  }
+
+  void of_region(ColumnId column, const Region& region) {
+    const Column& of = m_.heap[column];
+    const Term index = of.is_indexed ? t_.fresh({false, kLongs}, m_.now()) : kZero;
+    const auto value = [&](const State& s, Value object) {
+      return m_.heap.read(s.logs, {column, object, index}).term;
+    };
+    const std::vector<std::pair<Value, Term>> members = members_of(region);
+    for (const Region::Guess& guess : region.guesses) {
+      Term broken = kFalse;
+      for (const auto& [object, is_member] : members) {
+        const Term before = value(iteration_.entry, object), after = value(end_, object);
+        const Term holds = m_.heap.holds(guess.relation, before, after, frame_.time);
+        broken = t_.either(broken, t_.both(is_member, t_.no(holds)));
+      }
+      candidates_.push_back({guess.active, t_.both(is_repeated_, broken), 0});
+    }
+    if (region.extent != Region::Extent::one || of.is_reference || of.is_indexed ||
+        of.sort.is_bool || of.use == Column::Use::bookkeeping)
+      return;
+    const auto& [object, exists] = members.front();
+    (of.use == Column::Use::counter ? counters_ : numbers_)
+        .push_back(
+            {{value(iteration_.entry, object), value(iteration_.start, object), value(end_, object)},
+             exists});
+  }
+
+  /// Returns the numbers that the body compares with, and that no iteration changes.
+  std::vector<Term> bounds_of_body() {
+    std::vector<Term> bounds;
+    std::size_t constants = 0;
+    for (const Term b : std::span(m_.effects.compared).subspan(iteration_.since.compared)) {
+      const Node node = t_[b];
+      if (node.time >= frame_.time || node.sort.is_bool || std::ranges::count(bounds, b) > 0)
+        continue;
+      if (t_.is_constant(b) &&
+          (node.constant < 2 || node.constant >= kInts.high - 1 || constants++ >= kMostConstants))
+        continue;
+      bounds.push_back(b);
+      if (bounds.size() == kMostBounds) break;
+    }
+    return bounds;
+  }
+
+  void of_number(const Quantity& x, const std::vector<Term>& bounds) {
+    for (const int least : {-1, 0, 1})
+      add(x.exists, [&](Moment i) { return t_.at_most(t_.number(least), x.at[i]); });
+    for (const Term bound : bounds) {
+      add(x.exists, [&](Moment i) { return t_.at_most(x.at[i], bound); });
+      add(x.exists, [&](Moment i) { return t_.less(x.at[i], bound); });
+      if (!t_.is_constant(x.at[at_entry]))
+        add(x.exists, [&](Moment i) { return t_.at_most(bound, x.at[i]); });
+    }
+  }
+
+  void of_pair(const Quantity& x, const Quantity& y) {
+    const Term exist = t_.both(x.exists, y.exists);
+    add(exist, [&](Moment i) { return t_.at_most(x.at[i], y.at[i]); });
+    if (x.at[at_entry] == y.at[at_entry]) return;
+    add(exist, [&](Moment i) { return t_.less(x.at[i], y.at[i]); });
+    add(exist, [&](Moment i) {
+      const Term growth = t_.minus(x.at[i], x.at[at_entry]);
+      return t_.at_most(growth, t_.minus(y.at[i], y.at[at_entry]));
+    });
+  }
+
+  const Frame& frame_;
+  const Iteration& iteration_;
+  const State& end_;
+  const Term is_invariant_, is_repeated_;
+  Memory& m_;
+  Terms& t_;
+  std::vector<Quantity> numbers_, counters_;
+  std::vector<Candidate> candidates_;
+};
+
+}  // namespace
+
+std::vector<Candidate> candidates_of(const Frame& frame, const Iteration& iteration,
+                                     Term is_invariant, const std::vector<syntax::Type>& variables,
+                                     Memory& m) {
+  return Guesser(frame, iteration, is_invariant, m).all(variables);
+}
+
+}  // namespace heapsum::prover

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "houdini.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+
+#include <fmt/format.h>
+#include <z3++.h>
+
+namespace heapsum::prover {
+
+class Houdini::Queries {
+ public:
+  Queries(const Terms& terms, Meter& meter) : t_(terms), meter_(meter) {}
+
+  /// A condition that is found possible switches off the guess of the same index, if there are guesses.
+  std::vector<bool> possible(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
+    try {
+      return search(conditions, guesses);
+    } catch (const z3::exception& e) {
+      throw GiveUp{fmt::format("the solver failed: {}", e.msg())};
+    }
+  }
+
+  void settle(Term guess, bool holds) { settled_.emplace(guess, holds); }
+
+ private:
+  static constexpr unsigned kSimplex = 2;
+  // The clock is looked at between such portions of work.
+  static constexpr std::uint64_t kPortion = 1'500'000;
+
+  std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
+    z3::solver solver(z3_, z3::solver::simple());
+    solver.set("smt.arith.solver", kSimplex);
+    add_facts(conditions, solver);
+    z3::expr_vector names(z3_);
+    for (const Term condition : conditions) {
+      names.push_back(fresh_literal());
+      solver.add(names.back() == translated(condition));
+    }
+    std::vector<bool> found(conditions.size());
+    while (true) {
+      z3::expr_vector left(z3_), assumed(z3_);
+      for (std::size_t i = 0; i < conditions.size(); ++i) {
+        if (!found[i] && conditions[i] != kFalse) left.push_back(names[static_cast<int>(i)]);
+        if (!found[i] && !guesses.empty()) assumed.push_back(translated(guesses[i]));
+      }
+      if (left.empty()) return found;
+      assumed.push_back(fresh_literal());
+      solver.add(z3::implies(assumed.back(), z3::mk_or(left)));
+      if (!has_model(solver, assumed)) return found;
+      const z3::model model = solver.get_model();
+      for (std::size_t i = 0; i < conditions.size(); ++i) {
+        if (found[i] || !model.eval(names[static_cast<int>(i)], true).is_true()) continue;
+        found[i] = true;
+        if (!guesses.empty()) solver.add(!translated(guesses[i]));
+      }
+    }
+  }
+
+  bool has_model(z3::solver& solver, const z3::expr_vector& assumed) {
+    while (true) {
+      meter_.check_time();
+      const std::uint64_t portion = std::min(kPortion, meter_.solver_work());
+      if (portion == 0) throw GiveUp{"the solver ran out of work"};
+      solver.set("rlimit", static_cast<unsigned>(portion));
+      const z3::check_result answer = solver.check(assumed);
+      const std::uint64_t before = std::exchange(spent_, work_of(solver));
+      meter_.spend_in_solver(answer == z3::unknown ? portion : spent_ - before);
+      if (answer != z3::unknown) return answer == z3::sat;
+    }
+  }
+
+  /// Z3 counts for all solvers of a context together.
+  static std::uint64_t work_of(const z3::solver& solver) {
+    const z3::stats all = solver.statistics();
+    for (unsigned i = 0; i < all.size(); ++i)
+      if (all.key(i) == "rlimit count")
+        return all.is_uint(i) ? all.uint_value(i) : static_cast<std::uint64_t>(all.double_value(i));
+    return 0;
+  }
+
+  /// Adds what is known of the terms in the formulas, and of the terms in those facts.
+  void add_facts(std::vector<Term> waiting, z3::solver& solver) {
+    std::unordered_set<Term> seen{kNoTerm};
+    while (!waiting.empty()) {
+      const Term term = waiting.back();
+      waiting.pop_back();
+      if (!seen.insert(term).second) continue;
+      const Node node = t_[term];
+      waiting.insert(waiting.end(), node.operands.begin(), node.operands.end());
+      if (node.op == Op::apply && !node.sort.is_bool) add_range(translated(term), node.sort, solver);
+      for (const Fact& fact : t_.facts_of(term)) {
+        const auto known = settled_.find(fact.guess);
+        if (known != settled_.end() && !known->second) continue;
+        waiting.push_back(fact.formula);
+        const z3::expr formula = translated(fact.formula);
+        solver.add(known != settled_.end() ? formula : z3::implies(translated(fact.guess), formula));
+      }
+    }
+  }
+
+  void add_range(const z3::expr& e, Sort sort, z3::solver& solver) {
+    solver.add(numeral(sort.range.low) <= e);
+    solver.add(e <= numeral(sort.range.high));
+    if (sort.is_nonzero && sort.range.low <= 0) solver.add(e != 0);
+  }
+
+  z3::expr fresh_literal() { return z3_.bool_const(fmt::format("c{}", ++literals_).c_str()); }
+  z3::expr numeral(Wide n) { return z3_.int_val(fmt::format("{}", n).c_str()); }
+
+  z3::expr translated(Term root) {
+    for (std::vector<Term> waiting{root}; !waiting.empty();) {
+      const Term term = waiting.back();
+      if (translations_.contains(term)) {
+        waiting.pop_back();
+        continue;
+      }
+      const Node node = t_[term];
+      z3::expr_vector operands(z3_);
+      for (const Term operand : node.operands) {
+        if (operand == kNoTerm) continue;
+        if (const auto at = translations_.find(operand); at != translations_.end())
+          operands.push_back(at->second);
+        else
+          waiting.push_back(operand);
+      }
+      if (waiting.back() == term) translations_.emplace(term, built(node, operands));
+    }
+    return translations_.at(root);
+  }
+
+  z3::expr built(const Node& node, const z3::expr_vector& of) {
+    switch (node.op) {
+      case Op::truth: return z3_.bool_val(node.constant == 1);
+      case Op::number:
+      case Op::object: return numeral(node.constant);
+      case Op::negation: return !of[0];
+      case Op::conjunction: return of[0] && of[1];
+      case Op::choice: return z3::ite(of[0], of[1], of[2]);
+      case Op::equal: return of[0] == of[1];
+      case Op::at_most: return of[0] <= of[1];
+      case Op::sum: return of[0] + of[1];
+      case Op::product: return numeral(node.constant) * of[0];
+      case Op::floor: return of[0] / numeral(node.constant);
+      case Op::apply: break;
+    }
+    z3::sort_vector domain(z3_);
+    for (const z3::expr& argument : of) domain.push_back(argument.get_sort());
+    return z3_.function(z3_.int_symbol(static_cast<int>(node.constant)), domain,
+                        node.sort.is_bool ? z3_.bool_sort() : z3_.int_sort())(of);
+  }
+
+  const Terms& t_;
+  Meter& meter_;
+  z3::context z3_;
+  std::unordered_map<Term, z3::expr> translations_;
+  std::unordered_map<Term, bool> settled_{{kTrue, true}};
+  std::uint64_t spent_ = 0, literals_ = 0;
+};
+
+Houdini::Houdini(const Terms& terms, Meter& meter)
+    : queries_(std::make_unique<Queries>(terms, meter)) {}
+
+Houdini::~Houdini() = default;
+
+/// The loops of one nest assume each other's invariants. A later nest only builds on the earlier ones.
+void Houdini::find_invariants(const std::vector<Candidate>& candidates) {
+  std::map<Time, std::vector<Candidate>> nests;
+  for (const Candidate& c : candidates) nests[c.nest].push_back(c);
+  for (const auto& [time, nest] : nests) {
+    std::vector<Term> broken, guesses;
+    for (const Candidate& c : nest) {
+      broken.push_back(c.broken);
+      guesses.push_back(c.active);
+    }
+    const std::vector<bool> is_dropped = queries_->possible(broken, guesses);
+    for (std::size_t i = 0; i < nest.size(); ++i) queries_->settle(guesses[i], !is_dropped[i]);
+  }
+}
+
+std::vector<bool> Houdini::possible(const std::vector<Term>& conditions) {
+  return queries_->possible(conditions, {});
+}
+
+}  // namespace heapsum::prover

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks Z3 which guessed invariants hold [houdini], and then which conditions may be true.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "formulas/meter.hpp"
+#include "formulas/terms.hpp"
+
+namespace heapsum::prover {
+
+/// A guessed invariant. The formulas assume it wherever `active` holds.
+struct Candidate {
+  Term active;
+  Term broken;  // it is false at the loop's entry, or after an iteration
+  Time nest;    // of the outermost loop around it
+};
+
+class Houdini {
+ public:
+  Houdini(const Terms& terms, Meter& meter);
+  Houdini(const Houdini&) = delete;
+  Houdini& operator=(const Houdini&) = delete;
+  ~Houdini();
+
+  /// Keeps the greatest set of candidates of which none can be broken while all are assumed.
+  void find_invariants(const std::vector<Candidate>& candidates);
+  /// Returns for each condition whether it has a model in which the invariants hold.
+  std::vector<bool> possible(const std::vector<Term>& conditions);
+
+ private:
+  class Queries;
+  std::unique_ptr<Queries> queries_;
+};
+
+}  // namespace heapsum::prover
