@@ -72,35 +72,42 @@ std::shared_ptr<const classfile::ClassFile> renamed_model(std::string_view name)
 
 /// The receiver of an instance method is its first local variable, as is the first parameter of the model's static method.
 const classfile::Method* model_of(const classfile::Method& m, const classfile::ClassFile& model) {
+  const bool is_constructor = m.name == "<init>";
   const std::string descriptor =
-      m.flags.is_static() ? std::string(m.descriptor)
+      m.flags.is_static() || is_constructor ? std::string(m.descriptor)
                           : std::string(kStringReceiver) + std::string(m.descriptor.substr(1));
   const auto at = std::ranges::find_if(model.methods, [&](const classfile::Method& other) {
-    return other.flags.is_public() && other.name == m.name && other.descriptor == descriptor;
+    return (other.flags.is_public() || is_constructor) && other.name == m.name && other.descriptor == descriptor;
   });
   return at == model.methods.end() ? nullptr : &*at;
 }
 
-/// A method without a model becomes native, so that neither its bytecode nor a Javalite model runs.
-std::shared_ptr<const classfile::ClassFile> abstract_string(const classfile::ClassFile& library) {
-  const auto model = renamed_model(std::string(kAbstractPackage) + "StringModel");
-  classfile::ClassFile overlay = *model;
+/// Returns the class with the code of the model's methods. A string has no other code, so that none reads its representation.
+std::shared_ptr<const classfile::ClassFile> with_methods_of(
+    const classfile::ClassFile& model, const std::shared_ptr<const classfile::ClassFile>& library) {
+  classfile::ClassFile overlay = model;
   overlay.fields.clear();
   overlay.methods.clear();
-  const auto merged = std::make_shared<classfile::MadeClass>();
-  merged->file = library;
-  for (classfile::Method& m : merged->file.methods) {
-    if (m.flags.is_bridge()) continue;
-    if (const classfile::Method* modelled = model_of(m, *model)) {
+  // The copy has views into the library's class.
+  const auto both = std::make_shared<std::pair<classfile::MadeClass, std::shared_ptr<const classfile::ClassFile>>>();
+  both->second = library;
+  classfile::MadeClass& merged = both->first;
+  merged.file = *library;
+  const bool is_string = library->name == classfile::kString;
+  for (classfile::Method& m : merged.file.methods) {
+    if (m.flags.is_bridge() || !(is_string || m.flags.is_static())) continue;
+    if (const classfile::Method* modelled = model_of(m, model)) {
       classfile::Code& code = overlay.methods.emplace_back(m).code.emplace(modelled->code.value());
       code.local_variables.clear();
       code.local_signatures.clear();
+    } else if (is_string) {
+      // The flag also keeps the Javalite models away.
+      m.flags.bits |= kNativeFlag | kModelFlag;
+      m.code.reset();
     }
-    m.flags.bits |= kNativeFlag | kModelFlag;
-    m.code.reset();
   }
-  apply_overlay(*merged, library, overlay);
-  return {merged, &merged->file};
+  apply_overlay(merged, *library, overlay);
+  return {both, &merged.file};
 }
 
 }  // namespace
@@ -112,7 +119,13 @@ bool has_abstract_model(std::string_view internal_name) {
 
 std::shared_ptr<const classfile::ClassFile> abstract_model(
     std::string_view name, const std::shared_ptr<const classfile::ClassFile>& library) {
-  return library && name == classfile::kString ? abstract_string(*library) : renamed_model(name);
+  constexpr std::string_view kLang = "java/lang/";
+  if (auto whole = renamed_model(name)) return whole;
+  if (!library || !name.starts_with(kLang)) return library;
+  const std::string simple(name.substr(kLang.size()));
+  const auto methods = renamed_model(std::string(kAbstractPackage) + simple +
+                                     (name == classfile::kString ? "Model" : "Functions"));
+  return methods ? with_methods_of(*methods, library) : library;
 }
 
 }  // namespace heapsum::models

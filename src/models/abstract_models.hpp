@@ -9,7 +9,7 @@
 
 namespace heapsum::models {
 
-/// Returns the class of this name among the abstract models, or null. `library` is the JDK's class, or null.
+/// Returns the class to use in the place of `library`, which is the JDK's class of this name, or null.
 std::shared_ptr<const classfile::ClassFile> abstract_model(
     std::string_view name, const std::shared_ptr<const classfile::ClassFile>& library);
 

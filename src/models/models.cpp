@@ -97,8 +97,7 @@ SharedClass with_models(std::string_view name, const SharedClass& library) {
 }
 
 SharedClass with_abstract_models(std::string_view name, const SharedClass& library) {
-  const SharedClass model = abstract_model(name, library);
-  return model ? model : with_models<Selection::required>(name, library);
+  return abstract_model(name, with_models<Selection::required>(name, library));
 }
 
 }  // namespace

@@ -53,6 +53,20 @@ Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
 
 }  // namespace
 
+std::string name_of_error(semantics::OutcomeKind kind) {
+  using enum semantics::OutcomeKind;
+  static const std::map<semantics::OutcomeKind, std::string> kNames{
+      {null_dereference, "NullPointerException"},
+      {class_cast, "ClassCastException"},
+      {division_by_zero, "ArithmeticException"},
+      {negative_size, "NegativeArraySizeException"},
+      {index_out_of_bounds, "ArrayIndexOutOfBoundsException"},
+      {array_store, "ArrayStoreException"},
+      {assertion_failure, "AssertionError"}};
+  const auto at = kNames.find(kind);
+  return at == kNames.end() ? std::string(word(kind)) : at->second;
+}
+
 Proof prove(const syntax::Program& program, const lower::JavaNames* java, const Limits& limits,
             const HasMoreCode& has_more_code) {
   if (program.linker != nullptr) return {"the program is not complete"};

@@ -9,15 +9,14 @@ namespace {
 
 constexpr int kMostLowerings = 4;
 
-/// Returns why a proof of the program would not cover the method.
+}  // namespace
+
 std::optional<std::string> gap_of(const programs::Target& target) {
   if (!target.not_checked.empty()) return target.not_checked.front();
   if (const auto missing = programs::unknown_classes(target); !missing.empty())
     return missing.front();
   return {};
 }
-
-}  // namespace
 
 TargetProof prove(const programs::TargetList& list, std::size_t method, const Limits& limits) {
   lower::Demand demand{.budget = limits.budget,

@@ -27,7 +27,7 @@ namespace heapsum::prover {
 /// The counted limits give the same result on every machine.
 struct Limits {
   std::uint64_t steps = 1'000'000;         // evaluated expressions and reads of the heap
-  std::uint64_t solver_work = 12'000'000;  // in Z3's resource units
+  std::uint64_t solver_work = 3'000'000;  // in Z3's resource units
   Budget budget{};
 };
 
@@ -39,6 +39,9 @@ struct Obligation {
   std::string what{};  // the class of an exception, or what is not understood
   auto operator<=>(const Obligation&) const = default;
 };
+
+/// Returns Obligation::what of a run-time error or a failed assertion, such as "NullPointerException".
+std::string name_of_error(semantics::OutcomeKind kind);
 
 /// The one reason to give up that may depend on the clock.
 inline constexpr const char* kBudgetIsOver = "a limit of the run was reached";

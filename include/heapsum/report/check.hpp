@@ -114,7 +114,7 @@ struct Induction {
   std::vector<Recursion> recursions{};
 };
 
-/// The prover's own result, whatever the search found.
+/// The prover's own result, whatever the search found. A verdict that rests on it has an Induction that shows all.
 struct Proof {
   /// A failure that is not ruled out, or code that the prover does not understand.
   struct Open {
@@ -125,7 +125,6 @@ struct Proof {
   std::string why_not{};  // the prover gave up; then nothing is proved
   std::vector<Open> open{};
   std::uint32_t loops = 0;  // that have invariants
-  bool is_used = false;     // the verdict covers all inputs because of this proof
 
   [[nodiscard]] bool is_complete() const { return why_not.empty() && open.empty(); }
 };

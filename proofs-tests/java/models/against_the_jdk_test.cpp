@@ -106,7 +106,7 @@ TEST(ModelState, EachVariableAndPropertyHasAValueOfItsOwn) {
 TEST(AbstractModels, HaveTheMethodTablesAndAllOutcomesOfTheJdk) {
   HS_NEEDS_JDK_17();
   const ScratchFolder folder;
-  const ToolRun run = on_abstract_models(folder, "Judge 700");
+  const ToolRun run = on_abstract_models(folder, "Judge 1100");
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
 }
 

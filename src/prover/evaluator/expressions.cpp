@@ -143,7 +143,8 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Convert& e) {
 Value Evaluator::of(State& s, ExprId at, const syntax::Assert& e) {
   const Term holds = eval(s, e.condition).term;
   if (s.is_dead) return {};
-  Evaluation::Reached failure = reached(semantics::failure_of(e.duty), "AssertionError", at);
+  const OutcomeKind kind = semantics::failure_of(e.duty);
+  Evaluation::Reached failure = reached(kind, name_of_error(kind), at);
   failure.when = t_.both(m_.paths.reached(s), t_.no(m_.paths.decided(s, holds)));
   if (failure.when != kFalse) result_.obligations.push_back(std::move(failure));
   m_.paths.assume(s, holds);

@@ -29,7 +29,7 @@ bool Evaluator::unless(State& s, Term fails, OutcomeKind kind, ExprId at) {
   if (fails == kFalse) return true;
   const auto error =
       program_.throwable ? std::optional(semantics::error_class(program_, kind)) : std::nullopt;
-  Evaluation::Reached failure = reached(kind, error ? program_[*error].name : "", at);
+  Evaluation::Reached failure = reached(kind, name_of_error(kind), at);
   if (tries_ == 0 || !error) {
     failure.when = t_.both(m_.paths.reached(s), fails);
     result_.obligations.push_back(std::move(failure));

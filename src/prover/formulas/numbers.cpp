@@ -38,6 +38,13 @@ Term Numbers::uninterpreted(ArithmeticOp op, Type type, Term a, Term b) {
 
 Term Numbers::binary(ArithmeticOp op, Type result, Term a, Term b) {
   if (result.is_floating()) return uninterpreted(op, result, a, b);
+  // Flags that differ between a few paths stay exact.
+  if (t_.count_constants(a) * t_.count_constants(b) > 1) {
+    const bool is_first = !t_.is_constant(a);
+    const auto [condition, yes, no] = t_[is_first ? a : b].operands;
+    const Term then = binary(op, result, is_first ? yes : a, is_first ? b : yes);
+    return t_.choice(condition, then, binary(op, result, is_first ? no : a, is_first ? b : no));
+  }
   switch (op) {
     case ArithmeticOp::add: return t_.wrapped(t_.sum(a, b), range_of(result));
     case ArithmeticOp::subtract: return t_.wrapped(t_.minus(a, b), range_of(result));

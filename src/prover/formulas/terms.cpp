@@ -179,6 +179,14 @@ Term Terms::known_within(Term a, Range range) {
   return a;
 }
 
+int Terms::count_constants(Term t, int depth) const {
+  const Node node = (*this)[t];
+  if (node.op != Op::choice || depth == 0) return is_constant(t) ? 1 : 0;
+  const int first = count_constants(node.operands[1], depth - 1);
+  const int second = count_constants(node.operands[2], depth - 1);
+  return first == 0 || second == 0 ? 0 : first + second;
+}
+
 std::vector<Term> Terms::cases_of(Term t, Time time) const {
   std::vector<Term> cases, waiting{t};
   std::unordered_set<Term> seen;

@@ -103,6 +103,8 @@ class Terms {
   /// The caller knows that the term is within the range, whatever its symbols are.
   Term known_within(Term a, Range range);
 
+  /// Returns the number of cases if the term chooses among a few constants, and otherwise 0.
+  [[nodiscard]] int count_constants(Term t, int depth = 2) const;
   /// Returns the terms that the choices in `t` select from. It does not look into choices that are older than `time`.
   [[nodiscard]] std::vector<Term> cases_of(Term t, Time time = 0) const;
 

@@ -84,7 +84,7 @@ Library::Role Library::role_of(FieldId field) {
   if (!is_new) return at->second;
   const std::string owner = java_name(field.of);
   const std::string& name = syntax::field(m_.program, field.of, field.slot).name;
-  if (owner == classfile::kString && name != "is-shared")
+  if (owner == classfile::kString && name != "is-shared" && name != "made-here!")
     return at->second = name == "shared!" ? Role::is_pooled : Role::representation;
   if (is_internal(owner) && is_inner(owner)) return at->second = Role::of_inner_model;
   if (name == "made-by-program!") return at->second = Role::is_allocated;
@@ -103,6 +103,9 @@ void Library::adapt(FieldId field, Column& column) {
       (begins("modCount") || begins("expected") || begins("layout")))
     column.use = Column::Use::counter;
   const syntax::Type type = declared.type.resolved;
+  // The models assume this at each read. A loop's guesses need it before the first.
+  if (is_of_model && !is_inner(owner) && (begins("count") || begins("size") || begins("length")))
+    column.sort.range = kSizes;
   if (!is_of_model || is_inner(owner) || column.is_ghost || type.kind != syntax::Type::Kind::object)
     return;
   if (const std::string part = java_name(type.of); is_internal(part) && !is_inner(part))
@@ -115,6 +118,7 @@ void Library::make_owned(FieldId field, Column& column) {
   column.inputs = [kinds = m_.objects.kinds({{part, Source::input}})](Kinds) { return kinds; };
   column.sort.is_nonzero = true;
   column.on_input = [this, field](Term holder, Term value) {
+    holders_.emplace(value, holder);
     t_.add_fact(value, {t_.equal(function("holder", {false, kLongs}, {value}), holder)});
     const Term declaring = function("declaring class", {false, kSizes}, {value});
     t_.add_fact(value, {t_.equal(declaring, t_.number(field.of.value))});
@@ -158,8 +162,10 @@ void Library::note_write(State& s, FieldId field, Value object, Value value) {
   const Role role = role_of(field);
   if (role != Role::declared_types && role != Role::without_null) return;
   if (!t_.is_constant(value.term)) return;
-  if (role == Role::declared_types)
+  if (role == Role::declared_types) {
+    declared_[object.term].insert(value.term);
     return m_.paths.assume(s, function("declared", kBool, {object.term, value.term}));
+  }
   for (std::size_t row = 0; row < kRows; ++row)
     if ((t_[value.term].constant >> row & 1) != 0)
       m_.paths.assume(s, function("without null", kBool, {object.term, t_.number(row)}));

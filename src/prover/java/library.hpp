@@ -85,6 +85,7 @@ class Library {
   Term distinct_name(syntax::ClassId of, Term content);
   ColumnId row(Term number);
   ColumnId marks();
+  Cell cell(const State& s, Value owner, Term row_number, Term index);
   Term function(const std::string& name, Sort sort, std::array<Term, 3> arguments);
 
   Memory& m_;
@@ -98,6 +99,8 @@ class Library {
   std::array<std::optional<ColumnId>, kRows> rows_;
   std::optional<ColumnId> marks_;
   std::set<Term> parameters_;
+  std::map<Term, Term> holders_;             // of the parts of input collections
+  std::map<Term, std::set<Term>> declared_;  // the numbers of each collection's declared types
 };
 
 }  // namespace heapsum::prover

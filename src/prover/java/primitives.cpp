@@ -51,6 +51,7 @@ std::optional<Value> Library::of_choices(State& s, const syntax::Method& m, cons
     return kDone;
   }
   if (name == "anyBoolean") return Value{t_.fresh(kBool, m_.now())};
+  if (name == "anyLong") return Value{t_.fresh({false, kLongs}, m_.now())};
   if (name == "anyOrder") return Value{t_.fresh({false, kInts}, m_.now())};
   if (name == "indexAt") return Value{function(name, {false, kInts}, {v[0].term, v[1].term})};
   if (name == "anyString") return strings().any(strings().any_function(), kNoTerm);
@@ -73,6 +74,7 @@ std::optional<Value> Library::of_strings(State& s, const syntax::Method& m, cons
                                          std::span<const Value> v) {
   const auto name_of = [&](std::size_t argument) { return strings().name(v[argument].term); };
   if (name == "length") return Value{strings().length(name_of(0))};
+  if (name == "isLiteral") return Value{Terms::truth(t_.is_constant(name_of(0)))};
   if (name == "unit") return Value{strings().unit(name_of(0), v[1].term)};
   if (name == "stringOf") return strings().of_unit(v[0].term);
   if (name == "occursAt" || name == "firstOffset" || name == "lastOffset")
@@ -153,6 +155,20 @@ ColumnId Library::row(Term number) {
   return rows_.at(index).emplace(m_.heap.add(std::move(column)));
 }
 
+/// The declared type follows from add_facts_of_element. Knowing it early spares the calls on all other classes.
+Cell Library::cell(const State& s, Value owner, Term row_number, Term index) {
+  Cell made{row(row_number), owner, index};
+  const auto holder = holders_.find(owner.term);
+  if (holder == holders_.end()) return made;
+  for (const Term number : declared_[holder->second]) {
+    const auto& [keys, values] = models_.declared.at(static_cast<std::size_t>(t_[number].constant) - 1);
+    const auto of = class_named(row_number == kZero ? keys : values);
+    const Term premise = function("declared", kBool, {holder->second, number});
+    if (of && m_.paths.decided(s, premise) == kTrue) made.declared = {premise, m_.objects.subtypes(*of)};
+  }
+  return made;
+}
+
 ColumnId Library::marks() {
   return marks_ ? *marks_ : marks_.emplace(m_.heap.add({.sort = kBool, .is_indexed = true}));
 }
@@ -161,7 +177,7 @@ std::optional<Value> Library::of_cells(State& s, const std::string& name, std::s
   if (name == "isMarked") return m_.load(s, {marks(), v[0], v[1].term});
   if (name == "cell") {
     // No model reads a cell of a new object before it has written it.
-    const Value content = m_.load(s, {row(v[1].term), v[0], v[2].term}), blank = m_.objects.blank();
+    const Value content = m_.load(s, cell(s, v[0], v[1].term, v[2].term)), blank = m_.objects.blank();
     m_.paths.assume(s, t_.no(m_.objects.same_object(content, blank)));
     return Value{content.term, m_.objects.without(content.kinds, blank.kinds)};
   }
@@ -172,15 +188,15 @@ std::optional<Value> Library::of_cells(State& s, const std::string& name, std::s
   } else if (name == "setCell") {
     m_.store(s, {row(v[1].term), v[0], v[2].term}, as_stored(v[3]));
   } else if (name == "copyCells") {
-    const ColumnId column = row(kZero);
-    const Value from = v[0];
+    const Cell from = cell(s, v[0], kZero, t_.fresh({false, kLongs}, m_.now()));
+    const ColumnId column = from.column;
     const Term first = v[3].term, end = t_.sum(first, v[4].term), shift = t_.minus(v[1].term, first);
-    const Kinds kinds = m_.load(s, {column, from, t_.fresh({false, kLongs}, m_.now())}).kinds;
+    const Kinds kinds = m_.load(s, from).kinds;
     const Logs before{{column, log_of(s.logs, column)}};
     m_.fill(s, {column, v[2], kinds}, [=, this](Term i) {
       const Term is_after_first = t_.at_most(first, i);
       const Term is_covered = t_.both(is_after_first, t_.less(i, end));
-      return std::pair(is_covered, m_.heap.read(before, {column, from, t_.sum(i, shift)}));
+      return std::pair(is_covered, m_.heap.read(before, {column, from.object, t_.sum(i, shift), from.declared}));
     });
   } else {
     return {};

@@ -31,7 +31,7 @@ class Houdini::Queries {
  private:
   static constexpr unsigned kSimplex = 2;
   // The clock is looked at between such portions of work.
-  static constexpr std::uint64_t kPortion = 1'500'000;
+  static constexpr std::uint64_t kPortion = 500'000;
 
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
     z3::solver solver(z3_, z3::solver::simple());

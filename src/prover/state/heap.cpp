@@ -85,7 +85,7 @@ Term Heap::holds(Relation relation, Term before, Term now, Time loop) {
 Value Heap::read(const Logs& logs, const Cell& cell) { return read(log_of(logs, cell.column), cell); }
 
 Value Heap::read(Log log, const Cell& cell) {
-  const Read key{log, cell.column, cell.object.term, cell.object.kinds, cell.index};
+  const Read key{log, cell.column, cell.object.term, cell.object.kinds, cell.index, cell.declared};
   if (const auto known = reads_.find(key); known != reads_.end()) return known->second;
   const Meter::Step step(meter_);
   const Value value = t_[cell.object.term].op == Op::choice ? read_each_case(log, cell)
@@ -99,7 +99,7 @@ Value Heap::read_each_case(Log log, const Cell& cell) {
   const auto [condition, first, second] = t_[cell.object.term].operands;
   const auto of = [&](Term object) -> Value {
     if (objects_.is_among(object, cell.object.kinds) == kFalse) return {};
-    return read(log, {cell.column, {object, cell.object.kinds}, cell.index});
+    return read(log, {cell.column, {object, cell.object.kinds}, cell.index, cell.declared});
   };
   const Value a = of(first), b = of(second);
   if (a.term != kNoTerm && b.term != kNoTerm) return choice(condition, a, b);
@@ -150,6 +150,7 @@ Value Heap::read_input(const Cell& cell) {
   if (column.is_reference)
     value = objects_.typed(value.term, column.inputs(holders),
                            column.is_indexed ? objects_.is_among(holder, holders) : kTrue);
+  if (cell.declared.kinds) value.kinds = objects_.common(value.kinds, *cell.declared.kinds);
   if (column.on_input) column.on_input(holder, value.term);
   return choice(t_.at_most(kZero, holder), value, column.first);
 }
@@ -158,8 +159,8 @@ Value Heap::read_input(const Cell& cell) {
 Value Heap::read_in_loop(const Forgotten& forgotten, const Cell& cell, Value before) {
   Value now{t_.apply(forgotten.now, {cell.object.term, cell.index}), before.kinds};
   // The reader's kinds are true only on its own path, and a fact has to hold on all.
-  const Term is_meant =
-      t_.both(forgotten.is_inside, objects_.is_among(cell.object.term, cell.object.kinds));
+  const Term is_inside = t_.both(forgotten.is_inside, cell.declared.premise);
+  const Term is_meant = t_.both(is_inside, objects_.is_among(cell.object.term, cell.object.kinds));
   Term is_forgotten = kFalse;
   for (const Region& region : forgotten.regions) {
     const Term is_covered = covers(region, cell.object, forgotten.loop);

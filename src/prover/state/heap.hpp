@@ -5,7 +5,8 @@
 
 #include <functional>
 #include <map>
-#include <memory>
+#include <optional>
+#include <tuple>
 #include <variant>
 #include <vector>
 
@@ -34,9 +35,17 @@ struct Column {
 
 /// The index of a column without indices is kZero.
 struct Cell {
+  /// Where the premise holds, a fact says that the object's cells had only these kinds in the input. The reader's path implies it.
+  struct Declared {
+    Term premise = kTrue;
+    std::optional<Kinds> kinds{};
+    auto operator<=>(const Declared&) const = default;
+  };
+
   ColumnId column;
   Value object;
   Term index = kZero;
+  Declared declared{};
 };
 
 /// How the value at the head of a loop may relate to the value before the loop.
@@ -115,7 +124,7 @@ class Heap {
     Log before;
     std::variant<Write, Fill, Join, Forgotten> what;
   };
-  using Read = std::tuple<Log, ColumnId, Term, Kinds, Term>;
+  using Read = std::tuple<Log, ColumnId, Term, Kinds, Term, Cell::Declared>;
 
   void append(Logs& logs, ColumnId column, decltype(Change::what) what);
   Value read(Log log, const Cell& cell);

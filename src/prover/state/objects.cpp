@@ -139,7 +139,7 @@ Term Objects::same_object(Value a, Value b) {
 
 Term Objects::is_born(Term object, Time loop) {
   const Term is_after = t_.no(is_older(object, loop));
-  return t_.both(is_after, t_.less(t_.number(-loop * kGap), object));
+  return t_.both(is_after, t_.at_most(t_.number(-loop * kGap), object));
 }
 
 Term Objects::is_older(Term object, Time loop) {

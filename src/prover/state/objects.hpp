@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // References and their classes.
 //
-// An object is an integer. Null is 0, an input is positive, and the object that is allocated at time t is -t * kGap. The numbers
-// just above that of a loop's time stand for what its earlier iterations allocated: the *born* objects. Those between -kGap and 0
+// An object is an integer. Null is 0, an input is positive, and the object that is allocated at time t is -t * kGap. The gap
+// from that number of a loop's time upwards stands for what its earlier iterations allocated: the *born* objects. Those between -kGap and 0
 // are immutable, and count as older than all allocations. A formula has fewer terms than a gap has numbers, so no gap is too small.
 #pragma once
 

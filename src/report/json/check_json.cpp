@@ -60,6 +60,16 @@ json json_of(const Induction& i) {
   return result;
 }
 
+json json_of(const Proof& proof) {
+  const char* outcome = proof.is_complete() ? "proved" : proof.why_not.empty() ? "open" : "none";
+  json result = {{"result", outcome}, {"open", json::array()}, {"loops", proof.loops}};
+  for (const Proof::Open& o : proof.open)
+    result["open"].push_back(
+        {{o.is_failure ? "failure" : "unsupported", o.what}, {"where", part(o.where)}});
+  if (!proof.why_not.empty()) result["because"] = proof.why_not;
+  return result;
+}
+
 json json_of(const FoundInvariants& i) {
   return {{"class", i.of},
           {"conditions", i.conditions},
@@ -75,6 +85,7 @@ json json_of(const MethodCheck& m) {
                  {"options", to_json(m.options)},
                  {"paths", {{"complete", m.complete}, {"cut", m.cut}, {"excluded", m.excluded}}}};
   if (m.induction) result["induction"] = json_of(*m.induction);
+  if (m.proof) result["proof"] = json_of(*m.proof);
   if (m.lists_unreached())
     for (const UnreachedLines& in : m.unreached)
       result["unreached"].push_back({{"file", in.file}, {"lines", in.lines}});

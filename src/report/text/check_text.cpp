@@ -235,8 +235,20 @@ class CheckText {
         }
       }
       if (m.induction) induction(*m.induction, m.verdict);
+      if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
       if (m.lists_unreached()) unreached(m.unreached);
     }
+  }
+
+  void not_proved(const Proof& proof) {
+    constexpr std::size_t kFew = 3;
+    if (style_.verbose && !proof.why_not.empty())
+      fmt::print(out_, "  ? not proved: {}\n", proof.why_not);
+    const std::size_t all = proof.open.size();
+    const std::size_t listed = style_.verbose || all <= kFew + 1 ? all : kFew;
+    for (std::size_t i = 0; i < listed; ++i)
+      fmt::print(out_, "  ? not proved: {} at {}\n", proof.open[i].what, place(proof.open[i].where));
+    if (listed < all) fmt::print(out_, "  ? not proved: {} more; -v lists them\n", all - listed);
   }
 
   void unreached(const std::vector<UnreachedLines>& files) {

@@ -132,6 +132,8 @@ void relocate(const programs::Project& project, const programs::Target& target,
       if (d.thrown_at) move(*d.thrown_at);
       for (report::Decision& step : d.decisions) move(step.where);
     }
+  if (method.method.proof)
+    for (report::Proof::Open& open : method.method.proof->open) move(open.where);
   if (method.method.induction)
     for (report::Induction::Loop& loop : method.method.induction->loops) move(loop.where);
 }

@@ -61,6 +61,15 @@ bool Attempts::is_over(Deadline deadline) const {
 
 CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline deadline,
                                 Beyond beyond) {
+  return proofs_.around(at, {std::move(how), deadline, beyond.most}, beyond.rounds.has_value(),
+                        [&](const task::Rung& rung) {
+                          beyond.most = rung.most;
+                          return searched(at, rung.how, rung.deadline, beyond);
+                        });
+}
+
+CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline deadline,
+                                 Beyond beyond) {
   const programs::TargetList& list = targets_.list();
   if (!list.is_ready && is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;

@@ -12,6 +12,7 @@
 #include <heapsum/apps/check/check.hpp>
 
 #include "../method.hpp"
+#include "bounds/proofs.hpp"
 #include "interim.hpp"
 #include "supply.hpp"
 
@@ -41,6 +42,7 @@ class Attempts {
   [[nodiscard]] Interim& interim() { return interim_; }
 
  private:
+  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
                      task::Deadline deadline, const Beyond& beyond);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
@@ -52,6 +54,7 @@ class Attempts {
   task::Deadline end_;
   Java java_;
   Interim interim_{targets_.list(), settings_};
+  Proofs proofs_{targets_};
   std::mutex mutex_;                     // for what follows
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM

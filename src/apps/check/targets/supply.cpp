@@ -46,7 +46,10 @@ programs::TargetList::Made Supply::target(std::size_t at, task::Deadline deadlin
   }
   if (!made || !list_.project) return made;
   const bool is_whole = !slot.demand.budget.is_expired();
-  if (is_whole || !outlines_.methods[at].java) outlines_.methods[at] = outline_of(*made.value());
+  if (is_whole || !outlines_.methods[at].java) {
+    outlines_.methods[at] = outline_of(*made.value());
+    add_grounds(at, {});
+  }
   if (!is_whole) return made;
   slot.kept = made.value();
   kept_exprs_ += slot.kept->program.exprs.size();
@@ -58,6 +61,17 @@ bool Supply::widen(std::size_t at, const programs::Target& target,
   if (!slots_[at].demand.widen(target.deferred, ends)) return false;
   drop(at);
   return true;
+}
+
+void Supply::add_grounds(std::size_t at, const lower::JavaNames& other) {
+  const auto add = [](lower::JavaNames& to, const lower::JavaNames& from) {
+    for (const auto& [trust, subjects] : from.grounds.trusted)
+      to.grounds.trusted[trust].insert(subjects.begin(), subjects.end());
+    to.grounds.proved.insert(from.grounds.proved.begin(), from.grounds.proved.end());
+    to.reached.insert(from.reached.begin(), from.reached.end());
+  };
+  add(slots_[at].more_grounds, other);
+  if (auto& java = outlines_.methods[at].java) add(*java, slots_[at].more_grounds);
 }
 
 void Supply::drop(std::size_t at) {

@@ -37,6 +37,8 @@ class Supply {
   programs::TargetList::Made target(std::size_t at, task::Deadline deadline);
   /// Paths of `target` ended at these expressions. Returns true if the next target of the method has more code.
   bool widen(std::size_t at, const programs::Target& target, const std::set<syntax::ExprId>& ends);
+  /// The method's verdict also rests on the facts of this other program of it.
+  void add_grounds(std::size_t at, const lower::JavaNames& other);
   void drop(std::size_t at);
   /// Drops the target if too much is kept.
   void make_room(std::size_t at);
@@ -72,6 +74,7 @@ class Supply {
     lower::Demand demand;
     std::shared_ptr<const programs::Target> kept{};
     std::string error{};
+    lower::JavaNames more_grounds{};
   };
 
   const programs::TargetList& list_;

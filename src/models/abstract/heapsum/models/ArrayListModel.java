@@ -143,6 +143,14 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
   }
 
   @Override
+  public void sort(Comparator<? super E> order) {
+    boolean isNatural = order == null || order == (Object) Comparator.naturalOrder();
+    if (!isNatural && size() > 1) throw refuse("a sort with a comparator");
+    elements.sortNaturally();
+    modCount++;
+  }
+
+  @Override
   public int hashCode() {
     int before = elements.writes();
     int hash = 1;
@@ -206,19 +214,105 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
   public void replaceAll(UnaryOperator<E> operator) { throw unmodelled(); }
 
   @Override
-  public void sort(Comparator<? super E> order) { throw unmodelled(); }
-
-  @Override
   public ListIterator<E> listIterator() { throw unmodelled(); }
 
   @Override
   public ListIterator<E> listIterator(int index) { throw unmodelled(); }
 
   @Override
-  public List<E> subList(int begin, int end) { throw unmodelled(); }
+  public List<E> subList(int begin, int end) {
+    if (begin < 0 || end > size()) throw new IndexOutOfBoundsException(anyString());
+    if (begin > end) throw new IllegalArgumentException(anyString());
+    return new SubList(begin, end - begin);
+  }
+
+  @Replaces("java.util.ArrayList$SubList")
+  private final class SubList extends AbstractList<E> implements RandomAccess {
+    private final int first;
+    private final int count;
+    private final int expected = ArrayListModel.this.modCount;
+
+    SubList(int first, int count) {
+      this.first = first;
+      this.count = count;
+    }
+
+    @Override
+    public int size() {
+      checkUnmodified(expected);
+      return count;
+    }
+
+    @Override
+    public E get(int index) {
+      checkListIndex(index, count - 1);
+      checkUnmodified(expected);
+      return elements.get(first + index);
+    }
+
+    @Override
+    public E set(int index, E element) { throw unmodelled(); }
+
+    @Override
+    public void add(int index, E element) { throw unmodelled(); }
+
+    @Override
+    public E remove(int index) { throw unmodelled(); }
+
+    @Override
+    public boolean addAll(Collection<? extends E> from) { throw unmodelled(); }
+
+    @Override
+    public boolean addAll(int index, Collection<? extends E> from) { throw unmodelled(); }
+
+    @Override
+    public void replaceAll(UnaryOperator<E> operator) { throw unmodelled(); }
+
+    @Override
+    public boolean removeAll(Collection<?> other) { throw unmodelled(); }
+
+    @Override
+    public boolean retainAll(Collection<?> other) { throw unmodelled(); }
+
+    @Override
+    public boolean removeIf(Predicate<? super E> filter) { throw unmodelled(); }
+
+    @Override
+    public Object[] toArray() { throw unmodelled(); }
+
+    @Override
+    public <T> T[] toArray(T[] given) { throw unmodelled(); }
+
+    @Override
+    public boolean equals(Object other) { throw unmodelled(); }
+
+    @Override
+    public int hashCode() { throw unmodelled(); }
+
+    @Override
+    public int indexOf(Object element) { throw unmodelled(); }
+
+    @Override
+    public int lastIndexOf(Object element) { throw unmodelled(); }
+
+    @Override
+    public boolean contains(Object element) { throw unmodelled(); }
+
+    @Override
+    public Iterator<E> iterator() { throw unmodelled(); }
+
+    @Override
+    public ListIterator<E> listIterator(int index) { throw unmodelled(); }
+
+    @Override
+    public List<E> subList(int begin, int end) { throw unmodelled(); }
+
+    @Override
+    public Spliterator<E> spliterator() { throw unmodelled(); }
+  }
 
   @Override
-  public Spliterator<E> spliterator() { throw unmodelled(); }
+  public Spliterator<E> spliterator() { return elements.spliterator(this); }
 
   @Override
   public Object clone() { throw unmodelled(); }

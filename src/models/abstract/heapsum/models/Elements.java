@@ -7,9 +7,12 @@ import static heapsum.models.Failures.sumOfSizes;
 import static heapsum.models.Primitives.assume;
 import static heapsum.models.Primitives.cell;
 import static heapsum.models.Primitives.copyCells;
+import static heapsum.models.Primitives.refuse;
 import static heapsum.models.Primitives.setCell;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Spliterator;
 
 /** The content of a list: a count, and that many cells. The callers check the indices. */
 final class Elements<E> {
@@ -89,6 +92,26 @@ final class Elements<E> {
       if (matches(wanted, i)) return i;
     }
     return -1;
+  }
+
+  /** A stable sort by a total order has only one result. */
+  @SuppressWarnings("unchecked")
+  void sortNaturally() {
+    for (int i = 1; i < count(); i++) {
+      for (int j = i; j > 0; j--) {
+        E left = get(j - 1);
+        E right = get(j);
+        if (!Keys.areOrdered(left, right)) throw refuse("a sort of other elements than strings or boxes of one class");
+        if (((Comparable<E>) left).compareTo(right) <= 0) break;
+        setCell(this, 0, j - 1, right);
+        setCell(this, 0, j, left);
+      }
+    }
+    writes$++;
+  }
+
+  Spliterator<E> spliterator(List<E> list) {
+    return new Traversal<>(list, this::writes, Spliterator.ORDERED | Spliterator.SIZED | Spliterator.SUBSIZED);
   }
 
   Object[] toArray() { return toArray(new Object[count()]); }

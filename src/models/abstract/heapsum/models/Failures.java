@@ -30,6 +30,11 @@ final class Failures {
     if (!isWithin) throw new StringIndexOutOfBoundsException(anyString());
   }
 
+  /** Any string may be malformed, or too large a number. */
+  static void checkNumeral(String digits) {
+    if (digits == null || Primitives.length(digits) == 0 || anyBoolean()) throw new NumberFormatException(anyString());
+  }
+
   /** The JDK's code would go on with a part of the state that it read before the callback. */
   static void refuseIfChanged(int before, int now) {
     if (before != now) throw refuse("a callback that changes the collection that calls it");

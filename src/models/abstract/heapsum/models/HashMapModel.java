@@ -31,9 +31,9 @@ import java.util.function.Function;
 public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Cloneable, Serializable
     permits LinkedHashMapModel {
   final Table<K, V> table = new Table<>();
-  private Set<K> keys$;
-  private Collection<V> values$;
-  private Set<Entry<K, V>> entries$;
+  private Set<K> keySet$;
+  private Collection<V> valueView$;
+  private Set<Entry<K, V>> entrySet$;
 
   public HashMapModel() {}
 
@@ -45,6 +45,8 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
 
   /** Is called where the JDK calls afterNodeAccess. */
   void accessed() {}
+
+  boolean isLinked() { return false; }
 
   @Override
   public int size() { return table.size(); }
@@ -148,20 +150,20 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
 
   @Override
   public Set<K> keySet() {
-    if (keys$ == null) keys$ = new KeySet();
-    return keys$;
+    if (keySet$ == null) keySet$ = new KeySet();
+    return keySet$;
   }
 
   @Override
   public Collection<V> values() {
-    if (values$ == null) values$ = new Values();
-    return values$;
+    if (valueView$ == null) valueView$ = new Values();
+    return valueView$;
   }
 
   @Override
   public Set<Entry<K, V>> entrySet() {
-    if (entries$ == null) entries$ = new EntrySet();
-    return entries$;
+    if (entrySet$ == null) entrySet$ = new EntrySet();
+    return entrySet$;
   }
 
   @Replaces({"java.util.HashMap$KeySet", "java.util.LinkedHashMap$LinkedKeySet"})
@@ -191,7 +193,7 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
     public <T> T[] toArray(T[] given) { return table.toArray(Part.KEY, given); }
 
     @Override
-    public Spliterator<K> spliterator() { throw unmodelled(); }
+    public Spliterator<K> spliterator() { return table.spliterator(this, isLinked(), Spliterator.DISTINCT); }
   }
 
   @Replaces({"java.util.HashMap$Values", "java.util.LinkedHashMap$LinkedValues"})
@@ -218,7 +220,7 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
     public <T> T[] toArray(T[] given) { return table.toArray(Part.VALUE, given); }
 
     @Override
-    public Spliterator<V> spliterator() { throw unmodelled(); }
+    public Spliterator<V> spliterator() { return table.spliterator(this, isLinked(), 0); }
   }
 
   @Replaces({"java.util.HashMap$EntrySet", "java.util.LinkedHashMap$LinkedEntrySet"})
@@ -242,7 +244,7 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
     public boolean remove(Object entry) { throw unmodelled(); }
 
     @Override
-    public Spliterator<Entry<K, V>> spliterator() { throw unmodelled(); }
+    public Spliterator<Entry<K, V>> spliterator() { return table.spliterator(this, isLinked(), Spliterator.DISTINCT); }
   }
 
   @Override

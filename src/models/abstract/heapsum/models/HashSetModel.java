@@ -60,11 +60,14 @@ public sealed class HashSetModel<E> extends AbstractSet<E> implements Cloneable,
   @Override
   public Object[] toArray() { return toArray(new Object[size()]); }
 
+  /** A Javalite model of Set.copyOf calls this. */
+  Object[] toUnorderedArray() { return toArray(); }
+
   @Override
   public <T> T[] toArray(T[] given) { return table.toArray(Part.KEY, given); }
 
   @Override
-  public Spliterator<E> spliterator() { throw unmodelled(); }
+  public Spliterator<E> spliterator() { return table.spliterator(this, false, Spliterator.DISTINCT); }
 
   @Override
   public Object clone() { throw unmodelled(); }

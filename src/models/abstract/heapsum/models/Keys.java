@@ -15,6 +15,12 @@ final class Keys {
         || key instanceof Float || key instanceof Double || key instanceof Enum || hasOnlyIdentity(key);
   }
 
+  /** Returns whether compareTo of the two runs no code of the user, and never throws. */
+  static boolean areOrdered(Object a, Object b) {
+    return a instanceof String && b instanceof String || a instanceof Integer && b instanceof Integer
+        || a instanceof Long && b instanceof Long || a instanceof Character && b instanceof Character;
+  }
+
   static int nameOf(Object key) {
     if (!isPlain(key)) throw refuse("a key with its own equals, hashCode or compareTo");
     return name(key);

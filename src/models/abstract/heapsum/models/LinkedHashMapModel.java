@@ -23,6 +23,9 @@ public final class LinkedHashMapModel<K, V> extends HashMapModel<K, V> {
     this.isInAccessOrder = isInAccessOrder;
   }
 
+  @Override
+  boolean isLinked() { return true; }
+
   /** The JDK counts the access as a modification, unless the node is the last already. */
   @Override
   void accessed() {

@@ -2,6 +2,7 @@
 package heapsum.models;
 
 import java.util.Collection;
+import java.util.Spliterator;
 
 /** A LinkedHashSet with plain elements. The model forgets the order. */
 @Replaces("java.util.LinkedHashSet")
@@ -12,4 +13,7 @@ public final class LinkedHashSetModel<E> extends HashSetModel<E> {
   public LinkedHashSetModel(int capacity) { super(capacity); }
 
   public LinkedHashSetModel(Collection<? extends E> from) { super(from); }
+
+  @Override
+  public Spliterator<E> spliterator() { return table.spliterator(this, true, Spliterator.DISTINCT); }
 }

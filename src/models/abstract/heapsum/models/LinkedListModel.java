@@ -260,7 +260,7 @@ public final class LinkedListModel<E> extends AbstractSequentialList<E> implemen
   public Iterator<E> descendingIterator() { throw unmodelled(); }
 
   @Override
-  public Spliterator<E> spliterator() { throw unmodelled(); }
+  public Spliterator<E> spliterator() { return elements.spliterator(this); }
 
   @Override
   public Object clone() { throw unmodelled(); }

@@ -18,6 +18,8 @@ final class Primitives {
 
   static native int anyInt(int least, int greatest);
 
+  static native long anyLong();
+
   /** Returns a new string or any older one, but not null. */
   static native String anyString();
 
@@ -27,6 +29,9 @@ final class Primitives {
   // Strings. No argument is null. These are functions of the strings' names, and a prover may leave them uninterpreted.
 
   static native int length(String s);
+
+  /** Returns whether the prover knows the content. It only spares work: a model may do no less if this is true. */
+  static native boolean isLiteral(String s);
 
   /** Returns the UTF-16 unit at an index within the string. */
   static native char unit(String s, int index);

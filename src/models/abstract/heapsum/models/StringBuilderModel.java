@@ -89,11 +89,21 @@ public final class StringBuilderModel
 
   public StringBuilderModel append(char[] tail) { return grow(nonNull(tail).length); }
 
+  public StringBuilderModel append(char[] tail, int offset, int count) {
+    int end = offset + count;
+    if (nonNull(tail).length < end || offset < 0 || offset > end) throw new IndexOutOfBoundsException(anyString());
+    return grow(count);
+  }
+
   public StringBuilderModel append(boolean tail) { return append(StringModel.valueOf(tail)); }
 
   public StringBuilderModel append(int tail) { return grow(anyInt(1, StringModel.LONGEST_INT)); }
 
   public StringBuilderModel append(long tail) { return grow(anyInt(1, StringModel.LONGEST_LONG)); }
+
+  public StringBuilderModel append(float tail) { return grow(anyInt(1, StringModel.LONGEST_DOUBLE)); }
+
+  public StringBuilderModel append(double tail) { return grow(anyInt(1, StringModel.LONGEST_DOUBLE)); }
 
   public StringBuilderModel insert(int index, String part) {
     checkStringIndex(index >= 0 && index <= length());

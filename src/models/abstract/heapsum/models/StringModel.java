@@ -31,8 +31,19 @@ public final class StringModel {
   static final int LONGEST_WIDE = Integer.MAX_VALUE / 2 - 1;
   static final int LONGEST_INT = "-2147483648".length();
   static final int LONGEST_LONG = "-9223372036854775808".length();
+  static final int LONGEST_DOUBLE = 26;
 
-  private StringModel() {}
+  // These become the constructors of String.
+
+  private StringModel() { become(this, ""); }
+
+  private StringModel(String other) { become(this, nonNull(other)); }
+
+  private StringModel(char[] units) { become(this, valueOf(units)); }
+
+  private StringModel(char[] units, int offset, int count) { become(this, valueOf(units, offset, count)); }
+
+  static void become(Object string, String content) { assume(name(string) == name(content)); }
 
   static String anyOfLength(int least, int greatest) {
     String result = anyString();
@@ -50,6 +61,20 @@ public final class StringModel {
   }
 
   public static char[] toCharArray(String self) { return unitsOf(self); }
+
+  public static void getChars(String self, int begin, int end, char[] to, int offset) {
+    checkStringIndex(begin >= 0 && begin <= end && end <= length(self));
+    int room = nonNull(to).length;
+    checkStringIndex(offset >= 0 && offset <= room - (end - begin));
+    for (int i = 0; i < end - begin; i++) to[offset + i] = unit(self, begin + i);
+  }
+
+  public static int codePointAt(String self, int index) {
+    char first = charAt(self, index);
+    if (!Character.isHighSurrogate(first) || index + 1 == length(self)) return first;
+    char second = unit(self, index + 1);
+    return Character.isLowSurrogate(second) ? Character.toCodePoint(first, second) : first;
+  }
 
   public static String toString(String self) { return self; }
 
@@ -69,6 +94,22 @@ public final class StringModel {
   public static boolean equalsIgnoreCase(String self, String other) {
     if (other == null || length(other) != length(self)) return false;
     return equals(self, other) || Primitives.anyBoolean();
+  }
+
+  public static int compareToIgnoreCase(String self, String other) {
+    return equals(self, nonNull(other)) ? 0 : anyInt(Integer.MIN_VALUE + 1, Integer.MAX_VALUE);
+  }
+
+  public static boolean regionMatches(String self, int offset, String other, int otherOffset, int count) {
+    return regionMatches(self, false, offset, other, otherOffset, count);
+  }
+
+  /** The JDK may look at the other string before or after it tests the offsets. */
+  public static boolean regionMatches(String self, boolean ignoresCase, int offset, String other, int otherOffset,
+      int count) {
+    if (other == null && Primitives.anyBoolean()) nonNull(other);
+    if (offset < 0 || otherOffset < 0 || offset > (long) length(self) - count) return false;
+    return otherOffset <= (long) length(nonNull(other)) - count && Primitives.anyBoolean();
   }
 
   // Searches.
@@ -157,10 +198,11 @@ public final class StringModel {
 
   public static boolean isBlank(String self) { return isEmpty(self) || Primitives.anyBoolean(); }
 
-  /** Other expressions may be malformed, or overflow the stack on a long string. */
+  // Regular expressions.
+
   public static String[] split(String self, String regex) {
-    boolean isOneUnit = length(nonNull(regex)) == 1 && !isSpecial(unit(regex, 0));
-    if (!isOneUnit && !equals(regex, "\\s+")) throw refuse("a regular expression other than a character or \\s+");
+    boolean isOneUnit = Regexes.isOneUnit(nonNull(regex));
+    if (!isOneUnit) Regexes.requireSimple(regex);
     String[] parts = anyStrings();
     assume(parts.length <= Math.max(1, length(self)));
     if (isOneUnit && indexOf(self, regex) < 0) assume(parts.length == 1 && equals(self, parts[0]));
@@ -168,9 +210,17 @@ public final class StringModel {
     return parts;
   }
 
-  private static boolean isSpecial(char c) {
-    return c == '.' || c == '$' || c == '|' || c == '(' || c == ')' || c == '[' || c == '{' || c == '^' || c == '?'
-        || c == '*' || c == '+' || c == '\\' || c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
+  public static boolean matches(String self, String regex) {
+    Regexes.requireSimple(nonNull(regex));
+    return !isEmpty(self) && Primitives.anyBoolean();
+  }
+
+  public static String replaceAll(String self, String regex, String replacement) {
+    Regexes.requireSimple(nonNull(regex));
+    if (replacement == null || !isEmpty(replacement) && !Regexes.isOneUnit(replacement)) {
+      throw refuse("a replacement other than one plain character or none");
+    }
+    return anyOfLength(0, length(self));
   }
 
   // Other strings.
@@ -232,7 +282,19 @@ public final class StringModel {
 
   public static String valueOf(long n) { return anyOfLength(1, LONGEST_LONG); }
 
+  public static String valueOf(float n) { return anyOfLength(1, LONGEST_DOUBLE); }
+
+  public static String valueOf(double n) { return anyOfLength(1, LONGEST_DOUBLE); }
+
   public static String valueOf(char[] units) { return anyOfLength(nonNull(units).length, units.length); }
+
+  public static String valueOf(char[] units, int offset, int count) {
+    int length = nonNull(units).length;
+    checkStringIndex(offset >= 0 && count >= 0 && offset <= length - count);
+    return anyOfLength(count, count);
+  }
+
+  public static String format(String format, Object... arguments) { return Formats.format(format, arguments); }
 
   public static IntStream chars(String self) { throw unmodelled(); }
 

@@ -17,11 +17,14 @@ import static heapsum.models.Primitives.refuse;
 import static heapsum.models.Primitives.setCell;
 import static heapsum.models.Primitives.setMark;
 
+import java.util.Collection;
 import java.util.ConcurrentModificationException;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -137,6 +140,12 @@ final class Table<K, V> {
     Elements<Object> all = new Elements<>();
     for (Iterator<Object> each = iterator(part); each.hasNext(); ) all.insert(all.count(), each.next());
     return all.toArray(given);
+  }
+
+  /** `distinct` is Spliterator.DISTINCT or 0. */
+  <T> Spliterator<T> spliterator(Collection<T> view, boolean isLinked, int distinct) {
+    if (isLinked) return Spliterators.spliterator(view, Spliterator.ORDERED | distinct);
+    return new Traversal<>(view, this::layout, Spliterator.SIZED | distinct);
   }
 
   <T> Iterator<T> iterator(int part) { return new Cursor<>(part); }

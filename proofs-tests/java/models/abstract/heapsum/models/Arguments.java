@@ -23,6 +23,9 @@ final class Arguments {
   private static final String UNITS = "aab,, \t=A\u00df\u0130\ud83d\ude00";
   private static final List<String> STRINGS = strings();
   private static final List<String> PARTS = List.of("", "a", "b", ",", " ", "ab", "a,", ".", "(", "\\s+");
+  private static final List<String> REGEX_PARTS = List.of("a", "b", ",", "[", "[", "[^", "]", "]", "]", "-", "a-z",
+      "z-a", "+", "*", "?", "\\", "\\s", "\\.", "\\b", "[a,]", "[^0-9]", "&&", "^", "{", "}", "(", "|");
+  private static final List<String> FORMATS = List.of("", "a", "%s", "%s", "%d", "%n", "%%", "%", "%5s", "%s %d");
   private static final List<Integer> RARE_INTS =
       List.of(39, 40, 41, (int) 'a', (int) ',', 0x1f600, -1234567890, 1 << 30, Integer.MIN_VALUE, Integer.MAX_VALUE);
   private static final List<Object> ELEMENTS =
@@ -89,6 +92,13 @@ final class Arguments {
 
   String string() { return among(STRINGS); }
 
+  /** Many are malformed, or match the empty string. */
+  String regex() {
+    StringBuilder all = new StringBuilder();
+    for (int i = below(5); i >= 0; i--) all.append(among(REGEX_PARTS));
+    return all.toString();
+  }
+
   /** Two boxes with a large value are equal keys, and not the same object. */
   Object element() {
     int kind = below(16);
@@ -105,6 +115,7 @@ final class Arguments {
   private Object primitive(Class<?> type) {
     if (type == boolean.class) return below(2) == 0;
     if (type == char.class) return UNITS.charAt(below(UNITS.length()));
+    if (type == double.class) return among(List.of(0.5, Double.NaN, -Double.MIN_NORMAL));
     if (type == long.class) return among(List.of(0L, -7L, Long.MIN_VALUE));
     if (type == float.class) return among(List.of(0.75f, 0.75f, 0.75f, 4f, 0f, Float.NaN));
     return below(6) == 0 ? among(RARE_INTS) : below(6) - 1;
@@ -114,6 +125,10 @@ final class Arguments {
   Object of(Class<?> type, String method) {
     if (type.isPrimitive()) return primitive(type);
     if (below(16) == 0) return null;
+    if (type == String.class && method.matches("split|matches|replaceAll") && below(2) == 0) return regex();
+    if (type == String.class && method.equals("format")) return among(FORMATS) + among(FORMATS);
+    if (type == Object[].class && method.equals("format")) return new Object[] {element(), element()};
+    if (type == Comparator.class && below(2) == 0) return Comparator.naturalOrder();
     if (functions.containsKey(type)) return functions.get(type);
     if (type == String.class || type == CharSequence.class && below(3) > 0) {
       return below(3) > 0 ? among(PARTS) : string();

@@ -18,7 +18,7 @@ final class Catalog {
   /** The models of the classes that a program can name. */
   static final List<Class<?>> PUBLIC = List.of(StringModel.class, StringBuilderModel.class, ArrayListModel.class,
       LinkedListModel.class, HashMapModel.class, LinkedHashMapModel.class, HashSetModel.class,
-      LinkedHashSetModel.class);
+      LinkedHashSetModel.class, ArrayDequeModel.class, TreeMapModel.class, StringJoinerModel.class);
 
   private static final Map<Class<?>, Class<?>> MODELS = new HashMap<>();
   private static final Map<Class<?>, Class<?>> ORIGINALS = new HashMap<>();
@@ -37,6 +37,7 @@ final class Catalog {
     List<Class<?>> all = new ArrayList<>(PUBLIC);
     for (Class<?> outer : PUBLIC) all.addAll(List.of(outer.getDeclaredClasses()));
     all.addAll(List.of(Table.class.getDeclaredClasses()));
+    all.add(Traversal.class);
     all.removeIf(type -> !type.isAnnotationPresent(Replaces.class));
     return all;
   }
@@ -91,6 +92,8 @@ final class Catalog {
   /** Returns the method of the JDK's class for one that a model declares. */
   static Optional<Method> inOriginal(Class<?> original, Method method) {
     Class<?>[] parameters = originals(method.getParameterTypes());
+    Optional<Method> same = find(original, method.getName(), parameters);
+    if (same.isPresent() && Modifier.isStatic(same.get().getModifiers())) return same;
     boolean hasReceiver = original == String.class && parameters.length > 0 && parameters[0] == String.class;
     return find(original, method.getName(), Arrays.copyOfRange(parameters, hasReceiver ? 1 : 0, parameters.length));
   }

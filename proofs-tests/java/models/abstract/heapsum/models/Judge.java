@@ -10,8 +10,11 @@ import java.util.Optional;
 public final class Judge {
   private static final List<List<Class<?>>> FAMILIES = List.of(
       List.of(StringBuilderModel.class),
+      List.of(StringJoinerModel.class),
       List.of(ArrayListModel.class),
       List.of(LinkedListModel.class),
+      List.of(ArrayDequeModel.class),
+      List.of(TreeMapModel.class),
       List.of(HashMapModel.class),
       List.of(LinkedHashMapModel.class),
       List.of(HashSetModel.class, LinkedHashSetModel.class),
@@ -25,6 +28,7 @@ public final class Judge {
   public static Optional<String> firstFault(String model, int sequences) {
     List<List<Class<?>>> families = FAMILIES.stream()
         .filter(family -> family.stream().anyMatch(type -> type.getSimpleName().equals(model))).toList();
+    if (families.isEmpty()) return Functions.faults().stream().findFirst();
     return MethodTables.faults().stream().findFirst().or(() -> new Judge().sequenceFault(families, sequences, 0));
   }
 
@@ -51,6 +55,7 @@ public final class Judge {
   public static void main(String[] words) {
     Judge judge = new Judge();
     List<String> faults = new ArrayList<>(MethodTables.faults());
+    faults.addAll(Functions.faults());
     judge.sequenceFault(FAMILIES, Integer.parseInt(words[0]), words.length > 1 ? Integer.parseInt(words[1]) : 0)
         .ifPresentOrElse(faults::add, () -> faults.addAll(judge.untested()));
     faults.forEach(System.out::println);

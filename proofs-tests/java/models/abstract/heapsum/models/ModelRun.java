@@ -30,9 +30,13 @@ final class ModelRun extends Run {
     }
     step.events().get(next++).orders().forEach((number, keys) -> {
       Object root = roots.get(number);
-      Table<?, ?> table = root instanceof HashMapModel<?, ?> map ? map.table : ((HashSetModel<?>) root).table;
-      Primitives.suggestOrder(table, keys);
+      Primitives.suggestOrder(tableOf(root), keys);
     });
+  }
+
+  private static Table<?, ?> tableOf(Object root) {
+    if (root instanceof TreeMapModel<?, ?> map) return map.table;
+    return root instanceof HashMapModel<?, ?> map ? map.table : ((HashSetModel<?>) root).table;
   }
 
   @Override

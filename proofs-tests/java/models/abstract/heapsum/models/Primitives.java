@@ -64,6 +64,10 @@ final class Primitives {
     return step.choices().among(all.stream().filter(n -> least <= n && n <= greatest).toList());
   }
 
+  static long anyLong() { return step.choices().among(step.valuesOf(Long.class)); }
+
+  static boolean isLiteral(String s) { return true; }
+
   static String anyString() { return step.choices().among(step.valuesOf(String.class)); }
 
   static String[] anyStrings() {

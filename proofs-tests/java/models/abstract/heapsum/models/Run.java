@@ -16,7 +16,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.RandomAccess;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -69,6 +72,8 @@ abstract class Run {
     for (Object root : roots.values()) {
       List<Object> content = new ArrayList<>();
       if (root instanceof CharSequence builder) content.add(builder.length());
+      else if (root instanceof StringJoiner joiner) content.add(joiner.length());
+      else if (root instanceof StringJoinerModel joiner) content.add(joiner.length());
       else if (root instanceof Map<?, ?> map) map.forEach((key, value) -> content.addAll(Arrays.asList(key, value)));
       else content.addAll(Arrays.asList(((Collection<?>) root).toArray()));
       event(content.stream().map(this::label).collect(Collectors.joining(" ", label(root) + " has ", "")));
@@ -101,6 +106,9 @@ abstract class Run {
     roots.put(numbers.get(made), made);
     fill(made, arguments.among(SIZES));
     event("filled");
+    if (made instanceof List<?> list && made instanceof RandomAccess && arguments.below(3) == 0) {
+      event(shown(list.subList(list.size() / 3, list.size())));
+    }
     if (arguments.below(2) == 0) return;
     if (made instanceof Collection<?> collection) event(shown(collection.iterator()));
     else if (made instanceof Map<?, ?> map) event(shown(map.entrySet().iterator()));
@@ -205,7 +213,8 @@ abstract class Run {
     suggest(o);
     if (o instanceof Object[] all) return Arrays.stream(all).map(this::shown).toList() + " " + all.getClass().getName();
     boolean isStateful = o instanceof Iterable || o instanceof Map || o instanceof Iterator || o instanceof Map.Entry
-        || o instanceof Appendable;
+        || o instanceof Appendable || o instanceof Spliterator || o instanceof StringJoiner
+        || o instanceof StringJoinerModel;
     if (!isStateful || numbers.containsKey(o)) return label(o);
     numbers.put(o, objects.size());
     objects.add(o);

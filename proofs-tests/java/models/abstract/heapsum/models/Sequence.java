@@ -45,7 +45,7 @@ final class Sequence {
       Step step = new Step(seeds.nextLong());
       try {
         jdk.execute(step);
-        jdk.observe();
+        observeJdk();
         follow(step);
         kept.add(step);
         coverage.agreed.addAll(models.called);
@@ -60,6 +60,15 @@ final class Sequence {
       }
     }
     return Optional.empty();
+  }
+
+  /** A callback can corrupt a collection of the JDK. No model has that event, so it must refuse. */
+  private void observeJdk() {
+    try {
+      jdk.observe();
+    } catch (NegativeArraySizeException e) {
+      jdk.event("a size is negative");
+    }
   }
 
   /** Searches the choices of the step. Throws the reason of the last attempt if none has the JDK's events. */
