@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <new>
 #include <set>
 
 #include "evaluator/evaluator.hpp"
@@ -29,7 +30,9 @@ std::unique_ptr<Evaluator> evaluated(const syntax::Program& program, const lower
 }
 
 Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
+  constexpr std::size_t kMostCandidates = 4000;
   if (static_cast<Wide>(terms.size()) >= kGap / 2) throw GiveUp{"the formula is too large"};
+  if (evaluation.candidates.size() > kMostCandidates) throw GiveUp{"there are too many loops"};
   std::map<Obligation, Term> cases;
   for (const Evaluation::Reached& r : evaluation.obligations) {
     Term& when = cases.try_emplace(r.obligation, kFalse).first->second;
@@ -84,6 +87,8 @@ Proof prove(const syntax::Program& program, const lower::JavaNames* java, const 
     return solved(evaluator->result(), evaluator->terms(), meter);
   } catch (const GiveUp& stop) {
     return {stop.why};
+  } catch (const std::bad_alloc&) {
+    return {"memory ran out"};
   }
 }
 

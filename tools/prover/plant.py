@@ -20,7 +20,7 @@ public class Shape { public int edge; public Shape next; public void bump() { ed
 """
 SUBCLASSES = {"Square": "edge = 0;", "Circle": "edge--;"}
 TALLY = "public class Tally { public static int count; }"
-LATE = "public class Late { public static final int FIRST = Tally.count; }"
+LATE = "public class Late { public static final int FIRST = Integer.signum(7) + 1; public static int uses; }"
 
 
 @dataclass(frozen=True)
@@ -100,7 +100,7 @@ THEMES = [
            "o.setLength(0);", "s = W;", "try { o.deleteCharAt(y); } catch (IndexOutOfBoundsException e) { x++; }"],
           ["s.isEmpty()", "s.contains(W)"], ["for (char I : s.toCharArray())"]),
     Theme({}, "Tally.count = K; long g = K;", ["Tally.count", "(int) g", "(int) (g >> 32)"],
-          ["Tally.count++;", "Tally.count = E;", "y = Late.FIRST;", "g = g * 65537 + E;", "x = x * 31 + y;", "y = x >>> 1;",
+          ["Tally.count++;", "Tally.count = E;", "y = Late.FIRST;", "Late.uses = E;", "g = g * 65537 + E;", "x = x * 31 + y;", "y = x >>> 1;",
            "y = (byte) x;", "y = x / 2;", "y = x % 3;", "y = x ^ y;", "x = -x;", "y = x << 3;", "y = x & y;",
            "try { y = x / y; } catch (ArithmeticException e) { x++; } finally { g++; }"],
           [], []),
@@ -185,15 +185,11 @@ class Method:
 
 
 def run_all(folder: Path, classes: dict[str, list[str]], calls: list[tuple[str, Method]]) -> list[str]:
-    """Compiles the classes, and returns the lines that the calls print. Each call gets its own Late, which is initialized once."""
+    """Compiles the classes, and returns the lines that the calls print."""
     header = "import java.util.*;\n"
     sources = {name: f"{header}public class {name} {{\n{''.join(methods)}}}\n" for name, methods in classes.items()}
-    sources |= {"Shape": SHAPES, "Tally": TALLY}
+    sources |= {"Shape": SHAPES, "Tally": TALLY, "Late": LATE}
     sources |= {name: f"public class {name} extends Shape {{ public void bump() {{ {body} }} }}" for name, body in SUBCLASSES.items()}
-    for owner, method in calls:
-        late = f"Late{method.name}"
-        if "Late" in method.body:
-            sources[late] = LATE.replace("Late", late)
     runners = "".join(
         f"static void {m.name}() {{ {m.inputs}\n try {{ {owner}.{m.name}({m.arguments}); }}\n"
         f" catch (RuntimeException e) {{ System.out.println(\"{m.name} throws \" + e.getClass().getSimpleName()); }} }}\n"
@@ -215,7 +211,7 @@ def run_with(folder: Path, probes: list[tuple[Method, str]]) -> list[str]:
     calls = []
     for number, (method, probe) in enumerate(probes):
         owner = f"Planted{number // PER_CLASS}"
-        classes.setdefault(owner, []).append(method.source(probe).replace("Late.", f"Late{method.name}."))
+        classes.setdefault(owner, []).append(method.source(probe))
         calls.append((owner, method))
     return run_all(folder, classes, calls)
 
@@ -234,7 +230,7 @@ def plant(folder: Path, first_seed: int, count: int) -> None:
         state = states[m.name][-1] if m.random.random() < 0.6 else m.random.choice(states[m.name])
         is_state = " && ".join(f"{o} == {value}" for o, value in zip(m.observed, state))
         planted.append((m, f"if ({is_state}) throw new IllegalMonitorStateException();"))
-    for path in [*folder.glob("Planted*"), *folder.glob("Late*")]:
+    for path in folder.glob("Planted*"):
         path.unlink()
     if run_with(folder, planted) != [f"{m.name} throws IllegalMonitorStateException" for m, _ in planted] or len(planted) < count:
         sys.exit("a planted failure does not happen on the JVM")

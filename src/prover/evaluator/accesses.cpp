@@ -4,8 +4,9 @@
 
 namespace heapsum::prover {
 
-Value Evaluator::of(State& s, ExprId, const syntax::InstanceOf& e) {
+Value Evaluator::of(State& s, ExprId at, const syntax::InstanceOf& e) {
   const Value v = eval(s, e.object);
+  if (library_ && !s.is_dead) refuse(s, library_->refusal_of_test(stack_.back().method, v, e.of), at);
   return s.is_dead ? v : Value{m_.objects.is_among(v, m_.objects.subtypes(e.of))};
 }
 

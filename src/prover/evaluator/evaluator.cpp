@@ -21,7 +21,7 @@ Evaluator::Evaluator(const syntax::Program& program, const lower::JavaNames* jav
       meter_(meter),
       early_(early),
       m_(program, meter,
-         java != nullptr ? hidden_classes(program, *java) : std::set<syntax::ClassId>{}) {
+         java != nullptr ? library_classes(program, *java) : std::set<syntax::ClassId>{}) {
   if (java == nullptr) return;
   library_.emplace(m_, *java);
   origin_ = m_.heap.add({.sort = {false, kSizes}, .is_ghost = true, .use = Column::Use::bookkeeping});

@@ -27,19 +27,18 @@ bool Evaluator::refuse(State& s, const Refusal& refusal, ExprId at) {
 bool Evaluator::unless(State& s, Term fails, OutcomeKind kind, ExprId at) {
   fails = m_.paths.decided(s, fails);
   if (fails == kFalse) return true;
-  const auto error =
-      program_.throwable ? std::optional(semantics::error_class(program_, kind)) : std::nullopt;
   Evaluation::Reached failure = reached(kind, name_of_error(kind), at);
-  if (tries_ == 0 || !error) {
+  if (tries_ == 0 || !program_.throwable) {
     failure.when = t_.both(m_.paths.reached(s), fails);
     result_.obligations.push_back(std::move(failure));
   } else {
+    const syntax::ClassId error = semantics::error_class(program_, kind);
     State failing = s;
     m_.paths.assume(failing, fails);
-    const Value thrown = m_.allocate(failing, *error);
-    for (std::size_t slot = 0; slot < program_[*error].fields.size(); ++slot)
-      if (program_[*error].fields[slot].reports)
-        m_.store(failing, {m_.column(m_.field(*error, syntax::FieldSlot(slot))), thrown},
+    const Value thrown = m_.allocate(failing, error);
+    for (std::size_t slot = 0; slot < program_[error].fields.size(); ++slot)
+      if (program_[error].fields[slot].reports)
+        m_.store(failing, {m_.column(m_.field(error, syntax::FieldSlot(slot))), thrown},
                  {t_.fresh({false, kInts}, m_.now())});
     raise(std::move(failing), thrown, std::move(failure));
   }

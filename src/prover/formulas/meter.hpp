@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <string>
 
@@ -42,6 +43,12 @@ class Meter {
   }
   void check_time() const {
     if (limits_.budget.is_over()) throw GiveUp{kBudgetIsOver};
+  }
+  /// Rounds up, so that the budget is over when this time is.
+  [[nodiscard]] unsigned milliseconds_left() const {
+    const auto left = limits_.budget.end() - Budget::Clock::now();
+    const std::int64_t whole = std::chrono::duration_cast<std::chrono::milliseconds>(left).count();
+    return static_cast<unsigned>(std::clamp<std::int64_t>(whole + 2, 1, UINT32_MAX));
   }
   [[nodiscard]] std::uint64_t solver_work() const { return solver_work_; }
   void spend_in_solver(std::uint64_t work) { solver_work_ -= std::min(solver_work_, work); }

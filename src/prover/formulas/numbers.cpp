@@ -143,6 +143,11 @@ Term Numbers::unary(syntax::UnaryOp op, Type from, Type to, Term a) {
   if (from.is_floating() || to.is_floating())
     return uninterpreted({Family::unary, static_cast<int>(op), from.kind, to.kind},
                          {false, range_of(to)}, a);
+  if (t_.count_constants(a) > 1) {
+    const auto [condition, yes, no] = t_[a].operands;
+    const Term then = unary(op, from, to, yes);
+    return t_.choice(condition, then, unary(op, from, to, no));
+  }
   const Term negated = t_.times(a, -1);
   if (op == syntax::UnaryOp::complement) return t_.sum(negated, t_.number(-1));
   if (op == syntax::UnaryOp::negate) return t_.wrapped(negated, range_of(to));

@@ -27,24 +27,11 @@ bool is_inner(std::string_view java_name) { return java_name.find('$') != std::s
 
 }  // namespace
 
-/// The trusted fact jdk-classes lets HashSet stand for a key set. Any other view of the input is refused where it is used.
-std::set<ClassId> hidden_classes(const syntax::Program& program, const lower::JavaNames& names) {
-  std::vector<ClassId> internal, usual;
-  for (std::size_t i = 0; i < program.classes.size(); ++i) {
-    const std::string name = java_name_of(program, names, ClassId(i));
-    if (is_internal(name)) internal.emplace_back(i);
-    if (models::has_abstract_model(name)) usual.emplace_back(i);
-  }
-  std::set<ClassId> hidden;
-  for (const ClassId c : internal) {
-    const auto stands_for_it = [&](ClassId other) {
-      return std::ranges::all_of(program[c].is_a, [&](ClassId super) {
-        return super == c || syntax::is_subclass(program, other, super);
-      });
-    };
-    if (std::ranges::any_of(usual, stands_for_it)) hidden.insert(c);
-  }
-  return hidden;
+std::set<ClassId> library_classes(const syntax::Program& program, const lower::JavaNames& names) {
+  std::set<ClassId> all;
+  for (std::size_t i = 0; i < program.classes.size(); ++i)
+    if (classfile::is_of_the_runtime(java_name_of(program, names, ClassId(i)))) all.emplace(i);
+  return all;
 }
 
 Library::Library(Memory& m, const lower::JavaNames& names)
@@ -125,6 +112,31 @@ void Library::make_owned(FieldId field, Column& column) {
   };
 }
 
+bool Library::has_elements_of(ClassId of) {
+  const auto object = m_.program.object;
+  return object && m_.objects.common(m_.objects.inputs({syntax::Type::Kind::object, *object}),
+                                     m_.objects.subtypes(of)) != Kinds{};
+}
+
+/// A class without inputs would leave only null.
+std::optional<ClassId> Library::declared_class(std::size_t number, std::size_t row) {
+  const auto& [keys, values] = models_.declared.at(number - 1);
+  const auto of = class_named(row == 0 ? keys : values);
+  return of && has_elements_of(*of) ? of : std::nullopt;
+}
+
+/// Lowering assumes that an input fits its type argument. If the program has no class that fits, that would drop real inputs.
+Refusal Library::refusal_of_test(syntax::MethodId in, Value object, ClassId of) {
+  const std::string& method = m_.program[in].name;
+  if (!method.starts_with("promised-to-be-") || method.starts_with("promised-to-be-no-") ||
+      has_elements_of(of))
+    return {};
+  const Kinds inputs = m_.objects.only(object.kinds, Source::input);
+  if (m_.objects.common(inputs, m_.objects.subtypes(of)) != Kinds{}) return {};
+  return {m_.objects.is_among(object, inputs),
+          fmt::format("an input of the type {}, which has no known class", m_.program[of].name)};
+}
+
 /// These facts are about the content at entry, so no write can make them false.
 void Library::add_facts_of_element(std::size_t row, Term owner, Term element) {
   const Term collection = function("holder", {false, kLongs}, {owner});
@@ -132,7 +144,7 @@ void Library::add_facts_of_element(std::size_t row, Term owner, Term element) {
   const Term lacks_null = function("without null", kBool, {collection, t_.number(row)});
   t_.add_fact(element, {t_.implies(lacks_null, t_.no(is_null))});
   for (std::size_t n = 0; n < models_.declared.size(); ++n) {
-    const auto of = class_named(row == 0 ? models_.declared[n].first : models_.declared[n].second);
+    const auto of = declared_class(n + 1, row);
     if (!of) continue;
     const Term fits = t_.either(is_null, m_.objects.is_among(element, m_.objects.subtypes(*of)));
     const Term is_declared = function("declared", kBool, {collection, t_.number(n + 1)});

@@ -21,8 +21,8 @@ struct Refusal {
   std::string what{};
 };
 
-/// Returns the classes of the models that no input has: their parts, and the views for which a public class stands.
-std::set<syntax::ClassId> hidden_classes(const syntax::Program& program,
+/// Returns the classes that are not the user's.
+std::set<syntax::ClassId> library_classes(const syntax::Program& program,
                                          const lower::JavaNames& names);
 
 class Library {
@@ -45,6 +45,8 @@ class Library {
 
   /// Applies to reads and writes.
   Refusal refusal(FieldId field, Value object);
+  /// Applies to `instanceof`.
+  Refusal refusal_of_test(syntax::MethodId in, Value object, syntax::ClassId of);
   /// Returns the value of a field that has no column.
   std::optional<Value> computed(FieldId field, Value object);
   /// Assumes what a write of the field says of the input.
@@ -69,6 +71,8 @@ class Library {
   Role role_of(FieldId field);
   void adapt(FieldId field, Column& column);
   void make_owned(FieldId field, Column& column);
+  bool has_elements_of(syntax::ClassId of);
+  std::optional<syntax::ClassId> declared_class(std::size_t number, std::size_t row);
   void add_facts_of_element(std::size_t row, Term owner, Term element);
   std::optional<syntax::ClassId> class_named(const std::string& lowered) const;
   std::optional<syntax::ClassId> java_class(std::string_view internal_name) const;

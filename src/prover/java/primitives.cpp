@@ -161,8 +161,8 @@ Cell Library::cell(const State& s, Value owner, Term row_number, Term index) {
   const auto holder = holders_.find(owner.term);
   if (holder == holders_.end()) return made;
   for (const Term number : declared_[holder->second]) {
-    const auto& [keys, values] = models_.declared.at(static_cast<std::size_t>(t_[number].constant) - 1);
-    const auto of = class_named(row_number == kZero ? keys : values);
+    const auto of = declared_class(static_cast<std::size_t>(t_[number].constant),
+                                   static_cast<std::size_t>(t_[row_number].constant));
     const Term premise = function("declared", kBool, {holder->second, number});
     if (of && m_.paths.decided(s, premise) == kTrue) made.declared = {premise, m_.objects.subtypes(*of)};
   }
@@ -178,7 +178,7 @@ std::optional<Value> Library::of_cells(State& s, const std::string& name, std::s
   if (name == "cell") {
     // No model reads a cell of a new object before it has written it.
     const Value content = m_.load(s, cell(s, v[0], v[1].term, v[2].term)), blank = m_.objects.blank();
-    m_.paths.assume(s, t_.no(m_.objects.same_object(content, blank)));
+    m_.paths.assume(s, t_.no(m_.objects.is_among(content, blank.kinds)));
     return Value{content.term, m_.objects.without(content.kinds, blank.kinds)};
   }
   if (name == "setMark") {
@@ -186,7 +186,7 @@ std::optional<Value> Library::of_cells(State& s, const std::string& name, std::s
   } else if (name == "clearMarks") {
     m_.fill(s, {marks(), v[0], {}}, [](Term) { return std::pair(kTrue, Value{kFalse}); });
   } else if (name == "setCell") {
-    m_.store(s, {row(v[1].term), v[0], v[2].term}, as_stored(v[3]));
+    m_.store(s, {row(v[1].term), v[0], v[2].term}, as_stored(m_.paths.narrowed(s, v[3])));
   } else if (name == "copyCells") {
     const Cell from = cell(s, v[0], kZero, t_.fresh({false, kLongs}, m_.now()));
     const ColumnId column = from.column;

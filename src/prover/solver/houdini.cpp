@@ -7,6 +7,7 @@
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 #include <fmt/format.h>
 #include <z3++.h>
@@ -31,7 +32,9 @@ class Houdini::Queries {
  private:
   static constexpr unsigned kSimplex = 2;
   // The clock is looked at between such portions of work.
-  static constexpr std::uint64_t kPortion = 500'000;
+  static constexpr std::uint64_t kPortion = 250'000;
+  // Z3 does not count the work of loading a term, or of evaluating a condition in a model.
+  static constexpr std::uint64_t kWorkOfTerm = 10, kWorkOfCondition = 50;
 
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
     z3::solver solver(z3_, z3::solver::simple());
@@ -53,6 +56,7 @@ class Houdini::Queries {
       assumed.push_back(fresh_literal());
       solver.add(z3::implies(assumed.back(), z3::mk_or(left)));
       if (!has_model(solver, assumed)) return found;
+      meter_.spend_in_solver(kWorkOfCondition * left.size());
       const z3::model model = solver.get_model();
       for (std::size_t i = 0; i < conditions.size(); ++i) {
         if (found[i] || !model.eval(names[static_cast<int>(i)], true).is_true()) continue;
@@ -68,6 +72,7 @@ class Houdini::Queries {
       const std::uint64_t portion = std::min(kPortion, meter_.solver_work());
       if (portion == 0) throw GiveUp{"the solver ran out of work"};
       solver.set("rlimit", static_cast<unsigned>(portion));
+      solver.set("timeout", meter_.milliseconds_left());
       const z3::check_result answer = solver.check(assumed);
       const std::uint64_t before = std::exchange(spent_, work_of(solver));
       meter_.spend_in_solver(answer == z3::unknown ? portion : spent_ - before);
@@ -91,6 +96,7 @@ class Houdini::Queries {
       const Term term = waiting.back();
       waiting.pop_back();
       if (!seen.insert(term).second) continue;
+      meter_.spend_in_solver(kWorkOfTerm);
       const Node node = t_[term];
       waiting.insert(waiting.end(), node.operands.begin(), node.operands.end());
       if (node.op == Op::apply && !node.sort.is_bool) add_range(translated(term), node.sort, solver);

@@ -16,8 +16,8 @@ void Effects::undo(const Mark& m) {
   compared.resize(m.compared);
 }
 
-Memory::Memory(const syntax::Program& of, Meter& meter, std::set<ClassId> hidden)
-    : program(of), objects(of, t, std::move(hidden)), heap(t, objects, meter), meter_(meter) {}
+Memory::Memory(const syntax::Program& of, Meter& meter, const std::set<ClassId>& initialised)
+    : program(of), objects(of, t, initialised), heap(t, objects, meter), meter_(meter) {}
 
 Column Memory::column_of(Type type) {
   if (type.kind == Type::Kind::boolean) return {kBool};

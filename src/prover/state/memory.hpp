@@ -46,7 +46,7 @@ class Memory {
  public:
   enum class Access : std::uint8_t { read, write };
 
-  Memory(const syntax::Program& of, Meter& meter, std::set<syntax::ClassId> hidden);
+  Memory(const syntax::Program& of, Meter& meter, const std::set<syntax::ClassId>& initialised);
   Memory(const Memory&) = delete;
   Memory& operator=(const Memory&) = delete;
 

@@ -9,10 +9,40 @@ namespace heapsum::prover {
 
 using syntax::ClassId;
 
-Objects::Objects(const syntax::Program& program, Terms& terms, std::set<ClassId> hidden)
+namespace {
+
+/// Returns the classes of the objects that some reference of the input may be the first to have.
+std::set<ClassId> classes_of_input(const syntax::Program& program,
+                                   const std::set<ClassId>& initialised) {
+  std::vector<ClassId> waiting;
+  std::set<ClassId> types, all;
+  const auto add = [&](syntax::Type type) {
+    if (type.kind != syntax::Type::Kind::object || !types.insert(type.of).second) return;
+    std::ranges::copy(program[type.of].concrete, std::back_inserter(waiting));
+  };
+  if (program.has_this()) waiting.push_back(program.entry_owner);
+  if (program.string) waiting.push_back(*program.string);
+  if (program.object) add({syntax::Type::Kind::object, *program.object});
+  for (const syntax::Parameter& p : program[program.entry].parameters) add(p.type.resolved);
+  for (std::size_t i = 0; i < program.classes.size(); ++i)
+    for (const syntax::Field& f : program.classes[i].of_class)
+      if (!initialised.contains(ClassId(i))) add(f.type.resolved);
+  while (!waiting.empty()) {
+    const ClassId next = waiting.back();
+    waiting.pop_back();
+    if (!all.insert(next).second) continue;
+    for (const syntax::Field& f : program[next].fields)
+      if (!f.is_gap() && !f.is_ghost) add(f.type.resolved);
+  }
+  return all;
+}
+
+}  // namespace
+
+Objects::Objects(const syntax::Program& program, Terms& terms, const std::set<ClassId>& initialised)
     : program_(program),
       t_(terms),
-      hidden_(std::move(hidden)),
+      of_input_(classes_of_input(program, initialised)),
       class_of_(terms.declare({false, {0, static_cast<Wide>(program.classes.size())}})) {
   kinds({});
 }
@@ -60,16 +90,15 @@ Kinds Objects::subtypes(ClassId of) {
   return at->second = kinds(std::move(all));
 }
 
-/// :never-as restricts only where an object is found first, so it is ignored.
+/// :never-as restricts only the reference that has an object first. Any other may be an alias of that one.
 Kinds Objects::inputs(syntax::Type type) {
   if (type.kind != syntax::Type::Kind::object) return {};
   const auto [at, is_new] = inputs_.try_emplace(type.of);
   if (!is_new) return at->second;
   std::vector<Kind> all = (*this)[only(subtypes(type.of), Source::input)];
   std::erase_if(all, [&](Kind kind) {
-    const bool is_receiver = program_.has_this() && kind.of == program_.entry_owner;
-    return !is_receiver &&
-           (hidden_.contains(kind.of) || std::ranges::count(program_[kind.of].concrete, kind.of) == 0);
+    return !of_input_.contains(kind.of) &&
+           std::ranges::count(program_[type.of].concrete, kind.of) == 0;
   });
   return at->second = kinds(std::move(all));
 }

@@ -41,8 +41,9 @@ struct Value {
 
 class Objects {
  public:
-  /// No input has one of the `hidden` classes.
-  Objects(const syntax::Program& program, Terms& terms, std::set<syntax::ClassId> hidden);
+  /// The static fields of the classes `initialised` get their values from the program, and not from the input.
+  Objects(const syntax::Program& program, Terms& terms,
+          const std::set<syntax::ClassId>& initialised);
 
   Kinds kinds(std::vector<Kind> all);
   [[nodiscard]] const std::vector<Kind>& operator[](Kinds set) const { return *sets_[set.index()]; }
@@ -86,7 +87,7 @@ class Objects {
 
   const syntax::Program& program_;
   Terms& t_;
-  const std::set<syntax::ClassId> hidden_;
+  const std::set<syntax::ClassId> of_input_;
   const Symbol class_of_;
   std::map<std::vector<Kind>, Kinds> index_;
   std::vector<const std::vector<Kind>*> sets_;

@@ -136,10 +136,11 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
       if (!filter.test(elements.get(i))) kept.insert(kept.count(), elements.get(i));
       refuseIfChanged(before, elements.writes());
     }
-    if (kept.count() == size()) return false;
-    modCount++;
+    boolean isShorter = kept.count() < size();
+    if (isShorter) modCount++;
+    // Even if nothing is removed, only the copy is known to have passed the filter.
     elements.assign(kept);
-    return true;
+    return isShorter;
   }
 
   @Override
