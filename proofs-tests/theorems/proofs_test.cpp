@@ -78,7 +78,8 @@ TEST(Proofs, ALoopForgetsOnlyTheObjectsThatItMayWrite) {
 
 TEST(Proofs, EachLimitEndsAProofWithItsReason) {
   EXPECT_EQ(proof_after_writes_to("mine", {.steps = 5}).why_not, "there is too much code");
-  EXPECT_EQ(proof_after_writes_to("mine", {.solver_work = 1}).why_not, "the solver ran out of work");
+  EXPECT_EQ(proof_after_writes_to("mine", {.solver_work = 1}).why_not,
+            "the solver ran out of work");
   const std::atomic<bool> cancel = true;
   EXPECT_EQ(proof_after_writes_to("mine", {.budget = {.cancel = &cancel}}).why_not,
             prover::kBudgetIsOver);

@@ -74,10 +74,12 @@ std::shared_ptr<const classfile::ClassFile> renamed_model(std::string_view name)
 const classfile::Method* model_of(const classfile::Method& m, const classfile::ClassFile& model) {
   const bool is_constructor = m.name == "<init>";
   const std::string descriptor =
-      m.flags.is_static() || is_constructor ? std::string(m.descriptor)
-                          : std::string(kStringReceiver) + std::string(m.descriptor.substr(1));
+      m.flags.is_static() || is_constructor
+          ? std::string(m.descriptor)
+          : std::string(kStringReceiver) + std::string(m.descriptor.substr(1));
   const auto at = std::ranges::find_if(model.methods, [&](const classfile::Method& other) {
-    return (other.flags.is_public() || is_constructor) && other.name == m.name && other.descriptor == descriptor;
+    return (other.flags.is_public() || is_constructor) && other.name == m.name &&
+           other.descriptor == descriptor;
   });
   return at == model.methods.end() ? nullptr : &*at;
 }
@@ -89,7 +91,8 @@ std::shared_ptr<const classfile::ClassFile> with_methods_of(
   overlay.fields.clear();
   overlay.methods.clear();
   // The copy has views into the library's class.
-  const auto both = std::make_shared<std::pair<classfile::MadeClass, std::shared_ptr<const classfile::ClassFile>>>();
+  const auto both = std::make_shared<
+      std::pair<classfile::MadeClass, std::shared_ptr<const classfile::ClassFile>>>();
   both->second = library;
   classfile::MadeClass& merged = both->first;
   merged.file = *library;

@@ -72,8 +72,8 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
 
 void expect_planted_failures_open(int first_seed, std::size_t count) {
   const ScratchFolder classes;
-  const ToolRun run =
-      shell(fmt::format("python3 tools/prover/plant.py {} {} {}", classes.path(), first_seed, count));
+  const ToolRun run = shell(
+      fmt::format("python3 tools/prover/plant.py {} {} {}", classes.path(), first_seed, count));
   ASSERT_EQ(run.exit_code, 0) << run.err;
   std::size_t seen = 0, open = 0;
   for (int n = 0; seen < count && !::testing::Test::HasFailure(); ++n)
@@ -104,7 +104,8 @@ INSTANTIATE_TEST_SUITE_P(ProverAlone, ManyPlantedFailures, ::testing::Range(1, 1
 
 Proofs proofs_of_source(const std::string& members) {
   const ScratchFolder classes;
-  compile(classes.write("T.java", "import java.util.*;\npublic class T {\n" + members + "\n}"), classes);
+  compile(classes.write("T.java", "import java.util.*;\npublic class T {\n" + members + "\n}"),
+          classes);
   return proofs_of(classes, "T");
 }
 
@@ -162,7 +163,8 @@ TEST(ProverInCheck, AProofMakesAMethodOnListsSafeUnlessInductionIsOff) {
 
 TEST(ProverInCheck, AFailureBeyondTheBoundsIsNamedAsNotProved) {
   HS_NEEDS_MODELLED_JDK();
-  const nlohmann::json found = checked_loop(kNotNull, "assert ++n != 100000;", {"--bounds", "fixed"});
+  const nlohmann::json found =
+      checked_loop(kNotNull, "assert ++n != 100000;", {"--bounds", "fixed"});
   EXPECT_EQ(found["verdict"], "inconclusive");
   const nlohmann::json& open = found["methods"][0]["proof"]["open"];
   ASSERT_EQ(open.size(), 1U);
@@ -184,11 +186,12 @@ TEST(ProverInCheck, ConfirmedDefectsDecideAMethodOnlyIfTheyAreAllThatIsOpen) {
 
 TEST(ProverInCheck, AnExcusedDefectDoesNotStandForItsLineAtAllSizes) {
   HS_NEEDS_MODELLED_JDK();
-  const nlohmann::json found = checked_java(R"(
+  const nlohmann::json found =
+      checked_java(R"(
     class T { static void m(String s) {
       String t = s != null && s.length() > 100000 ? null : s;
       t.trim(); } })",
-                                            {"--entry", "m", "--fail-on", "bug", "--bounds", "fixed"});
+                   {"--entry", "m", "--fail-on", "bug", "--bounds", "fixed"});
   EXPECT_EQ(found["verdict"], "inconclusive");
 }
 

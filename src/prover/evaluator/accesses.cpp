@@ -6,7 +6,8 @@ namespace heapsum::prover {
 
 Value Evaluator::of(State& s, ExprId at, const syntax::InstanceOf& e) {
   const Value v = eval(s, e.object);
-  if (library_ && !s.is_dead) refuse(s, library_->refusal_of_test(stack_.back().method, v, e.of), at);
+  if (library_ && !s.is_dead)
+    refuse(s, library_->refusal_of_test(stack_.back().method, v, e.of), at);
   return s.is_dead ? v : Value{m_.objects.is_among(v, m_.objects.subtypes(e.of))};
 }
 
@@ -49,8 +50,8 @@ Value Evaluator::of(State& s, ExprId at, const syntax::WriteField& e) {
   if (s.is_dead) return {};
   const Value object = e.of_class ? statics_ : s.variables[e.object.index()];
   if (!is_object(s, object, at)) return {};
-  const FieldId field =
-      m_.field(e.of_class ? program_.statics.value() : variable_types()[e.object.index()].of, e.slot);
+  const FieldId field = m_.field(
+      e.of_class ? program_.statics.value() : variable_types()[e.object.index()].of, e.slot);
   if (!may_access(s, field, object, at)) return {};
   if (library_ && library_->computed(field, object)) return v;
   m_.store(s, {m_.column(field), object}, library_ ? library_->as_stored(v) : v);
@@ -84,7 +85,8 @@ Term Evaluator::does_not_fit(Value array, Value element) {
     const Term is_null = m_.objects.is_null(element);
     const Term fits = t_.either(is_null, m_.objects.is_among(element, wanted));
     if (fits == kTrue) continue;
-    some = t_.either(some, t_.both(t_.no(fits), m_.objects.is_among(array, m_.objects.kinds({kind}))));
+    some =
+        t_.either(some, t_.both(t_.no(fits), m_.objects.is_among(array, m_.objects.kinds({kind}))));
   }
   return some;
 }

@@ -69,7 +69,8 @@ Value Evaluator::dispatch(State& s, ExprId at, const syntax::Invoke& e, std::vec
   for (const auto& [method, kinds] : targets) {
     State side = before;
     values[0].kinds = m_.objects.kinds(kinds);
-    if (targets.size() > 1) m_.paths.assume(side, m_.objects.is_among(receiver.term, values[0].kinds));
+    if (targets.size() > 1)
+      m_.paths.assume(side, m_.objects.is_among(receiver.term, values[0].kinds));
     if (side.is_dead) continue;
     const Value v = call(side, at, method, values);
     m_.paths.join(s, result, std::move(side), v);
@@ -101,9 +102,9 @@ Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<
   const bool is_abstract = callee.kind == syntax::Method::Kind::abstract;
   if (is_abstract || is_recursion(method, values[0])) {
     refuse(s,
-           {kTrue, fmt::format("{} {}.{}", is_abstract ? "the abstract method" : "a recursion of",
-                               program_[callee.owner].name,
-                               lower::source_member(program_, callee.name))},
+           {kTrue,
+            fmt::format("{} {}.{}", is_abstract ? "the abstract method" : "a recursion of",
+                        program_[callee.owner].name, lower::source_member(program_, callee.name))},
            at);
     return {};
   }

@@ -24,7 +24,8 @@ Evaluator::Evaluator(const syntax::Program& program, const lower::JavaNames* jav
          java != nullptr ? library_classes(program, *java) : std::set<syntax::ClassId>{}) {
   if (java == nullptr) return;
   library_.emplace(m_, *java);
-  origin_ = m_.heap.add({.sort = {false, kSizes}, .is_ghost = true, .use = Column::Use::bookkeeping});
+  origin_ =
+      m_.heap.add({.sort = {false, kSizes}, .is_ghost = true, .use = Column::Use::bookkeeping});
 }
 
 Value Evaluator::of(State&, ExprId at, const syntax::Text& e) {

@@ -10,7 +10,8 @@ namespace heapsum::prover {
 Evaluation::Reached Evaluator::reached(OutcomeKind kind, std::string what, ExprId at) const {
   ExprId where = at;
   for (auto a = stack_.rbegin(); library_ && a != stack_.rend(); where = a->call, ++a)
-    if (program_.source.place(program_[where].where.begin).line > 0 && library_->is_users(a->method))
+    if (program_.source.place(program_[where].where.begin).line > 0 &&
+        library_->is_users(a->method))
       break;
   return {{kind, where, std::move(what)}, kFalse, at};
 }

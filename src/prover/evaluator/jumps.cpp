@@ -148,7 +148,8 @@ void Evaluator::loop(State entry, ExprId head, const Body& body) {
     body(back);
     const Iteration iteration{entry, start, back, before.effects};
     if (back.is_dead || !grow(*frame, iteration, m_)) {
-      for (const Candidate& c : candidates_of(*frame, iteration, is_invariant, variable_types(), m_))
+      for (const Candidate& c :
+           candidates_of(*frame, iteration, is_invariant, variable_types(), m_))
         result_.candidates.push_back({c.active, c.broken, nest_});
       break;
     }

@@ -101,8 +101,7 @@ Term Numbers::shifted(ArithmeticOp op, Type type, Term a, Term b) {
   const Range range = range_of(type);
   const Wide mask = type.kind == Type::Kind::long_integer ? 63 : 31;
   const Wide factor = Wide{1} << static_cast<int>(t_[b].constant & mask);
-  if (op == ArithmeticOp::shift_left)
-    return product(type, a, t_.wrapped(t_.number(factor), range));
+  if (op == ArithmeticOp::shift_left) return product(type, a, t_.wrapped(t_.number(factor), range));
   if (op == ArithmeticOp::shift_unsigned) a = t_.wrapped(a, {0, range.high - range.low});
   return t_.wrapped(t_.floor(a, factor), range);
 }

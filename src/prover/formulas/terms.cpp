@@ -19,7 +19,8 @@ Sort numbers(Wide a, Wide b) { return {false, {std::min(a, b), std::max(a, b)}};
 
 std::size_t Terms::Hash::operator()(const Shape& shape) const {
   constexpr std::size_t kFactor = 1'000'003;
-  auto hash = static_cast<std::size_t>(shape.constant) * kFactor + static_cast<std::size_t>(shape.op);
+  auto hash =
+      static_cast<std::size_t>(shape.constant) * kFactor + static_cast<std::size_t>(shape.op);
   for (const Term t : shape.operands) hash = hash * kFactor + t.index();
   return hash;
 }

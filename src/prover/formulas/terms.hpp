@@ -60,7 +60,8 @@ struct Shape {
 
 struct Node : Shape {
   Sort sort{};
-  Time time = 0;  // of its newest symbol or object; it has one value in all iterations of later loops
+  Time time =
+      0;  // of its newest symbol or object; it has one value in all iterations of later loops
 };
 
 struct Fact {

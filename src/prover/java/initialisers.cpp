@@ -54,7 +54,8 @@ void InitialiserWatch::note(Memory::Access access, ColumnId column, Value object
 }
 
 bool InitialiserWatch::is_contradicted() const {
-  const std::span later = std::span(m_.effects.written).subspan(std::min(writes_, m_.effects.written.size()));
+  const std::span later =
+      std::span(m_.effects.written).subspan(std::min(writes_, m_.effects.written.size()));
   return std::ranges::any_of(later, [&](const Effects::Written& w) {
     const auto read = read_.find(w.column);
     return read != read_.end() && m_.objects.common(read->second, w.object.kinds) != Kinds{} &&

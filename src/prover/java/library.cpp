@@ -14,7 +14,8 @@ namespace {
 
 using syntax::ClassId;
 
-std::string java_name_of(const syntax::Program& program, const lower::JavaNames& names, ClassId of) {
+std::string java_name_of(const syntax::Program& program, const lower::JavaNames& names,
+                         ClassId of) {
   const auto at = names.classes.find(program[of].name);
   return at == names.classes.end() ? std::string() : at->second;
 }

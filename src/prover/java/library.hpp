@@ -23,7 +23,7 @@ struct Refusal {
 
 /// Returns the classes that are not the user's.
 std::set<syntax::ClassId> library_classes(const syntax::Program& program,
-                                         const lower::JavaNames& names);
+                                          const lower::JavaNames& names);
 
 class Library {
  public:

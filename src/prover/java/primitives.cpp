@@ -123,15 +123,18 @@ Term Library::name_of_key(State& s, Value key) {
            !(c.extends && java_name(c.extends->resolved) == classfile::kEnum);
   });
   if (const auto object = m_.program.object)
-    add_case(m_.objects.kinds(by_identity), [&](Value v) { return distinct_name(*object, v.term); });
+    add_case(m_.objects.kinds(by_identity),
+             [&](Value v) { return distinct_name(*object, v.term); });
   for (const std::string_view box : kExactBoxes) {
     const auto of = java_class(box);
     for (std::size_t slot = 0; of && slot < m_.program[*of].fields.size(); ++slot) {
-      const auto field = names_.fields.find({m_.program[*of].name, m_.program[*of].fields[slot].name});
+      const auto field =
+          names_.fields.find({m_.program[*of].name, m_.program[*of].fields[slot].name});
       if (field == names_.fields.end() || field->second.name != "value") continue;
       add_case(m_.objects.subtypes(*of), [&](Value v) {
         const Term value = m_.load(s, {m_.column(m_.field(*of, syntax::FieldSlot(slot))), v}).term;
-        return distinct_name(*of, t_[value].sort.is_bool ? t_.choice(value, t_.number(1), kZero) : value);
+        return distinct_name(
+            *of, t_[value].sort.is_bool ? t_.choice(value, t_.number(1), kZero) : value);
       });
     }
   }
@@ -164,7 +167,8 @@ Cell Library::cell(const State& s, Value owner, Term row_number, Term index) {
     const auto of = declared_class(static_cast<std::size_t>(t_[number].constant),
                                    static_cast<std::size_t>(t_[row_number].constant));
     const Term premise = function("declared", kBool, {holder->second, number});
-    if (of && m_.paths.decided(s, premise) == kTrue) made.declared = {premise, m_.objects.subtypes(*of)};
+    if (of && m_.paths.decided(s, premise) == kTrue)
+      made.declared = {premise, m_.objects.subtypes(*of)};
   }
   return made;
 }
@@ -173,11 +177,13 @@ ColumnId Library::marks() {
   return marks_ ? *marks_ : marks_.emplace(m_.heap.add({.sort = kBool, .is_indexed = true}));
 }
 
-std::optional<Value> Library::of_cells(State& s, const std::string& name, std::span<const Value> v) {
+std::optional<Value> Library::of_cells(State& s, const std::string& name,
+                                       std::span<const Value> v) {
   if (name == "isMarked") return m_.load(s, {marks(), v[0], v[1].term});
   if (name == "cell") {
     // No model reads a cell of a new object before it has written it.
-    const Value content = m_.load(s, cell(s, v[0], v[1].term, v[2].term)), blank = m_.objects.blank();
+    const Value content = m_.load(s, cell(s, v[0], v[1].term, v[2].term)),
+                blank = m_.objects.blank();
     m_.paths.assume(s, t_.no(m_.objects.is_among(content, blank.kinds)));
     return Value{content.term, m_.objects.without(content.kinds, blank.kinds)};
   }
@@ -190,13 +196,15 @@ std::optional<Value> Library::of_cells(State& s, const std::string& name, std::s
   } else if (name == "copyCells") {
     const Cell from = cell(s, v[0], kZero, t_.fresh({false, kLongs}, m_.now()));
     const ColumnId column = from.column;
-    const Term first = v[3].term, end = t_.sum(first, v[4].term), shift = t_.minus(v[1].term, first);
+    const Term first = v[3].term, end = t_.sum(first, v[4].term),
+               shift = t_.minus(v[1].term, first);
     const Kinds kinds = m_.load(s, from).kinds;
     const Logs before{{column, log_of(s.logs, column)}};
     m_.fill(s, {column, v[2], kinds}, [=, this](Term i) {
       const Term is_after_first = t_.at_most(first, i);
       const Term is_covered = t_.both(is_after_first, t_.less(i, end));
-      return std::pair(is_covered, m_.heap.read(before, {column, from.object, t_.sum(i, shift), from.declared}));
+      return std::pair(
+          is_covered, m_.heap.read(before, {column, from.object, t_.sum(i, shift), from.declared}));
     });
   } else {
     return {};

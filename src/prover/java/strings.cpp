@@ -38,7 +38,9 @@ Value Strings::literal(const std::u16string& text) {
   return string;
 }
 
-Symbol Strings::any_function() { return t_.declare({false, {1 - kGap, kLastInput}, true}, m_.now()); }
+Symbol Strings::any_function() {
+  return t_.declare({false, {1 - kGap, kLastInput}, true}, m_.now());
+}
 
 Value Strings::any(Symbol function, Term index) {
   return m_.objects.typed(t_.apply(function, {index}),

@@ -117,9 +117,9 @@ class Guesser {
       return;
     const auto& [object, exists] = members.front();
     (of.use == Column::Use::counter ? counters_ : numbers_)
-        .push_back(
-            {{value(iteration_.entry, object), value(iteration_.start, object), value(end_, object)},
-             exists});
+        .push_back({{value(iteration_.entry, object), value(iteration_.start, object),
+                     value(end_, object)},
+                    exists});
   }
 
   /// Returns the numbers that the body compares with, and that no iteration changes.

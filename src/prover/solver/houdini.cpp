@@ -19,7 +19,8 @@ class Houdini::Queries {
   Queries(const Terms& terms, Meter& meter) : t_(terms), meter_(meter) {}
 
   /// A condition that is found possible switches off the guess of the same index, if there are guesses.
-  std::vector<bool> possible(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
+  std::vector<bool> possible(const std::vector<Term>& conditions,
+                             const std::vector<Term>& guesses) {
     try {
       return search(conditions, guesses);
     } catch (const z3::exception& e) {
@@ -99,13 +100,15 @@ class Houdini::Queries {
       meter_.spend_in_solver(kWorkOfTerm);
       const Node node = t_[term];
       waiting.insert(waiting.end(), node.operands.begin(), node.operands.end());
-      if (node.op == Op::apply && !node.sort.is_bool) add_range(translated(term), node.sort, solver);
+      if (node.op == Op::apply && !node.sort.is_bool)
+        add_range(translated(term), node.sort, solver);
       for (const Fact& fact : t_.facts_of(term)) {
         const auto known = settled_.find(fact.guess);
         if (known != settled_.end() && !known->second) continue;
         waiting.push_back(fact.formula);
         const z3::expr formula = translated(fact.formula);
-        solver.add(known != settled_.end() ? formula : z3::implies(translated(fact.guess), formula));
+        solver.add(known != settled_.end() ? formula
+                                           : z3::implies(translated(fact.guess), formula));
       }
     }
   }

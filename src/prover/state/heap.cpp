@@ -6,7 +6,9 @@
 namespace heapsum::prover {
 
 ColumnId Heap::add(Column column) {
-  inputs_.push_back(t_.declare(column.is_reference ? Sort{false, {column.sort.is_nonzero ? 1 : 0, kLastInput}} : column.sort));
+  inputs_.push_back(t_.declare(column.is_reference
+                                   ? Sort{false, {column.sort.is_nonzero ? 1 : 0, kLastInput}}
+                                   : column.sort));
   if (column.first.term == kNoTerm) column.first = {column.sort.is_bool ? kFalse : kZero};
   columns_.push_back(std::move(column));
   return ColumnId(columns_.size() - 1);
@@ -82,7 +84,9 @@ Term Heap::holds(Relation relation, Term before, Term now, Time loop) {
   return kNoTerm;
 }
 
-Value Heap::read(const Logs& logs, const Cell& cell) { return read(log_of(logs, cell.column), cell); }
+Value Heap::read(const Logs& logs, const Cell& cell) {
+  return read(log_of(logs, cell.column), cell);
+}
 
 Value Heap::read(Log log, const Cell& cell) {
   const Read key{log, cell.column, cell.object.term, cell.object.kinds, cell.index, cell.declared};
@@ -113,7 +117,8 @@ Value Heap::read_through_writes(Log log, const Cell& cell) {
     const auto* w = std::get_if<Write>(&changes_[log.index()].what);
     if (w == nullptr) break;
     const Term is_object = objects_.same_object(w->object, cell.object);
-    const Term hit = is_object == kFalse ? kFalse : t_.both(is_object, t_.equal(w->index, cell.index));
+    const Term hit =
+        is_object == kFalse ? kFalse : t_.both(is_object, t_.equal(w->index, cell.index));
     if (hit == kFalse) continue;
     meter_.step();
     hits.emplace_back(hit, w->value);

@@ -152,7 +152,8 @@ Term Objects::is_among(Term object, Kinds kinds) {
   const Term of_input = has_class_among(object, only(kinds, Source::input));
   const Term of_program = has_class_among(object, only(kinds, Source::allocated));
   const Term as_input = t_.both(t_.less(kZero, object), of_input);
-  t_.add_fact(test, {t_.equal(test, t_.either(as_input, t_.both(t_.less(object, kZero), of_program)))});
+  t_.add_fact(test,
+              {t_.equal(test, t_.either(as_input, t_.both(t_.less(object, kZero), of_program)))});
   return test;
 }
 

@@ -247,7 +247,8 @@ class CheckText {
     const std::size_t all = proof.open.size();
     const std::size_t listed = style_.verbose || all <= kFew + 1 ? all : kFew;
     for (std::size_t i = 0; i < listed; ++i)
-      fmt::print(out_, "  ? not proved: {} at {}\n", proof.open[i].what, place(proof.open[i].where));
+      fmt::print(out_, "  ? not proved: {} at {}\n", proof.open[i].what,
+                 place(proof.open[i].where));
     if (listed < all) fmt::print(out_, "  ? not proved: {} more; -v lists them\n", all - listed);
   }
 

@@ -94,7 +94,8 @@ void refute_proof(CheckedMethod& m) {
 bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
   Slot& slot = slots_[at];
   if (slot.proof || rung.most || !targets_.list().project || rung.is_over()) return true;
-  const auto left = rung.deadline ? *rung.deadline - task::Clock::now() : task::Clock::duration::max();
+  const auto left =
+      rung.deadline ? *rung.deadline - task::Clock::now() : task::Clock::duration::max();
   if (left / 2 < slot.given) return true;
   // Contracts and concrete runs are left to the search and to src/induction.
   const auto searched = targets_.target(at, rung.deadline);

@@ -23,7 +23,8 @@ class Proofs {
   explicit Proofs(Supply& targets) : targets_(targets), slots_(targets.size()) {}
 
   /// Returns the result of the search, with what the method's proof adds to it.
-  CheckedMethod around(std::size_t at, const task::Rung& rung, bool may_prove, const Search& search);
+  CheckedMethod around(std::size_t at, const task::Rung& rung, bool may_prove,
+                       const Search& search);
 
  private:
   struct Slot {

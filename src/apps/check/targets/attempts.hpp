@@ -42,7 +42,8 @@ class Attempts {
   [[nodiscard]] Interim& interim() { return interim_; }
 
  private:
-  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
+  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline,
+                         Beyond beyond);
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
                      task::Deadline deadline, const Beyond& beyond);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
