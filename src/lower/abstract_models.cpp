@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "abstract_models.hpp"
 
+#include <algorithm>
 #include <string>
 
 #include <fmt/format.h>
@@ -24,15 +25,33 @@ bool has_only_identity(Hierarchy& hierarchy, const Klass& k) {
          is_of_object("equals", "(Ljava/lang/Object;)Z") && is_of_object("hashCode", "()I");
 }
 
+/// A model calls other methods of `this` than the JDK does, which a subclass would notice. Returns null if it cannot.
+const Klass* overridden_model(Hierarchy& hierarchy, const Klass& k) {
+  if (models::has_abstract_model(k.name)) return nullptr;
+  const Klass* model = &hierarchy.find(k.super);
+  while (model->file != nullptr && !models::has_abstract_model(model->name))
+    model = &hierarchy.find(model->super);
+  if (model->file == nullptr) return nullptr;
+  const auto overrides = [&](const classfile::Method& m) {
+    // No model has the one hook that the JDK calls on its own.
+    return !m.flags.is_static() && !m.flags.is_private() && m.name != "<init>" &&
+           (m.name == "removeEldestEntry" || hierarchy.method(model->name, m.name, m.descriptor));
+  };
+  // An interface of the user may override a default method.
+  const bool is_plain = std::ranges::none_of(k.file->methods, overrides) &&
+                        std::ranges::all_of(k.interfaces, classfile::is_of_the_runtime);
+  return is_plain ? nullptr : model;
+}
+
 std::string refusal_of_models(World& world, bool is_raw) {
   if (is_raw) return "the JDK's own code is checked";
   const classfile::ClassFile* object = world.hierarchy.object().file;
   if (object == nullptr || object->major_version != kMajorOfJava17)
     return "the abstract models describe only Java 17";
   for (const std::string& name : world.classes.order())
-    if (const std::string& super = world.classes.klass(name).super;
-        models::has_abstract_model(super) && !models::has_abstract_model(name))
-      return fmt::format("{} extends {}", classfile::java_name(name), classfile::java_name(super));
+    if (const Klass* model = overridden_model(world.hierarchy, world.classes.klass(name)))
+      return fmt::format("{} overrides a method of {}", classfile::java_name(name),
+                         classfile::java_name(model->name));
   return {};
 }
 

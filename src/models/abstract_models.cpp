@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::string_view kCompiledPackage = "heapsum/models/", kModelSuffix = "Model";
 constexpr std::string_view kStringReceiver = "(Ljava/lang/String;";
-constexpr std::uint16_t kNativeFlag = 0x0100;
+constexpr std::uint16_t kNativeFlag = 0x0100, kAllButFinal = 0xffef;
 
 /// XModel replaces java.util.X. StringModel has no objects, and stays a class of its own.
 std::string loaded_name(std::string_view compiled) {
@@ -66,7 +66,9 @@ std::shared_ptr<const classfile::ClassFile> renamed_model(std::string_view name)
   mark_members(file);
   // Lowering would offer these as classes of inputs.
   file.inner_classes.clear();
+  // It also decides which subclasses it admits.
   file.permitted_subclasses.clear();
+  if (has_abstract_model(name) && name.starts_with("java/util/")) file.flags.bits &= kAllButFinal;
   return kept = std::make_shared<const classfile::ClassFile>(std::move(file));
 }
 

@@ -66,7 +66,7 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(run.out, "");
   const Proofs all = proofs_of(classes, "Traps");
-  EXPECT_EQ(all.size(), 34U);
+  EXPECT_EQ(all.size(), 35U);
   for (const auto& [name, proof] : all) EXPECT_FALSE(proof.is_complete()) << name;
 }
 

@@ -40,10 +40,13 @@ Term Numbers::binary(ArithmeticOp op, Type result, Term a, Term b) {
   if (result.is_floating()) return uninterpreted(op, result, a, b);
   // Flags that differ between a few paths stay exact.
   if (t_.count_constants(a) * t_.count_constants(b) > 1) {
-    const bool is_first = !t_.is_constant(a);
-    const auto [condition, yes, no] = t_[is_first ? a : b].operands;
-    const Term then = binary(op, result, is_first ? yes : a, is_first ? b : yes);
-    return t_.choice(condition, then, binary(op, result, is_first ? no : a, is_first ? b : no));
+    const Term condition = t_[t_.is_constant(a) ? b : a].operands[0];
+    const auto side = [&](Term holds) {
+      const Term left = t_.where(holds, a);
+      return binary(op, result, left, t_.where(holds, b));
+    };
+    const Term then = side(condition);
+    return t_.choice(condition, then, side(t_.no(condition)));
   }
   switch (op) {
     case ArithmeticOp::add: return t_.wrapped(t_.sum(a, b), range_of(result));

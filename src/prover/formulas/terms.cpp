@@ -188,6 +188,15 @@ int Terms::count_constants(Term t, int depth) const {
   return first == 0 || second == 0 ? 0 : first + second;
 }
 
+Term Terms::where(Term condition, Term t) {
+  if ((*this)[t].op != Op::choice) return t;
+  const auto [own, first, second] = (*this)[t].operands;
+  if (own == condition) return where(condition, first);
+  if (own == no(condition)) return where(condition, second);
+  const Term then = where(condition, first);
+  return choice(own, then, where(condition, second));
+}
+
 std::vector<Term> Terms::cases_of(Term t, Time time) const {
   std::vector<Term> cases, waiting{t};
   std::unordered_set<Term> seen;

@@ -105,7 +105,9 @@ class Terms {
   Term known_within(Term a, Range range);
 
   /// Returns the number of cases if the term chooses among a few constants, and otherwise 0.
-  [[nodiscard]] int count_constants(Term t, int depth = 2) const;
+  [[nodiscard]] int count_constants(Term t, int depth = 4) const;
+  /// Takes such a term, and returns it without the cases that the condition excludes.
+  Term where(Term condition, Term t);
   /// Returns the terms that the choices in `t` select from. It does not look into choices that are older than `time`.
   [[nodiscard]] std::vector<Term> cases_of(Term t, Time time = 0) const;
 

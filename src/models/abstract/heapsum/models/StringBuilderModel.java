@@ -29,6 +29,8 @@ public final class StringBuilderModel
 
   public StringBuilderModel(String start) { length = Primitives.length(nonNull(start)); }
 
+  public StringBuilderModel(CharSequence start) { length = lengthOf(nonNull(start)); }
+
   @Override
   public int length() {
     assume(length >= 0);
