@@ -25,22 +25,21 @@ bool has_only_identity(Hierarchy& hierarchy, const Klass& k) {
          is_of_object("equals", "(Ljava/lang/Object;)Z") && is_of_object("hashCode", "()I");
 }
 
-/// A model calls other methods of `this` than the JDK does, which a subclass would notice. Returns null if it cannot.
-const Klass* overridden_model(Hierarchy& hierarchy, const Klass& k) {
-  if (models::has_abstract_model(k.name)) return nullptr;
+/// A model calls other methods of `this` than the JDK does, which a subclass would notice.
+bool overrides_model(Hierarchy& hierarchy, const Klass& k) {
+  if (models::has_abstract_model(k.name)) return false;
   const Klass* model = &hierarchy.find(k.super);
   while (model->file != nullptr && !models::has_abstract_model(model->name))
     model = &hierarchy.find(model->super);
-  if (model->file == nullptr) return nullptr;
+  if (model->file == nullptr) return false;
   const auto overrides = [&](const classfile::Method& m) {
     // No model has the one hook that the JDK calls on its own.
     return !m.flags.is_static() && !m.flags.is_private() && m.name != "<init>" &&
            (m.name == "removeEldestEntry" || hierarchy.method(model->name, m.name, m.descriptor));
   };
   // An interface of the user may override a default method.
-  const bool is_plain = std::ranges::none_of(k.file->methods, overrides) &&
-                        std::ranges::all_of(k.interfaces, classfile::is_of_the_runtime);
-  return is_plain ? nullptr : model;
+  return std::ranges::any_of(k.file->methods, overrides) ||
+         !std::ranges::all_of(k.interfaces, classfile::is_of_the_runtime);
 }
 
 std::string refusal_of_models(World& world, bool is_raw) {
@@ -48,10 +47,6 @@ std::string refusal_of_models(World& world, bool is_raw) {
   const classfile::ClassFile* object = world.hierarchy.object().file;
   if (object == nullptr || object->major_version != kMajorOfJava17)
     return "the abstract models describe only Java 17";
-  for (const std::string& name : world.classes.order())
-    if (const Klass* model = overridden_model(world.hierarchy, world.classes.klass(name)))
-      return fmt::format("{} overrides a method of {}", classfile::java_name(name),
-                         classfile::java_name(model->name));
   return {};
 }
 
@@ -69,6 +64,9 @@ AbstractModels completed(AbstractModels models, World& world, bool is_raw) {
   for (const std::string& name : world.classes.order())
     if (has_only_identity(world.hierarchy, world.classes.klass(name)))
       models.of_identity.insert(world.classes.home(name).name);
+  for (const std::string& name : std::vector(world.classes.order()))
+    if (overrides_model(world.hierarchy, world.classes.klass(name)))
+      world.fields.added(name, "overrides-model!", "Z", false);
   const auto lowered_name = [&](const std::string& of) {
     return world.classes.has(of) && of != kObject ? world.classes.home(of).name : std::string();
   };

@@ -11,7 +11,8 @@ namespace heapsum::lower {
 /// Adds the job's method if it is a primitive. Its body stays unsupported, so a primitive without a rule proves nothing.
 void note_primitive(const Job& job, AbstractModels& models);
 
-/// Adds the rest, once nothing more is reached. `is_raw`: the JDK's own bytecode was asked for.
+/// Adds the rest, once nothing more is reached, and gives each subclass that overrides a model the field `overrides-model!`.
+/// `is_raw`: the JDK's own bytecode was asked for.
 AbstractModels completed(AbstractModels models, World& world, bool is_raw);
 
 }  // namespace heapsum::lower

@@ -66,8 +66,11 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(run.out, "");
   const Proofs all = proofs_of(classes, "Traps");
-  EXPECT_EQ(all.size(), 35U);
-  for (const auto& [name, proof] : all) EXPECT_FALSE(proof.is_complete()) << name;
+  EXPECT_EQ(all.size(), 33U);
+  for (const auto& [name, proof] : all) {
+    EXPECT_FALSE(proof.is_complete()) << name;
+    EXPECT_EQ(proof.why_not.has_value(), name == "streamOfTheCaller") << name;
+  }
 }
 
 void expect_planted_failures_open(int first_seed, std::size_t count) {
@@ -118,6 +121,25 @@ TEST(ProverAlone, KeepsFailuresApartThatAFinallyThrowsAgain) {
     })");
   EXPECT_EQ(count_open(all.at("m"), "NullPointerException"), 2U);
   EXPECT_EQ(all.at("m").open.size(), 2U);
+}
+
+TEST(ProverAlone, RefusesOnlyTheObjectsOfASubclassThatOverridesAModel) {
+  HS_NEEDS_MODELLED_JDK();
+  const Proofs all = proofs_of_source(R"(
+    static class Plain extends HashSet<Integer> {}
+    static class Blind extends HashSet<Integer> { public boolean contains(Object o) { return false; } }
+    static class Bounded extends LinkedHashMap<Integer, Integer> {
+      protected boolean removeEldestEntry(Map.Entry<Integer, Integer> e) { return true; }
+    }
+    public static void plain(int n) { Set<Integer> s = new Plain(); s.add(n); assert !s.add(n); }
+    public static void blind(int n) { Set<Integer> s = new Blind(); s.add(n); assert s.add(n); }
+    public static void given(Blind s) { if (s != null) assert s.add(1); }
+    public static void bounded(int n) { Bounded m = new Bounded(); m.put(n, n); assert !m.isEmpty(); })");
+  EXPECT_TRUE(all.at("plain").is_complete());
+  EXPECT_EQ(count_open(all.at("blind"), "a subclass that overrides a method of HashSet"), 1U);
+  EXPECT_EQ(count_open(all.at("given"), "a subclass that overrides a method of HashSet"), 1U);
+  EXPECT_EQ(count_open(all.at("bounded"), "a subclass that overrides a method of LinkedHashMap"),
+            1U);
 }
 
 TEST(ProverAlone, RunsAnInitializerLateIfItReadsWhatMainWrites) {

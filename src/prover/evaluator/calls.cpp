@@ -99,6 +99,7 @@ Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<
     refuse(s, result->refusal, at);
     return result->value;
   }
+  if (library_ && !refuse(s, library_->refusal_of_call(method, values), at)) return {};
   const bool is_abstract = callee.kind == syntax::Method::Kind::abstract;
   if (is_abstract || is_recursion(method, values[0])) {
     refuse(s,

@@ -37,8 +37,13 @@ std::set<ClassId> library_classes(const syntax::Program& program, const lower::J
 
 Library::Library(Memory& m, const lower::JavaNames& names)
     : m_(m), t_(m.t), names_(names), models_(names.abstract_models.value()) {
-  for (std::size_t i = 0; i < m.program.classes.size(); ++i)
-    classes_.emplace(m.program.classes[i].name, ClassId(i));
+  for (std::size_t i = 0; i < m.program.classes.size(); ++i) {
+    const syntax::Class& c = m.program.classes[i];
+    classes_.emplace(c.name, ClassId(i));
+    if (c.kind != syntax::Class::Kind::family &&
+        std::ranges::count(c.fields, "overrides-model!", &syntax::Field::name) > 0)
+      overriding_ = m.objects.joined(overriding_, m.objects.subtypes(ClassId(i)));
+  }
   m.on_new_field = [this](FieldId field, Column& column) { adapt(field, column); };
 }
 
@@ -111,6 +116,18 @@ void Library::make_owned(FieldId field, Column& column) {
     const Term declaring = function("declaring class", {false, kSizes}, {value});
     t_.add_fact(value, {t_.equal(declaring, t_.number(field.of.value))});
   };
+}
+
+/// A model takes a parameter of the type Object only as an element.
+Refusal Library::refusal_of_call(syntax::MethodId method, std::span<const Value> values) {
+  if (overriding_ == Kinds{}) return {};
+  const syntax::Method& callee = m_.program[method];
+  if (!models::has_abstract_model(java_name(callee.owner))) return {};
+  Term some = m_.objects.is_among(values[0], overriding_);
+  for (std::size_t i = 0; i < callee.parameters.size(); ++i)
+    if (callee.parameters[i].type.resolved.of != m_.program.object)
+      some = t_.either(some, m_.objects.is_among(values[i + 1], overriding_));
+  return {some, "a subclass that overrides a method of " + m_.program[callee.owner].name};
 }
 
 bool Library::has_elements_of(ClassId of) {

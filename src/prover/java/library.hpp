@@ -45,6 +45,8 @@ class Library {
 
   /// Applies to reads and writes.
   Refusal refusal(FieldId field, Value object);
+  /// Applies to each call. The values begin with the receiver.
+  Refusal refusal_of_call(syntax::MethodId method, std::span<const Value> values);
   /// Applies to `instanceof`.
   Refusal refusal_of_test(syntax::MethodId in, Value object, syntax::ClassId of);
   /// Returns the value of a field that has no column.
@@ -102,6 +104,7 @@ class Library {
   std::map<std::string, Symbol> functions_;
   std::array<std::optional<ColumnId>, kRows> rows_;
   std::optional<ColumnId> marks_;
+  Kinds overriding_;  // the subclasses that override a method of a model
   std::set<Term> parameters_;
   std::map<Term, Term> holders_;             // of the parts of input collections
   std::map<Term, std::set<Term>> declared_;  // the numbers of each collection's declared types
