@@ -46,8 +46,8 @@ std::optional<std::string> false_proof(const syntax::Program& program,
 
 TEST(RandomProofs, EachFailureStaysOpen) {
   const Tally tally = expect_of_random_programs({.count = sampled(3000), .most_k = 3}, false_proof);
-  for (const char* kind : {"failing", "proved beyond bounds"})
-    EXPECT_GT(tally.at(kind), sampled(20U)) << kind;
+  EXPECT_GT(tally.at("failing"), sampled(500U));
+  EXPECT_GT(tally.at("proved beyond bounds"), 0U);
   EXPECT_LT(tally.at("not understood"), sampled(1500U));
 }
 

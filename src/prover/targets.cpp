@@ -9,14 +9,15 @@ namespace {
 
 constexpr int kMostLowerings = 4;
 
-}  // namespace
-
+/// Returns why a proof of the program would not cover its method. The search gives the same reasons against *safe*.
 std::optional<std::string> gap_of(const programs::Target& target) {
   if (!target.not_checked.empty()) return target.not_checked.front();
-  if (const auto missing = programs::unknown_classes(target); !missing.empty())
+  if (const auto missing = target.front_end()->missing_inputs(); !missing.empty())
     return missing.front();
   return {};
 }
+
+}  // namespace
 
 TargetProof prove(const programs::TargetList& list, std::size_t method, const Limits& limits) {
   lower::Demand demand{.budget = limits.budget,

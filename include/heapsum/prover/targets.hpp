@@ -15,10 +15,7 @@ struct TargetProof {
   std::shared_ptr<const programs::Target> target{};  // whose expressions it names; may be null
 };
 
-/// Returns why a proof of the program would not cover its method: it lacks some inputs or some checks.
-std::optional<std::string> gap_of(const programs::Target& target);
-
-/// Gives up on a target with a gap, so a complete proof means *safe*.
+/// Gives up on a target that lacks some inputs or checks, so a complete proof means *safe*.
 TargetProof prove(const programs::TargetList& list, std::size_t method, const Limits& limits);
 
 }  // namespace heapsum::prover

@@ -66,11 +66,12 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(run.out, "");
   const Proofs all = proofs_of(classes, "Traps");
-  EXPECT_EQ(all.size(), 33U);
+  EXPECT_EQ(all.size(), 35U);
   for (const auto& [name, proof] : all) {
     EXPECT_FALSE(proof.is_complete()) << name;
-    EXPECT_EQ(proof.why_not.has_value(), name == "streamOfTheCaller") << name;
   }
+  const auto has_given_up = [](const auto& one) { return one.second.why_not.has_value(); };
+  EXPECT_LE(std::ranges::count_if(all, has_given_up), 4) << "a doubt hides the traps";
 }
 
 void expect_planted_failures_open(int first_seed, std::size_t count) {

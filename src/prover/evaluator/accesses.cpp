@@ -72,6 +72,7 @@ Value Evaluator::of(State& s, ExprId at, const syntax::ReadElement& e) {
   const Value array = eval(s, e.array), index = eval(s, e.index);
   if (!has_element(s, array, index.term, at)) return {};
   const syntax::Type element = syntax::element_type(program_, program_[e.array].type.of);
+  if (library_ && !refuse(s, library_->refusal_of_element(array, element), at)) return {};
   Value v = m_.load(s, {m_.elements(element), array, index.term});
   // One column has the elements of all arrays of references.
   if (element.is_reference()) v.kinds = m_.objects.common(v.kinds, m_.objects.subtypes(element.of));

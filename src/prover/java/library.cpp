@@ -151,7 +151,16 @@ Refusal Library::refusal_of_test(syntax::MethodId in, Value object, ClassId of) 
     return {};
   const Kinds inputs = m_.objects.only(object.kinds, Source::input);
   if (m_.objects.common(inputs, m_.objects.subtypes(of)) != Kinds{}) return {};
-  return {m_.objects.is_among(object, inputs),
+  return without_class(object, of);
+}
+
+Refusal Library::refusal_of_element(Value array, syntax::Type element) {
+  if (!element.is_reference() || m_.objects.inputs(element) != Kinds{}) return {};
+  return without_class(array, element.of);
+}
+
+Refusal Library::without_class(Value input, ClassId of) {
+  return {m_.objects.is_among(input, m_.objects.only(input.kinds, Source::input)),
           fmt::format("an input of the type {}, which has no known class", m_.program[of].name)};
 }
 

@@ -49,6 +49,8 @@ class Library {
   Refusal refusal_of_call(syntax::MethodId method, std::span<const Value> values);
   /// Applies to `instanceof`.
   Refusal refusal_of_test(syntax::MethodId in, Value object, syntax::ClassId of);
+  /// Applies to reads of an array.
+  Refusal refusal_of_element(Value array, syntax::Type element);
   /// Returns the value of a field that has no column.
   std::optional<Value> computed(FieldId field, Value object);
   /// Assumes what a write of the field says of the input.
@@ -73,6 +75,7 @@ class Library {
   Role role_of(FieldId field);
   void adapt(FieldId field, Column& column);
   void make_owned(FieldId field, Column& column);
+  Refusal without_class(Value input, syntax::ClassId of);
   bool has_elements_of(syntax::ClassId of);
   std::optional<syntax::ClassId> declared_class(std::size_t number, std::size_t row);
   void add_facts_of_element(std::size_t row, Term owner, Term element);

@@ -114,7 +114,7 @@ bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
   return true;
 }
 
-bool Proofs::apply(std::size_t at, task::Deadline deadline, CheckedMethod& searched) {
+bool Proofs::apply(std::size_t at, CheckedMethod& searched) {
   const Slot& slot = slots_[at];
   searched.method.proof = slot.proof;
   if (!slot.proof || !slot.proof->why_not.empty()) return false;
@@ -123,9 +123,6 @@ bool Proofs::apply(std::size_t at, task::Deadline deadline, CheckedMethod& searc
   if (searched.method.vacuous || searched.method.options.mode.empty() ||
       !searched.unconfirmed.empty() || !are_all_confirmed(*slot.proof, searched.defects))
     return false;
-  // Whatever the search's program lacks, the prover's may lack too.
-  const auto target = targets_.target(at, deadline);
-  if (!target || prover::gap_of(*target.value())) return false;
   cover_all_inputs(searched);
   targets_.add_grounds(at, slot.grounds);
   return true;
@@ -141,11 +138,11 @@ CheckedMethod Proofs::around(std::size_t at, const task::Rung& rung, bool may_pr
     brief.how.budget.work_share =
         std::min(kWorkAfterProof, rung.how.budget.work().value_or(kWorkAfterProof));
     CheckedMethod m = search(brief);
-    if (apply(at, rung.deadline, m)) return m;
+    if (apply(at, m)) return m;
   }
   CheckedMethod m = search(rung);
   // A longer turn may give the proof its time.
-  if (!apply(at, rung.deadline, m) && !is_in_time) m.is_late |= m.coverage != Coverage::all;
+  if (!apply(at, m) && !is_in_time) m.is_late |= m.coverage != Coverage::all;
   return m;
 }
 

@@ -36,7 +36,7 @@ class Proofs {
   /// Returns false if the time ran out.
   bool try_proof(std::size_t at, const task::Rung& rung);
   /// Returns whether the proof decides the method.
-  bool apply(std::size_t at, task::Deadline deadline, CheckedMethod& searched);
+  bool apply(std::size_t at, CheckedMethod& searched);
 
   Supply& targets_;
   std::vector<Slot> slots_;

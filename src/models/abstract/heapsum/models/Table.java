@@ -52,9 +52,7 @@ final class Table<K, V> {
   /** Also counts the events at which the JDK may move or replace its nodes, and may not tell its iterators. */
   private int layout$;
   /** Marks the names for which an iteration has yielded an entry, and has that entry in its cells. */
-  private final Owner yielded = new Owner();
-  /** The marks of an input are arbitrary until the first entry clears them. */
-  private boolean hasYielded$;
+  private Object yielded$;
 
   int size() {
     assume(size >= 0);
@@ -102,7 +100,7 @@ final class Table<K, V> {
     if (!has(name)) return false;
     size--;
     setMark(this, name, false);
-    setMark(yielded, name, false);
+    if (yielded$ != null) setMark(yielded$, name, false);
     modified();
     return true;
   }
@@ -110,7 +108,7 @@ final class Table<K, V> {
   void clear() {
     size = 0;
     clearMarks(this);
-    clearMarks(yielded);
+    if (yielded$ != null) clearMarks(yielded$);
     modified();
   }
 
@@ -162,7 +160,10 @@ final class Table<K, V> {
     private int expectedModCount = modCount$;
     private int expectedLayout = layout$;
 
-    Cursor(int part) { this.part = part; }
+    Cursor(int part) {
+      this.part = part;
+      if (part == Part.ENTRY && yielded$ == null) yielded$ = new Object();
+    }
 
     private void checkUnmodified() {
       if (modCount$ != expectedModCount) throw new ConcurrentModificationException();
@@ -202,13 +203,11 @@ final class Table<K, V> {
 
   /** The JDK yields its node, which is the same as before unless it has been replaced. */
   private Node entry(int name) {
-    if (!hasYielded$) clearMarks(yielded);
-    hasYielded$ = true;
-    Node node = isMarked(yielded, name) ? cell(yielded, 0, name) : null;
+    Node node = isMarked(yielded$, name) ? cell(yielded$, 0, name) : null;
     if (node == null || node.validAt != layout$ && anyBoolean()) node = new Node(name);
     node.validAt = layout$;
-    setMark(yielded, name, true);
-    setCell(yielded, 0, name, node);
+    setMark(yielded$, name, true);
+    setCell(yielded$, 0, name, node);
     return node;
   }
 
