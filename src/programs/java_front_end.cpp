@@ -9,6 +9,8 @@
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/report/java_front_end.hpp>
+#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/standard.hpp>
 
 #include "contracts/regions.hpp"
 #include "read.hpp"
@@ -62,8 +64,22 @@ class JavaTarget final : public report::JavaFrontEnd {
   const lower::JavaNames& java_;
 };
 
-/// An input of a library's type, such as `Object`, may have any class of the lowered code. With less code it would lose paths.
-bool has_closed_inputs(const Target& target, const lower::Deferred& deferred) {
+/// An input of a library's type may have any class of the lowered code. With less code it would lose paths, unless none looks at
+/// its class. That is easy to see for `Object`, which no code can use without a test of an expression of that type.
+enum class InputClasses : std::uint8_t { closed, open_by_object, open };
+
+bool tests_an_object(const syntax::Program& program, const std::set<syntax::ExprId>& reached) {
+  const auto is_object = [&](syntax::ExprId e) {
+    return program[e].type.is_reference() && program[program[e].type.of].name == syntax::kObject;
+  };
+  return std::ranges::any_of(reached, [&](syntax::ExprId at) {
+    if (const auto* call = std::get_if<syntax::Invoke>(&program[at].node))
+      return is_object(call->object);
+    return std::ranges::any_of(syntax::children(program[at].node), is_object);
+  });
+}
+
+InputClasses input_classes(const Target& target, const lower::Deferred& deferred) {
   const syntax::Program& program = target.program;
   const java::JavaView view(program, target.java.value());
   std::vector<syntax::ClassId> types;
@@ -79,6 +95,7 @@ bool has_closed_inputs(const Target& target, const lower::Deferred& deferred) {
        ++f.value)
     if (view.field(*program.statics, f).role == java::JavaField::Role::initial_value)
       add_type(syntax::field(program, *program.statics, f).type.resolved);
+  InputClasses found = InputClasses::closed;
   for (std::size_t next = 0; next < types.size();) {
     const syntax::ClassId of = types[next++];
     if (syntax::is_array(program, of)) {
@@ -86,17 +103,20 @@ bool has_closed_inputs(const Target& target, const lower::Deferred& deferred) {
       continue;
     }
     const std::string_view name = view.internal_name(of);
-    if (name == classfile::kString) continue;
+    if (name == classfile::kObject) found = InputClasses::open_by_object;
+    if (name == classfile::kString || name == classfile::kObject) continue;
     if (name.empty() || classfile::is_of_the_runtime(name) ||
         program[of].kind != syntax::Class::Kind::concrete)
-      return false;
+      return InputClasses::open;
     std::ranges::for_each(program[of].concrete, add);
     for (const syntax::Field& f : program[of].fields)
       if (!f.is_gap()) add_type(f.type.resolved);
   }
   // The user's deferred methods may name further subclasses.
-  return std::ranges::all_of(
-      deferred, [](const auto& method) { return classfile::is_of_the_runtime(method.second); });
+  const auto is_of_jdk = [](const auto& method) {
+    return classfile::is_of_the_runtime(method.second);
+  };
+  return std::ranges::all_of(deferred, is_of_jdk) ? found : InputClasses::open;
 }
 
 Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_seconds,
@@ -117,7 +137,10 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
     if (std::string wrong = set_regions(target, one.java->regions()); !wrong.empty())
       return Failure{std::move(wrong)};
     if (demand.instructions && !deferred.empty()) {
-      const auto ends = has_closed_inputs(target, deferred) ? probe(target) : std::nullopt;
+      const InputClasses inputs = input_classes(target, deferred);
+      auto ends = inputs != InputClasses::open ? probe(target) : std::nullopt;
+      if (ends && inputs == InputClasses::open_by_object && tests_an_object(target.program, *ends))
+        ends.reset();
       if (!ends) demand.instructions.reset();
       if (!ends || demand.widen(deferred, *ends)) continue;
     }

@@ -18,10 +18,17 @@ Result<programs::Target, std::string> read_for(const programs::Wanted& wanted,
     if (!task || brief.budget.work() == 0) return std::nullopt;
     Desk desk(task.value());
     std::set<syntax::ExprId> ends;
+    const auto note_class_test = [&](const semantics::Event& e) {
+      using enum semantics::Event::Kind;
+      if (e.kind == dispatch || e.kind == class_test) ends.insert(e.where);
+      return false;
+    };
+    desk.machine().remember(note_class_test);
     explore::Hooks hooks;
     hooks.keep = desk.keep();
     hooks.on_path = [&](std::uint64_t, const semantics::Config& c) {
       if (c.outcome().kind == semantics::OutcomeKind::unsupported) ends.insert(c.outcome().where);
+      for (const semantics::Event& e : c.history.events()) note_class_test(e);
     };
     const explore::Result result = desk.search(desk.budget(), hooks, {});
     brief.budget.spend(kWorkOfLowering + desk.work(result.steps));

@@ -53,7 +53,7 @@ struct Target {
   [[nodiscard]] std::shared_ptr<const report::FrontEnd> front_end() const;
 };
 
-/// Explores a program with deferred methods. It returns where paths ended at unsupported code, or nothing if it cannot tell.
+/// Explores a program with deferred methods. It returns where paths met unsupported code or tested a class; nothing if unsure.
 using Probe = std::function<std::optional<std::set<syntax::ExprId>>(const Target&)>;
 
 /// The entry that is wanted, else the program's own. Java is lowered within so many seconds; 0: no limit.

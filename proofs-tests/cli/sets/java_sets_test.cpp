@@ -62,6 +62,18 @@ TEST_F(JavaSets, MergingWinsWherePathsAreMillionsAndValuesFew) {
   expect("bounded check Gauge.java --entry run", 0, "merge all");
 }
 
+TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
+  write("Tag.java", R"(class Tag {
+  static int never(int n) { return n > 0 && n < 0 ? java.time.LocalDate.ofEpochDay(n).toString().length() : 0; }
+  static int ignores(int n, Object o) { return o == null ? 0 : never(n); }
+  static int tests(int n, Object o) { return o instanceof Comparable ? 0 : never(n); }
+})");
+  const std::string bodies =
+      "bodies() { heapsum run Tag.java --entry $1 -q --stats 2>&1 | grep -oP 'for symbolic inputs: "
+      "\\d+ \\(\\K\\d+'; }; ";
+  expect(bodies + "test $((3 * $(bodies ignores))) -lt $(bodies tests)", 0);
+}
+
 TEST_F(JavaSets, ListsOfBoxesNeedFewQueriesOfZ3) {
   write("Both.java", R"(import java.util.*;
 class Both {
