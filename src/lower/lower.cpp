@@ -13,6 +13,7 @@
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
 
+#include "abstract_models.hpp"
 #include "attributes.hpp"
 #include "body/flow.hpp"
 #include "contracts/freshness.hpp"
@@ -135,8 +136,8 @@ std::optional<std::string> apply(syntax::Program& program) {
 
 /// Objects of the input are as the code of their classes leaves them, and that code is all that changes them.
 bool begins_between_calls(const Start& start, const classfile::Method& entry) {
-  return start.makes_stubs && !start.is_main && start.unknown.empty() &&
-         start.by_contract.empty() && (!entry.flags.is_private() || entry.flags.is_synthetic());
+  return !start.is_main && start.unknown.empty() && start.by_contract.empty() &&
+         (!entry.flags.is_private() || entry.flags.is_synthetic());
 }
 
 /// With the bodies that methods have, until the deadline, or with none.
@@ -145,17 +146,19 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
                                                      Wish wish) {
   const bool is_raw = start.is_library_raw || classfile::is_of_the_runtime(parts(start.entry).of);
   const auto selection = is_raw ? models::Selection::required : models::Selection::all;
-  World world(models::applied_to(classes, selection), *start.facts, start.makes_stubs,
-              !start.is_main, is_main(parts(start.entry)));
+  World world(models::applied_to(
+                  classes, demand.has_abstract_models ? models::Selection::abstract : selection),
+              *start.facts, start.makes_stubs, !start.is_main, is_main(parts(start.entry)));
   world.answers.also(start.unknown);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
   if (start.makes_stubs) world.fields.pass_over();
-  if (start.makes_stubs) world.kept.take_collections_as_built();
+  const bool has_inputs = start.makes_stubs || !start.is_main;
+  if (has_inputs) world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (wish.bodies == Bodies::own) world.budget = demand.budget;
   world.compares_versions = wish.compares_versions;
-  if (start.makes_stubs && !wish.compares_versions) world.kept.build_views();
+  if (has_inputs && !wish.compares_versions) world.kept.build_views();
   world.by_contract = start.by_contract;
   world.serves_contracts = start.serves_contracts || !start.by_contract.empty();
   const auto entry = find_entry(world, start.entry);
@@ -183,6 +186,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
       return false;
     return deferral.is_deferred(job);
   };
+  AbstractModels abstract;
+  if (demand.has_abstract_models)
+    wish.on_job = [&](const Job& job) { note_primitive(job, abstract); };
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
@@ -190,6 +196,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
   JavaNames names = names_of(world, entry.value(), named);
+  if (demand.has_abstract_models)
+    names.abstract_models = completed(std::move(abstract), world, is_raw);
   const auto printing = world.printing();
   const Freshness freshness(world);
   world.finish();
@@ -215,10 +223,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
 
 }  // namespace
 
-bool has_objects(classfile::ClassPath& classes, const std::string& internal_name,
-                 bool makes_stubs) {
+bool has_objects(classfile::ClassPath& classes, const std::string& internal_name) {
   assumptions::Facts none(classes, {}, {});
-  return !World(classes, none, makes_stubs, true, false).stubs.with_objects(internal_name).empty();
+  return !World(classes, none, false, true, false).stubs.with_objects(internal_name).empty();
 }
 
 std::shared_ptr<assumptions::Facts> facts_for(classfile::ClassPath& classes, const Start& start,

@@ -43,7 +43,7 @@ class CheckText {
     write_trusted(f_, out_);
     if (style_.verbose) each_property();
     properties();
-    fmt::print(out_, "{}\n", in_color(f_.verdict));
+    fmt::print(out_, "{}{}\n", in_color(f_.verdict), excuses());
   }
 
   void defect(const Defect& d) {
@@ -91,6 +91,15 @@ class CheckText {
                  title(*d), d->where.text, word(*d->label));
     if (!others.empty())
       fmt::print(out_, "-v shows the counterexamples of these {} defects.\n\n", others.size());
+  }
+
+  [[nodiscard]] std::string excuses() const {
+    if (f_.excused == 0) return {};
+    return fmt::format(": {} excused, and {}", counted(f_.excused, "defect is", "defects are"),
+                       f_.gate() == Verdict::violation      ? "at least one is not"
+                       : f_.gate() == Verdict::inconclusive ? "the rest is inconclusive"
+                       : f_.gate() == Verdict::safe         ? "nothing else fails"
+                                                            : "nothing else fails within bounds");
   }
 
   std::string in_color(Verdict v) const {
@@ -235,8 +244,21 @@ class CheckText {
         }
       }
       if (m.induction) induction(*m.induction, m.verdict);
+      if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
       if (m.lists_unreached()) unreached(m.unreached);
     }
+  }
+
+  void not_proved(const Proof& proof) {
+    constexpr std::size_t kFew = 3;
+    if (style_.verbose && !proof.why_not.empty())
+      fmt::print(out_, "  ? not proved: {}\n", proof.why_not);
+    const std::size_t all = proof.open.size();
+    const std::size_t listed = style_.verbose || all <= kFew + 1 ? all : kFew;
+    for (std::size_t i = 0; i < listed; ++i)
+      fmt::print(out_, "  ? not proved: {} at {}\n", proof.open[i].what,
+                 place(proof.open[i].where));
+    if (listed < all) fmt::print(out_, "  ? not proved: {} more; -v lists them\n", all - listed);
   }
 
   void unreached(const std::vector<UnreachedLines>& files) {
