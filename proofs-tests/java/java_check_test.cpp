@@ -249,16 +249,16 @@ TEST(JavaCheck, StaticFieldsOfAnInputsClassAreInitialised) {
   }
 }
 
-/// Nobody knows what implements it, and a list promises more than a stub keeps: that it was null in every input is
-/// no proof.
+/// Nobody knows what implements it, and a list promises more than a stub keeps: a call on it is unsupported.
 TEST(JavaCheck, AnInterfaceWithoutAClassIsNotSafe) {
   HS_NEEDS_JDK();
   const ScratchFile file(
-      "class T { static int f(java.util.concurrent.Future<T> s) { return s == null ? 0 : 1; } }",
+      "class T { static int f(java.util.concurrent.Future<T> s) { return s == null || s.isDone() ? "
+      "0 : 1; } }",
       ".java");
   const ToolRun run = heapsum({"check", file.name(), "--report", "json"});
   EXPECT_EQ(run.exit_code, 5) << run.out << run.err;
-  EXPECT_NE(run.out.find("no subtype of java.util.concurrent.Future is known"), std::string::npos)
+  EXPECT_NE(run.out.find("unsupported: a call of java.util.concurrent.Future"), std::string::npos)
       << run.out;
 }
 

@@ -213,15 +213,12 @@ TEST(JavaStub, AnotherClassOfTheSource) {
   EXPECT_NE(none.err.find("has no class 'Outside'"), std::string::npos) << none.err;
 }
 
-/// heapsum run has none, and says what it left out.
-TEST(JavaStub, RunSaysWhereItHasNone) {
+TEST(JavaStub, RunHasThemToo) {
   HS_NEEDS_JDK();
   const ScratchFile file(kShapes, ".java");
   const ToolRun run = heapsum({"run", file.name(), "--entry", "isNone", "--format", "json"});
   EXPECT_EQ(run.exit_code, 0) << run.err;
-  EXPECT_NE(run.out.find("no subtype of Shapes$Shape is known: references of that type were null"),
-            std::string::npos)
-      << run.out;
+  EXPECT_TRUE(says(run, R"("condition":["s != null"])")) << run.out;
 }
 
 TEST(JavaStub, IsWrittenIntoTests) {

@@ -244,10 +244,20 @@ bool JavaView::is_users(std::string_view name) const {
                                             : !libraries_.contains(std::string(name));
 }
 
-/// The model of a hash table allocates an array of nodes so that the bound limits the entries of an input.
+/// Two kinds of array have the size of a collection, so there the bound limits the input: the result of toArray, and the array of
+/// nodes that the model of a hash table allocates for just that purpose.
 bool JavaView::is_capacity(ExprId at) const {
   const auto* array = std::get_if<syntax::NewArray>(&program_[at].node);
   if (array == nullptr || is_users(at)) return false;
+  for (const syntax::Method& m : program_.methods) {
+    if (!m.name.starts_with("toArray") && !m.name.starts_with("new-array")) continue;
+    for (std::vector<ExprId> pending{m.body}; !pending.empty();) {
+      const ExprId next = pending.back();
+      if (next == at) return false;
+      pending.pop_back();
+      for (const ExprId part : syntax::children(program_[next].node)) pending.push_back(part);
+    }
+  }
   const syntax::Type element = syntax::element_type(program_, array->type.resolved.of);
   const std::string_view of =
       element.kind == syntax::Type::Kind::object ? internal_name(element.of) : "";

@@ -152,7 +152,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     return Failure{std::move(wrong)};
   if (start.makes_stubs) world.fields.pass_over();
   const bool has_inputs = start.makes_stubs || !start.is_main;
-  if (has_inputs) world.kept.take_collections_as_built();
+  // The search for inputs that satisfy an invariant cannot keep the parts of collections apart.
+  if (start.makes_stubs || (has_inputs && start.assumed.empty()))
+    world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (wish.bodies == Bodies::own) world.budget = demand.budget;
   world.compares_versions = wish.compares_versions;

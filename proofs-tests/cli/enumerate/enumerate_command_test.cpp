@@ -113,7 +113,8 @@ TEST(EnumerateCommand, ATypeWithoutAClassIsNamed) {
   if (jdk_home().empty()) GTEST_SKIP() << "no JDK";
   const ToolRun run = shell(
       "mkdir -p build/keyless && echo 'class Keyless { Comparable key; boolean repOK() "
-      "{ return key == null; } }' > build/keyless/Keyless.java && heapsum enumerate "
+      "{ return key == null || key.compareTo(key) == 0; } }' > build/keyless/Keyless.java && "
+      "heapsum enumerate "
       "build/keyless/Keyless.java --assume-method repOK");
   EXPECT_EQ(run.exit_code, 5);
   EXPECT_TRUE(says(run, "no subtype of java.lang.Comparable is known")) << run.out;

@@ -86,10 +86,12 @@ static int pushed(ArrayDeque<Integer> d, int n) {
   for (int i = 0; i < 12; i++) d.push(0);
   return 1 / n;
 }
+static Object copied(List<String> l) { return l == null ? null : l.toArray(new String[0]); }
 static int sized(int n) { return n < 1000 ? 0 : new ArrayList<Integer>(n).size() / (n - 2000); })");
   const std::string check = "check T.java --accept k,unwind,arrays --bounds fixed --entry ";
   EXPECT_TRUE(ends(check + "grown", 10, "division by zero"));
   EXPECT_TRUE(ends(check + "pushed", 10, "division by zero"));
+  EXPECT_TRUE(ends(check + "copied", 0, "safe within bounds"));
   EXPECT_TRUE(ends(check + "sized", 5, "an array that a library allocates"));
 }
 

@@ -125,8 +125,10 @@ TEST(Grounds, AFailureUnderFinallyIsReproducedAndItsOriginDoesNotPass) {
   const ToolRun run = heapsum({"check", file.name(), "--report", "json"});
   EXPECT_EQ(run.exit_code, 10) << run.out << run.err;
   const Json report = Json::parse(run.out);
-  EXPECT_EQ(report["defects"][0]["exception"], "ArithmeticException");
-  EXPECT_FALSE(column(report["properties"], "standing").contains("pass")) << run.out;
+  EXPECT_EQ(report["defects"][0]["kind"], "division by zero");
+  EXPECT_EQ(report["defects"][0]["where"]["text"], "1 / x");
+  for (const Json& property : report["properties"])
+    EXPECT_EQ(property["standing"] == "fail", property["kind"] == "division by zero") << run.out;
 }
 
 TEST(Grounds, AStoreIntoAnArrayThatMayBeItsOwnElementKeepsTheTypes) {

@@ -86,7 +86,8 @@ class Spellings : public ::testing::TestWithParam<unsigned> {
     Lines all;
     const auto report = nlohmann::json::parse(run("run", program, "--format json").out);
     for (const nlohmann::json& path : report["paths"])
-      if (path["outcome"] != "returned") all.insert(path["where"]["line"].get<int>());
+      if (path["outcome"] != "returned" && path["outcome"] != "excluded")
+        all.insert(path["where"]["line"].get<int>());
     return all;
   }
 
