@@ -44,6 +44,7 @@ void Pool::turn_to(const std::string& of_class) {
   branches_ = Branches(api_, class_);
   methods_.clear();
   sequences_.clear();
+  alternatives_.clear();
   goals_.clear();
   fuzzer_.reset(place_.class_path, class_);
 }
@@ -59,27 +60,30 @@ bool Pool::is_open(const Entry& entry) const {
          !branches_.are_all_met(roots, goals_);
 }
 
-task::Work Pool::extend(const Entry& entry, const Round& round, const cage::Patience& patience) {
+task::Work Pool::extend(const Entry& entry, const Round& round, const Sampling& sampling,
+                        const cage::Patience& patience) {
   const Method& m = methods_[entry];
   if (m.is_given_up || !trouble_.empty()) return 0;
-  switch (round.by) {
-    case Round::By::chance: return draw(entry, round, patience);
-    case Round::By::solver:
+  switch (round.input) {
+    case Input::concrete: return draw(entry, round, sampling, patience);
+    case Input::built:
       return solve({.owner = entry.owner,
                     .method = entry.method,
                     .calls = round.calls,
                     .is_repeated = round.is_repeated,
                     .is_test = true},
                    round.work, patience);
-    case Round::By::solver_after_chance:
-      return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
+    case Input::prefixed: return m.prefix ? solve(*m.prefix, round.work, patience) : 0;
+    case Input::symbolic: break;
   }
   return 0;
 }
 
-task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patience& patience) {
+task::Work Pool::draw(const Entry& entry, const Round& round, const Sampling& sampling,
+                      const cage::Patience& patience) {
   using End = jvm::Fuzzed::End;
   constexpr std::ptrdiff_t kMostStrings = 60;
+  constexpr std::size_t kMostSamples = 1500;
   Method& m = methods_[entry];
   DriverWish wish{.owner = entry.owner,
                   .method = entry.method,
@@ -88,12 +92,20 @@ task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patien
                   .seed = ++m.samples,
                   .values = Values::drawn,
                   .is_test = true,
-                  .has_null = round.has_null};
+                  .has_null = round.has_null && sampling.has_null};
   const auto driver = drivers_.make(wish);
   if (!driver) return 0;
-  const jvm::Fuzzed fuzzed = fuzzer_.search(
-      driver.value().classes,
-      {goal_of(entry), wish.seed, round.work, m.is_tame, strings_, round.spare}, patience);
+  jvm::Campaign campaign{.method = goal_of(entry),
+                         .seed = wish.seed,
+                         .work = round.work,
+                         .is_tame = m.is_tame,
+                         .strings = strings_,
+                         .spare = sampling.spare,
+                         .has_alternatives = sampling.has_alternatives,
+                         .samples = sampling.rival != nullptr ? kMostSamples : 0,
+                         .numbers = sampling.hints.numbers};
+  std::ranges::copy(sampling.hints.strings, std::back_inserter(campaign.strings));
+  const jvm::Fuzzed fuzzed = fuzzer_.search(driver.value().classes, campaign, patience);
   if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
   m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
                   (fuzzed.end == End::stuck && m.is_tame);
@@ -101,6 +113,10 @@ task::Work Pool::draw(const Entry& entry, const Round& round, const cage::Patien
   strings_.insert(strings_.end(), fuzzed.strings.begin(), fuzzed.strings.end());
   strings_.erase(strings_.begin(), strings_.end() - std::min(std::ssize(strings_), kMostStrings));
   add(wish, fuzzed);
+  if (!fuzzed.samples.empty())
+    add_differing(
+        wish, fuzzed.samples,
+        sampling.rival->fuzzer_.resample(driver.value().classes, fuzzed.samples, patience));
   wish.values = Values::after_prefix;
   wish.given = fuzzed.witness;
   if (driver.value().has_prefix(fuzzed.witness) && !round.is_repeated) m.prefix = wish;
@@ -129,11 +145,32 @@ std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
       {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
 }
 
+/// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other.
+void Pool::add_differing(DriverWish wish, const std::vector<jvm::TestRun>& own,
+                         const std::vector<jvm::TestRun>& others) {
+  constexpr int kMostAlike = 3;
+  std::map<std::pair<std::string, std::string>, int> added;
+  wish.values = Values::given;
+  for (std::size_t n = 0; n < std::min(own.size(), others.size()); ++n) {
+    if ((own[n].exception == others[n].exception && own[n].seen == others[n].seen) ||
+        ++added[{own[n].exception, others[n].exception}] > kMostAlike)
+      continue;
+    wish.given = own[n].draws;
+    if (auto sequence = sequence_of(wish)) sequences_.push_back(*std::move(sequence));
+  }
+}
+
 void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {
   const Entry entry{wish.owner, wish.method};
   wish.values = Values::given;
   for (const jvm::TestRun& run : fuzzed.tests) {
     wish.given = run.draws;
+    if (!run.goals.empty() && std::ranges::all_of(run.goals, [&](const std::string& goal) {
+          return goals_.contains(goal);
+        })) {
+      alternatives_.emplace_back(wish, run.goals);
+      continue;
+    }
     auto sequence = sequence_of(wish);
     if (!sequence) continue;
     sequences_.push_back(*std::move(sequence));

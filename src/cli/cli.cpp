@@ -140,6 +140,7 @@ LastReports last_reports_of(const options::Command& command, const AbruptEnd& en
     return {last_reports(*view, end).reports};
   if (const auto* scan = std::get_if<options::Scan>(&command)) return last_reports(*scan, end);
   if (const auto* equiv = std::get_if<options::Equiv>(&command)) return last_reports(*equiv, end);
+  if (const auto* tests = std::get_if<options::Testgen>(&command)) return last_reports(*tests, end);
 #endif
   return {};
 }

@@ -2,8 +2,6 @@
 #include "pooled.hpp"
 
 #include <algorithm>
-#include <array>
-#include <span>
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/store.hpp>
@@ -14,25 +12,9 @@ namespace heapsum::equiv {
 
 namespace {
 
-using By = calls::Round::By;
-
-/// A wrong value often takes the same branches as the right one, so each round keeps spare runs.
-constexpr auto kShortRounds = std::to_array<calls::Round>({
-    {.work = 4'000, .spare = 12},
-    {.work = 8'000, .calls = 2, .spare = 12},
-});
-constexpr auto kLongRounds = std::to_array<calls::Round>({
-    {.work = 20'000, .calls = 1, .spare = 20},
-    {.work = 60'000, .calls = 6, .spare = 40},
-    {.work = 20'000, .calls = 2, .is_repeated = true, .spare = 20},
-});
-/// A method gets these while it may lead to a branch that no sequence takes.
-constexpr auto kRoundsIfOpen = std::to_array<calls::Round>({
-    {.work = 60'000, .calls = 1, .is_repeated = true},
-    {.work = 100'000, .calls = 8},
-    {.by = By::solver, .work = 100'000, .calls = 1},
-    {.by = By::solver_after_chance, .work = 100'000},
-});
+/// A wrong value often takes the same branches as the right one, so the rounds that every method gets keep spare runs.
+constexpr std::size_t kSpareOfBrief = 12, kSpareOfThorough = 30;
+constexpr task::Work kLongestRoundOfAll = 30'000;
 constexpr task::Work kWorkOfPool = 10'000'000;
 constexpr int kPartForPool = 3;   // of the limits
 constexpr int kMostSuspects = 3;  // of one method and search
@@ -78,12 +60,16 @@ struct CalledSubject {
   std::string goal{};  // that a run has to meet, if the entry is another method
 };
 
-/// A class that callers cannot name, such as an iterator, is reached through the methods that return its objects.
+/// A class that is not public, such as an iterator or a view, is reached through the methods that return its objects.
 std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, programs::Api& api) {
   const classfile::MemberName& m = *subject.method;
   const programs::Entry own{m.owner, m.name + m.descriptor};
-  if (api.is_named(m.owner, programs::package_of(m.owner))) return {{n, own, subject.role}};
   std::vector<CalledSubject> all;
+  if (api.is_named(m.owner, programs::package_of(m.owner))) {
+    all.push_back({n, own, subject.role});
+    if (programs::is_public(*api.find(m.owner)) || classfile::top_level(m.owner) == m.owner)
+      return all;
+  }
   for (const programs::Entry& entry : calls::entries_of(api, classfile::top_level(m.owner))) {
     const auto type = classfile::parse_method_descriptor(
         std::string_view(entry.method).substr(entry.method.find('(')));
@@ -98,16 +84,20 @@ std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, pr
 class PooledComparison {
  public:
   PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
-                   const Settings& settings)
+                   const Settings& settings, calls::Hints hints = {},
+                   std::map<std::size_t, ShownByCalls> known = {})
       : subjects_(subjects),
         before_(before),
         after_(after),
         settings_(settings),
-        end_(task::deadline_of(settings.how.budget.timeout_seconds / kPartForPool,
-                               task::Clock::now())),
-        left_(std::min(
-            kWorkOfPool,
-            settings.how.budget.work().value_or(kPartForPool * kWorkOfPool) / kPartForPool)) {}
+        hints_(std::move(hints)),
+        found_(std::move(known)) {
+    const int part = is_hinted() ? 2 * kPartForPool : kPartForPool;
+    const task::Clock::time_point now = task::Clock::now();
+    end_ = task::deadline_of(settings.how.budget.timeout_seconds, now - settings.spent);
+    if (end_) end_ = now + std::min((*end_ - now + settings.spent) / part, *end_ - now);
+    left_ = std::min(kWorkOfPool, settings.how.budget.work().value_or(part * kWorkOfPool) / part);
+  }
 
   /// The cheap rounds come first for all classes. In each pass, the classes with an edited method come first.
   std::map<std::size_t, ShownByCalls> differences() && {
@@ -124,13 +114,18 @@ class PooledComparison {
     });
     for (const Pass pass : {Pass::brief, Pass::thorough})
       for (const ClassToCall& one : classes)
-        for (VersionPool* guide : {&before_, &after_}) search(one, pass, guide->pool);
+        for (VersionPool* guide : {&before_, &after_})
+          if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
     return std::move(found_);
   }
 
  private:
   enum class Pass : std::uint8_t { brief, thorough };
   using ClassToCall = std::pair<std::string, std::vector<CalledSubject>>;
+
+  [[nodiscard]] bool is_hinted() const {
+    return !hints_.strings.empty() || !hints_.numbers.empty();
+  }
 
   /// Lower is better. The first says that the method may not be the cause, and the second that it is a likely fix.
   using Weakness = std::pair<bool, bool>;
@@ -170,19 +165,28 @@ class PooledComparison {
     std::vector<programs::Entry> entries;
     for (const CalledSubject& m : methods)
       if (std::ranges::count(entries, m.entry) == 0) entries.push_back(m.entry);
-    const auto run = [&](std::span<const calls::Round> rounds, const auto& is_taken) {
-      for (const calls::Round& round : rounds)
-        for (const programs::Entry& entry : entries)
-          if (!is_over(half) && is_taken(entry))
-            left_ -= std::min(left_, guide.extend(entry, round, half));
-    };
-    run(pass == Pass::brief ? std::span<const calls::Round>(kShortRounds) : kLongRounds,
-        [](const programs::Entry&) { return true; });
-    if (pass == Pass::thorough)
-      run(kRoundsIfOpen, [&](const programs::Entry& entry) { return guide.is_open(entry); });
+    fill(guide, entries, pass, half);
     TwoPools both(before_.pool, after_.pool, all);
     const std::vector<DifferingCalls> suspects = both.suspects(guide.sequences());
     for (const CalledSubject& m : methods) examine(m, suspects, both, guide);
+  }
+
+  void fill(calls::Pool& guide, const std::vector<programs::Entry>& entries, Pass pass,
+            const Budget& patience) {
+    calls::Schedule schedule(calls::Schedule::Aim::goals);
+    while (const auto step = schedule.next()) {
+      if (is_over(patience) || (pass == Pass::brief && step->number >= calls::kFirstRounds)) return;
+      const bool is_for_all = step->pass == 0 && step->round.work <= kLongestRoundOfAll;
+      calls::Sampling sampling{.rival = &guide == &before_.pool ? &after_.pool : &before_.pool,
+                               .hints = hints_};
+      if (is_for_all) sampling.spare = pass == Pass::brief ? kSpareOfBrief : kSpareOfThorough;
+      const std::size_t known = guide.goals().size();
+      const task::Work before = left_;
+      for (const programs::Entry& entry : entries)
+        if (!is_over(patience) && (is_for_all || guide.is_open(entry)))
+          left_ -= std::min(left_, guide.extend(entry, step->round, sampling, patience));
+      schedule.note(*step, calls::yield_of(before - left_, guide.goals().size() - known));
+    }
   }
 
   /// With --fail-on bug, another exception in place of the old one is not a difference that counts.
@@ -213,9 +217,10 @@ class PooledComparison {
   const std::vector<Subject>& subjects_;
   VersionPool &before_, &after_;
   const Settings& settings_;
-  task::Deadline end_;
-  task::Work left_;
-  std::map<std::size_t, ShownByCalls> found_{};
+  calls::Hints hints_;
+  std::map<std::size_t, ShownByCalls> found_;
+  task::Deadline end_{};
+  task::Work left_ = 0;
 };
 
 }  // namespace
@@ -234,7 +239,21 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
   if (!before || !after) return {};
   // The calls that build an input run other methods than that of --entry.
   return {PooledComparison(versions.subjects, *before, *after, settings).differences(),
-          is_unrestricted && sources.before.entry.empty()};
+          is_unrestricted && sources.before.entry.empty(), true};
+}
+
+Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
+                               const Settings& settings) {
+  if (!known.has_run || (hints.strings.empty() && hints.numbers.empty()) || !versions.java_before ||
+      !versions.java_after)
+    return known;
+  const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
+  const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
+  if (before && after)
+    known.by_subject =
+        PooledComparison(versions.subjects, *before, *after, settings, hints, known.by_subject)
+            .differences();
+  return known;
 }
 
 }  // namespace heapsum::equiv
