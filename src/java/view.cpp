@@ -250,7 +250,7 @@ bool JavaView::is_capacity(ExprId at) const {
   const auto* array = std::get_if<syntax::NewArray>(&program_[at].node);
   if (array == nullptr || is_users(at)) return false;
   for (const syntax::Method& m : program_.methods) {
-    if (!m.name.starts_with("toArray") && !m.name.starts_with("new-array")) continue;
+    if (!m.name.starts_with("toArray") && m.name != "class-new-array") continue;
     for (std::vector<ExprId> pending{m.body}; !pending.empty();) {
       const ExprId next = pending.back();
       if (next == at) return false;
