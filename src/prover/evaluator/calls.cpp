@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/lower/generated_names.hpp>
 #include <heapsum/models/models.hpp>
 
 #include "evaluator.hpp"
@@ -40,9 +41,8 @@ std::optional<Value> Evaluator::constant(State& s, ExprId at, const syntax::Invo
 }
 
 Value Evaluator::initialise(State& s, ExprId at, const syntax::If& e) {
-  constexpr std::string_view kBeforeClass = "is-";
   const std::string& flag = std::get<syntax::ReadField>(program_[e.condition].node).field;
-  const std::string of = flag.substr(kBeforeClass.size());
+  const std::string of(lower::class_of_initialiser_flag(flag));
   const Term has_begun = eval(s, e.condition).term;
   const auto skip = [&](State& x) {
     watch_.note_begun(of);

@@ -4,16 +4,9 @@
 #include <algorithm>
 #include <span>
 
+#include <heapsum/lower/generated_names.hpp>
+
 namespace heapsum::prover {
-
-namespace {
-
-/// Lowering keeps its flags, its constants and the state of its models of Object in these.
-bool is_bookkeeping(std::string_view holder) {
-  return holder == "Initialised" || holder == "Constants" || holder == "Object-methods";
-}
-
-}  // namespace
 
 void EarlyInitialisers::add(Start start) {
   if (!is_final && seen.insert(start.name).second) starts.push_back(std::move(start));
@@ -41,8 +34,8 @@ void InitialiserWatch::note_begun(const std::string& of) {
 void InitialiserWatch::note(Memory::Access access, ColumnId column, Value object) {
   if (const auto name = statics_.find(column); name != statics_.end()) {
     const std::string holder = name->second.substr(0, name->second.find('.'));
-    if (is_bookkeeping(holder) ||
-        (!running_.empty() && (holder == running_.back() || holder == running_.back() + "-fields")))
+    if (lower::holds_bookkeeping(holder) ||
+        (!running_.empty() && lower::holds_statics_of(holder, running_.back())))
       return;
   } else if (m_.objects.is_older(object.term, begun_ + 1) == kFalse) {
     return;

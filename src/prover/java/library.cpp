@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/classfile/hierarchy.hpp>
+#include <heapsum/lower/generated_names.hpp>
 #include <heapsum/models/models.hpp>
 
 namespace heapsum::prover {
@@ -41,7 +42,7 @@ Library::Library(Memory& m, const lower::JavaNames& names)
     const syntax::Class& c = m.program.classes[i];
     classes_.emplace(c.name, ClassId(i));
     if (c.kind != syntax::Class::Kind::family &&
-        std::ranges::count(c.fields, "overrides-model!", &syntax::Field::name) > 0)
+        std::ranges::count(c.fields, lower::kOverridesModelField, &syntax::Field::name) > 0)
       overriding_ = m.objects.joined(overriding_, m.objects.subtypes(ClassId(i)));
   }
   m.on_new_field = [this](FieldId field, Column& column) { adapt(field, column); };
@@ -77,12 +78,14 @@ Library::Role Library::role_of(FieldId field) {
   if (!is_new) return at->second;
   const std::string owner = java_name(field.of);
   const std::string& name = syntax::field(m_.program, field.of, field.slot).name;
-  if (owner == classfile::kString && name != "is-shared" && name != "made-here!")
-    return at->second = name == "shared!" ? Role::is_pooled : Role::representation;
+  if (owner == classfile::kString && !lower::is_mark_of_string(name))
+    return at->second = Role::representation;
+  if (owner == classfile::kString && name == lower::kIsPooledField)
+    return at->second = Role::is_pooled;
   if (is_internal(owner) && is_inner(owner)) return at->second = Role::of_inner_model;
-  if (name == "made-by-program!") return at->second = Role::is_allocated;
-  if (name == "keys!") return at->second = Role::declared_types;
-  if (name == "without-null!") return at->second = Role::without_null;
+  if (name == lower::kIsAllocatedField) return at->second = Role::is_allocated;
+  if (name == lower::kDeclaredTypesField) return at->second = Role::declared_types;
+  if (name == lower::kWithoutNullField) return at->second = Role::without_null;
   return Role::plain;
 }
 
@@ -145,10 +148,7 @@ std::optional<ClassId> Library::declared_class(std::size_t number, std::size_t r
 
 /// Lowering assumes that an input fits its type argument. If the program has no class that fits, that would drop real inputs.
 Refusal Library::refusal_of_test(syntax::MethodId in, Value object, ClassId of) {
-  const std::string& method = m_.program[in].name;
-  if (!method.starts_with("promised-to-be-") || method.starts_with("promised-to-be-no-") ||
-      has_elements_of(of))
-    return {};
+  if (!lower::assumes_type_argument(m_.program[in].name) || has_elements_of(of)) return {};
   const Kinds inputs = m_.objects.only(object.kinds, Source::input);
   if (m_.objects.common(inputs, m_.objects.subtypes(of)) != Kinds{}) return {};
   return without_class(object, of);

@@ -62,12 +62,12 @@ class Library {
  private:
   enum class Role : std::uint8_t {
     plain,
-    is_allocated,    // made-by-program!
-    is_pooled,       // shared! of a string
+    is_allocated,
+    is_pooled,
     representation,  // of a string
-    declared_types,  // keys!
-    without_null,    // without-null!
-    of_inner_model   // of an iterator, entry or view
+    declared_types,
+    without_null,
+    of_inner_model  // of an iterator, entry or view
   };
   static constexpr std::size_t kRows = 2;
 
