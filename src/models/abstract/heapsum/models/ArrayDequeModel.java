@@ -124,7 +124,9 @@ public final class ArrayDequeModel<E> extends AbstractCollection<E> implements D
   public boolean removeFirstOccurrence(Object element) { return remove(element); }
 
   @Override
-  public boolean removeLastOccurrence(Object element) { return element != null && removeIfFound(elements.lastIndexOf(element)); }
+  public boolean removeLastOccurrence(Object element) {
+    return element != null && removeIfFound(elements.lastIndexOf(element));
+  }
 
   @Override
   public void clear() { elements.clear(); }

@@ -40,7 +40,9 @@ final class Formats {
     for (int i = 0; i < length(format); i++) {
       char conversion = unit(format, i) == '%' ? conversionAt(format, i++) : 0;
       if (conversion == 0) continue;
-      if (used == arguments.length || !fits(conversion, arguments[used])) throw refuse("an argument against its format");
+      if (used == arguments.length || !fits(conversion, arguments[used])) {
+        throw refuse("an argument against its format");
+      }
       if (conversion == 's') String.valueOf(arguments[used]);
       used++;
     }

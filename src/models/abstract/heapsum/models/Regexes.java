@@ -37,7 +37,9 @@ final class Regexes {
     return isClass || isSpecial(c) || c == ']' || c == '}' || c == 't' || c == 'n' || c == 'r' ? index + 2 : MALFORMED;
   }
 
-  private static boolean isMember(char c) { return c >= ' ' && c <= '~' && c != '[' && c != ']' && c != '&' && c != '-'; }
+  private static boolean isMember(char c) {
+    return c >= ' ' && c <= '~' && c != '[' && c != ']' && c != '&' && c != '-';
+  }
 
   private static int afterMember(String regex, int index) {
     char first = unit(regex, index);
