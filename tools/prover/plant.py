@@ -101,7 +101,8 @@ THEMES = [
            "s = W;", "try { o.deleteCharAt(y); } catch (IndexOutOfBoundsException e) { x++; }"],
           ["s.isEmpty()", "s.contains(W)"], ["for (char I : s.toCharArray())"]),
     Theme({}, "Tally.count = K; long g = K;", ["Tally.count", "(int) g", "(int) (g >> 32)"],
-          ["Tally.count++;", "Tally.count = E;", "y = Late.FIRST;", "Late.uses = E;", "g = g * 65537 + E;", "x = x * 31 + y;", "y = x >>> 1;",
+          ["Tally.count++;", "Tally.count = E;", "y = Late.FIRST;", "Late.uses = E;",
+           "g = g * 65537 + E;", "x = x * 31 + y;", "y = x >>> 1;",
            "y = (byte) x;", "y = x / 2;", "y = x % 3;", "y = x ^ y;", "x = -x;", "y = x << 3;", "y = x & y;",
            "try { y = x / y; } catch (ArithmeticException e) { x++; } finally { g++; }"],
           [], []),
@@ -190,7 +191,8 @@ def run_all(folder: Path, classes: dict[str, list[str]], calls: list[tuple[str, 
     header = "import java.util.*;\n"
     sources = {name: f"{header}public class {name} {{\n{''.join(methods)}}}\n" for name, methods in classes.items()}
     sources |= {"Shape": SHAPES, "Tally": TALLY, "Late": LATE}
-    sources |= {name: f"public class {name} extends Shape {{ public void bump() {{ {body} }} }}" for name, body in SUBCLASSES.items()}
+    sources |= {name: f"public class {name} extends Shape {{ public void bump() {{ {body} }} }}"
+                for name, body in SUBCLASSES.items()}
     runners = "".join(
         f"static void {m.name}() {{ {m.inputs}\n try {{ {owner}.{m.name}({m.arguments}); }}\n"
         f" catch (RuntimeException e) {{ System.out.println(\"{m.name} throws \" + e.getClass().getSimpleName()); }} }}\n"
@@ -200,7 +202,8 @@ def run_all(folder: Path, classes: dict[str, list[str]], calls: list[tuple[str, 
     for name, text in sources.items():
         (folder / f"{name}.java").write_text(text)
     quick = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-    subprocess.run(["javac", "-g", *(f"-J{flag}" for flag in quick), *(f"{name}.java" for name in sources)], cwd=folder, check=True)
+    subprocess.run(["javac", "-g", *(f"-J{flag}" for flag in quick), *(f"{name}.java" for name in sources)],
+                   cwd=folder, check=True)
     ran = subprocess.run(["java", *quick, "-cp", ".", "Calls"], cwd=folder, check=True, capture_output=True, text=True)
     for suffix in ["java", "class"]:
         (folder / f"Calls.{suffix}").unlink()
@@ -220,7 +223,8 @@ def run_with(folder: Path, probes: list[tuple[Method, str]]) -> list[str]:
 def plant(folder: Path, first_seed: int, count: int) -> None:
     # The JVM does not reach the probe of every method.
     methods = [Method(seed) for seed in range(first_seed, first_seed + count * 3 // 2 + 10)]
-    printing = [(m, f'System.out.println("{m.name}"' + "".join(f' + " " + (long) {o}' for o in m.observed) + ");") for m in methods]
+    printing = [(m, f'System.out.println("{m.name}"' + "".join(f' + " " + (long) {o}' for o in m.observed) + ");")
+                for m in methods]
     states: dict[str, list[list[str]]] = {}
     for line in run_with(folder, printing):
         name, *values = line.split()
