@@ -94,7 +94,7 @@ public class Everyday {
 
   public static List<Integer> lengths(List<String> words) {
     if (words == null) return new ArrayList<>();
-    return words.stream().filter(Objects::nonNull).map(word -> word.length()).collect(Collectors.toList());
+    return words.stream().filter(w -> w != null).map(w -> w.length()).collect(Collectors.toList());
   }
 
   public static String label(String name, int count) { return String.format("%s: %d", name, count); }

@@ -88,6 +88,7 @@ void expect_planted_failures_open(int first_seed, std::size_t count) {
                                                  &prover::Obligation::kind) > 0;
       open += is_open ? 1 : 0;
       EXPECT_TRUE(is_open || is_refused || proof.why_not) << name;
+      EXPECT_NE(proof.why_not, "no run of it ends") << name;
     }
   EXPECT_GE(open, count * 95 / 100) << "the prover gives up too often for this to be a test";
 }
