@@ -29,6 +29,7 @@ struct FailedRun {
   Draws draws{};
   std::vector<Frame> stack{};  // the innermost first, without the driver
   std::string message{};       // of a broken law
+  std::string subject{};       // the method that breaks it, if the law is about several
 };
 
 /// A run of a test's driver. Its goals are the reasons to keep it: each method and branch that the tested calls take in the
@@ -38,8 +39,8 @@ struct TestRun {
   std::string exception{};  // "p.C"; empty: it returns
   Draws draws{};
   std::set<std::string> goals{};
-  std::vector<Seen>
-      seen{};  // if the driver's values are given: one for each call and observer that ended
+  /// One for each call and observer that ended. Unless the values are given, no observer runs and objects show nothing.
+  std::vector<Seen> seen{};
 };
 
 struct Campaign {
@@ -49,6 +50,11 @@ struct Campaign {
   bool is_tame = false;    // no number is large
   Strings strings{};       // to start from, the most promising last
   std::size_t spare = 0;   // so many runs of a test are returned although they meet no new goal
+  /// A few further runs through each branch are returned. Their goals are only their jumps, which are not new.
+  bool has_alternatives = false;
+  /// So many runs of a test are returned with their results, as far as the work goes.
+  std::size_t samples = 0;
+  std::set<std::int64_t> numbers{};  // half of the numbers are among these
 };
 
 struct Fuzzed {
@@ -72,7 +78,8 @@ struct Fuzzed {
   Strings strings{};          // of the runs that took a new branch, in their order
   std::vector<FailedRun> failures{};
   std::vector<TestRun> tests{};  // that met a goal for the first time since reset()
-  bool is_refused = false;       // the sandbox refused something, so a run would do more without it
+  std::vector<TestRun> samples{};
+  bool is_refused = false;  // the sandbox refused something, so a run would do more without it
 };
 
 class HelperSession;
@@ -95,6 +102,12 @@ class Fuzzer {
                const cage::Patience& patience);
   /// Runs a test whose values are given. Returns nothing unless it returns, or throws what a test can expect.
   std::optional<TestRun> repeat(const DriverClasses& driver, const std::string& method,
+                                const cage::Patience& patience);
+  /// Runs such a test once more for each jump that it takes, with that negated. Returns those for which a result changes.
+  /// This leaves the static fields in a state that the program cannot reach.
+  std::set<std::string> shown_branches(const DriverClasses& driver, const cage::Patience& patience);
+  /// Runs a driver on the samples of another JVM. Returns the runs in that order, or only the first ones.
+  std::vector<TestRun> resample(const DriverClasses& driver, const std::vector<TestRun>& samples,
                                 const cage::Patience& patience);
   Fuzzed search(const DriverClasses& driver, const Campaign& campaign,
                 const cage::Patience& patience);

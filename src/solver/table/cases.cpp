@@ -54,7 +54,7 @@ std::optional<PathCase> case_of_row(table::CaseTable& table, table::Row row,
 std::optional<PathCases> cases_of(const guard::Terms& terms, const guard::Path& path,
                                   const ChoiceGuards& guards) {
   constexpr std::size_t kMostRows = 2048, kMostCases = 128;
-  table::CaseTable table(terms, {}, kMostRows);
+  table::CaseTable table(terms, {.limits = {}, .table_rows = kMostRows});
   if (!std::ranges::all_of(path.conjuncts(), [&](guard::Formula f) { return table.add(f); }) ||
       table.rows().live_count() > kMostCases)
     return std::nullopt;

@@ -73,6 +73,10 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   const programs::TargetList& list = targets_.list();
   if (!list.is_ready && is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
+  beyond.takes_turns = how.budget.max_paths != settings_.how.budget.max_paths;
+  beyond.excuses_by_label =
+      settings_.failing && !(settings_.failing->contains(report::Label::rejected_argument) &&
+                             settings_.failing->contains(report::Label::null_argument));
   CheckedMethod best;
   for (Work spent = 0;;) {
     if (list.project) reporter_.doing("lowering " + list.methods[at].shown());

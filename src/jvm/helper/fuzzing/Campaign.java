@@ -15,10 +15,12 @@ final class Campaign {
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
   private static final double ODDITY_OF_REPEAT = 0.25, ODDITY_OF_SIGNED_ZERO = 10_000;
-  private static final int ORDINARY_RUNS = 200, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
+  private static final int ORDINARY_RUNS = 200, MOST_NEGATED = 80, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
   private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
   private final Method main;
+  /** Further runs through the branches are returned, which may show them better. */
+  private final boolean hasAlternatives;
   private final List<Trial> corpus = new ArrayList<>();
   private final Set<String> strings = new LinkedHashSet<>();  // of the corpus
   private final Set<Probes.Body> entered = new HashSet<>();
@@ -28,6 +30,9 @@ final class Campaign {
   private final List<String> pooled = new ArrayList<>();
   /** So many runs may still join the pool without a new goal. */
   private int spare;
+  /** So many runs are still to be returned with their results. */
+  private int samples;
+  private final List<String> sampled = new ArrayList<>();
   private Probes.Body entry;
   private Trial witness;
   private int edgesOfWitness;
@@ -35,10 +40,14 @@ final class Campaign {
   /** The values that are being shrunk broke a law. */
   private boolean isOfBrokenLaw;
   private long work;
+  /** As in Generator. */
+  List<Long> hints = List.of();
   /** Another thread ends the runs with this. */
   volatile boolean isStopped;
 
-  Campaign(Method main, int spare) {
+  Campaign(Method main, int spare, boolean hasAlternatives, int samples) {
+    this.samples = samples;
+    this.hasAlternatives = hasAlternatives;
     this.spare = spare;
     this.main = main;
   }
@@ -61,6 +70,7 @@ final class Campaign {
   void search(String method, long seed, long most, boolean isTame, List<String> accepted, List<String> earlier)
       throws IllegalAccessException {
     Generator generator = new Generator(seed + 31L * method.hashCode(), accepted, earlier);
+    generator.hints = hints;
     Probes.forgetEdges();
     isOfLaw = method.isEmpty();
     Trial last = null;
@@ -82,10 +92,11 @@ final class Campaign {
       // A loop over a large number is mostly just long, so only a thorough search has it examined.
       boolean isExplained = isCostly && last.hasLargeValue() && (most < THOROUGH || !Trial.ENDLESS.equals(last.failure));
       if (last.isBuilt && !isStopped && !isExplained) record(last);
+      if (samples > 0 && last.isRepeatable() && !isCostly) sample(last);
       if (Branches.measured != null && last.isBuilt && !isStopped) pool(last, method, n % 8 == 0);
       // A wrong result needs no new branch.
       if (isOfLaw) isSaturated = last.drawn.isEmpty() || n > 4 * latest + PATIENCE_OF_LAW;
-      else isSaturated = last.drawn.isEmpty() || (isCalled && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
+      else isSaturated = last.drawn.isEmpty() || (isCalled && samples <= 0 && n > 4 * latest + PATIENCE + most / 4000 * Math.min(corpus.size(), 40));
     }
     if (witness != null)
       for (Value v : witness.drawn.values())
@@ -95,7 +106,11 @@ final class Campaign {
   /** Adds the latest run to the pool if it meets a new goal, with the most ordinary values that still do. */
   private void pool(Trial trial, String method, boolean mayBeSpare) throws IllegalAccessException {
     if (mayBeSpare && trial.isRepeatable() && spare-- > 0) addToPool(trial, Set.of());
-    if (Pool.isRepeated(trial, method)) return;
+    if (Pool.isRepeated(trial, method)) {
+      Set<String> jumps = hasAlternatives ? Pool.jumpsOfAlternative(trial) : Set.of();
+      if (!jumps.isEmpty()) addToPool(trial, jumps);
+      return;
+    }
     Set<String> fresh = Pool.goalsOf(trial, method);
     fresh.removeAll(Pool.MET);
     if (fresh.isEmpty()) return;
@@ -111,6 +126,17 @@ final class Campaign {
     pooled.add(Pool.written(trial, goals));
   }
 
+  private synchronized void sample(Trial trial) {
+    samples--;
+    sampled.add(Pool.written(trial, Set.of()));
+  }
+
+  /** Runs the samples of another version. */
+  void resample(List<Map<Integer, Value>> all) throws IllegalAccessException {
+    for (Map<Integer, Value> given : all)
+      if (!isStopped) sample(run(given, null, Trial.FUEL));
+  }
+
   void offer(String method, Map<Integer, Value> given) throws IllegalAccessException {
     pool(run(given, null, Trial.FUEL), method, false);
   }
@@ -119,6 +145,22 @@ final class Campaign {
   void repeat(String method, Map<Integer, Value> given) throws IllegalAccessException {
     Trial trial = run(given, null, 10 * Trial.FUEL);
     if (trial.isRepeatable()) addToPool(trial, Pool.goalsOf(trial, method));
+  }
+
+  /** Runs a test again for each jump that it takes, with that negated. Its goals are those that change a result. */
+  void negate() throws IllegalAccessException {
+    Trial trial = run(Map.of(), null, 10 * Trial.FUEL);
+    if (!trial.isRepeatable()) return;
+    long fuel = 4 * Probes.spent + Trial.FUEL / 30;
+    Set<String> shown = new HashSet<>();
+    int left = MOST_NEGATED;
+    for (String branch : new java.util.TreeSet<>(Branches.end())) {
+      if (!Branches.isOfJump(branch) || isStopped || left-- <= 0) continue;
+      Branches.negated = branch;
+      if (!run(Map.of(), null, fuel).hasResultsOf(trial)) shown.add(branch);
+    }
+    Branches.negated = null;
+    addToPool(trial, shown);
   }
 
   private synchronized void keep(Trial trial) {
@@ -263,6 +305,7 @@ final class Campaign {
     int number = 0;
     for (String text : strings) all.append(' ').append(number++).append(' ').append(Value.of(text));
     all.append(' ').append(pooled.size()).append(String.join("", pooled));
+    all.append(' ').append(sampled.size()).append(String.join("", sampled));
     for (Trial failure : failures.values()) failure.writeFailure(all);
     return all.toString();
   }

@@ -33,10 +33,13 @@ final class Fuzzer implements Runnable {
 
   private final List<URL> path = new ArrayList<>();
   private final Map<String, byte[]> driver = new HashMap<>();
-  private final Map<Integer, Value> given = new HashMap<>();
+  private Map<Integer, Value> given = new HashMap<>();
   private final List<String> strings = new ArrayList<>();
+  private final List<Long> hints = new ArrayList<>();
   private String[] request;
-  private int spare;
+  private final List<Map<Integer, Value>> batch = new ArrayList<>();
+  private int spare, samples;
+  private boolean hasAlternatives;
   private volatile Campaign campaign;
   private volatile String refusal;
 
@@ -97,7 +100,11 @@ final class Fuzzer implements Runnable {
         case "class" -> driver.put(request[1].replace('/', '.'), HexFormat.of().parseHex(request[2]));
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
         case "string" -> strings.add(Value.parse("0", request[1]).text);
+        case "number" -> hints.add(Long.valueOf(request[1]));
         case "spare" -> spare = Integer.parseInt(request[1]);
+        case "alternatives" -> hasAlternatives = true;
+        case "samples" -> samples = Integer.parseInt(request[1]);
+        case "sample" -> batch.add(given = new HashMap<>());
         case "reset" -> reset();
         case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
         default -> {
@@ -128,6 +135,7 @@ final class Fuzzer implements Runnable {
     System.setErr(System.out);
     if (classes == null) classes = new Classes(path);
     classes.driver = driver;
+    Branches.negated = null;
     Thread thread = new Thread(null, this, "fuzzer", STACK);
     thread.setDaemon(true);
     thread.setContextClassLoader(classes);
@@ -157,10 +165,13 @@ final class Fuzzer implements Runnable {
     try {
       Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
       main.setAccessible(true);
-      campaign = new Campaign(main, spare);
+      campaign = new Campaign(main, spare, hasAlternatives, samples);
+      campaign.hints = hints;
       if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
       else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
       else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
+      else if (request[0].equals("resample")) campaign.resample(batch);
+      else if (request[0].equals("negate")) campaign.negate();
       else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
       else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
           Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);
