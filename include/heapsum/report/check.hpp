@@ -153,7 +153,7 @@ struct MethodCheck {
   std::uint64_t complete = 0, cut = 0, excluded = 0;
   std::vector<UnreachedLines> unreached{};
   std::optional<Verdict> apart_from_excused{};  // only if a defect is excused
-  std::optional<Proof> proof{};  // none: the prover did not run
+  std::optional<Proof> proof{};                 // none: the prover did not run
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.

@@ -216,7 +216,7 @@ TEST(ProverInCheck, AnExcusedDefectDoesNotStandForItsLineAtAllSizes) {
       String t = s != null && s.length() > 100000 ? null : s;
       t.trim(); } })",
                    {"--entry", "m", "--fail-on", "bug", "--bounds", "fixed"});
-  EXPECT_EQ(found["verdict"], "inconclusive");
+  EXPECT_EQ(found["excused"]["verdict_of_rest"], "inconclusive");
 }
 
 }  // namespace
