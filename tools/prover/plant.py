@@ -10,6 +10,7 @@ JVM, so a prover must leave that exception open. The failure needs the whole sta
 import random
 import subprocess
 import sys
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -139,8 +140,9 @@ class Method:
         self.body = f"{setup}\n{body}"
 
     def filled(self, text: str) -> str:
-        parts = {"E": self.number, "K": lambda: str(self.random.randint(0, 3)), "C": self.condition,
-                 "W": lambda: self.random.choice(['"a"', '"b"', "s"])}
+        parts: dict[str, Callable[[], str]] = {
+            "E": self.number, "K": lambda: str(self.random.randint(0, 3)), "C": self.condition,
+            "W": lambda: self.random.choice(['"a"', '"b"', "s"])}
         padded = f" {text} "
         return "".join(parts[c]() if c in parts and not (padded[i].isalpha() or padded[i + 2].isalpha()) else c
                        for i, c in enumerate(text))

@@ -84,7 +84,8 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
     begin, peak, computed, is_signal_due = time.monotonic(), 0, 0.0, limit == "signal"
     errors = folder / "errors.txt"
     metered = {**os.environ, "HEAPSUM_METER": "on"}
-    with errors.open("w") as log, subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log, env=metered) as child:
+    with errors.open("w") as log, \
+            subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log, env=metered) as child:
         while child.poll() is None:
             usage = usage_of(child.pid)
             peak, computed = max(peak, usage[0]), max(computed, usage[1])
@@ -97,7 +98,8 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
                 child.kill()
             time.sleep(0.01)
     took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()
-    gaps = [(int(text.split()[0]) / 1000, re.findall(r"heapsum\(\+(0x\w+)\)", text)) for text in said.split("heapsum: meter: ")[1:]]
+    gaps = [(int(text.split()[0]) / 1000, re.findall(r"heapsum\(\+(0x\w+)\)", text))
+            for text in said.split("heapsum: meter: ")[1:]]
     return Run(child.returncode, took, peak, "the run did not stop" in said, *max(gaps, default=(0.0, [])))
 
 

@@ -28,7 +28,7 @@ classfile::TypeKind kind_of(syntax::Type::Kind kind);
 std::string primitive_name(syntax::Type::Kind kind);
 
 inline constexpr const char* kCapacityIsNoInput =
-    "--accept does not cover an array that a library allocates, since that is no input";
+    "--accept does not cover an array that a library allocates, since that is not an input";
 
 class JavaView {
  public:

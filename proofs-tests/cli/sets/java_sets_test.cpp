@@ -2,6 +2,8 @@
 // Java stays on deferred sets unless a feature needs listed ones, and merging gets only the work that single paths have used.
 #include <gtest/gtest.h>
 
+#include <heapsum/task/linking.hpp>
+
 #include "../surroundings/cases.hpp"
 
 namespace heapsum::testing::java_sets_test {
@@ -33,6 +35,12 @@ TEST_F(JavaSets, AnArrayDoesNotChooseListedSets) {
   expect("heapsum run Org.java --entry stored", 0, "all[i] := 7");
 }
 
+TEST_F(JavaSets, APathShowsNoTablesThatOnlyTheJdkHolds) {
+  write("Text.java", "class Text { static String of() { return String.format(\"%d\", 7); } }");
+  expect("heapsum run Text.java --entry of > out && ! grep writes out && cat out", 0,
+         "returned \"7\"");
+}
+
 TEST_F(JavaSets, AFrameTakesLittleWork) {
   expect("heapsum check Framed.java --entry framed --k 12 --unwind 13 --max-work 300000" +
              kWithinBounds,
@@ -59,19 +67,23 @@ TEST_F(JavaSets, MergingWinsWherePathsAreMillionsAndValuesFew) {
     assert level >= 0 && level <= 4;
   }
 })");
-  expect("bounded check Gauge.java --entry run", 0, "merge all");
+  expect("bounded check Gauge.java --entry run --induction off", 0, "merge all");
 }
 
 TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
-  write("Tag.java", R"(class Tag {
-  static int never(int n) { return n > 0 && n < 0 ? java.time.LocalDate.ofEpochDay(n).toString().length() : 0; }
+  const ScratchFolder folder;
+  const std::string file = folder.write("Tag.java", R"(class Tag {
+  static int never(int n) { return n > 0 && n < 0 ? java.time.LocalDate.ofEpochDay(n).format(java.time.format.DateTimeFormatter.ISO_DATE).length() : 0; }
   static int ignores(int n, Object o) { return o == null ? 0 : never(n); }
   static int tests(int n, Object o) { return o instanceof Comparable ? 0 : never(n); }
 })");
-  const std::string bodies =
-      "bodies() { heapsum run Tag.java --entry $1 -q --stats 2>&1 | grep -oP 'for symbolic inputs: "
-      "\\d+ \\(\\K\\d+'; }; ";
-  expect(bodies + "test $((3 * $(bodies ignores))) -lt $(bodies tests)", 0);
+  const auto size_of = [&](const std::string& entry) {
+    programs::Wanted wanted;
+    wanted.program = file;
+    wanted.entry = entry;
+    return task::read_for(wanted, {}).value().program.exprs.size();
+  };
+  EXPECT_LT(3 * size_of("ignores"), size_of("tests"));
 }
 
 TEST_F(JavaSets, ListsOfBoxesNeedFewQueriesOfZ3) {

@@ -1,4 +1,4 @@
-// total safe; groupsFails violation 28; common safe; purgeFails violation 39; inverse inconclusive; oldest safe; unitFails violation 58; shifts safe; renamedFails violation 72; lowest safe; hits safe; modeFails violation 89
+// total safe; groupsFails violation 28; common safe; purgeFails violation 39; inverse safe; oldest safe; unitFails violation 58; shifts safe; renamedFails violation 72; lowest safe; hits safe; modeFails violation 89
 import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,4 +1,4 @@
-// filled safe; made safe; given violation 36; last safe; beyond violation 44; word safe; row safe; second violation 60; nameLength safe; titleLength violation 78; store safe; storeSwapped violation 91; storeInAny violation 95; storeNumber violation 99; storeText safe; begins safe; count violation 111; first violation 117; popped inconclusive; added violation 130; least inconclusive; order inconclusive; storeTyped violation 149; isZero safe; orderAbove inconclusive; secondOfSome violation 165
+// filled safe; made safe; given violation 36; last safe; beyond violation 44; word safe; row safe; second violation 60; nameLength safe; titleLength violation 78; store safe; storeSwapped violation 91; storeInAny violation 95; storeNumber violation 99; storeText safe; begins safe; count violation 111; first violation 117; popped safe; added violation 130; least inconclusive; order inconclusive; storeTyped violation 149; isZero safe; orderAbove inconclusive; secondOfSome violation 165
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Arrays;

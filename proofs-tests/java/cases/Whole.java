@@ -1,4 +1,4 @@
-// treePut inconclusive; treeFirst inconclusive; setAdd inconclusive; setOrder inconclusive; queue inconclusive; queueOrder inconclusive; count inconclusive; keys inconclusive; removed inconclusive; setRemove inconclusive; linked inconclusive; deque inconclusive; threeInTree violation 21; inSet violation 22; twoInSet violation 23; nullValue violation 24; named violation 25; otherOrder violation 26; equalInQueue violation 27; untyped violation 28; afterRemoval violation 29; grown violation 30; unnamed violation 31; ofAnyType violation 32
+// treePut inconclusive; treeFirst inconclusive; setAdd inconclusive; setOrder inconclusive; queue inconclusive; queueOrder inconclusive; count safe; keys safe; removed safe; setRemove safe; linked safe; deque safe; threeInTree violation 21; inSet violation 22; twoInSet violation 23; nullValue violation 24; named violation 25; otherOrder violation 26; equalInQueue violation 27; untyped violation 28; afterRemoval violation 29; grown violation 30; unnamed violation 31; ofAnyType violation 32
 import java.util.*;
 
 /** Maps, sets and queues of the input are ones that calls can build. */

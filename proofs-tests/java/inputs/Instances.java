@@ -1,4 +1,4 @@
-// boxes safe; fields safe; copied inconclusive; nested inconclusive; alike violation 17; below violation 18; variable violation 19; retyped violation 21; retypedInBox violation 22; ownTwice violation 23
+// boxes safe; fields safe; copied inconclusive; nested safe; alike violation 17; below violation 18; variable violation 19; retyped violation 21; retypedInBox violation 22; ownTwice violation 23
 import java.util.*;
 
 /** An object of the input has one set of type arguments. Where the types admit an alias, or the program goes around them, it is there. */

@@ -197,7 +197,7 @@ LawPlanner::Value LawPlanner::argument_of(const Compared& on, const classfile::M
   if (m.name == "equals") return on.object;
   if (type.name == kMap) return p_.value({kMap, 0, false, {on.key, on.value}}, {1});
   if (type.name != classfile::kObject) {
-    const Value some =
+    Value some =
         on.has_entries ? std::nullopt : p_.value({"java/util/List", 0, false, {on.key}}, {});
     if (!some || type.name == kCollection) return some;
     return law_call(
@@ -206,7 +206,7 @@ LawPlanner::Value LawPlanner::argument_of(const Compared& on, const classfile::M
   }
   const bool is_value = p_.api_.hierarchy().is_below(on.type, kMap) && m.name != "subMap" &&
                         (n > 0 || m.name == "containsValue");
-  const Value one = element(is_value ? on.value : on.key);
+  Value one = element(is_value ? on.value : on.key);
   if (!one || !on.has_entries) return one;
   const Value value = element(on.value);
   if (!value) return {};

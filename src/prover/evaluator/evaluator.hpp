@@ -85,7 +85,7 @@ class Evaluator {
   Value eval(State& s, ExprId at);
   Value branch(State& s, Term condition, const std::function<Value(State&)>& yes,
                const std::function<Value(State&)>& no);
-  Value of(State& s, ExprId at, const syntax::Variable& e);
+  static Value of(State& s, ExprId at, const syntax::Variable& e);
   Value of(State& s, ExprId at, const syntax::Assign& e);
   Value of(State& s, ExprId at, const syntax::Let& e);
   Value of(State& s, ExprId at, const syntax::Begin& e);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Run-time errors, refusals, exceptions and their handlers.
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "evaluator.hpp"
@@ -114,14 +115,14 @@ Value Evaluator::with_handlers(State& s, const syntax::Try& e) {
     const Kinds caught = m_.objects.subtypes(handler.of);
     State all;
     Value exception;
-    for (auto flight = thrown.rbegin(); flight != thrown.rend(); ++flight) {
-      const Term fits = m_.objects.is_among(flight->value, caught);
-      if (fits == kFalse || flight->state.is_dead) continue;
-      State here = flight->state;
+    for (auto& flight : std::views::reverse(thrown)) {
+      const Term fits = m_.objects.is_among(flight.value, caught);
+      if (fits == kFalse || flight.state.is_dead) continue;
+      State here = flight.state;
       m_.paths.assume(here, fits);
-      m_.paths.assume(flight->state, t_.no(fits));
+      m_.paths.assume(flight.state, t_.no(fits));
       m_.paths.join(all, exception, std::move(here),
-                    {flight->value.term, m_.objects.common(flight->value.kinds, caught)});
+                    {flight.value.term, m_.objects.common(flight.value.kinds, caught)});
     }
     if (all.is_dead) continue;
     all.variables[handler.slot.index()] = exception;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Jumps and loops. A loop is unrolled while nothing symbolic ends it. The rest of it becomes one arbitrary iteration.
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -30,8 +31,8 @@ Value Evaluator::land(State& s, std::size_t from, Target to) {
   std::vector<Flight> all = take_flights(from, to);
   Value v;
   s = {};
-  for (auto flight = all.rbegin(); flight != all.rend(); ++flight)
-    m_.paths.join(s, v, std::move(flight->state), flight->value);
+  for (auto& flight : std::views::reverse(all))
+    m_.paths.join(s, v, std::move(flight.state), flight.value);
   return v;
 }
 

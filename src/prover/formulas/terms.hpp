@@ -16,7 +16,7 @@ namespace heapsum::prover {
 
 __extension__ using Wide = __int128;
 using Term = Id<struct TermTag>;
-using Symbol = Id<struct SymbolTag>;
+using Symbol = Id<struct FreeSymbolTag>;
 /// Each allocation and each loop has a time of its own. The input has time 0.
 using Time = std::int32_t;
 

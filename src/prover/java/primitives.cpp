@@ -16,9 +16,9 @@ using syntax::Type;
 constexpr Value kDone{kTrue};
 // Null has the name -1. Those of strings are above, and those of other keys below.
 constexpr Sort kOtherNames{false, {kInts.low, -2}};
-constexpr std::string_view kExactBoxes[] = {"java/lang/Integer",   "java/lang/Long",
-                                            "java/lang/Character", "java/lang/Boolean",
-                                            "java/lang/Byte",      "java/lang/Short"};
+constexpr std::array<std::string_view, 6> kExactBoxes{"java/lang/Integer",   "java/lang/Long",
+                                                      "java/lang/Character", "java/lang/Boolean",
+                                                      "java/lang/Byte",      "java/lang/Short"};
 
 }  // namespace
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "heap.hpp"
 
+#include <ranges>
 #include <utility>
 
 namespace heapsum::prover {
@@ -124,8 +125,7 @@ Value Heap::read_through_writes(Log log, const Cell& cell) {
     hits.emplace_back(hit, w->value);
   }
   Value value = !hits.empty() && hits.back().first == kTrue ? Value{} : read_change(log, cell);
-  for (auto hit = hits.rbegin(); hit != hits.rend(); ++hit)
-    value = choice(hit->first, hit->second, value);
+  for (auto& hit : std::views::reverse(hits)) value = choice(hit.first, hit.second, value);
   return value;
 }
 

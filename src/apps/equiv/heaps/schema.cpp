@@ -20,12 +20,19 @@ struct ValueBased {
   std::string_view of;
   std::ptrdiff_t fields;  // a program has only those that it uses
 };
-constexpr ValueBased kValueBased[] = {
-    {"java/time/Duration", 2},      {"java/time/Instant", 2},        {"java/time/LocalDate", 3},
-    {"java/time/LocalDateTime", 2}, {"java/time/LocalTime", 4},      {"java/time/MonthDay", 2},
-    {"java/time/Period", 3},        {"java/time/Year", 1},           {"java/time/YearMonth", 2},
-    {"java/util/Optional", 1},      {"java/util/OptionalDouble", 2}, {"java/util/OptionalInt", 2},
-    {"java/util/OptionalLong", 2}};
+constexpr auto kValueBased = std::to_array<ValueBased>({{"java/time/Duration", 2},
+                                                        {"java/time/Instant", 2},
+                                                        {"java/time/LocalDate", 3},
+                                                        {"java/time/LocalDateTime", 2},
+                                                        {"java/time/LocalTime", 4},
+                                                        {"java/time/MonthDay", 2},
+                                                        {"java/time/Period", 3},
+                                                        {"java/time/Year", 1},
+                                                        {"java/time/YearMonth", 2},
+                                                        {"java/util/Optional", 1},
+                                                        {"java/util/OptionalDouble", 2},
+                                                        {"java/util/OptionalInt", 2},
+                                                        {"java/util/OptionalLong", 2}});
 
 Shape shape_for(const java::Layout& layout) {
   using enum java::Layout::Kind;

@@ -24,14 +24,14 @@ SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine
     pass_ = std::make_unique<Translation>(source, machine, ended.trace.newest->size, events_,
                                           pass_.get());
   pass_->add_rest();
-  add_private_fields();
+  add_private_fields(source);
   for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
     numbers_.push_back(numbers_.back() + (pass_->log[w].is_hidden ? 0 : 1));
   name_objects(shown);
 }
 
 /// Adds the allocated objects that the writes, the result or a select lead to.
-void SimplePath::add_private_fields() {
+void SimplePath::add_private_fields(const FrontEnd& source) {
   if (ended_.heap.made_count() == 0) return;
   const NameTable& names = pass_->names;
   semantics::BreadthFirst<NameId> reached;
@@ -40,10 +40,15 @@ void SimplePath::add_private_fields() {
     if (id != nullptr && (names.is_allocated(*id) || names[*id].key.form == Name::Form::select))
       reached.reach(*id);
   };
+  // The JDK's static fields lead to tables of hundreds of elements.
+  const auto is_shown = [&](const Name& place) {
+    return !source.field_name(place.owner, place.slot).empty();
+  };
   std::uint32_t scanned = 0;
   const auto scan_writes = [&] {
     while (scanned < pass_->log.size())
-      if (const WriteLog::Write& write = pass_->log[++scanned]; !write.is_hidden)
+      if (const WriteLog::Write& write = pass_->log[++scanned];
+          !write.is_hidden && is_shown(names[write.place]))
         reach(write.value);
   };
   scan_writes();

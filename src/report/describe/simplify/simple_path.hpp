@@ -40,7 +40,7 @@ class SimplePath {
   const semantics::AccessPathPtr& path(NameId id);
   [[nodiscard]] semantics::AccessPathPtr new_path(NameId id) const;
   [[nodiscard]] semantics::Derivation derivation(NameId id) const;
-  void add_private_fields();
+  void add_private_fields(const FrontEnd& source);
   void add_fields_of(semantics::Location l);
   void name_objects(semantics::deferred::Expansion& shown);
   NameId name_in_input(guard::TermId t, const semantics::deferred::Expansion& shown,

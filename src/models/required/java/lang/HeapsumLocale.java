@@ -14,12 +14,13 @@ final class HeapsumLocale {
   /** Both versions must call this with the same set of arguments. */
   static void use(int kind, String subject) {}
 
-  private static native boolean isEnglish();
+  /** The search takes the English side first, so that a difference has true values wherever that locale shows it. */
+  private static native boolean isForeign();
 
   private static String marked(int kind, String s) {
     if (s == null) return null;
     use(kind, s);
-    return isEnglish() ? s : "?";
+    return isForeign() ? "?" : s;
   }
 
   static String lower(String s) { return marked(LOWER, s); }
@@ -40,6 +41,6 @@ final class HeapsumLocale {
         start = -1;
       }
     }
-    return conversions$ == before || isEnglish() ? s : "?";
+    return conversions$ != before && isForeign() ? "?" : s;
   }
 }
