@@ -22,7 +22,7 @@ std::string LocalTerms::add(Binding binding, const Function& shape, const std::s
   return kLocalNumber + std::to_string(count_++);
 }
 
-void SharedTerms::define(std::istream& path, SummaryFile& out) {
+void SharedTerms::define(std::istream& path, std::ostream& out) {
   names_.clear();
   for (std::string line; std::getline(path, line) && !line.empty();) {
     const auto [known, is_new] = numbers_.try_emplace(resolved(line), numbers_.size() + 1);
@@ -31,10 +31,9 @@ void SharedTerms::define(std::istream& path, SummaryFile& out) {
     const std::string_view term = std::string_view(known->first).substr(1),
                            shape = term.substr(0, term.find(kBeforeBody)),
                            body = term.substr(shape.size() + 1);
-    if (static_cast<Binding>(line[0]) == Binding::constant)
-      out.define_constant(name, shape, body);
-    else
-      out.write(fmt::format("(define-fun {} {} {})\n", name, shape, body));
+    out << (static_cast<Binding>(line[0]) == Binding::macro
+                ? fmt::format("(define-fun {} {} {})\n", name, shape, body)
+                : fmt::format("(declare-fun {0} {1}) (assert (= {0} {2}))\n", name, shape, body));
   }
 }
 
