@@ -1,4 +1,4 @@
-// len safe; below safe; nested safe; unboxed safe; through safe; wild safe; word violation 47; polluted violation 56; raw violation 63; held safe; supplied inconclusive; row safe; sum inconclusive; both safe
+// len safe; below safe; nested safe; unboxed safe; through safe; wild safe; word violation 47; polluted violation 56; raw violation 63; held safe; supplied inconclusive; row safe; sum safe; both safe
 import java.util.*;
 import java.util.function.*;
 

@@ -1,4 +1,4 @@
-// sorted safe; sortedRaw violation 13; larger inconclusive; largerRaw violation 21; apart safe; touched safe; planned inconclusive; sum inconclusive; sumOfAny violation 58
+// sorted safe; sortedRaw violation 13; larger inconclusive; largerRaw violation 21; apart safe; touched safe; planned inconclusive; sum safe; sumOfAny violation 58
 import java.util.*;
 
 /** Collections of the input are such as their public methods make, with elements of their types. */

@@ -14,13 +14,12 @@ final class HeapsumLocale {
   /** Both versions must call this with the same set of arguments. */
   static void use(int kind, String subject) {}
 
-  /** The search takes the English side first, so that a difference has true values wherever that locale shows it. */
-  private static native boolean isForeign();
+  private static native boolean isEnglish();
 
   private static String marked(int kind, String s) {
     if (s == null) return null;
     use(kind, s);
-    return isForeign() ? "?" : s;
+    return isEnglish() ? s : "?";
   }
 
   static String lower(String s) { return marked(LOWER, s); }
@@ -41,6 +40,6 @@ final class HeapsumLocale {
         start = -1;
       }
     }
-    return conversions$ != before && isForeign() ? "?" : s;
+    return conversions$ == before || isEnglish() ? s : "?";
   }
 }
