@@ -200,6 +200,18 @@ class Exploration {
     }
   }
 
+  /// Under such an input the models return made-up strings (HeapsumLocale.java), which no report may show as results.
+  [[nodiscard]] bool has_other_locale(const semantics::InputHeap& input) const {
+    const syntax::Program& program = pair_.after;
+    if (!pair_.java || !program.statics) return false;
+    const auto& fields = program[*program.statics].fields;
+    const auto slot = static_cast<std::size_t>(
+        std::ranges::find(fields, "HeapsumLocale.other-locale", &syntax::Field::name) -
+        fields.begin());
+    const auto& values = input.objects[program.has_this() ? 1 : 0].fields;
+    return slot < values.size() && values[slot] == semantics::InputValue(true);
+  }
+
   /// Adds a difference or a doubt. Returns whether no further mismatch of the pair is worth a try.
   bool replay(const Candidate& candidate, Formula when, const guard::ModelPtr& model) {
     if (failed_replays_ == kMostFailedReplays) {
@@ -215,6 +227,10 @@ class Exploration {
     if (java::has_other_order(pair_.after, *input)) {
       doubts_.insert(
           fmt::format("a possible difference is unconfirmed: {}", java::kNeedsOtherOrder));
+      return true;
+    }
+    if (has_other_locale(*input)) {
+      doubts_.insert("a possible difference is unconfirmed: it needs another default locale");
       return true;
     }
     const Workplace at{programs_, context_.settings, desk_, places_, schema_, context_.jvms};
