@@ -1,4 +1,4 @@
-// hasDay violation 10; hasToken violation 11; linked safe; twoSets inconclusive; twoMaps safe; twoLinked safe; builder safe; array safe; sized violation 18; copied violation 19; told violation 20
+// hasDay violation 10; hasToken violation 11; linked safe; twoSets safe; twoMaps safe; twoLinked safe; builder safe; array safe; sized violation 18; copied violation 19; told violation 20
 import java.util.*;
 
 /** Collections share no parts, and a replay finds keys whose hash codes the virtual machine chooses. */

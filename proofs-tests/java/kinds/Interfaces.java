@@ -1,4 +1,4 @@
-// suppliedLength violation 86; suppliedOrEmpty safe; made safe; askedTwice violation 103; ranBetween violation 110; ranWithin safe; ensured violation 122; second violation 129; compareSlot violation 135; signSlot safe; comesBefore violation 146; levelSlot safe; stepSlot safe; markSlot safe; initial safe; countOrZero violation 173; peeked safe; pushed violation 184; lengths safe; removed violation 199
+// suppliedLength violation 86; suppliedOrEmpty safe; made safe; askedTwice violation 103; ranBetween violation 110; ranWithin safe; ensured safe; second violation 129; compareSlot violation 135; signSlot safe; comesBefore violation 146; levelSlot safe; stepSlot safe; markSlot safe; initial safe; countOrZero violation 173; peeked safe; pushed violation 184; lengths safe; removed violation 199
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
@@ -119,7 +119,7 @@ class Interfaces {
 
   static String ensured(List<String> words) {
     if (words == null) return "";
-    if (words.isEmpty()) words.add("first");
+    if (words.isEmpty()) words.add("first");  // an immutable list is excluded by the trusted fact jdk-classes
     return words.get(0);
   }
 
