@@ -44,7 +44,7 @@ std::vector<Shape> shapes() {
       {run({"--format", "json", "-j", "2"}), "json", kTime, kWork, kStop, kMemory},
       {run({"--format", "dot"}), "dot", kTime, kWork, kStop, kMemory},
       {{"effects", "--mode", "lazy", "--format", "dot"}, "dot", kTime, kWork, kStop, kMemory},
-      {{"check"}, "text", kTime, kWork, kStop, kMemory},
+      {{"check", "--mode", "lazy"}, "text", kTime, kWork, kStop, kMemory},
       {{"check", "--mode", "lazy", "--report", "json"}, "json", kTime, kWork, kStop, kMemory},
       {{"check", "--mode", "lazy", "--report", "sarif"}, "json", kTime, kWork, kStop, kMemory},
       {{"check", "--mode", "lazy", "--report", "junit-xml"}, "xml", kTime, kWork, kStop, kMemory},
