@@ -61,7 +61,7 @@ TEST(Shares, AMethodThatRanOutGoesOnToTheResultWithoutALimitForEveryNumberOfJobs
   const InputFolder folder;
   for (const std::string side : {"old", "new"}) {
     const std::string result = side == "old" ? "2 * side" : "side + side";
-    std::string text = "class Coin {\nstatic int big(int bits) {" + flips(9) +
+    std::string text = "class Coin {\nstatic int big(int bits) {" + flips(10) +
                        "assert side != 0; return " + result + "; }\n";
     for (int i = 0; i < 19; ++i)
       text += fmt::format("static int m{0}() {{ int side = {0}; return {1}; }}\n", i, result);
