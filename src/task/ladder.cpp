@@ -142,8 +142,8 @@ std::optional<Rung> Race::of_merging(Rung rung) {
       paused.nodes.empty() || part_done(paused) >= kHopelessPart) {
     const Work most = std::min(kMostBesideProgress, all_.value_or(~Work{0}) / 4);
     share = std::min(share, most - std::min(most, merging_));
-  } else if (left < 4 * single_) {
-    share = left - left / 4;  // no further turn of both would fit
+  } else if (left < 20 * single_) {
+    share = left - left / 4;  // a few small turns would leave too little for one that can win
   }
   if (share <= last_share_) return {};
   merging_ += last_share_ = share;
