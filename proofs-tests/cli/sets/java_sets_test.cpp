@@ -53,23 +53,6 @@ TEST_F(JavaSets, ManyCheapPathsLoseNoWorkToMerging) {
       0, "1248 complete paths");
 }
 
-TEST_F(JavaSets, MergingWinsWherePathsAreMillionsAndValuesFew) {
-  write("Gauge.java", R"(class Gauge {
-  private static int step(int level, boolean up) {
-    if (up) return level < 4 ? level + 1 : 4;
-    return level > 0 ? level - 1 : 0;
-  }
-  private static int four(int l, int w) {
-    return step(step(step(step(l, (w & 1) != 0), (w & 2) != 0), (w & 4) != 0), (w & 8) != 0);
-  }
-  static void run(int a, int b, int c, int d, int e) {
-    int level = four(four(four(four(four(0, a), b), c), d), e);
-    assert level >= 0 && level <= 4;
-  }
-})");
-  expect("bounded check Gauge.java --entry run --induction off", 0, "merge all");
-}
-
 TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
   const ScratchFolder folder;
   const std::string file = folder.write("Tag.java", R"(class Tag {

@@ -2,10 +2,7 @@
 // Operands before operations, with a stack of its own; of cases only the one that is proposed.
 #include "parts/residuals.hpp"
 
-#include <bit>
-
 #include "linear_form.hpp"
-#include "sat/arithmetic.hpp"
 
 namespace heapsum::solver {
 
@@ -39,22 +36,9 @@ const NumberTerm* Residuals::find(NumberTerm t) const {
 }
 
 /// A table has a case for each of many rows: a proposal for each, and a reason of so many conditions, would say little.
-/// A test of one flag selects no row. It still stays whole if the core could not follow its branches, as those of a parity.
 bool Residuals::is_of_table(const guard::NumberNode& n) const {
   const guard::FormulaNode& condition = compared(n);
-  if (!compares(condition.kind) || condition.left.is_literal() == condition.right.is_literal())
-    return false;
-  const guard::NumberNode& row =
-      terms_->node(condition.left.is_literal() ? condition.right : condition.left);
-  const auto is_flag = [](NumberTerm mask) {
-    return mask.is_literal() && std::has_single_bit(static_cast<std::uint64_t>(mask.value()));
-  };
-  const auto is_opaque = [&](NumberTerm t) {
-    return !t.is_literal() && terms_->node(t).kind != NumberKind::if_then_else &&
-           !sum_with_known(*terms_, t);
-  };
-  return row.kind != NumberKind::bit_and || !(is_flag(row.left) || is_flag(row.right)) ||
-         is_opaque(n.left) || is_opaque(n.right);
+  return compares(condition.kind) && condition.left.is_literal() != condition.right.is_literal();
 }
 
 Formula Residuals::made(FormulaKind kind, NumberTerm left, NumberTerm right) {
