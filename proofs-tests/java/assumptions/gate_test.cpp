@@ -91,7 +91,7 @@ static int sized(int n) { return n < 1000 ? 0 : new ArrayList<Integer>(n).size()
   const std::string check = "check T.java --accept k,unwind,arrays --bounds fixed --entry ";
   EXPECT_TRUE(ends(check + "grown", 10, "division by zero"));
   EXPECT_TRUE(ends(check + "pushed", 10, "division by zero"));
-  EXPECT_TRUE(ends(check + "copied", 0, "safe within bounds"));
+  EXPECT_TRUE(ends(check + "copied --induction off", 0, "safe within bounds"));
   EXPECT_TRUE(ends(check + "sized", 5, "an array that a library allocates"));
 }
 

@@ -97,7 +97,7 @@ ToolRun check(const std::string& options) {
 
 TEST(ProgramStore, LowersNoBodyTwiceForAllMethodsOfACheck) {
   HS_NEEDS_JDK();
-  expect_lowered_once(check("--stats -j 4"), 1);
+  expect_lowered_once(check("--stats -j 4 --induction off"), 1);  // the prover has other models
 }
 
 TEST(ProgramStore, ASharedBodyGetsTheNamesAndInitializersOfEachProgram) {
