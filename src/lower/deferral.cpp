@@ -40,7 +40,7 @@ bool has_needed_method(const std::set<std::string>& needed, const std::string& o
 
 }  // namespace
 
-bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& reached) {
+bool Extent::widen(const Deferred& deferred, const std::set<syntax::ExprId>& reached) {
   const std::size_t before = needed.size();
   for (const syntax::ExprId body : reached)
     if (const auto at = deferred.find(body); at != deferred.end()) needed.insert(at->second);
@@ -52,7 +52,7 @@ bool Demand::widen(const Deferred& deferred, const std::set<syntax::ExprId>& rea
 
 bool Deferral::is_deferred(const Job& job) {
   if (demand_.budget.is_cancelled()) return true;
-  if (!demand_.instructions || job.place.owner->is_made()) return false;
+  if (!demand_.extent.instructions || job.place.owner->is_made()) return false;
   if (computes_known_numbers(*job.place.owner)) return false;
   // No path asks for these bodies, but induction runs them.
   if (job.place.owner->name == "java/lang/HeapsumIntrinsics") return false;
@@ -61,13 +61,13 @@ bool Deferral::is_deferred(const Job& job) {
   std::string name = fmt::format("{}.{}{}", job.place.owner->name, m.name, m.descriptor);
   const std::size_t size = size_of(job.place);
   was_near_needed_ =
-      demand_.needed.contains(name) ||
-      (size <= kModerate && has_needed_method(demand_.needed, job.place.owner->name));
+      demand_.extent.needed.contains(name) ||
+      (size <= kModerate && has_needed_method(demand_.extent.needed, job.place.owner->name));
   if (was_near_needed_) return false;
   was_near_needed_ =
-      is_near_needed_[job.id.index()] && near_needed_ + size <= *demand_.instructions;
+      is_near_needed_[job.id.index()] && near_needed_ + size <= *demand_.extent.instructions;
   std::size_t& used = was_near_needed_ ? near_needed_ : near_entry_;
-  if (size <= kTiny || used + size <= *demand_.instructions) {
+  if (size <= kTiny || used + size <= *demand_.extent.instructions) {
     used += size;
     return false;
   }

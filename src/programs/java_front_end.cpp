@@ -79,7 +79,7 @@ bool tests_an_object(const syntax::Program& program, const std::set<syntax::Expr
   });
 }
 
-InputClasses input_classes(const Target& target, const lower::Deferred& deferred) {
+InputClasses input_classes(const Target& target) {
   const syntax::Program& program = target.program;
   const java::JavaView view(program, target.java.value());
   std::vector<syntax::ClassId> types;
@@ -116,7 +116,16 @@ InputClasses input_classes(const Target& target, const lower::Deferred& deferred
   const auto is_of_jdk = [](const auto& method) {
     return classfile::is_of_the_runtime(method.second);
   };
-  return std::ranges::all_of(deferred, is_of_jdk) ? found : InputClasses::open;
+  return std::ranges::all_of(target.deferred, is_of_jdk) ? found : InputClasses::open;
+}
+
+lower::Need need_of(const Target& target, const Probe& probe) {
+  if (target.deferred.empty() || !probe) return {};
+  const InputClasses inputs = input_classes(target);
+  auto ends = inputs != InputClasses::open ? probe(target) : std::nullopt;
+  if (!ends || (inputs == InputClasses::open_by_object && tests_an_object(target.program, *ends)))
+    return {.is_all_code = true};
+  return {*std::move(ends)};
 }
 
 Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_seconds,
@@ -126,28 +135,28 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
   if (!opened) return Failure{opened.error()};
   Targets one{.file = wanted.program, .java = std::move(opened).value()};
   const Clock::time_point begin = counted_from(timeout_seconds, asked);
-  lower::Demand demand{wanted.budget.until(deadline_after(timeout_seconds, begin))};
-  if (probe && wanted.assumed.empty()) demand.instructions = lower::kFirstInstructions;
-  one.java->end_at(demand.budget.deadline);
-  for (;;) {
+  const Deadline end = deadline_after(timeout_seconds, begin);
+  one.java->end_at(end);
+  std::shared_ptr<Target> last;
+  const auto lowering = [&](const lower::Demand& demand) -> TargetSupply::Made {
     auto made = one.java->lowered_in_part(wanted.entry, demand);
     if (!made) return Failure{made.error()};
     auto [lowered, deferred] = std::move(made).value();
-    Target target = java_target(wanted, std::move(lowered));
-    if (std::string wrong = set_regions(target, one.java->regions()); !wrong.empty())
+    last = std::make_shared<Target>(java_target(wanted, std::move(lowered)));
+    last->deferred = std::move(deferred);
+    if (std::string wrong = set_regions(*last, one.java->regions()); !wrong.empty())
       return Failure{std::move(wrong)};
-    if (demand.instructions && !deferred.empty()) {
-      const InputClasses inputs = input_classes(target, deferred);
-      auto ends = inputs != InputClasses::open ? probe(target) : std::nullopt;
-      if (ends && inputs == InputClasses::open_by_object && tests_an_object(target.program, *ends))
-        ends.reset();
-      if (!ends) demand.instructions.reset();
-      if (!ends || demand.widen(deferred, *ends)) continue;
-    }
-    target.took = Clock::now() - begin;
-    one.methods.push_back(std::move(target));
-    return one;
-  }
+    return TargetSupply::Shared(last);
+  };
+  const bool is_on_demand = probe && wanted.assumed.empty();
+  TargetSupply supply(lowering,
+                      {wanted.budget, is_on_demand ? lower::Extent{} : lower::Extent::all()});
+  const auto served = supply.serve(end, [&](const auto& part) { return need_of(*part, probe); });
+  if (!served.last) return Failure{served.last.error()};
+  last->deferred.clear();  // no path calls them
+  last->took = Clock::now() - begin;
+  one.methods.push_back(std::move(*last));
+  return one;
 }
 
 }  // namespace

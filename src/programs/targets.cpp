@@ -194,7 +194,7 @@ Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& w
   const Clock::time_point begin = Clock::now() - list.took;
   Targets all{.file = list.file, .left_out = list.left_out, .java = list.java};
   std::string wrong =
-      make_all(list, {wanted.budget.until(deadline_after(timeout_seconds, begin)), instructions},
+      make_all(list, {wanted.budget.until(deadline_after(timeout_seconds, begin)), {instructions}},
                all.methods);
   if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all);
   if (!wrong.empty()) return Failure{std::move(wrong)};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/prover/targets.hpp>
 
+#include <algorithm>
+#include <set>
 #include <utility>
 
 namespace heapsum::prover {
@@ -11,6 +13,7 @@ constexpr int kMostLowerings = 4;
 
 /// Returns why a proof of the program would not cover its method. The search gives the same reasons against *safe*.
 std::optional<std::string> gap_of(const programs::Target& target) {
+  if (!target.java) return "it is not Java";
   if (!target.not_checked.empty()) return target.not_checked.front();
   if (const auto missing = target.front_end()->missing_inputs(); !missing.empty())
     return missing.front();
@@ -20,22 +23,27 @@ std::optional<std::string> gap_of(const programs::Target& target) {
 }  // namespace
 
 TargetProof prove(const programs::TargetList& list, std::size_t method, const Limits& limits) {
-  lower::Demand demand{.budget = limits.budget,
-                       .instructions = 2 * lower::kFirstInstructions,
-                       .has_abstract_models = true};
-  for (int lowerings = 1;; ++lowerings) {
-    const auto made = list.target(method, demand);
-    if (limits.budget.is_over()) return {{kBudgetIsOver}};
-    if (!made) return {{made.error().substr(0, made.error().find('\n'))}};
-    const programs::Target& target = *made.value();
-    if (!target.java) return {{"it is not Java"}, made.value()};
-    if (auto gap = gap_of(target)) return {{std::move(gap)}, made.value()};
-    bool has_widened = false;
-    Proof proof = prove(target.program, &*target.java, limits, [&](const auto& ends) {
-      return has_widened = lowerings < kMostLowerings && demand.widen(target.deferred, ends);
-    });
-    if (!has_widened) return {std::move(proof), made.value()};
-  }
+  programs::TargetSupply supply(list.lowering_of(method),
+                                {limits.budget, {2 * lower::kFirstInstructions}, true},
+                                {.most_programs = kMostLowerings});
+  Proof proof;
+  const auto served = supply.serve(limits.budget.deadline, [&](const auto& target) {
+    lower::Need need;
+    const auto has_more_code = [&](const std::set<syntax::ExprId>& ends) {
+      need.ends = ends;
+      return supply.may_grow() && std::ranges::any_of(ends, [&](syntax::ExprId end) {
+               return target->deferred.contains(end);
+             });
+    };
+    if (auto gap = gap_of(*target))
+      proof = {std::move(gap)};
+    else if (!limits.budget.is_over())
+      proof = prove(target->program, &*target->java, limits, has_more_code);
+    return need;
+  });
+  if (limits.budget.is_over()) return {{kBudgetIsOver}};
+  if (!served.last) return {{served.last.error().substr(0, served.last.error().find('\n'))}};
+  return {std::move(proof), served.last.value()};
 }
 
 }  // namespace heapsum::prover

@@ -13,7 +13,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/base/source.hpp>
-#include <heapsum/lower/demand.hpp>
+#include <heapsum/lower/code_supply.hpp>
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/programs/java_subject.hpp>
 #include <heapsum/programs/wanted.hpp>
@@ -52,6 +52,9 @@ struct Target {
   /// Returns the source language of the program. The target must outlive it.
   [[nodiscard]] std::shared_ptr<const report::FrontEnd> front_end() const;
 };
+
+inline const lower::Deferred& deferred_in(const Target& target) { return target.deferred; }
+using TargetSupply = lower::CodeSupply<Target>;
 
 /// Explores a program with deferred methods. It returns where paths met unsupported code or tested a class; nothing if unsure.
 using Probe = std::function<std::optional<std::set<syntax::ExprId>>(const Target&)>;

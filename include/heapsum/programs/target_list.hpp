@@ -17,7 +17,7 @@ namespace heapsum::programs {
 inline constexpr std::size_t kFewMethods = 100;
 
 struct TargetList {
-  using Made = Result<std::shared_ptr<const Target>, std::string>;
+  using Made = TargetSupply::Made;
 
   std::string file{};  // as the user named it
   std::vector<Entry> methods{};
@@ -29,6 +29,10 @@ struct TargetList {
   std::shared_ptr<JavaSubject> java{};         // of the first class; null: Javalite
   std::chrono::steady_clock::duration took{};  // to compile and list them
 
+  /// Returns the lowering of one method, for a supply. The list must outlive it.
+  [[nodiscard]] TargetSupply::Lowering lowering_of(std::size_t at) const {
+    return [this, at](const lower::Demand& demand) { return target(at, demand); };
+  }
   /// It has several Java files, so an error in one method is not the end of all.
   [[nodiscard]] bool is_project() const { return project && !project->is_single(); }
 };

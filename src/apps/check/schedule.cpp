@@ -289,7 +289,7 @@ class Checker {
     if (list.project) {
       all = programs::literal_lengths_in(list.project->class_path(), list.methods[at].owner,
                                          list.methods[at].method);
-    } else if (const auto target = targets_.target(at, {}); target && target.value()->java) {
+    } else if (const auto target = targets_.of(at).code({}); target && target.value()->java) {
       const lower::JavaNames& names = *target.value()->java;
       all = programs::literal_lengths_in(list.java->classes(), names.entry_owner,
                                          names.entry_method + names.entry_descriptor);
@@ -318,7 +318,7 @@ class Checker {
     if (list.project)
       return programs::lengths_in(list.project->class_path(), list.methods[at].owner,
                                   list.methods[at].method);
-    const auto target = targets_.target(at, {});
+    const auto target = targets_.of(at).code({});
     return target ? programs::lengths_in(*target.value(), list.java.get()) : programs::Lengths{};
   }
 

@@ -26,6 +26,8 @@ constexpr task::Work kWorkIfShown = 300'000;
 /// Beyond so many instructions, further rounds usually cost more than lowering all code.
 constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
 
+using PairSupply = lower::CodeSupply<Pair, Error>;
+
 class Comparer : public Comparisons {
  public:
   Comparer(Versions& versions, const Settings& settings, cluster::Job* job, OnRow on_row)
@@ -187,31 +189,53 @@ class Comparer : public Comparisons {
     return row;
   }
 
-  /// Compares the row's next case. Its pair is lowered again as long as paths need more of the JDK.
+  /// Compares the row's next case.
   void compare_case(Row& row, const Topic& topic, task::Rung given, const Context& context) {
     const Subject& subject = subject_of(topic);
     const PairMaker& make = subject.cases[row.cases];
-    for (std::shared_ptr<const Pair> pair;;) {
-      auto made = make({given.deadline, row.extent, pair.get()});
-      if (!made && made.error().is_usage) return void(row.error = made.error());
-      if (!made) return row.add_reason(made.error().message);
-      pair = std::make_shared<const Pair>(std::move(made).value());
-      if (pair->java && !pair->java->reaches_change) return void(row.is_for_callers = false);
-      if (pair->java && pair->java->has_input_of_reshaped_class) {
-        row.needs_calls = !subject.receivers.empty();
-        return row.add_reason("it uses fields that only one version has, so no input fits both");
+    PairSupply::Shared pair;
+    const auto lowering = [&](const lower::Demand& demand) -> PairSupply::Made {
+      auto made = make({demand.budget.deadline, demand.extent, pair.get()});
+      if (!made) return Failure{made.error()};
+      return pair = std::make_shared<const Pair>(std::move(made).value());
+    };
+    PairSupply supply(lowering, {given.how.budget.of_run, row.extent},
+                      {.most_instructions = kLargestExtent});
+    std::optional<Attempt> last;
+    const auto served = supply.serve(given.deadline, [&](const auto& code) -> lower::Need {
+      last.reset();
+      if (!is_comparable(*code, subject, row)) return {};
+      auto attempt = attempt_on(*code, given, context, topic);
+      if (!attempt) {
+        row.error = Error{attempt.error(), true};
+        return {};
       }
-      const auto attempt = attempt_on(*pair, given, context, topic);
-      if (!attempt) return void(row.error = Error{attempt.error(), true});
-      row.usage.work += attempt.value().work;
-      given.how.budget.spend(attempt.value().work);
-      lower::Demand demand{.instructions = row.extent.instructions, .needed = row.extent.needed};
-      if (!demand.widen(pair->before.deferred, attempt.value().deferred))
-        return add_case(row, make, pair, attempt.value());
-      row.extent = demand.instructions > kLargestExtent
-                       ? Extent{.instructions = std::nullopt}
-                       : Extent{demand.instructions, std::move(demand.needed)};
+      last = std::move(attempt).value();
+      row.usage.work += last->work;
+      given.how.budget.spend(last->work);
+      return {last->deferred};
+    });
+    row.extent = supply.extent();
+    if (served.is_late)
+      row.add_reason("--timeout or an interrupt came before the code that it calls was lowered");
+    else if (!served.last && served.last.error().is_usage)
+      row.error = served.last.error();
+    else if (!served.last)
+      row.add_reason(served.last.error().message);
+    else if (last)
+      add_case(row, make, pair, *last);
+  }
+
+  /// Says in the row why a pair needs no comparison, or can have none.
+  static bool is_comparable(const Pair& pair, const Subject& subject, Row& row) {
+    if (pair.java && !pair.java->reaches_change) {
+      row.is_for_callers = false;
+      return false;
     }
+    if (!pair.java || !pair.java->has_input_of_reshaped_class) return true;
+    row.needs_calls = !subject.receivers.empty();
+    row.add_reason("it uses fields that only one version has, so no input fits both");
+    return false;
   }
 
   void add_case(Row& row, const PairMaker& make, const std::shared_ptr<const Pair>& pair,

@@ -28,7 +28,7 @@ struct Row {
     std::size_t of_case = 0;
     semantics::InputHeap input{};
     std::vector<std::string> condition{};
-    Extent extent{};
+    lower::Extent extent{};
     Topic topic{};
   };
 
@@ -46,7 +46,7 @@ struct Row {
   std::set<std::string> unbuilt{};     // as in JavaPair
   bool is_for_callers = true;          // as in Attempt, and so is the next
   bool is_refuted = false;
-  Extent extent{};  // of its latest pair
+  lower::Extent extent{};  // of its latest pair
 
   void rest_on(const assumptions::Used& more);
   void add_reason(const std::string& reason,

@@ -83,21 +83,17 @@ struct Pair {
   }
 };
 
+inline const lower::Deferred& deferred_in(const Pair& pair) { return pair.before.deferred; }
+
 /// The part that the fields of JavaPair::reconstructed have in a difference, by their classes.
 struct PrivateState {
   std::string shows_in{};  // empty: it shows elsewhere
   std::set<std::string> of_input{};
 };
 
-/// The methods of the JDK that paths have needed so far, as in lower::Demand.
-struct Extent {
-  std::optional<std::size_t> instructions = lower::kFirstInstructions;
-  std::set<std::string> needed{};
-};
-
 struct PairWish {
   task::Deadline deadline{};
-  Extent extent{};
+  lower::Extent extent{};
   const Pair* smaller = nullptr;  // of the same maker; its analysis of the classes is used again
 };
 

@@ -67,8 +67,7 @@ class BriefScans final : public check::Callers {
   /// Lowering resolves the name that --entry gives.
   [[nodiscard]] programs::Entry resolved(std::size_t at) const {
     if (list_.project->wanted().entry.empty()) return list_.methods[at];
-    const auto target = list_.target(
-        at, {.budget = settings_.budget.until(end_), .instructions = lower::kFirstInstructions});
+    const auto target = list_.target(at, {.budget = settings_.budget.until(end_), .extent = {}});
     if (!target) return list_.methods[at];
     const lower::JavaNames& names = *target.value()->java;
     return {names.entry_owner, names.entry_method + names.entry_descriptor};

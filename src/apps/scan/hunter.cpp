@@ -103,10 +103,8 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
   attempt.how.budget.bookmark = &goal.bookmark;
   if (search.input == Input::symbolic) {
     const programs::Entry entry{goal.wish.owner, goal.wish.method};
-    lower::Demand demand{.instructions = goal.extent.instructions, .needed = goal.extent.needed};
     reached.attempted = check::attempt_method(
-        [&](const lower::Demand& d) { return project_.target(entry, d); }, demand, attempt);
-    goal.extent = {demand.instructions, std::move(demand.needed)};
+        [&](const lower::Demand& d) { return project_.target(entry, d); }, goal.extent, attempt);
     for (report::Defect& d : std::exchange(reached.attempted.defects, {}))
       reached.failures.push_back({std::move(d)});
     return reached;

@@ -35,7 +35,18 @@ bool takes_more(const TestAttempt& a, const TestAttempt& b) {
          std::ranges::includes(a.made.feasible, b.made.feasible);
 }
 
-using SharedTarget = std::shared_ptr<const programs::Target>;
+/// A search of more code that was stopped keeps the tests of the one before it, if they take more branches.
+TestAttempt instead_of(TestAttempt earlier, TestAttempt later) {
+  later.work += earlier.work;
+  if (later.stop == explore::Stop::finished || !takes_more(earlier, later)) return later;
+  earlier.made.reasons = std::move(later.made.reasons);
+  earlier.made.stop = later.stop;
+  later.made = std::move(earlier.made);
+  later.target = earlier.target;
+  return later;
+}
+
+using SharedTarget = programs::TargetSupply::Shared;
 
 SharedTarget as_on_jvm(SharedTarget target) {
   if (!java::has_open_order(target->program)) return target;
@@ -48,17 +59,20 @@ class TestSchedule {
  public:
   TestSchedule(const programs::TargetList& list, const programs::Targets& targets,
                const Settings& settings, const CallTests* calls)
-      : list_(list),
-        targets_(targets),
+      : targets_(targets),
         calls_(calls),
         settings_(settings),
         best_(targets.methods.size()),
         bookmarks_(best_.size()),
-        reporter_(settings.on_progress, best_.size()),
-        demands_(best_.size(), {.budget = settings.how.budget.of_run,
-                                .instructions = lower::kFirstInstructions}) {
-    for (const programs::Target& target : targets.methods)
-      widest_.push_back(as_on_jvm(SharedTarget(SharedTarget(), &target)));
+        reporter_(settings.on_progress, best_.size()) {
+    for (const programs::Target& first : targets.methods) {
+      const auto lowering = [&list, at = code_.size()](const lower::Demand& demand) {
+        const auto made = list.target(at, demand);
+        return made ? as_on_jvm(made.value()) : made;
+      };
+      code_.emplace_back(lowering, lower::Demand{settings.how.budget.of_run, {}}, lower::Growth{},
+                         as_on_jvm(SharedTarget(SharedTarget(), &first)));
+    }
   }
 
   std::vector<TestAttempt> all() && {
@@ -106,50 +120,31 @@ class TestSchedule {
     return {best_[turn.task].work};
   }
 
-  TestAttempt once(std::size_t at, const task::Rung& rung) {
-    task::Task task = rung.task_on(*widest_[at]);
+  TestAttempt once(std::size_t at, const SharedTarget& target, const task::Rung& rung) {
+    task::Task task = rung.task_on(*target);
     if (is_done(at)) task.effort = task::kBriefEffort;
     TestAttempt made = tests_of(task, is_done(at) ? Cover::defects : settings_.cover, reporter_);
-    made.target = widest_[at];
+    made.target = target;
     return made;
   }
 
-  /// Explores again as long as paths call deferred methods.
   TestAttempt attempt(std::size_t at, task::Rung rung) {
-    TestAttempt best = once(at, rung);
-    rung.how.budget.spend(best.work);
-    while (widen(at, rung, best)) {
-      TestAttempt now = once(at, rung);
+    TestAttempt best;
+    const auto served = code_[at].serve(rung.deadline, [&](const SharedTarget& target) {
+      if (best.target) bookmarks_[at] = {};
+      TestAttempt now = once(at, target, rung);
       rung.how.budget.spend(now.work);
-      now.work += best.work;
-      if (now.stop != explore::Stop::finished && takes_more(best, now)) {
-        best.made.reasons = std::move(now.made.reasons);
-        best.made.stop = now.stop;
-        now.made = std::move(best.made);
-        now.target = best.target;
-      }
-      best = std::move(now);
+      best = best.target ? instead_of(std::move(best), std::move(now)) : std::move(now);
+      const bool has_room =
+          best.stop == explore::Stop::finished || best.stop == explore::Stop::max_steps;
+      return has_room ? lower::Need{best.deferred} : lower::Need{};
+    });
+    if (served.is_late) {
+      bookmarks_[at] = {};
+      best.stop = best.made.stop = explore::Stop::timeout;
+      best.made.reasons = {"--timeout left no time to lower the code that it calls"};
     }
     return best;
-  }
-
-  /// Lowers the deferred methods that the attempt has called. If the time runs out, the attempt counts as stopped.
-  bool widen(std::size_t at, const task::Rung& rung, TestAttempt& last) {
-    lower::Demand demand = demands_[at];
-    demand.budget.deadline = rung.deadline;
-    const bool has_room =
-        last.stop == explore::Stop::finished || last.stop == explore::Stop::max_steps;
-    if (!has_room || !demand.widen(widest_[at]->deferred, last.deferred)) return false;
-    const auto wider = list_.target(at, demand);
-    if (demand.budget.is_late()) {
-      last.stop = last.made.stop = explore::Stop::timeout;
-      last.made.reasons = {"--timeout left no time to lower the code that it calls"};
-    }
-    bookmarks_[at] = {};
-    if (!wider || last.stop == explore::Stop::timeout) return false;
-    demands_[at] = std::move(demand);
-    widest_[at] = as_on_jvm(wider.value());
-    return true;
   }
 
   task::Usage within_given(const task::Turn& turn) {
@@ -190,15 +185,13 @@ class TestSchedule {
     return {ladder.spent()};
   }
 
-  const programs::TargetList& list_;
   const programs::Targets& targets_;
   const CallTests* calls_;
   const Settings& settings_;
   std::vector<TestAttempt> best_;
   std::vector<task::Bookmark> bookmarks_;
   task::Reporter reporter_;
-  std::vector<lower::Demand> demands_;
-  std::vector<SharedTarget> widest_{};
+  std::vector<programs::TargetSupply> code_{};
   std::mutex passing_on_{};  // for the next two
   std::map<std::size_t, TestsSoFar> so_far_{};
   std::size_t passed_on_ = 0;

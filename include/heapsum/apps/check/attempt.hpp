@@ -38,8 +38,8 @@ struct Attempted {
 
 using Lowering = std::function<Result<programs::Target, std::string>(const lower::Demand&)>;
 
-/// Explores a method on symbolic inputs. `demand` grows, and can serve the next attempt on the same method.
-Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const Attempt& attempt);
+/// Explores a method on symbolic inputs. `extent` grows, and can serve the next attempt on the same method.
+Attempted attempt_method(const Lowering& lowering, lower::Extent& extent, const Attempt& attempt);
 
 /// Explores a driver. The defects come with their statements in `java` and their calls in `made_by`.
 Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,

@@ -98,7 +98,7 @@ bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
       rung.deadline ? *rung.deadline - task::Clock::now() : task::Clock::duration::max();
   if (left / 2 < slot.given) return true;
   // Contracts and concrete runs are left to the search and to src/induction.
-  const auto searched = targets_.target(at, rung.deadline);
+  const auto searched = targets_.of(at).code(rung.deadline);
   if (!searched || !searched.value()->clauses.empty() ||
       rung.how.mode.policy == semantics::PolicyName::concrete)
     return true;

@@ -65,21 +65,19 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
       found.unsupported};
 }
 
-Attempted explored_on_demand(const Lowering& lowering, lower::Demand& demand,
-                             const Attempt& attempt) {
-  demand.budget = attempt.how.budget.until(attempt.deadline);
-  Work work = 0;
-  std::uint64_t complete = 0;
-  for (int n = 1;; ++n) {
-    const auto target = lowering(demand);
-    if (!target) return {.obstacle = target.error().substr(0, target.error().find('\n'))};
-    const bool may_widen = n < kMostLowerings;
-    Hunted found = hunt_in(target.value(), attempt, {.may_widen = may_widen});
-    found.result.work = work += found.result.work;
-    found.result.complete = complete = std::max(complete, found.result.complete);
-    if (!may_widen || !demand.widen(target.value().deferred, found.unsupported))
-      return std::move(found.result);
-  }
+Attempted explored(programs::TargetSupply& supply, const Attempt& attempt) {
+  Attempted all;
+  const auto served = supply.serve(attempt.deadline, [&](const auto& target) {
+    Hunted found = hunt_in(*target, attempt, {.may_widen = supply.may_grow()});
+    found.result.work += all.work;
+    found.result.complete = std::max(all.complete, found.result.complete);
+    all = std::move(found.result);
+    return lower::Need{std::move(found.unsupported)};
+  });
+  if (!served.last)
+    return {.obstacle = served.last.error().substr(0, served.last.error().find('\n'))};
+  all.is_stopped |= served.is_late;
+  return all;
 }
 
 Attempted within_memory(const std::function<Attempted()>& attempt) {
@@ -92,8 +90,17 @@ Attempted within_memory(const std::function<Attempted()>& attempt) {
 
 }  // namespace
 
-Attempted attempt_method(const Lowering& lowering, lower::Demand& demand, const Attempt& attempt) {
-  return within_memory([&] { return explored_on_demand(lowering, demand, attempt); });
+Attempted attempt_method(const Lowering& lowering, lower::Extent& extent, const Attempt& attempt) {
+  const auto shared = [&](const lower::Demand& demand) -> programs::TargetSupply::Made {
+    auto made = lowering(demand);
+    if (!made) return Failure{made.error()};
+    return std::make_shared<const programs::Target>(std::move(made).value());
+  };
+  programs::TargetSupply supply(shared, {attempt.how.budget.of_run, extent},
+                                {.most_programs = kMostLowerings});
+  Attempted all = within_memory([&] { return explored(supply, attempt); });
+  extent = supply.extent();
+  return all;
 }
 
 Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,

@@ -78,30 +78,31 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
       settings_.failing && !(settings_.failing->contains(report::Label::rejected_argument) &&
                              settings_.failing->contains(report::Label::null_argument));
   CheckedMethod best;
-  for (Work spent = 0;;) {
-    if (list.project) reporter_.doing("lowering " + list.methods[at].shown());
-    const auto made = targets_.target(at, deadline);
-    if (!made)
-      return open_obligation(list.methods[at].shown(),
-                             made.error().substr(0, made.error().find('\n')));
-    const programs::Target& target = *made.value();
-    if (list.project && is_over(deadline)) {
-      // Lowering has given up, and the program before this one says more.
-      if (best.method.entry.empty()) best = not_begun(at);
-      best.is_stopped = best.is_cut_short = best.is_late = true;
-      return best;
-    }
-    CheckedMethod now = once(at, target, how, deadline, beyond);
-    announce(at, target, now.defects);
+  Work spent = 0;
+  bool is_late = false;
+  if (list.project) reporter_.doing("lowering " + list.methods[at].shown());
+  const auto served = targets_.of(at).serve(deadline, [&](const auto& target) -> lower::Need {
+    is_late = list.project && is_over(deadline);
+    if (is_late) return {};
+    CheckedMethod now = once(at, *target, how, deadline, beyond);
+    beyond.shown.reset();  // it names expressions of this program
+    announce(at, *target, now.defects);
     how.budget.spend(now.work);
     spent += now.work;
     if (how.budget.work()) now.work = spent;
     best = instead_of(std::move(best), std::move(now));
     // The next program must not depend on the clock.
-    if (best.is_late || best.is_out_of_work || !targets_.widen(at, target, best.unsupported))
-      return best;
-    beyond.shown.reset();  // it names expressions of the last program
+    if (best.is_late || best.is_out_of_work) return {};
+    return {best.unsupported};
+  });
+  if (!served.last)
+    return open_obligation(list.methods[at].shown(),
+                           served.last.error().substr(0, served.last.error().find('\n')));
+  if (is_late || served.is_late) {
+    if (best.method.entry.empty()) best = not_begun(at);
+    best.is_stopped = best.is_cut_short = best.is_late = true;
   }
+  return best;
 }
 
 CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, task::Settings how,

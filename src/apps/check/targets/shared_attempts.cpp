@@ -23,7 +23,7 @@ SharedAttempts::Reply SharedAttempts::answer(const Request& request, task::Deadl
   how.budget.max_paths = request.max_paths;
   Reply reply{.bookmark = request.bookmark};
   if (reply.bookmark) how.budget.bookmark = &*reply.bookmark;
-  targets_.set_extent(request.at, request.extent);
+  targets_.of(request.at).set_extent(request.extent);
   reply.checked = here_.attempt(request.at, how, deadline, request.beyond);
   if (job_ == nullptr) return reply;
   const CheckedMethod& m = reply.checked;
@@ -39,7 +39,7 @@ CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
                                       task::Deadline deadline, const Beyond& beyond) {
   task::Bookmark* bookmark = how.budget.bookmark;
   Reply reply =
-      calls_({at, how.limits, how.budget.work_share, beyond, targets_.extent(at), how.merge,
+      calls_({at, how.limits, how.budget.work_share, beyond, targets_.of(at).extent(), how.merge,
               how.budget.max_paths, bookmark != nullptr ? std::optional(*bookmark) : std::nullopt},
              deadline);
   // A checkpoint finds a reply by its request, so that must not depend on the clock.

@@ -27,7 +27,7 @@ class SharedAttempts {
     task::Limits limits{};
     std::optional<Work> work_share{};
     Beyond beyond{};
-    Supply::Extent extent{};
+    lower::Extent extent{};
     explore::Merge merge{};
     std::optional<std::uint64_t> max_paths{};
     std::optional<task::Bookmark> bookmark{};

@@ -28,39 +28,25 @@ programs::Target outline_of(const programs::Target& target) {
 }  // namespace
 
 Supply::Supply(const programs::TargetList& list, const Budget& budget)
-    : list_(list),
-      slots_(list.methods.size(),
-             Slot{lower::Demand{.budget = budget, .instructions = lower::kFirstInstructions}}),
-      outlines_{.file = list.file, .java = list.java} {
+    : list_(list), budget_(budget), outlines_{.file = list.file, .java = list.java} {
+  slots_.reserve(list.methods.size());
+  for (std::size_t at = 0; at < list.methods.size(); ++at)
+    slots_.push_back(
+        {{[this, at](const lower::Demand& demand) { return lowered(at, demand); }, {budget, {}}}});
   if (list.project) outlines_.methods.resize(list.methods.size());
 }
 
-programs::TargetList::Made Supply::target(std::size_t at, task::Deadline deadline) {
-  Slot& slot = slots_[at];
-  if (slot.kept) return slot.kept;
-  slot.demand.budget.deadline = deadline;
-  auto made = list_.target(at, slot.demand);
+programs::TargetList::Made Supply::lowered(std::size_t at, const lower::Demand& demand) {
+  auto made = list_.target(at, demand);
   if (!made && !list_.is_project()) {
-    slot.error = made.error();
+    slots_[at].error = made.error();
     has_failed_ = true;
   }
-  if (!made || !list_.project) return made;
-  const bool is_whole = !slot.demand.budget.is_expired();
-  if (is_whole || !outlines_.methods[at].java) {
+  if (made && list_.project && (!demand.budget.is_expired() || !outlines_.methods[at].java)) {
     outlines_.methods[at] = outline_of(*made.value());
     add_grounds(at, {});
   }
-  if (!is_whole) return made;
-  slot.kept = made.value();
-  kept_exprs_ += slot.kept->program.exprs.size();
   return made;
-}
-
-bool Supply::widen(std::size_t at, const programs::Target& target,
-                   const std::set<syntax::ExprId>& ends) {
-  if (!slots_[at].demand.widen(target.deferred, ends)) return false;
-  drop(at);
-  return true;
 }
 
 void Supply::add_grounds(std::size_t at, const lower::JavaNames& other) {
@@ -74,12 +60,20 @@ void Supply::add_grounds(std::size_t at, const lower::JavaNames& other) {
   if (auto& java = outlines_.methods[at].java) add(*java, slots_[at].more_grounds);
 }
 
+void Supply::count(std::size_t at) {
+  const auto& kept = of(at).kept();
+  const std::size_t now = kept ? kept->program.exprs.size() : 0;
+  kept_exprs_ += now;
+  kept_exprs_ -= std::exchange(slots_[at].counted, now);
+}
+
 void Supply::drop(std::size_t at) {
-  if (const auto dropped = std::exchange(slots_[at].kept, nullptr))
-    kept_exprs_ -= dropped->program.exprs.size();
+  of(at).drop();
+  count(at);
 }
 
 void Supply::make_room(std::size_t at) {
+  count(at);
   if (kept_exprs_ > kMostKeptExprs) drop(at);
 }
 
@@ -87,9 +81,8 @@ programs::Targets Supply::targets(const std::vector<std::size_t>& methods,
                                   task::Deadline deadline) {
   programs::Targets all{.file = list_.file, .java = list_.java};
   for (const std::size_t at : methods) {
-    slots_[at].demand.budget.deadline = deadline;
-    if (!slots_[at].kept && slots_[at].demand.budget.is_expired()) continue;
-    if (const auto one = target(at, deadline)) all.methods.push_back(*one.value());
+    if (!of(at).kept() && budget_.until(deadline).is_expired()) continue;
+    if (const auto one = of(at).code(deadline)) all.methods.push_back(*one.value());
     drop(at);
   }
   return all;
@@ -101,20 +94,8 @@ std::string Supply::error() const {
   return {};
 }
 
-Supply::Extent Supply::extent(std::size_t at) const {
-  return {slots_[at].demand.instructions, slots_[at].demand.needed};
-}
-
-void Supply::set_extent(std::size_t at, const Extent& extent) {
-  lower::Demand& demand = slots_[at].demand;
-  if (demand.instructions == extent.instructions && demand.needed == extent.needed) return;
-  demand.instructions = extent.instructions;
-  demand.needed = extent.needed;
-  drop(at);
-}
-
 Supply::Note Supply::note(std::size_t at) const {
-  Note note{extent(at), {}, slots_[at].error};
+  Note note{slots_[at].code.extent(), {}, slots_[at].error};
   if (!list_.project || !outlines_.methods[at].java) return note;
   const lower::JavaNames& java = *outlines_.methods[at].java;
   note.outline = {java.entry_owner,
@@ -138,7 +119,7 @@ Supply::Note Supply::note(std::size_t at) const {
 }
 
 void Supply::adopt(std::size_t at, Note note) {
-  set_extent(at, note.extent);
+  of(at).set_extent(note.extent);
   if (!note.error.empty()) has_failed_ = true;
   slots_[at].error = std::move(note.error);
   if (!note.outline) return;

@@ -29,14 +29,14 @@ struct TargetOutline {
 class Supply {
  public:
   Supply(const programs::TargetList& list, const Budget& budget);
+  Supply(const Supply&) = delete;
+  Supply& operator=(const Supply&) = delete;
 
   [[nodiscard]] const programs::TargetList& list() const { return list_; }
   [[nodiscard]] std::size_t size() const { return slots_.size(); }
 
-  /// Makes the target unless it is kept. One that the deadline cut short is not kept.
-  programs::TargetList::Made target(std::size_t at, task::Deadline deadline);
-  /// Paths of `target` ended at these expressions. Returns true if the next target of the method has more code.
-  bool widen(std::size_t at, const programs::Target& target, const std::set<syntax::ExprId>& ends);
+  /// Returns the supply of one method's code.
+  programs::TargetSupply& of(std::size_t at) { return slots_[at].code; }
   /// The method's verdict also rests on the facts of this other program of it.
   void add_grounds(std::size_t at, const lower::JavaNames& other);
   void drop(std::size_t at);
@@ -52,32 +52,29 @@ class Supply {
   /// Returns the first such error, or an empty string.
   [[nodiscard]] std::string error() const;
 
-  /// How much of a method's code is lowered, as in lower::Demand.
-  struct Extent {
-    std::optional<std::size_t> instructions{};
-    std::set<std::string> needed{};
-  };
   /// All that attempts at a method leave in a supply, in a form that the supply of another rank can adopt.
   struct Note {
-    Extent extent{};
+    lower::Extent extent{};
     std::optional<TargetOutline> outline{};
     std::string error{};
   };
 
-  [[nodiscard]] Extent extent(std::size_t at) const;
-  void set_extent(std::size_t at, const Extent& extent);
   [[nodiscard]] Note note(std::size_t at) const;
   void adopt(std::size_t at, Note note);
 
  private:
   struct Slot {
-    lower::Demand demand;
-    std::shared_ptr<const programs::Target> kept{};
+    programs::TargetSupply code;
+    std::size_t counted = 0;  // its part of kept_exprs_
     std::string error{};
     lower::JavaNames more_grounds{};
   };
 
+  programs::TargetList::Made lowered(std::size_t at, const lower::Demand& demand);
+  void count(std::size_t at);
+
   const programs::TargetList& list_;
+  Budget budget_;
   std::vector<Slot> slots_;
   programs::Targets outlines_;
   std::atomic<std::size_t> kept_exprs_ = 0;

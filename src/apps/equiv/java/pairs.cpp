@@ -61,8 +61,7 @@ class PairBuilder {
   PairBuilder(const MergedClasses& merged, const JavaEntry& entry, const PairWish& wish)
       : merged_(merged),
         entry_(entry),
-        demand_{merged.wanted.budget.until(wish.deadline), wish.extent.instructions,
-                wish.extent.needed},
+        demand_{merged.wanted.budget.until(wish.deadline), wish.extent},
         now_(wish.smaller == nullptr ? nullptr : wish.smaller->java->owner),
         folder_(now_ ? now_->folder
                      : fmt::format("{}/pairs/{}", merged.scratch, merged.folders++)) {}
@@ -75,7 +74,7 @@ class PairBuilder {
     }
     if (auto wrong = lower_with({})) return Failure{*std::move(wrong)};
     if (!now_->deferred.empty() && !reads_switch()) {
-      demand_.instructions.reset();  // only all code shows that the entry reaches no edit
+      demand_.extent.instructions.reset();  // only all code shows that the entry reaches no edit
       if (auto wrong = lower_with({})) return Failure{*std::move(wrong)};
     }
     if (const auto reading = unread_state()) {
