@@ -53,6 +53,15 @@ TEST_F(JavaSets, ManyCheapPathsLoseNoWorkToMerging) {
       0, "1248 complete paths");
 }
 
+TEST_F(JavaSets, TheIndicesOfARingBufferTakeLittleWork) {
+  write("Ring.java", R"(class Ring {
+  static void undo(String[] lines, int end, int steps) {
+    for (int i = 0; i < steps; i++) lines[--end % lines.length] = null;
+  } })");
+  expect("heapsum run Ring.java --entry undo -q -j 1 --max-work 1000000", 0,
+         "5 returned, 1 division by zero, 5 indices out of bounds, 1 null dereference");
+}
+
 TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
   const ScratchFolder folder;
   const std::string file = folder.write("Tag.java", R"(class Tag {

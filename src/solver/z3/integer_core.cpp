@@ -5,6 +5,7 @@
 #include <iterator>
 #include <map>
 #include <unordered_set>
+#include <utility>
 
 #include <heapsum/base/address_space.hpp>
 #include <heapsum/base/check.hpp>
@@ -22,8 +23,8 @@ class IntegerCore::Session {
       : terms_(terms),
         owned_(context_of(shared)),
         translator_(terms, *context_),
-        solver_(*context_, z3::solver::simple()) {
-    constexpr unsigned kCountOfEffort = 2'000;
+        solver_(*context_, z3::solver::simple()),
+        effort_(effort) {
     constexpr unsigned kPlainSimplex = 2;  // faster than the default on queries this small
     z3::params params(*context_);
     params.set("rlimit", effort * kCountOfEffort);
@@ -35,8 +36,10 @@ class IntegerCore::Session {
   }
 
   Found solve(const Question& q, std::span<const Bound> bounds, std::vector<guard::Formula>* core) {
+    const std::vector<guard::NumberTerm> integers = translator_.add(q.sent);
+    allow_for(integers);
     solver_.push();
-    const Symbols symbols = define(q.sent);
+    const Symbols symbols = define(integers);
     for (const Bound& b : bounds)
       if (const auto symbol = symbols.find(b.unknown); symbol != symbols.end())
         solver_.add((*context_).int_val(b.lo) <= symbol->second &&
@@ -56,10 +59,23 @@ class IntegerCore::Session {
 
  private:
   using Symbols = std::map<Unknown, z3::expr>;
+  static constexpr unsigned kCountOfEffort = 2'000;
 
-  Symbols define(std::span<const guard::Formula> formulas) {
+  /// A division by an unknown is the costliest circuit, so a try that may spare Z3 one is worth more effort.
+  void allow_for(std::span<const guard::NumberTerm> integers) {
+    constexpr unsigned kTimesForDivider = 8;
+    const bool has_divider = std::ranges::any_of(integers, [&](guard::NumberTerm t) {
+      using enum guard::NumberKind;
+      const guard::NumberNode& n = terms_.node(t);
+      return (n.kind == divide || n.kind == remainder) && !n.right.is_literal();
+    });
+    if (effort_ == kEffortOfTry && std::exchange(had_divider_, has_divider) != has_divider)
+      solver_.set("rlimit", effort_ * kCountOfEffort * (has_divider ? kTimesForDivider : 1));
+  }
+
+  Symbols define(std::span<const guard::NumberTerm> integers) {
     Symbols symbols;
-    for (const guard::NumberTerm t : translator_.add(formulas)) {
+    for (const guard::NumberTerm t : integers) {
       solver_.add(translator_.definition(t));
       if (const auto unknown = unknown_at(terms_, {true, t.node()}))
         symbols.emplace(*unknown, translator_.number(t));
@@ -94,6 +110,8 @@ class IntegerCore::Session {
   Context& context_ = *owned_;
   IntegerTranslator translator_;
   z3::solver solver_;
+  unsigned effort_;
+  bool had_divider_ = false;  // the last query
 };
 
 IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedContext* shared)

@@ -137,19 +137,32 @@ z3::expr IntegerTranslator::product(Term t) {
   return z3::mk_and(cases);
 }
 
+z3::expr IntegerTranslator::division_by(Term t, const z3::expr& literal) {
+  const guard::NumberNode& node = terms_.node(t);
+  const z3::expr a = number(node.left);
+  const z3::expr r = number(t);
+  if (node.kind == guard::NumberKind::divide)
+    return z3::ite(a >= 0, is_quotient(t, a, literal), r * literal >= a && a > (r - 1) * literal);
+  return z3::ite(a >= 0, 0 <= r && r < literal, -literal < r && r <= 0) &&
+         a == literal * constant(Role::quotient, t.node()) + r;
+}
+
+/// A division by an unknown is exact where that is small, as the length of a ring buffer within the usual bounds is.
 z3::expr IntegerTranslator::division(Term t) {
+  constexpr int kSmallDivisors = 4;
   const guard::NumberNode& node = terms_.node(t);
   const z3::expr a = number(node.left);
   const z3::expr b = number(node.right);
   const z3::expr r = number(t);
-  const bool is_linear = node.right.is_literal() && node.right.value() > 0;
-  if (node.kind == guard::NumberKind::divide && is_linear)
-    return z3::ite(a >= 0, is_quotient(t, a, b), r * b >= a && a > (r - 1) * b);
-  if (node.kind == guard::NumberKind::divide)
-    return z3::implies(b > 0, z3::ite(a >= 0, 0 <= r && r <= a, a <= r && r <= 0));
-  const z3::expr is_rest = z3::ite(a >= 0, 0 <= r && r < b, -b < r && r <= 0);
-  if (is_linear) return is_rest && a == b * constant(Role::quotient, t.node()) + r;
-  return z3::implies(b > 0, is_rest && z3::ite(a < 0, a <= r, z3::ite(a < b, r == a, r <= a - b)));
+  if (node.right.is_literal() && node.right.value() > 0) return division_by(t, b);
+  z3::expr_vector cases(context_);
+  for (int i = 1; i <= kSmallDivisors; ++i)
+    cases.push_back(z3::implies(b == i, division_by(t, context_.int_val(i))));
+  const z3::expr bounds = node.kind == guard::NumberKind::divide
+                              ? z3::ite(a >= 0, 0 <= r && r <= a, a <= r && r <= 0)
+                              : z3::ite(a < 0, -b < r && a <= r && r <= 0,
+                                        0 <= r && r < b && z3::ite(a < b, r == a, r <= a - b));
+  return z3::mk_and(cases) && z3::implies(b > 0, bounds);
 }
 
 z3::expr IntegerTranslator::shift(Term t) {

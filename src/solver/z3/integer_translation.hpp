@@ -39,6 +39,7 @@ class IntegerTranslator {
   z3::expr facts(Term t);
   z3::expr product(Term t);
   z3::expr division(Term t);
+  z3::expr division_by(Term t, const z3::expr& literal);
   z3::expr shift(Term t);
   z3::expr conjunction_of_bits(Term t);
   z3::expr is_within(const z3::expr& value, guard::IntRange range);
