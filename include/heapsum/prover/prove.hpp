@@ -26,7 +26,7 @@ namespace heapsum::prover {
 
 /// The counted limits give the same result on every machine.
 struct Limits {
-  std::uint64_t steps = 1'000'000;        // evaluated expressions and reads of the heap
+  std::uint64_t steps = 1'000'000;        // evaluated expressions, reads of the heap and new terms
   std::uint64_t solver_work = 3'000'000;  // in Z3's resource units
   Budget budget{};
 };

@@ -25,7 +25,7 @@ std::size_t Terms::Hash::operator()(const Shape& shape) const {
   return hash;
 }
 
-Terms::Terms() : nodes_(1) {
+Terms::Terms(Meter& meter) : meter_(meter), nodes_(1) {
   make({Op::truth, 0}, kBool);
   make({Op::truth, 1}, kBool);
   number(0);
@@ -47,6 +47,7 @@ Term Terms::make(const Shape& shape, Sort sort, Time time) {
   sort.is_nonzero |= sort.range.low > 0 || sort.range.high < 0;
   for (const Term t : shape.operands) time = std::max(time, nodes_[t.index()].time);
   nodes_.push_back({shape, sort, time});
+  meter_.step();
   return at->second;
 }
 

@@ -69,9 +69,12 @@ struct Fact {
   Term guess = kTrue;  // it holds only if this activation literal does
 };
 
+class Meter;
+
 class Terms {
  public:
-  Terms();
+  /// Each new term is a step of the meter.
+  explicit Terms(Meter& meter);
 
   /// Gives up on kNoTerm.
   [[nodiscard]] Node operator[](Term t) const;
@@ -129,6 +132,7 @@ class Terms {
   Term plain_sum(Term a, Term b);
   [[nodiscard]] Offset offset_of(Term a) const;
 
+  Meter& meter_;
   std::vector<Node> nodes_;
   std::vector<std::pair<Sort, Time>> symbols_;
   std::unordered_map<Shape, Term, Hash> index_;

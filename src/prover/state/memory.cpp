@@ -17,7 +17,7 @@ void Effects::undo(const Mark& m) {
 }
 
 Memory::Memory(const syntax::Program& of, Meter& meter, const std::set<ClassId>& initialised)
-    : program(of), objects(of, t, initialised), heap(t, objects, meter), meter_(meter) {}
+    : program(of), t(meter), objects(of, t, initialised), heap(t, objects, meter), meter_(meter) {}
 
 Column Memory::column_of(Type type) {
   if (type.kind == Type::Kind::boolean) return {kBool};
