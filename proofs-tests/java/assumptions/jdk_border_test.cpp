@@ -17,16 +17,23 @@ ToolRun checked(const std::string& members, const std::string& opinion = "off") 
                   "--second-opinion", opinion});
 }
 
-bool is_not_safe(const std::string& members) {
-  const int code = checked(members).exit_code;
-  return code == 5 || code == 10;
+::testing::AssertionResult is_violation(const std::string& members, const std::string& failure) {
+  return ends(checked(members), 10, "error: " + failure);
 }
+
+::testing::AssertionResult is_open(const std::string& members, const std::string& reason) {
+  return ends(checked(members), 5, reason);
+}
+
+const std::string kAssertion = "assertion failure";
+const std::string kUnconfirmed = "warning: unconfirmed";
+const std::string kSharedFunction = "an input that is a function which a JVM creates only once";
 
 TEST(JdkBorder, TheThreadMayHaveBeenInterrupted) {
   HS_NEEDS_JDK();
-  EXPECT_PRED1(
-      is_not_safe,
-      "void m() { try { Thread.sleep(1); } catch (InterruptedException e) { assert false; } }");
+  EXPECT_TRUE(is_open(
+      "void m() { try { Thread.sleep(1); } catch (InterruptedException e) { assert false; } }",
+      kUnconfirmed + ": " + kAssertion));
   EXPECT_EQ(checked("void m() { try { Thread.sleep(1); } catch (InterruptedException e) { "
                     "Thread.currentThread().interrupt(); } }")
                 .exit_code,
@@ -49,13 +56,18 @@ TEST(JdkBorder, AVerdictThatUsesTheDefaultCharacterSetSaysSo) {
 
 TEST(JdkBorder, NoAcceptedBoundFixesThePlaceOfANewKey) {
   HS_NEEDS_JDK();
-  for (const std::string of : {"HashMap", "Hashtable", "java.util.concurrent.ConcurrentHashMap"})
-    for (const std::string first : {"1", "2"})
-      EXPECT_PRED1(
-          is_not_safe,
-          fmt::format("private final {0}<Integer, Integer> t = new {0}<>(); void m() {{ t.clear(); "
-                      "t.put(2, 0); t.put(1, 0); assert t.keySet().iterator().next() == {1}; }}",
-                      of, first));
+  const auto claim = [](const std::string& of, int first) {
+    return fmt::format(
+        "private final {0}<Integer, Integer> t = new {0}<>(); void m() {{ t.clear(); "
+        "t.put(2, 0); t.put(1, 0); assert t.keySet().iterator().next() == {1}; }}",
+        of, first);
+  };
+  const std::string concurrent = "java.util.concurrent.ConcurrentHashMap";
+  for (const std::string& fails :
+       {claim("HashMap", 1), claim("HashMap", 2), claim("Hashtable", 2), claim(concurrent, 1)})
+    EXPECT_TRUE(is_violation(fails, kAssertion));
+  for (const std::string& open : {claim("Hashtable", 1), claim(concurrent, 2)})
+    EXPECT_TRUE(is_open(open, "the order of a hash table of the input"));
 }
 
 TEST(JdkBorder, OnlyAnObjectThatEachCallAllocatesIsFresh) {
@@ -64,24 +76,27 @@ TEST(JdkBorder, OnlyAnObjectThatEachCallAllocatesIsFresh) {
     return R"(/*@ ensures \fresh(\result); @*/ Object m() { return )" + value + "; }";
   };
   for (const char* value : {"Collections.emptyList()", "\"a\"", "7", "(Runnable) () -> {}"})
-    EXPECT_PRED1(is_not_safe, returning(value));
+    EXPECT_TRUE(is_open(returning(value), kUnconfirmed));
   EXPECT_EQ(checked(returning("new ArrayList<>(List.of(1))")).exit_code, 0);
 }
 
 TEST(JdkBorder, AFrameSeesTheStateOfAModelAndNoCache) {
   HS_NEEDS_JDK();
   const std::string frame = R"(/*@ assignable \nothing; @*/ )";
-  EXPECT_PRED1(is_not_safe, frame + "void m(ThreadLocal<String> t) { t.set(null); }");
-  EXPECT_PRED1(is_not_safe, frame + "void m(java.io.StringWriter w) { w.write(65); }");
+  EXPECT_TRUE(is_open(frame + "void m(ThreadLocal<String> t) { t.set(null); }",
+                      kUnconfirmed + ": frame failure"));
+  EXPECT_TRUE(
+      is_violation(frame + "void m(java.io.StringWriter w) { w.write(65); }", "frame failure"));
   EXPECT_EQ(checked(frame + "int m(HashMap<K, K> t) { return t.keySet().size(); }", "on").exit_code,
             0);
 }
 
 TEST(JdkBorder, AViewOfTheInputRefusesWrites) {
   HS_NEEDS_JDK();
-  EXPECT_PRED1(is_not_safe,
-               "private final List<K> all = Collections.unmodifiableList(new ArrayList<>()); void "
-               "m() { all.clear(); }");
+  EXPECT_TRUE(
+      is_open("private final List<K> all = Collections.unmodifiableList(new ArrayList<>()); void "
+              "m() { all.clear(); }",
+              kUnconfirmed + ": uncaught"));
 }
 
 TEST(JdkBorder, AMapHoldsNeitherItselfNorAValueOfAnotherType) {
@@ -112,18 +127,23 @@ TEST(JdkBorder, AContainerHoldsItsOwnerOnlyIfItsTypeArgumentsAdmitThat) {
 
 TEST(JdkBorder, AnInputMayBeAConstantOfTheJdk) {
   HS_NEEDS_JDK();
-  EXPECT_PRED1(is_not_safe,
-               "void m(java.nio.ByteOrder o) { assert !java.nio.ByteOrder.BIG_ENDIAN.equals(o); }");
-  EXPECT_PRED1(is_not_safe, "void m(List<K> l) { assert l != Collections.<K>emptyList(); }");
-  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert !System.out.equals(o); }");
+  EXPECT_TRUE(is_violation(
+      "void m(java.nio.ByteOrder o) { assert !java.nio.ByteOrder.BIG_ENDIAN.equals(o); }",
+      kAssertion));
+  EXPECT_TRUE(is_open("void m(List<K> l) { assert l != Collections.<K>emptyList(); }",
+                      "compares an input with a java.util.List from the JDK"));
+  EXPECT_TRUE(is_violation("void m(Object o) { assert !System.out.equals(o); }", kAssertion));
 }
 
 TEST(JdkBorder, AnInputMayBeWhatAFactoryOfTheJdkReturns) {
   HS_NEEDS_JDK();
   const std::string lock = "private Thread owner; void lock() { owner = Thread.currentThread(); } ";
-  EXPECT_PRED1(is_not_safe, lock + "void m() { assert owner != Thread.currentThread(); }");
-  EXPECT_PRED1(is_not_safe, lock + "void m() { assert !Thread.currentThread().equals(owner); }");
-  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert o != java.math.BigInteger.valueOf(5); }");
+  EXPECT_TRUE(is_open(lock + "void m() { assert owner != Thread.currentThread(); }",
+                      "the JDK's own java.lang.Thread"));
+  EXPECT_TRUE(is_open(lock + "void m() { assert !Thread.currentThread().equals(owner); }",
+                      "the JDK's own java.lang.Thread"));
+  EXPECT_TRUE(is_open("void m(Object o) { assert o != java.math.BigInteger.valueOf(5); }",
+                      "the JDK's own java.math.BigInteger"));
   EXPECT_EQ(
       checked(lock + "void m() { lock(); assert owner == Thread.currentThread(); }").exit_code, 0);
 }
@@ -134,7 +154,7 @@ TEST(JdkBorder, AnInputMayBeAFunctionThatCapturesNothing) {
   for (const char* test :
        {"java.util.function.Function.identity().equals(o)", "Comparator.naturalOrder().equals(o)",
         "o == idle()", "Objects.equals(idle(), o)"})
-    EXPECT_PRED1(is_not_safe, idle + "void m(Object o) { assert !(" + test + "); }");
+    EXPECT_TRUE(is_open(idle + "void m(Object o) { assert !(" + test + "); }", kSharedFunction));
   EXPECT_EQ(checked(idle + "void m(Object a, Object b) { assert a != b || b == a; }").exit_code, 0);
   EXPECT_EQ(
       checked("Runnable own() { return () -> own(); } void m(Object o) { assert o != own(); }")
@@ -172,7 +192,8 @@ TEST(JdkBorder, AnInputMayBeAConstantInAnIdentityMap) {
   };
   for (const char* key : {"S", "E.A", "\"x\"", "5"})
     EXPECT_EQ(checked(with_key(key)).exit_code, 10) << key;
-  for (const char* key : {"String.class", "idle()"}) EXPECT_PRED1(is_not_safe, with_key(key));
+  EXPECT_TRUE(is_violation(with_key("String.class"), kAssertion));
+  EXPECT_TRUE(is_open(with_key("idle()"), kSharedFunction));
   EXPECT_EQ(checked(with_key("new T()")).exit_code, 0);
 }
 
@@ -188,10 +209,11 @@ TEST(JdkBorder, AClassOfTheInputIsFoundInAHashTable) {
 
 TEST(JdkBorder, AnInputMayBeAKeyThatTheJdkCreated) {
   HS_NEEDS_JDK();
-  EXPECT_PRED1(is_not_safe,
-               "static final java.util.regex.Pattern K = java.util.regex.Pattern.compile(\"a\"); "
-               "void m(java.util.regex.Pattern p) { Set<Object> s = new HashSet<>(); s.add(K); "
-               "assert !s.contains(p); }");
+  EXPECT_TRUE(
+      is_open("static final java.util.regex.Pattern K = java.util.regex.Pattern.compile(\"a\"); "
+              "void m(java.util.regex.Pattern p) { Set<Object> s = new HashSet<>(); s.add(K); "
+              "assert !s.contains(p); }",
+              "a key that the JDK may share"));
   EXPECT_TRUE(
       says(checked("static Runnable idle() { return () -> {}; } "
                    "void m(Runnable r) { assert r == null || !Set.of(idle(), 1, 2).contains(r); }"),
@@ -204,8 +226,8 @@ TEST(JdkBorder, AnImmutableCopyHasNoNullAndRefusesWrites) {
       "private final List<String> all; Use(List<String> l) { all = List.copyOf(l); } ";
   EXPECT_EQ(checked(list + "void m() { for (String s : all) s.length(); }").exit_code, 0);
   EXPECT_EQ(checked(list + "void m() { all.get(0); }").exit_code, 10);
-  EXPECT_PRED1(is_not_safe, list + "void m() { all.clear(); }");
-  EXPECT_PRED1(is_not_safe, list + "void m() { all.contains(null); }");
+  EXPECT_TRUE(is_open(list + "void m() { all.clear(); }", kUnconfirmed + ": uncaught"));
+  EXPECT_TRUE(is_open(list + "void m() { all.contains(null); }", kUnconfirmed));
   const ToolRun map = checked(
       "private Map<Integer, String> all = Map.of(1, \"a\"); void m() { for (String s : "
       "all.values()) s.length(); }");
@@ -297,9 +319,10 @@ TEST(JdkBorder, AReferenceToALookupLeavesAConstantTableUnchanged) {
     static void m() { assert test().test("a"); }
     static java.util.function.Predicate<String> test() { return S::)";
   EXPECT_EQ(checked(set + "contains; }").exit_code, 0);
-  EXPECT_PRED1(is_not_safe, set + "remove; }");
-  EXPECT_PRED1(is_not_safe, R"(private static final List<int[]> ROWS = List.of(new int[1]);
-    static void m() { java.util.function.IntFunction<int[]> row = ROWS::get; assert row.apply(0)[0]++ == 0; })");
+  EXPECT_TRUE(is_violation(set + "remove; }", kAssertion));
+  EXPECT_TRUE(is_open(R"(private static final List<int[]> ROWS = List.of(new int[1]);
+    static void m() { java.util.function.IntFunction<int[]> row = ROWS::get; assert row.apply(0)[0]++ == 0; })",
+                      "earlier calls may have changed Use.ROWS"));
 }
 
 TEST(JdkBorder, ARecordOfTheInputMayBeAConstantAndGetsCompleteComponents) {
@@ -347,10 +370,12 @@ TEST(JdkBorder, ASafeVerdictListsUnreachedLinesButNoExcludedFailure) {
 
 TEST(JdkBorder, ATestForAJdkTypeThatNoInputHasLeavesTheVerdictOpen) {
   HS_NEEDS_JDK();
-  EXPECT_PRED1(is_not_safe, "void m(Object o) { assert !(o instanceof java.time.ZoneId); }");
-  EXPECT_PRED1(is_not_safe,
-               "private final Object held = java.util.stream.IntStream.of(2); "
-               "void m() { assert !(held instanceof java.util.stream.IntStream); }");
+  EXPECT_TRUE(
+      is_violation("void m(Object o) { assert !(o instanceof java.time.ZoneId); }", kAssertion));
+  EXPECT_TRUE(
+      is_violation("private final Object held = java.util.stream.IntStream.of(2); "
+                   "void m() { assert !(held instanceof java.util.stream.IntStream); }",
+                   kAssertion));
   EXPECT_EQ(
       checked("void m(int n) { Object o = new int[0]; assert !(o instanceof java.time.ZoneId); }")
           .exit_code,
