@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds the sequences whose results show that a branch was taken: negating the branch changes one of them.
+// Finds the sequences whose results show a branch or a write: negating the branch, or dropping the write, changes one of them.
 #include <algorithm>
 
 #include <heapsum/calls/pool.hpp>

@@ -62,8 +62,8 @@ bool Pool::is_open(const Entry& entry) const {
 
 task::Work Pool::extend(const Entry& entry, const Round& round, const Sampling& sampling,
                         const cage::Patience& patience) {
-  const Method& m = methods_[entry];
-  if (m.is_given_up || !trouble_.empty()) return 0;
+  const Samples& m = methods_[entry].samples;
+  if (m.numbers == Numbers::none || !trouble_.empty()) return 0;
   switch (round.input) {
     case Input::concrete: return draw(entry, round, sampling, patience);
     case Input::built:
@@ -82,24 +82,18 @@ task::Work Pool::extend(const Entry& entry, const Round& round, const Sampling& 
 task::Work Pool::draw(const Entry& entry, const Round& round, const Sampling& sampling,
                       const cage::Patience& patience) {
   using End = jvm::Fuzzed::End;
-  constexpr std::ptrdiff_t kMostStrings = 60;
-  constexpr std::size_t kMostSamples = 1500;
-  Method& m = methods_[entry];
-  DriverWish wish{.owner = entry.owner,
-                  .method = entry.method,
-                  .calls = round.calls,
-                  .is_repeated = round.is_repeated,
-                  .seed = ++m.samples,
-                  .values = Values::drawn,
-                  .is_test = true,
-                  .has_null = round.has_null && sampling.has_null};
+  constexpr std::size_t kStringsOfSearch = 60, kMostSamples = 1500;
+  Samples& m = methods_[entry].samples;
+  DriverWish wish = m.next(entry, round);
+  wish.is_test = true;
+  wish.has_null = round.has_null && sampling.has_null;
   const auto driver = drivers_.make(wish);
   if (!driver) return 0;
   jvm::Campaign campaign{.method = goal_of(entry),
                          .seed = wish.seed,
                          .work = round.work,
-                         .is_tame = m.is_tame,
-                         .strings = strings_,
+                         .is_tame = m.numbers == Numbers::small,
+                         .strings = strings_.newest(kStringsOfSearch),
                          .spare = sampling.spare,
                          .has_alternatives = sampling.has_alternatives,
                          .samples = sampling.rival != nullptr ? kMostSamples : 0,
@@ -107,19 +101,15 @@ task::Work Pool::draw(const Entry& entry, const Round& round, const Sampling& sa
   std::ranges::copy(sampling.hints.strings, std::back_inserter(campaign.strings));
   const jvm::Fuzzed fuzzed = fuzzer_.search(driver.value().classes, campaign, patience);
   if (fuzzed.end == End::unavailable || fuzzed.end == End::no_sandbox) trouble_ = fuzzed.why;
-  m.is_given_up = fuzzed.end == End::blocked || fuzzed.end == End::exited ||
-                  (fuzzed.end == End::stuck && m.is_tame);
-  m.is_tame |= fuzzed.end == End::stuck;
-  strings_.insert(strings_.end(), fuzzed.strings.begin(), fuzzed.strings.end());
-  strings_.erase(strings_.begin(), strings_.end() - std::min(std::ssize(strings_), kMostStrings));
+  m.numbers = numbers_after(m.numbers, fuzzed.end);
+  strings_.add(fuzzed.strings);
   add(wish, fuzzed);
   if (!fuzzed.samples.empty())
     add_differing(
         wish, fuzzed.samples,
         sampling.rival->fuzzer_.resample(driver.value().classes, fuzzed.samples, patience));
-  wish.values = Values::after_prefix;
-  wish.given = fuzzed.witness;
-  if (driver.value().has_prefix(fuzzed.witness) && !round.is_repeated) m.prefix = wish;
+  if (driver.value().has_prefix(fuzzed.witness) && !round.is_repeated)
+    m.prefix = after_prefix(wish, fuzzed);
   return round.work;
 }
 
@@ -166,7 +156,7 @@ void Pool::add(DriverWish wish, const jvm::Fuzzed& fuzzed) {
   for (const jvm::TestRun& run : fuzzed.tests) {
     wish.given = run.draws;
     if (!run.goals.empty() && std::ranges::all_of(run.goals, [&](const std::string& goal) {
-          return goals_.contains(goal);
+          return goals_.contains(goal) || is_write(goal);
         })) {
       alternatives_.emplace_back(wish, run.goals);
       continue;

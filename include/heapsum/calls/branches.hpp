@@ -7,6 +7,8 @@
 //
 // The n-th handler of a method adds "#hn". It is a goal, but is not counted as a branch. Handlers of any Throwable, which javac
 // writes for `finally` and for resources, have no name.
+//
+// The n-th write to a field of the class adds "#wn". It is no goal, but a test may show it.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +23,8 @@ namespace heapsum::calls {
 
 /// As in jvm::TestRun.
 using Goals = std::set<std::string>;
+
+inline bool is_write(const std::string& name) { return name.find("#w") != std::string::npos; }
 
 struct Branch {
   std::string method{};

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <heapsum/calls/branches.hpp>
+#include <heapsum/calls/samples.hpp>
 #include <heapsum/calls/schedule.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
@@ -25,7 +26,7 @@ struct Sequence {
   programs::DriverWish wish{};  // its values are given
   programs::Driver driver{};
   std::vector<programs::JavaStatement> statements{};
-  Goals shown{};  // the branches whose negation changes a result, after Pool::find_effects
+  Goals shown{};  // the branches and writes that its results depend on, after Pool::find_effects
 };
 
 class Pool;
@@ -59,7 +60,7 @@ class Pool {
   /// Searches for sequences that end in the method. Returns the work.
   task::Work extend(const programs::Entry& entry, const Round& round, const Sampling& sampling,
                     const cage::Patience& patience);
-  /// Notes the branches that each sequence shows, and adds the alternatives that show further ones. It ends the search.
+  /// Notes the branches and writes that each sequence shows, and adds the alternatives that show further ones. It ends the search.
   void find_effects(const cage::Patience& patience);
 
   [[nodiscard]] const std::vector<Sequence>& sequences() const { return sequences_; }
@@ -81,9 +82,7 @@ class Pool {
 
  private:
   struct Method {
-    std::uint32_t samples = 0;
-    bool is_tame = false, is_given_up = false;
-    std::optional<programs::DriverWish> prefix{};
+    Samples samples{};
     Goals goals{};
   };
 
@@ -104,9 +103,10 @@ class Pool {
   std::string class_{}, trouble_{};
   Branches branches_{};
   std::map<programs::Entry, Method> methods_{};
-  jvm::Strings strings_{};
+  StringCorpus strings_{};
   std::vector<Sequence> sequences_{};
-  std::vector<std::pair<programs::DriverWish, Goals>> alternatives_{};  // with their jumps
+  std::vector<std::pair<programs::DriverWish, Goals>>
+      alternatives_{};  // with their jumps and writes
   Goals goals_{};
 };
 

@@ -50,7 +50,7 @@ struct Campaign {
   bool is_tame = false;    // no number is large
   Strings strings{};       // to start from, the most promising last
   std::size_t spare = 0;   // so many runs of a test are returned although they meet no new goal
-  /// A few further runs through each branch are returned. Their goals are only their jumps, which are not new.
+  /// A few further runs through each branch are returned. Their goals are only their writes, and their jumps, which are not new.
   bool has_alternatives = false;
   /// So many runs of a test are returned with their results, as far as the work goes.
   std::size_t samples = 0;
@@ -103,8 +103,8 @@ class Fuzzer {
   /// Runs a test whose values are given. Returns nothing unless it returns, or throws what a test can expect.
   std::optional<TestRun> repeat(const DriverClasses& driver, const std::string& method,
                                 const cage::Patience& patience);
-  /// Runs such a test once more for each jump that it takes, with that negated. Returns those for which a result changes.
-  /// This leaves the static fields in a state that the program cannot reach.
+  /// Runs such a test once more for each jump that it takes, with that negated, and without each write that changes a field.
+  /// Returns those for which a result changes. This leaves the static fields in a state that the program cannot reach.
   std::set<std::string> shown_branches(const DriverClasses& driver, const cage::Patience& patience);
   /// Runs a driver on the samples of another JVM. Returns the runs in that order, or only the first ones.
   std::vector<TestRun> resample(const DriverClasses& driver, const std::vector<TestRun>& samples,

@@ -233,6 +233,23 @@ TEST_F(Changes, ATestHasValuesOnWhichItsBranchMatters) {
   EXPECT_TRUE(ends(run("junit new STest"), 1, ") price_returns")) << tests();
 }
 
+TEST_F(Changes, ATestNoticesEachWriteThatIsDropped) {
+  // The least values leave each field as it is, and no branch tells them from others.
+  const std::string source = R"(public class S {
+      private int count; private long total; private String last;
+      public void add(int n, long amount, String name) { count += n & 6; total += amount & 12; last = name; }
+      public int count() { return count; }
+      public long total() { return total; }
+      public String last() { return last; }
+    })";
+  versions(source, "");
+  ASSERT_EQ(run("bounded testgen old/S.java").exit_code, 0);
+  for (const std::string write : {"count += n & 6;", "total += amount & 12;", "last = name;"}) {
+    versions(source, "s/" + write + "//");
+    EXPECT_TRUE(ends(run("junit new STest"), 1, "but was:")) << write << tests();
+  }
+}
+
 TEST_F(Changes, TestsHaveTypeArgumentsUnlessJavacRefusesThemAndNoNeedlessCast) {
   folder_.write("src/S.java", R"(import java.util.*;
     public class S<T> {

@@ -237,13 +237,9 @@ class ConcretePass {
 
 /// All the work is charged, since a program that reads the clock would use another amount each time.
 Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work) {
-  goal.wish.values = programs::Values::after_prefix;
-  goal.wish.given = fuzzed.witness;
+  goal.wish = calls::after_prefix(std::move(goal.wish), fuzzed);
   goal.strings = fuzzed.strings;
-  if (fuzzed.end == End::stuck && goal.numbers == Numbers::any)
-    goal.numbers = Numbers::small;
-  else if (fuzzed.end == End::stuck || fuzzed.end == End::blocked || fuzzed.end == End::exited)
-    goal.numbers = Numbers::none;
+  goal.numbers = calls::numbers_after(goal.numbers, fuzzed.end);
   return {.goal = std::move(goal),
           .attempted = {.complete = fuzzed.is_called ? 1U : 0U,
                         .is_stopped = !fuzzed.is_saturated,

@@ -19,7 +19,6 @@
 #include "hunter.hpp"
 #include "interim.hpp"
 #include "laws.hpp"
-#include "string_corpus.hpp"
 
 namespace heapsum::scan {
 
@@ -39,17 +38,16 @@ constexpr Work kConcreteShares =
     5;  // a concrete round gets at most one of so many shares of the work that is left
 // Laws must not starve the search for crashes. They get one of so many parts of the timeout, and of the work of a turn.
 constexpr int kPartForLaws = 5;
+constexpr Work kWorkOfString = 1000;  // a search starts from as many strings as it can try
 constexpr std::size_t kLawsOfSearch = 16;
 constexpr std::chrono::seconds kForReplays{3};  // the end of the timeout is kept for them
 
 struct Method {
   programs::Entry entry;
   report::ScannedMethod shown;
-  Extent extent{};
-  std::uint32_t samples = 0;  // concrete searches so far
-  Numbers numbers = Numbers::any;
-  unsigned unreached = 100;  // as in jvm::Fuzzed
-  std::optional<programs::DriverWish> prefix{};
+  lower::Extent extent{};
+  calls::Samples samples{};
+  unsigned unreached = 100;          // as in jvm::Fuzzed
   std::vector<Location> suspects{};  // of the exploration on symbolic inputs
   std::bitset<kRounds.size()> stopped{};
   std::map<const Round*, task::Bookmark> bookmarks{};
@@ -148,7 +146,8 @@ class Scan {
   [[nodiscard]] bool takes_law(const Method& m) const {
     if (m.broken.contains("") || !law_trouble_.empty() || step_.pass > 1) return false;
     // Most methods whose premise no calls have met write to no operand.
-    if (m.law->law == programs::Law::alias && !m.shown.is_called && m.samples > 2) return false;
+    if (m.law->law == programs::Law::alias && !m.shown.is_called && m.samples.count > 2)
+      return false;
     return is_concrete() ||
            (round().input == Input::built && round().takes == Takes::unsettled && step_.pass == 0);
   }
@@ -166,8 +165,8 @@ class Scan {
   [[nodiscard]] bool is_taken(const Method& m) const {
     if (m.law != nullptr && !takes_law(m)) return false;
     if ((m.unreached == 0 || step_.pass > 0) && settings_.proved.contains(m.entry)) return false;
-    if ((is_concrete() && m.numbers == Numbers::none) ||
-        (round().input == Input::prefixed && !m.prefix))
+    if ((is_concrete() && m.samples.numbers == Numbers::none) ||
+        (round().input == Input::prefixed && !m.samples.prefix))
       return false;
     const bool has_suspect = std::ranges::any_of(
         m.suspects, [&](const Location& at) { return !collection_.has_bug(at); });
@@ -254,8 +253,10 @@ class Scan {
   }
 
   [[nodiscard]] Goal goal_of(Method& m) const {
-    if (round().input == Input::prefixed) return {*m.prefix};
-    Goal goal{{m.entry.owner, m.entry.method, round().calls, round().is_repeated}, m.numbers};
+    if (round().input == Input::prefixed) return {*m.samples.prefix};
+    Goal goal{{m.entry.owner, m.entry.method, round().calls, round().is_repeated},
+              m.samples.numbers};
+    if (is_concrete()) goal.wish = m.samples.next(m.entry, round());
     if (m.law != nullptr) {
       goal.wish.method = m.law->method;
       goal.wish.law = m.law->law;
@@ -263,12 +264,10 @@ class Scan {
       for (const auto& [subject, failed] : m.broken) goal.broken.insert(subject);
     }
     if (round().input == Input::symbolic) goal.extent = m.extent;
-    if (is_concrete()) {
-      goal.wish.seed = ++m.samples;
-      goal.wish.values = programs::Values::drawn;
-      goal.strings = corpus_.newest(m.entry.owner, round().work);
-    } else {
+    if (!is_concrete()) {
       goal.bookmark = std::exchange(bookmark_of(m), {});
+    } else if (const auto at = corpora_.find(m.entry.owner); at != corpora_.end()) {
+      goal.strings = at->second.newest(round().work / kWorkOfString);
     }
     return goal;
   }
@@ -341,10 +340,10 @@ class Scan {
       case Input::concrete:
         // Another sample has other calls, which may reach the rest.
         if (step_.pass == 0 && reached.unreached > 0) m.stopped.set(step_.number);
-        corpus_.add(m.entry.owner, reached.goal.strings);
-        m.numbers = reached.goal.numbers;
+        corpora_[m.entry.owner].add(reached.goal.strings);
+        m.samples.numbers = reached.goal.numbers;
         m.unreached = std::min(m.unreached, reached.unreached);
-        if (reached.is_prefix) m.prefix = reached.goal.wish;
+        if (reached.is_prefix) m.samples.prefix = reached.goal.wish;
         break;
       case Input::prefixed: break;
       case Input::built:
@@ -409,7 +408,7 @@ class Scan {
   task::Scheduler scheduler_;
   std::deque<std::vector<Method>> methods_{};  // by group
   std::set<Location> examined_{};
-  StringCorpus corpus_{};
+  std::map<std::string, calls::StringCorpus> corpora_{};  // by class
   std::string law_trouble_{};
   Clock::time_point round_begin_{};
   Clock::duration time_of_laws_{};            // before this round

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/calls/samples.hpp>
 #include <heapsum/calls/schedule.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/task/ladder.hpp>
@@ -17,21 +18,13 @@
 namespace heapsum::scan {
 
 using calls::Input;
-
-/// How much code is lowered, as in lower::Demand.
-struct Extent {
-  std::optional<std::size_t> instructions = lower::kFirstInstructions;
-  std::set<std::string> needed{};
-};
-
-/// The numbers with which a method can be called on a JVM.
-enum class Numbers : std::uint8_t { any, small, none };
+using calls::Numbers;
 
 /// The search in one method.
 struct Goal {
   programs::DriverWish wish{};
   Numbers numbers = Numbers::any;
-  Extent extent{};
+  lower::Extent extent{};
   task::Bookmark bookmark{};
   jvm::Strings strings{};          // as in jvm::Campaign, and in a result as in jvm::Fuzzed
   std::set<std::string> broken{};  // the subjects of a law that have a counterexample

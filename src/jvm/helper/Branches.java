@@ -2,16 +2,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The methods and branches that a run takes in one class and its nested classes. calls/branches.hpp explains their names. */
 public final class Branches {
   private static final int IFEQ = 153, IF_ICMPEQ = 159, IF_ACMPEQ = 165, IFNULL = 198;
-  private static final Set<String> TAKEN = new HashSet<>();
+  private static final Set<String> TAKEN = new HashSet<>(), WRITTEN = new HashSet<>();
   private static final Map<String, Map<Integer, String>> CASES = new HashMap<>();  // by the default of their switch
   private static Thread runner;
   /** The internal name of the class, or null. */
   static String measured;
-  /** Where a run would take this branch of a jump, it takes the other. Null if there is none. */
+  /** Where a run would take this branch of a jump, it takes the other; a write of this name is dropped. Null if there is none. */
   static String negated;
 
   static boolean isMeasured(String className) {
@@ -42,6 +43,7 @@ public final class Branches {
 
   static void begin() {
     TAKEN.clear();
+    WRITTEN.clear();
     runner = Thread.currentThread();
   }
 
@@ -51,9 +53,49 @@ public final class Branches {
     return TAKEN;
   }
 
-  /** The branch belongs to a conditional jump. */
-  static boolean isOfJump(String branch) {
-    return branch.indexOf('#') > 0 && (branch.endsWith("j") || branch.endsWith("f"));
+  /** Returns the branches of conditional jumps, and the writes that changed a field, since begin(). */
+  static Set<String> jumpsAndWrites() {
+    Set<String> all = new TreeSet<>(WRITTEN);
+    for (String branch : TAKEN) if (branch.indexOf('#') > 0 && (branch.endsWith("j") || branch.endsWith("f"))) all.add(branch);
+    return all;
+  }
+
+  /** A write is watched unless it is in a constructor, where the field cannot always be read. */
+  static boolean isWatched(String owner, String method) {
+    return isMeasured(owner) && !method.contains(".<init>(");
+  }
+
+  /** Returns the descriptor of the method `written` for a field of this type. */
+  static String descriptorOfWritten(String field) {
+    String type = field.length() > 1 ? "Ljava/lang/Object;" : "JFD".contains(field) ? field : "I";
+    return "(" + type + type + "Ljava/lang/String;)" + type;
+  }
+
+  private static boolean isDropped(boolean changes, String write) {
+    if (!changes || Thread.currentThread() != runner) return false;
+    WRITTEN.add(write);
+    return write.equals(negated);
+  }
+
+  /** Returns the value that the field gets. */
+  public static int written(int value, int old, String write) {
+    return isDropped(value != old, write) ? old : value;
+  }
+
+  public static long written(long value, long old, String write) {
+    return isDropped(value != old, write) ? old : value;
+  }
+
+  public static float written(float value, float old, String write) {
+    return isDropped(Float.compare(value, old) != 0, write) ? old : value;
+  }
+
+  public static double written(double value, double old, String write) {
+    return isDropped(Double.compare(value, old) != 0, write) ? old : value;
+  }
+
+  public static Object written(Object value, Object old, String write) {
+    return isDropped(value != old, write) ? old : value;
   }
 
   public static void takes(String branch) {

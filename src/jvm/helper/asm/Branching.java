@@ -4,7 +4,7 @@ import jdk.internal.org.objectweb.asm.*;
 final class Branching extends MethodVisitor {
   private final String method;
   private final java.util.List<Label> handlers = new java.util.ArrayList<>();
-  private int sites, entered = -1;
+  private int sites, writes, entered = -1;
 
   private Branching(MethodVisitor next, String method) {
     super(Opcodes.ASM8, next);
@@ -58,6 +58,22 @@ final class Branching extends MethodVisitor {
     if (entered >= 0) call("takes", "", method + "#h" + entered);
     entered = -1;
     super.visitVarInsn(opcode, local);
+  }
+
+  @Override
+  public void visitFieldInsn(int opcode, String owner, String name, String type) {
+    if (opcode == Opcodes.PUTFIELD && Branches.isWatched(owner, method)) {
+      boolean isWide = Type.getType(type).getSize() == 2;
+      // These leave a copy of the object above the value.
+      super.visitInsn(isWide ? Opcodes.DUP2_X1 : Opcodes.DUP2);
+      super.visitInsn(isWide ? Opcodes.POP2 : Opcodes.POP);
+      if (isWide) super.visitInsn(Opcodes.DUP_X2);
+      super.visitFieldInsn(Opcodes.GETFIELD, owner, name, type);
+      super.visitLdcInsn(method + "#w" + writes++);
+      super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", "written", Branches.descriptorOfWritten(type), false);
+      if (type.length() > 1) super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(type).getInternalName());
+    }
+    super.visitFieldInsn(opcode, owner, name, type);
   }
 
   @Override

@@ -22,12 +22,14 @@ final class Branching {
     java.util.List<Label> handlers = code.exceptionHandlers().stream()
         .filter(one -> Branches.isNamedHandler(one.catchType().map(type -> type.asInternalName()).orElse(null)))
         .map(ExceptionCatch::handler).distinct().toList();
-    int sites = 0;
+    int sites = 0, writes = 0;
     for (CodeElement part : code) {
       java.util.List<SwitchCase> cases =
           part instanceof TableSwitchInstruction t ? t.cases() : part instanceof LookupSwitchInstruction l ? l.cases() : null;
       if (cases != null)
         call(to.dup(), "selects", "I", Branches.addSwitch(method + "#" + sites++, cases.stream().mapToInt(SwitchCase::caseValue).toArray()));
+      if (part instanceof FieldInstruction f && f.opcode() == Opcode.PUTFIELD && Branches.isWatched(f.owner().asInternalName(), method))
+        watch(to, f, method + "#w" + writes++);
       if (part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W) jump(to, b, method + "#" + sites++);
       else to.with(part);
       if (part instanceof LabelTarget at && handlers.contains(at.label())) call(to, "takes", "", method + "#h" + handlers.indexOf(at.label()));
@@ -41,6 +43,16 @@ final class Branching {
     else if (Branches.isUnary(opcode)) to.iconst_0();
     to.bipush(Branches.relationOf(opcode)).ldc(site + "j").ldc(site + "f")
         .invokestatic(ClassDesc.of("Branches"), "jumps", MethodTypeDesc.ofDescriptor(Branches.descriptorOfJumps(opcode))).ifne(old.target());
+  }
+
+  private static void watch(CodeBuilder to, FieldInstruction write, String name) {
+    String type = write.type().stringValue();
+    // These leave a copy of the object above the value.
+    if (type.equals("J") || type.equals("D")) to.dup2_x1().pop2().dup_x2();
+    else to.dup2().pop();
+    to.getfield(write.field()).ldc(name)
+        .invokestatic(ClassDesc.of("Branches"), "written", MethodTypeDesc.ofDescriptor(Branches.descriptorOfWritten(type)));
+    if (type.length() > 1) to.checkcast(write.typeSymbol());
   }
 
   private static void call(CodeBuilder to, String name, String key, String branch) {

@@ -147,15 +147,15 @@ final class Campaign {
     if (trial.isRepeatable()) addToPool(trial, Pool.goalsOf(trial, method));
   }
 
-  /** Runs a test again for each jump that it takes, with that negated. Its goals are those that change a result. */
+  /** Runs a test again for each of its jumps and writes, negated or dropped. Its goals are those that change a result. */
   void negate() throws IllegalAccessException {
     Trial trial = run(Map.of(), null, 10 * Trial.FUEL);
     if (!trial.isRepeatable()) return;
     long fuel = 4 * Probes.spent + Trial.FUEL / 30;
     Set<String> shown = new HashSet<>();
     int left = MOST_NEGATED;
-    for (String branch : new java.util.TreeSet<>(Branches.end())) {
-      if (!Branches.isOfJump(branch) || isStopped || left-- <= 0) continue;
+    for (String branch : Branches.jumpsAndWrites()) {
+      if (isStopped || left-- <= 0) continue;
       Branches.negated = branch;
       if (!run(Map.of(), null, fuel).hasResultsOf(trial)) shown.add(branch);
     }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 final class Pool {
   static final Set<String> MET = new HashSet<>();
   private static final Set<Long> SEEN = new HashSet<>();
-  /** By branch: the runs that took it on a known path. */
+  /** By jump and write: the runs that took it on a known path. */
   private static final Map<String, Integer> VISITS = new HashMap<>();
   private static final Set<Integer> ALTERNATIVES = Set.of(1, 6, 20);
 
@@ -27,14 +27,13 @@ final class Pool {
     return !SEEN.add(hash);
   }
 
-  /** Returns the jumps of the latest run, if it is an alternative for one of them. Successive runs are too alike to all be one. */
+  /** Returns the jumps and writes of the latest run, if it is an alternative for one of them. Successive runs are too alike to all be one. */
   static Set<String> jumpsOfAlternative(Trial trial) {
     if (trial.failure != null || trial.hasLargeValue()) return Set.of();
     boolean isWanted = false;
-    for (String branch : Branches.end()) isWanted |= ALTERNATIVES.contains(VISITS.merge(branch, 1, Integer::sum)) && Branches.isOfJump(branch);
-    Set<String> jumps = new HashSet<>(isWanted ? Branches.end() : Set.of());
-    jumps.removeIf(branch -> !Branches.isOfJump(branch));
-    return jumps;
+    Set<String> all = Branches.jumpsAndWrites();
+    for (String name : all) isWanted |= ALTERNATIVES.contains(VISITS.merge(name, 1, Integer::sum));
+    return isWanted ? all : Set.of();
   }
 
   /** Returns the goals of the latest run. One that no test should repeat has none. */
