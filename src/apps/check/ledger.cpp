@@ -99,11 +99,16 @@ bool Ledger::needs_null(const semantics::Config& failed) const {
   return places_.java() != nullptr && !null_arguments(program_, failed).empty();
 }
 
-/// Such paths must leave room for a recursion that the program causes.
-bool Ledger::seems_forged(const semantics::Config& cut) const {
-  if (places_.java() == nullptr || !cut.path.model()) return false;
-  const auto input = desk_.any_input_of(cut);
-  return input && has_forged_cycle(*places_.java(), cut, *input);
+/// Paths on which a collection contains itself must leave room for a recursion that the program causes.
+void Ledger::keep_deep(const semantics::Config& cut) {
+  std::vector<semantics::Config>& kept = deep_[cut.outcome().where];
+  if (kept.size() >= kPathsKept) return;
+  if (places_.java() == nullptr || !cut.path.model()) return kept.push_back(cut);
+  auto typed = within_type_arguments(*places_.java(), desk_.solver(), cut);
+  if (!typed) return;
+  const auto input = desk_.any_input_of(*typed);
+  if (!input || !has_forged_cycle(*places_.java(), *typed, *input))
+    kept.push_back(*std::move(typed));
 }
 
 void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
@@ -119,10 +124,8 @@ void Ledger::see(const semantics::Config& ended) {
   if (outcome.kind == OutcomeKind::excluded) ++excluded_;
   look_at(ended.history);
   if (outcome.kind == OutcomeKind::unsupported) unsupported_.insert(outcome.where);
-  if (outcome.bound == semantics::Bound::calls || outcome.bound == semantics::Bound::stack) {
-    std::vector<semantics::Config>& kept = deep_[outcome.where];
-    if (kept.size() < kPathsKept && !seems_forged(ended)) kept.push_back(ended);
-  }
+  if (outcome.bound == semantics::Bound::calls || outcome.bound == semantics::Bound::stack)
+    keep_deep(ended);
   if (outcome.bound == semantics::Bound::iterations && places_.java() != nullptr &&
       places_.java()->is_users(outcome.where)) {
     std::vector<semantics::Config>& kept = loops_[outcome.where];

@@ -82,7 +82,7 @@ class Ledger {
   bool may_throw_again(syntax::ExprId at);
 
   [[nodiscard]] bool needs_null(const semantics::Config& failed) const;
-  [[nodiscard]] bool seems_forged(const semantics::Config& cut) const;
+  void keep_deep(const semantics::Config& cut);
   void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
 
   const syntax::Program& program_;

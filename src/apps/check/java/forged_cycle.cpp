@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <heapsum/guard/trace/oracle.hpp>
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/lower/lower.hpp>
 
@@ -43,6 +44,49 @@ Values contents_of(const java::Heap& heap, const java::Object& outer) {
   return all;
 }
 
+using Classes = std::set<std::string>;
+
+bool is_excluded(const std::string& of, const Classes& admitted) {
+  return !of.empty() && !of.starts_with('[') && !classfile::is_of_the_runtime(of) &&
+         !admitted.contains(of);
+}
+
+/// Returns a class test for each term that is an element, a key or a value in a field with type arguments.
+std::vector<guard::Fact> tests_of_contents(const java::JavaView& view, guard::TraceView& trace) {
+  const auto& declared = view.names().declared_contents;
+  std::vector<guard::Fact> all;
+  std::vector<const Classes*> inside(
+      trace.term_count());  // by term: the classes that it may contain
+  for (guard::TermId t = 0; t < trace.term_count(); ++t) {
+    const guard::Term& term = trace.terms[t];
+    if (term.cases) {
+      std::set<const Classes*> of_cases;
+      for (const auto& one : *term.cases)
+        if (one.value != guard::kNullTerm) of_cases.insert(inside[one.value]);
+      if (of_cases.size() == 1) inside[t] = *of_cases.begin();
+    }
+    if (term.form != guard::Term::Form::read) continue;
+    const syntax::ClassId holder(term.place.access->owner);
+    const java::JavaField field = view.field(holder, syntax::FieldSlot(term.place.access->slot));
+    if (const auto at = declared.find({field.owner, field.name}); at != declared.end()) {
+      inside[t] = &at->second;
+      continue;
+    }
+    const bool is_content = syntax::is_array(view.program(), holder) ||
+                            (field.owner.starts_with("java/util/") && field.name != "comparator");
+    if (!is_content || inside[term.place.base] == nullptr) continue;
+    inside[t] = inside[term.place.base];
+    const guard::KindSet admitted =
+        trace.signature.kinds.where(term.kinds, [&](const guard::Kind& kind) {
+          return !kind.is_input() ||
+                 !is_excluded(std::string(view.internal_name(syntax::ClassId(kind.of))),
+                              *inside[t]);
+        });
+    if (admitted != term.kinds) all.push_back({guard::Fact::Form::among, t, admitted});
+  }
+  return all;
+}
+
 /// A container holds an object of the program that the type arguments of its field exclude.
 bool breaks_type_arguments(const lower::JavaNames& names, const java::Heap& heap) {
   for (const java::Object& object : heap.objects)
@@ -50,10 +94,7 @@ bool breaks_type_arguments(const lower::JavaNames& names, const java::Heap& heap
       const auto admitted = names.declared_contents.find({member.owner, member.name});
       if (admitted == names.declared_contents.end() || heap.find(value) == nullptr) continue;
       for (const java::Value& part : contents_of(heap, *heap.find(value)))
-        if (const std::string& of = heap.find(part)->of; !of.starts_with('[') &&
-                                                         !classfile::is_of_the_runtime(of) &&
-                                                         !admitted->second.contains(of))
-          return true;
+        if (is_excluded(heap.find(part)->of, admitted->second)) return true;
     }
   return false;
 }
@@ -92,6 +133,21 @@ bool has_forged_nesting(const java::JavaView& view, const java::Scenario& scenar
 }
 
 }  // namespace
+
+std::optional<semantics::Config> within_type_arguments(const java::JavaView& view,
+                                                       guard::Oracle& solver,
+                                                       semantics::Config cut) {
+  if (!cut.is_deferred() || view.names().declared_contents.empty()) return cut;
+  guard::TraceOracle& oracle = *solver.traces();
+  oracle.view().follow(cut.trace);
+  const std::vector<guard::Fact> tests = tests_of_contents(view, oracle.view());
+  if (tests.empty()) return cut;
+  const guard::Answer answer = oracle.admits(cut.trace, tests);
+  if (answer == guard::Answer::unsat) return {};
+  if (answer == guard::Answer::sat)
+    for (const guard::Fact& test : tests) oracle.view().append(cut.trace, test);
+  return cut;
+}
 
 bool has_forged_cycle(const java::JavaView& view, const semantics::Config& cut,
                       const semantics::InputHeap& input) {
