@@ -9,7 +9,6 @@
 
 #include <gtest/gtest.h>
 
-#include <heapsum/explore/witness.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 #include <heapsum/semantics/input_heap.hpp>
@@ -17,6 +16,7 @@
 
 #include "exactness.hpp"
 #include "javalite_text.hpp"
+#include "shipped.hpp"
 #include "tool_run.hpp"
 
 namespace heapsum::testing::questions_test {
@@ -34,7 +34,8 @@ class Questions : public ::testing::TestWithParam<PolicyName> {
     std::ostringstream text;
     text << in.rdbuf();
     program_ = loaded(text.str());
-    found_ = explored(program_, GetParam(), {.k = 2, .unwind = 4, .scope = {}}, kSmallEffort);
+    found_ = explored(program_, as_shipped(GetParam()), {.k = 2, .unwind = 4, .scope = {}},
+                      kSmallEffort);
     EXPECT_EQ(found_.result.stop, explore::Stop::finished);
     EXPECT_EQ(found_.result.count(OutcomeKind::cut) > 0, cuts == Cuts::expected);
     for (const semantics::Config& c : found_.ended)
@@ -47,8 +48,7 @@ class Questions : public ::testing::TestWithParam<PolicyName> {
   [[nodiscard]] std::vector<InputHeap> inputs(OutcomeKind kind) const {
     std::vector<InputHeap> all;
     for (const semantics::Config& c : found_.ended)
-      if (c.outcome().kind == kind)
-        all.push_back(explore::witness(program_, *found_.terms, c, c.path.model()));
+      if (c.outcome().kind == kind) all.push_back(witness_of(program_, found_, c).value());
     return all;
   }
 

@@ -18,6 +18,7 @@
 #include <string>
 
 #include "../published.hpp"
+#include "../shipped.hpp"
 #include "judge/final_heap.hpp"
 
 namespace heapsum::testing::kiasan_swap_test {
@@ -114,7 +115,7 @@ TEST(KiasanSwap, Trace3341EndsWithTheHeapOfTheFigure) {
 
 TEST(KiasanSwap, TheContractHoldsOnEveryPath) {
   for (const PolicyName policy : {PolicyName::lazy, PolicyName::summary}) {
-    const Explored e = explored(loaded(kContract), policy, bounds());
+    const Explored e = explored(loaded(kContract), as_shipped(policy), bounds());
     EXPECT_EQ(e.result.count(OutcomeKind::assertion_failure), 0U);
     EXPECT_EQ(e.result.count(OutcomeKind::null_dereference), 0U);
   }
