@@ -48,6 +48,8 @@ struct Apart {
 };
 /// The object was allocated before the one that has the field, so such fields form no cycle.
 struct Older {};
+/// If it is a LinkedHashMap, a lookup does not reorder it.
+struct InInsertionOrder {};
 /// The lambda captures nothing, or the object itself.
 struct HoldsLambda {
   Lambda lambda;
@@ -70,8 +72,8 @@ struct WithoutNull {
 
 struct Fact {
   FieldName subject;
-  std::variant<NotNull, ClassAmong, LengthAmong, Apart, Older, HoldsLambda, Constructed, Invariant,
-               WithoutNull>
+  std::variant<NotNull, ClassAmong, LengthAmong, Apart, Older, InInsertionOrder, HoldsLambda,
+               Constructed, Invariant, WithoutNull>
       predicate;
   Ground ground;
   std::string java;  // the condition for people; may be empty

@@ -65,6 +65,28 @@ TEST(InputClasses, FinalFieldsFormNoCycleButOtherFieldsDo) {
                         3);
 }
 
+TEST(InputClasses, AnEndlessRecursionGetsElementsOfTheirDeclaredType) {
+  HS_NEEDS_JDK();
+  expect_named_verdicts(checked_within_bounds(R"(import java.util.*;
+class T {
+  ArrayList<String> tags;
+  T next;
+  int depthWrong() { return tags == null || next == null || tags.isEmpty() || tags.get(0) == null ? 0 : 1 + next.depthWrong(); }
+})"),
+                        1);
+}
+
+TEST(InputClasses, ALinkedMapHasTheOrderThatItsConstructorGaveIt) {
+  HS_NEEDS_JDK();
+  expect_named_verdicts(checked_within_bounds(R"(import java.util.*;
+class T {
+  private final Map<Integer, Integer> inserted = new LinkedHashMap<>(), used = new LinkedHashMap<>(4, 1, true);
+  void look() { for (Integer key : inserted.keySet()) inserted.get(key); }
+  void lookWrong() { for (Integer key : used.keySet()) used.get(key); }
+})"),
+                        2);
+}
+
 TEST(InputClasses, TheCaseInsensitiveOrderEquatesKeys) {
   HS_NEEDS_JDK();
   expect_named_verdicts(checked_within_bounds(R"(import java.util.*;

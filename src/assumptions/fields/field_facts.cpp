@@ -21,6 +21,7 @@ using classfile::Opcode;
 
 // In one class. Each copy that an input holds multiplies the paths by about 13.
 constexpr std::ptrdiff_t kMostCopies = 2;
+constexpr std::string_view kLinkedHashMap = "java/util/LinkedHashMap";
 
 /// Every run of the method that returns has assigned the field, and has not let `this` out before.
 bool assigns_first(OwnCode& code, const OwnMethod& m, const FieldPlace& field) {
@@ -129,6 +130,18 @@ bool is_immutable_collection(const Site& site) {
          is_in(site.type, "java/util/", "List Set Map");
 }
 
+/// Only the constructor with a boolean gives a LinkedHashMap the order of access.
+bool is_in_insertion_order(const Site& site) {
+  if (site.type != kLinkedHashMap || site.at.in == nullptr || site.at.op() != Opcode::new_ ||
+      !site.at.in->flow.is_understood())
+    return false;
+  for (At at{site.at.in, 0}; at.index < at.in->code().size(); ++at.index)
+    if (at.op() == Opcode::invokespecial && at.called().descriptor == "(IFZ)V" &&
+        (at.operands().empty() || at.operands()[0].defs.contains(static_cast<Def>(site.at.index))))
+      return false;
+  return true;
+}
+
 class Finder {
  public:
   Finder(OwnCode& code, Escape& escape, const FieldPlace& field)
@@ -153,6 +166,9 @@ class Finder {
       add_classes(classes);
       add_lengths();
       add_apart(classes);
+      if (std::ranges::all_of(escape_.held_by(&f),
+                              [&](SiteId id) { return is_in_insertion_order(escape_.site(id)); }))
+        add(InInsertionOrder{}, {});
     }
     if (std::string checked = constructed(code_, escape_, field_); !checked.empty())
       add(Constructed{std::move(checked)}, {});

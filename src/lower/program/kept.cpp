@@ -21,6 +21,9 @@ namespace {
 constexpr std::string_view kMade = "made-here!";
 
 constexpr std::string_view kIsNull = "(p0 = null)";
+constexpr std::string_view kIsInInsertionOrder =
+    "((p0 = null) or (not ((cast {java/util/LinkedHashMap} p0) $ "
+    "{field java/util/LinkedHashMap accessOrder Z})))";
 
 /// What models/texts/kept.txt says of the field, p0, of the object p1.
 std::optional<std::string_view> kept_model(const FieldPlace& field) {
@@ -103,7 +106,9 @@ std::string Kept::own_condition(const FieldPlace& field) {
                                    seen({field.owner, apart.other}));
               },
               [&](const Constructed& checked) { return accepted(*field.owner, checked.condition); },
-              [&](Older) { return older(); }, [](const HoldsLambda&) { return std::string(); },
+              [&](Older) { return older(); },
+              [&](InInsertionOrder) { return resolved(kIsInInsertionOrder); },
+              [](const HoldsLambda&) { return std::string(); },
               [](const Invariant&) { return std::string(); },
               [](WithoutNull) { return std::string(); }},
         fact.predicate);

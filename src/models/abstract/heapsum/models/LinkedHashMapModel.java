@@ -9,7 +9,8 @@ import java.util.Map;
 @Replaces("java.util.LinkedHashMap")
 @SuppressWarnings("serial")
 public final class LinkedHashMapModel<K, V> extends HashMapModel<K, V> {
-  private boolean isInAccessOrder;
+  /** It has the name of the JDK's field, so that inferred field invariants apply to it. */
+  private boolean accessOrder;
 
   public LinkedHashMapModel() {}
 
@@ -17,10 +18,10 @@ public final class LinkedHashMapModel<K, V> extends HashMapModel<K, V> {
 
   public LinkedHashMapModel(Map<? extends K, ? extends V> from) { super(from); }
 
-  public LinkedHashMapModel(int capacity, float loadFactor, boolean isInAccessOrder) {
+  public LinkedHashMapModel(int capacity, float loadFactor, boolean accessOrder) {
     super(capacity);
     if (!(loadFactor > 0)) throw new IllegalArgumentException(anyString());
-    this.isInAccessOrder = isInAccessOrder;
+    this.accessOrder = accessOrder;
   }
 
   @Override
@@ -29,6 +30,6 @@ public final class LinkedHashMapModel<K, V> extends HashMapModel<K, V> {
   /** The JDK counts the access as a modification, unless the node is the last already. */
   @Override
   void accessed() {
-    if (isInAccessOrder) table.mayMoveNodes();
+    if (accessOrder) table.mayMoveNodes();
   }
 }
