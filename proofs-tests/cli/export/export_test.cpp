@@ -97,7 +97,6 @@ TEST(JsonGraph, CompletesTheConditionOfADefect) {
 TEST(SmtExport, HasAVersionAndTheSameBytesOnTwoThreads) {
   const std::string text = heapsum({"run", kUnion, "--format", "smt2"}).out;
   EXPECT_TRUE(text.starts_with("; heapsum summary, format version 1\n"));
-  EXPECT_NE(lines_of(text).at(1).find("(reset-assertions)"), std::string::npos);
   EXPECT_EQ(text, heapsum({"run", kUnion, "--format", "smt2", "-j", "2"}).out);
 }
 
@@ -131,6 +130,26 @@ void expect_answers(const std::string& source, const std::string& question,
                   .out,
               answers)
         << solver << source;
+}
+
+TEST(SmtExport, DefinesEachNameUnlessItIsLargeAndItsFirstLinesSaySo) {
+  const std::string small = heapsum({"run", kUnion, "--format", "smt2", "--k", "1"}).out;
+  EXPECT_EQ(small.find("(declare-fun Sets.union/"), std::string::npos);
+  const std::string large = heapsum({"run", kUnion, "--format", "smt2", "--k", "4"}).out;
+  EXPECT_NE(large.find("(declare-fun Sets.union/"), std::string::npos);
+  EXPECT_EQ(lines_of(large).at(0), lines_of(small).at(0));
+  EXPECT_NE(lines_of(large).at(2).find("(reset-assertions)"), std::string::npos);
+}
+
+TEST(SmtSolver, KeepsTheMeaningOfNamesAfterResetAssertions) {
+  const ScratchFile queries(
+      "(assert Node.insert/1/condition) (check-sat) (reset-assertions) (assert (and "
+      "Node.insert/1/condition Node.insert/2/condition)) (check-sat)",
+      ".smt2");
+  EXPECT_EQ(shell("heapsum run examples/lists/splice.javalite --format smt2 | cat - " +
+                  queries.name() + " | z3 -in")
+                .out,
+            "sat\nunsat\n");
 }
 
 TEST(SmtSolver, ReadsNamesThatAreItsOwnWordsOrNotAscii) {

@@ -22,7 +22,7 @@ std::string LocalTerms::add(Binding binding, const Function& shape, const std::s
   return kLocalNumber + std::to_string(count_++);
 }
 
-void SharedTerms::define(std::istream& path, std::ostream& out) {
+void SharedTerms::define(std::istream& path, SummaryFile& out) {
   names_.clear();
   for (std::string line; std::getline(path, line) && !line.empty();) {
     const auto [known, is_new] = numbers_.try_emplace(resolved(line), numbers_.size() + 1);
@@ -31,9 +31,10 @@ void SharedTerms::define(std::istream& path, std::ostream& out) {
     const std::string_view term = std::string_view(known->first).substr(1),
                            shape = term.substr(0, term.find(kBeforeBody)),
                            body = term.substr(shape.size() + 1);
-    out << (static_cast<Binding>(line[0]) == Binding::macro
-                ? fmt::format("(define-fun {} {} {})\n", name, shape, body)
-                : fmt::format("(declare-fun {0} {1}) (assert (= {0} {2}))\n", name, shape, body));
+    if (static_cast<Binding>(line[0]) == Binding::constant)
+      out.define_constant(name, shape.substr(std::string_view("() ").size()), body);
+    else
+      out.write(fmt::format("(define-fun {} {} {})\n", name, shape, body));
   }
 }
 

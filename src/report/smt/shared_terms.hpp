@@ -3,17 +3,18 @@
 // names each distinct term once, in the order of the paths, so the bytes do not depend on the threads.
 #pragma once
 
-#include <ostream>
+#include <istream>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
 #include "signature.hpp"
+#include "summary_file.hpp"
 
 namespace heapsum::report::smt {
 
-/// Z3 4.8 walks each `define-fun` as a tree as far as it has an `ite`, which takes exponential time. Such a term therefore
-/// is a constant with an equation. Others are macros, which cost a query nothing unless it uses them.
+/// A term with an `ite` is slow to load as a macro, so it is a constant (summary_file.hpp). Others are macros, which cost a query
+/// nothing unless it uses them.
 enum class Binding : char { constant = 'c', macro = 'm' };
 
 /// The terms of one path, one on each line.
@@ -34,7 +35,7 @@ class SharedTerms {
   explicit SharedTerms(std::string prefix) : prefix_(std::move(prefix)) {}
 
   /// Reads the text of a path's LocalTerms, and defines those that no earlier path had.
-  void define(std::istream& path, std::ostream& out);
+  void define(std::istream& path, SummaryFile& out);
   /// Puts the names of that path's terms into a line.
   [[nodiscard]] std::string resolved(std::string_view line) const;
 

@@ -15,6 +15,10 @@ namespace {
 
 using syntax::ClassId;
 
+constexpr const char* kClassOf =
+    "(define-fun class-of ((r Ref)) Class (ite ((_ is input) r) (input-class r) (ite ((_ is new) "
+    "r) (new-class r) no-class)))\n";
+
 bool has_objects(const syntax::Class& c) {
   return c.kind == syntax::Class::Kind::concrete || c.kind == syntax::Class::Kind::array;
 }
@@ -33,9 +37,7 @@ std::string sorts(const syntax::Program& program) {
       "(declare-datatype Class ((no-class){}))\n"
       "(declare-datatype Outcome ((no-path){}))\n"
       "(declare-datatype Ref ((null) (statics) (input (input-class Class) (input-id Int)) (new "
-      "(new-class Class) (new-id Int))))\n"
-      "(define-fun class-of ((r Ref)) Class (ite ((_ is input) r) (input-class r) (ite ((_ is new) "
-      "r) (new-class r) no-class)))\n",
+      "(new-class Class) (new-id Int))))\n",
       classes, outcomes);
 }
 
@@ -62,8 +64,8 @@ std::string well_typed(const syntax::Program& program, syntax::Type type, const 
   return converted(any, number, number);
 }
 
-std::string declared_field(const syntax::Program& program, ClassId of, syntax::FieldSlot slot,
-                           std::vector<Function>& fields) {
+Passage declared_field(const syntax::Program& program, ClassId of, syntax::FieldSlot slot,
+                       std::vector<Function>& fields) {
   const syntax::Field& declared = syntax::field(program, of, slot);
   const bool is_element = is_array(program, of) && slot != syntax::kLength;
   const PathGraph::Node cell =
@@ -82,7 +84,7 @@ std::string declared_field(const syntax::Program& program, ClassId of, syntax::F
   const std::string body = has_length(program, of) && slot == syntax::kLength
                                ? fmt::format("(bvand {} #x7fffffff)", any)
                                : well_typed(program, declared.type.resolved, any);
-  return body == any ? declaration("") : declaration("any/") + f.definition("", body);
+  return {body == any ? declaration("") : declaration("any/") + f.definition("", body), f.sort};
 }
 
 std::string declared_inputs(const syntax::Program& program, const std::string& entry) {
@@ -112,7 +114,7 @@ std::string Function::definition(const std::string& prefix, const std::string& b
 }
 
 Signature::Signature(const syntax::Program& program)
-    : heap(sorts(program) + type_tests(program)),
+    : heap{{sorts(program)}, {kClassOf, "Class"}, {type_tests(program)}},
       entry(escaped(entry_name(program))),
       inputs(declared_inputs(program, entry)),
       result{"result", sort(typed({}, program[program.entry].result.resolved))},
@@ -123,12 +125,12 @@ Signature::Signature(const syntax::Program& program)
     for (std::size_t f = of.inherited;
          f < of.fields.size() && of.kind != syntax::Class::Kind::family; ++f)
       if (!of.fields[f].is_gap() && !of.fields[f].is_ghost)
-        heap += declared_field(program, ClassId(c), syntax::FieldSlot(f), fields);
+        heap.push_back(declared_field(program, ClassId(c), syntax::FieldSlot(f), fields));
   }
   for (std::size_t i = 0; i < program.constants.size(); ++i)
-    heap += fmt::format("(assert (= (String$length (input class/String {})) {})) ; {}\n", i,
-                        literal(guard::NumberType::int32, program.constants[i].length),
-                        escaped(program.constants[i].literal));
+    heap.push_back({fmt::format("(assert (= (String$length (input class/String {})) {})) ; {}\n", i,
+                                literal(guard::NumberType::int32, program.constants[i].length),
+                                escaped(program.constants[i].literal))});
 }
 
 }  // namespace heapsum::report::smt

@@ -6,6 +6,8 @@
 #include <heapsum/report/graph.hpp>
 #include <heapsum/syntax/ast.hpp>
 
+#include "summary_file.hpp"
+
 namespace heapsum::report::smt {
 
 /// A function of an object, of an array and an index, or of nothing.
@@ -21,9 +23,9 @@ struct Function {
 struct Signature {
   explicit Signature(const syntax::Program& program);
 
-  std::string heap;    // declarations that all entries of the program share
-  std::string entry;   // the prefix of all other names
-  std::string inputs;  // declarations of `this` and the parameters
+  std::vector<Passage> heap;  // declarations that all entries of the program share
+  std::string entry;          // the prefix of all other names
+  std::string inputs;         // declarations of `this` and the parameters
   std::vector<Function> fields;
   Function result;
   std::string no_result;

@@ -202,14 +202,11 @@ class SmtWriter final : PendingPath, public Writer {
 
  private:
   void open(const Head& head) override {
-    file_ << "; heapsum summary, format version 1\n"
-             "; Assertions define some names. Separate queries with (push) and (pop): "
-             "(reset-assertions) would make their answers wrong.\n"
-             "(set-info :smt-lib-version 2.6)\n(set-option :produce-models true)\n"
-          << signature_.heap
-          << fmt::format("\n; entry {}\n; options {}\n", signature_.entry,
-                         text_of(to_json(head.options)))
-          << signature_.inputs;
+    file_.write("(set-info :smt-lib-version 2.6)\n(set-option :produce-models true)\n");
+    for (const Passage& passage : signature_.heap) file_.write(passage);
+    file_.begin_part(signature_.entry + "/");
+    file_.write(fmt::format("\n; entry {}\n; options {}\n{}", signature_.entry,
+                            text_of(to_json(head.options)), signature_.inputs));
   }
 
   void before(const RenderedPath& path) override {
@@ -225,22 +222,22 @@ class SmtWriter final : PendingPath, public Writer {
     std::stringstream path = std::exchange(pending, {});
     std::string number;
     if (!failure_.empty() || !std::getline(path, number)) return;
-    file_ << "\n; path " << number << '\n';
+    file_.write(fmt::format("\n; path {}\n", number));
     shared_.define(path, file_);
     const std::string prefix = fmt::format("{}/{}/", signature_.entry, number);
     const auto define_next = [&](const Function& f) {
       std::string body;
       std::getline(path, body);
       body = shared_.resolved(body);
-      file_ << f.definition(prefix, body);
+      file_.write(f.definition(prefix, body));
       return body;
     };
     const Function tests{"tests", "Bool"}, bounds{"bounds", "Bool"}, condition{"condition", "Bool"};
     define_next(tests);
     define_next(bounds);
     // It is a constant, so that Z3 does not walk the tests again for each union.
-    file_ << fmt::format("(declare-fun {0} () Bool) (assert (= {0} (and {1} {2})))\n",
-                         condition.call(prefix), tests.call(prefix), bounds.call(prefix));
+    file_.define_constant(condition.call(prefix), "Bool",
+                          fmt::format("(and {} {})", tests.call(prefix), bounds.call(prefix)));
     conditions_.push_back(condition.call(prefix));
     for (Effect& effect : effects_)
       if (const std::string value = define_next(effect.function); value != effect.otherwise)
@@ -250,17 +247,19 @@ class SmtWriter final : PendingPath, public Writer {
   void close(const Head& /*head*/, const Tail& tail) override {
     write_pending();
     const std::string all = signature_.entry + "/";
-    file_ << "\n; all paths\n";
-    for (const std::string& reason : tail.reasons) file_ << "; " << text_of(reason) << '\n';
+    file_.write("\n; all paths\n");
+    for (const std::string& reason : tail.reasons) file_.write("; " + text_of(reason) + "\n");
     // A question that relies on the bounds must not get an answer from a part of the paths.
     const bool is_whole =
         tail.complete() && paths() == tail.stats.complete + tail.stats.cut + tail.stats.excluded;
-    file_ << Function{is_whole ? "within-bounds" : "explored", "Bool"}.definition(
-        all, junction("or", conditions_));
-    for (const Effect& effect : effects_) file_ << effect.function.definition(all, united(effect));
+    file_.write(Function{is_whole ? "within-bounds" : "explored", "Bool"}.definition(
+        all, junction("or", conditions_)));
+    for (const Effect& effect : effects_)
+      file_.write(effect.function.definition(all, united(effect)));
+    file_.end();
   }
 
-  std::ostream& file_;
+  SummaryFile file_;
   Signature signature_;
   SharedTerms shared_{signature_.entry + "/t"};
   std::vector<Effect> effects_ = effects_of(signature_);
