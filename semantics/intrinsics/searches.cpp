@@ -129,7 +129,10 @@ Returned same_chars(const Call& call) {
   const Sequence &known = a.length().is_literal() ? a : b, &other = a.length().is_literal() ? b : a;
   const Formula as_long = terms.equal(a.length(), b.length());
   if (as_long.is_false() || fits(terms, other, NumberTerm{}, known).is_false()) return guard::no();
-  return terms.either(identical, terms.both(as_long, agrees(call, other, 0, known)));
+  const Formula is_equal = terms.both(as_long, agrees(call, other, 0, known));
+  // Identity adds nothing here, and as a disjunct it would hide from the solver that the test fixes each character.
+  if (known.length().is_literal() && !other.is_open()) return is_equal;
+  return terms.either(identical, is_equal);
 }
 
 Returned occurs_at(const Call& call) {

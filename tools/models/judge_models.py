@@ -85,8 +85,8 @@ def disagreements(file: pathlib.Path, folder: pathlib.Path, options: argparse.Na
     lines = [line for p in probes for line in judging_method(file.stem, p, [c for c in calls if c.probe == p.name])]
     compile_class(folder, "Judged", lines, [])
     longest = max([8, *(len(re.sub(r"\\u....", "u", a)) - 2 for c in calls for a in c.arguments if a.startswith('"'))])
-    # Deferred sets have the same paths, but need more than the limit for long arithmetic on symbolic buckets or digits.
-    sets = ["--sets", "listed"] if file.stem in ("HashTables", "Numerals") else []
+    # Deferred sets have the same paths, but need more than the limit for a digest of the entries in every order.
+    sets = ["--sets", "listed"] if file.stem == "HashTables" else []
     run = subprocess.run([options.binary, "check", "Judged", "--class-path", folder, "--format", "json", "-j", "1", *sets,
                           "--replay", "off", "--induction", "off", "--bounds", "fixed", "--unwind", "80",
                           "--max-array-length", "24", "--max-string-length", str(longest),

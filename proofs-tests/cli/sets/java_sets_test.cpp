@@ -62,6 +62,34 @@ TEST_F(JavaSets, TheIndicesOfARingBufferTakeLittleWork) {
          "5 returned, 1 division by zero, 5 indices out of bounds, 1 null dereference");
 }
 
+TEST_F(JavaSets, AWriteThroughAChoiceOfAllocatedObjectsNeedsNoLog) {
+  write("Cell.java", R"(class Cell {
+  int v;
+  Cell next;
+  static void put(int i, int j) {
+    Cell[] all = {new Cell(), new Cell(), new Cell()};
+    all[i].next = all[j];
+    all[i].next.v = 7;
+    assert all[j].v == 7 && all[0].v + all[1].v + all[2].v == 7;
+  } })");
+  expect("heapsum run Cell.java --entry put -q --stats >out; cat out; ! grep deferred/publish out",
+         0, "3 complete paths (1 returned, 2 indices out of bounds)");
+}
+
+TEST_F(JavaSets, AComparisonWithALiteralIsOnlyAboutCharacters) {
+  write("Word.java",
+        R"(class Word { static int of(String s) { return "ab".equals(s) ? 1 : 0; } })");
+  expect("heapsum run Word.java --entry of >out; cat out; ! grep 'new char' out", 0,
+         "charAt(1) = 'b'");
+}
+
+TEST_F(JavaSets, AStringThatEqualsALiteralIsParsedWithLittleWork) {
+  write("Least.java", R"(class Least {
+  static void of(String s) { if ("-9223372036854775808".equals(s)) assert Long.parseLong(s) == Long.MIN_VALUE; } })");
+  expect("heapsum run Least.java --entry of -q --max-string-length 21 --max-work 500000", 0,
+         "2 complete paths (2 returned)");
+}
+
 TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
   const ScratchFolder folder;
   const std::string file = folder.write("Tag.java", R"(class Tag {

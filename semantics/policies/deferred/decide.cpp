@@ -5,10 +5,34 @@
 namespace heapsum::semantics {
 namespace {
 
+/// After `"a".equals(s)`, the select `if s is a String then s else "a"` is s. Stating that lets later reads of s use the symbols
+/// that the test has fixed. The fact is implied, so only the outer conjuncts are worth a look.
+void resolve_selects(const Step& s, Config& c, Formula test) {
+  constexpr std::size_t kMostConjuncts = 15;
+  const auto is_conjunction = [&](Formula f) {
+    return !f.negated() && s.terms.node(f).kind == guard::FormulaKind::conjunction;
+  };
+  guard::TraceView& view = s.traces->view();
+  if (view.selects.empty() || !is_conjunction(test)) return;
+  view.follow(c.trace);
+  std::vector conjuncts{test};
+  for (std::size_t i = 0; i < std::min(conjuncts.size(), kMostConjuncts); ++i) {
+    const Formula f = conjuncts[i];
+    if (is_conjunction(f))
+      conjuncts.insert(conjuncts.end(),
+                       {s.terms.node(f).left_child(), s.terms.node(f).right_child()});
+    if (!view.fact_of(f)) continue;
+    for (const guard::TermId select : view.selects)
+      for (const auto& [when, t] : *view.terms[select].cases)
+        if (when == f) view.append(c.trace, guard::Fact{guard::Fact::Form::same, select, t});
+  }
+}
+
 void go_on_as(const Step& s, Config& c, guard::TraceOracle::Branch side, Event event) {
   c.trace = std::move(side.trace);
   c.path = std::move(side.path);
   if (side.answer == guard::Answer::unknown) c.unsure = guard::yes();
+  if (!event.forced) resolve_selects(s, c, event.added);
   event.forced ? s.remember_forced(c, std::move(event)) : c.history.add(std::move(event));
 }
 

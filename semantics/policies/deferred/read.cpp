@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reading with deferred sets. The term t.f@w stands for the value set 𝕍𝕊 that the paper's read would list.
+#include <map>
+
 #include <heapsum/semantics/unknown.hpp>
 
 #include "policies/deferred/accesses.hpp"
@@ -66,20 +68,39 @@ std::optional<Value> Store::known(Location base, FieldSlot f) {
   return known_at(place(base, f));
 }
 
-std::optional<Value> Store::read_in_cases(Location base, FieldSlot f) {
-  const auto cases = base.is_symbolic() ? view_.terms[base.index()].cases : nullptr;
-  if (!cases) return std::nullopt;
-  LocationSet targets;
-  std::optional<Value> value;
-  for (const auto& [when, t] : *cases) {
+std::optional<LocationSet> Store::private_holders(Location base, FieldSlot f) {
+  if (!base.is_symbolic() || !view_.terms[base.index()].cases) return std::nullopt;
+  LocationSet holders;
+  // A select is newer than its cases, so each term is visited once, with its whole guard.
+  std::map<TermId, Formula, std::greater<>> open{{term(base), guard::yes()}};
+  for (const auto& [t, when] : open) {
     const Location l = location_of(view_, t);
-    if (l.is_symbolic() || l.is_input()) return std::nullopt;
-    if (l.is_null() || f.index() >= c_.heap[l].fields.size() ||
-        oracle_.are_apart(c_.trace, term(base), t)) {
-      targets.add(s_.terms, when, Location::null());
+    if (const auto cases = view_.terms[t].cases) {
+      for (const auto& one : *cases) {
+        Formula& reached = open.try_emplace(one.value, guard::no()).first->second;
+        reached = s_.terms.either(reached, s_.terms.both(when, one.guard));
+      }
       continue;
     }
-    if (!private_holder(l, f)) return std::nullopt;
+    if (l.is_symbolic() || l.is_input()) return std::nullopt;
+    const bool is_excluded = l.is_null() || f.index() >= c_.heap[l].fields.size() ||
+                             oracle_.are_apart(c_.trace, term(base), t);
+    if (!is_excluded && !private_holder(l, f)) return std::nullopt;
+    holders.add(s_.terms, when, is_excluded ? Location::null() : l);
+  }
+  return holders;
+}
+
+std::optional<Value> Store::read_in_cases(Location base, FieldSlot f) {
+  const auto holders = private_holders(base, f);
+  if (!holders) return std::nullopt;
+  LocationSet targets;
+  std::optional<Value> value;
+  for (const auto& [when, l] : *holders) {
+    if (l.is_null()) {
+      targets.add(s_.terms, when, l);
+      continue;
+    }
     const Value& own = c_.heap[l].fields[f.index()];
     const auto* r = std::get_if<Reference>(&own);
     if (r != nullptr) targets.add(s_.terms, when, r->location());

@@ -52,6 +52,8 @@ class Store {
   /// Ends the state if the bounds leave the field no target.
   Value read(Location base, FieldSlot f);
   void write(Location base, FieldSlot f, const Value& v, guard::Write::Cause cause);
+  /// Writes in the ordinary heap if the base has `private_holders`. Returns false otherwise.
+  bool write_in_cases(Location base, FieldSlot f, const Value& v);
   /// Moves the field of each known object that the base may be into the trace.
   void publish_own(Location base, FieldSlot f) {
     publish(access(representative(base), f), representative(base));
@@ -65,7 +67,9 @@ class Store {
   bool may_be_same(TermId a, TermId b);
   const guard::TraceView::Read* last_read(const guard::Place& at);
   std::optional<Value> known_at(const guard::Place& at);
-  /// Returns the content if the base is a select among allocated objects that have the field in the ordinary heap.
+  /// Returns the objects if the base is a select, at any depth, among allocated ones that have the field in the ordinary heap.
+  /// Null stands for the cases that the path excludes.
+  std::optional<LocationSet> private_holders(Location base, FieldSlot f);
   std::optional<Value> read_in_cases(Location base, FieldSlot f);
   Value new_reference(const guard::Place& at);
   Value new_primitive(const guard::Place& at, syntax::Type type);

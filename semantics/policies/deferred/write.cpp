@@ -48,11 +48,29 @@ void Store::write(Location base, FieldSlot f, const Value& v, guard::Write::Caus
   log({&field, t}, v, cause);
 }
 
+/// A read from the log is any value until the solver splits cases. That makes arithmetic on such reads far harder than on these.
+bool Store::write_in_cases(Location base, FieldSlot f, const Value& v) {
+  const auto holders = private_holders(base, f);
+  if (!holders || private_holder(base, f)) return false;
+  const auto* r = std::get_if<Reference>(&v);
+  for (const auto& [when, l] : *holders) {
+    if (l.is_null()) continue;
+    const Value old = c_.heap[l].fields[f.index()];
+    c_.heap.put(
+        l, f,
+        r != nullptr
+            ? Value(Reference(either(when, r->location(), std::get<Reference>(old).location())))
+            : if_then_else(s_.terms, when, v, old));
+  }
+  return true;
+}
+
 // RULE   deferred/write                                      ours
 //   from   ⟨T φ η v (x $ f := * → k)⟩
 //   when   t = η(x) is not null: common/write-null has split that off
 //   to     ⟨T + (t.f := v) φ η v k⟩
 //   also   a field of an allocated object is in the ordinary heap until deferred/publish
+//          if t is a choice among such objects, each of them gets v under its guard
 //          where old values are to be shown or compared, t.f is read first
 void write(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::ExprId,
            const Value& v) {
@@ -61,7 +79,8 @@ void write(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::Ex
       s.program.unwatched_statics.contains(f) && r.location() == statics(s.program);
   if (s.program.watches_writes && !is_unwatched) store.read(r.location(), f);
   if (c.ended()) return;
-  store.write(r.location(), f, v, guard::Write::Cause::program);
+  if (!store.write_in_cases(r.location(), f, v))
+    store.write(r.location(), f, v, guard::Write::Cause::program);
   c.yields(v);
   s.fired(RuleId::deferred_write, c);
 }
