@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Calls are inlined. A recursion is refused.
+// Calls are inlined, unless they are recursive.
 #include <algorithm>
 #include <span>
 #include <utility>
@@ -79,12 +79,25 @@ Value Evaluator::dispatch(State& s, ExprId at, const syntax::Invoke& e, std::vec
 }
 
 /// A library method may be active twice without any recursion of the user's, as when a callback calls it again.
-bool Evaluator::is_recursion(syntax::MethodId method, Value receiver) const {
+bool Evaluator::is_recursion(syntax::MethodId method, const std::vector<Value>& values) const {
   constexpr std::ptrdiff_t kMostActivations = 4;
-  const auto active = std::ranges::count(stack_, method, &Activation::method);
+  const Value receiver = values[0];
+  // The way to a nested call passes the methods of a mutual recursion again.
+  const auto recent = std::span(stack_).subspan(recursions_.empty() ? 0 : recursions_.back().depth);
+  const auto active = std::ranges::count(recent, method, &Activation::method);
   if (active == 0) return false;
   if (active == kMostActivations) return true;
-  if (receiver.term != kNoTerm && t_.is_constant(receiver.term)) return false;
+  if (receiver.term != kNoTerm && t_.is_constant(receiver.term)) {
+    // A walk over known objects or numbers may end soon, and is exact.
+    const auto is_same = [&](const Activation& a) {
+      return a.method == method && a.receiver == receiver.term;
+    };
+    const auto is_symbolic = [&](Value v) {
+      return v.kinds == Kinds{} && !t_[v.term].sort.is_bool && !t_.is_constant(v.term);
+    };
+    return may_summarise(method) && std::ranges::any_of(recent, is_same) &&
+           std::ranges::any_of(values, is_symbolic);
+  }
   const auto is_named = [&](std::string_view name) {
     return receiver.term != kNoTerm && lower::may_be_lowered_as(name, program_[method].name);
   };
@@ -92,30 +105,43 @@ bool Evaluator::is_recursion(syntax::MethodId method, Value receiver) const {
          is_named("equals");
 }
 
+std::string Evaluator::shown(syntax::MethodId method) const {
+  const syntax::Method& m = program_[method];
+  return fmt::format("{}.{}", program_[m.owner].name, lower::source_member(program_, m.name));
+}
+
 Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values) {
-  const syntax::Method& callee = program_[method];
   if (const auto result =
           library_ ? library_->primitive(s, method, std::span(values).subspan(1)) : std::nullopt) {
     refuse(s, result->refusal, at);
     return result->value;
   }
   if (library_ && !refuse(s, library_->refusal_of_call(method, values), at)) return {};
-  const bool is_abstract = callee.kind == syntax::Method::Kind::abstract;
-  if (is_abstract || is_recursion(method, values[0])) {
-    refuse(s,
-           {kTrue,
-            fmt::format("{} {}.{}", is_abstract ? "the abstract method" : "a recursion of",
-                        program_[callee.owner].name, lower::source_member(program_, callee.name))},
-           at);
+  if (program_[method].kind == syntax::Method::Kind::abstract) {
+    refuse(s, {kTrue, "the abstract method " + shown(method)}, at);
     return {};
   }
+  std::optional<Value> result;
+  if (std::ranges::count(recursions_, method, &Recursion::method) > 0)
+    result = nested_call(s, method, values);
+  else if (!is_recursion(method, values))
+    result = activate(s, at, method, std::move(values));
+  else if (may_summarise(method))
+    result = outermost_call(s, at, method, values);
+  if (!result) refuse(s, {kTrue, "a recursion of " + shown(method)}, at);
+  return result.value_or(Value{});
+}
+
+Value Evaluator::activate(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values) {
+  const syntax::Method& callee = program_[method];
+  stack_.push_back({method, at, values[0].term});
   std::vector<Value> caller = std::exchange(s.variables, std::move(values));
   s.variables.resize(callee.locals);
   const std::size_t from = flights_.size();
-  stack_.push_back({method, at});
   const Value v = eval(s, callee.body);
   stack_.pop_back();
-  for (Flight& flight : std::span(flights_).subspan(from)) flight.state.variables = caller;
+  for (Flight& flight : std::span(flights_).subspan(from))
+    if (flight.to.is != Target::Is::call) flight.state.variables = caller;
   s.variables = std::move(caller);
   return v;
 }

@@ -48,7 +48,8 @@ void Evaluator::run() {
     s.variables[i + 1] = m_.any(type, m_.objects.inputs(type), 0);
     if (library_) library_->note_parameter(s.variables[i + 1]);
   }
-  stack_.push_back({program_.entry, entry.body});
+  stack_.push_back(
+      {program_.entry, entry.body, program_.has_this() ? s.variables[0].term : kNoTerm});
   run_entry(s);
   HS_CHECK(flights_.empty());
   result_.returns = m_.paths.reached(s);
@@ -99,6 +100,10 @@ void Evaluator::undo(const Mark& m) {
   result_.candidates.resize(m.candidates);
   result_.loops.resize(m.loops);
   m_.effects.undo(m.effects);
+}
+
+void Evaluator::add_candidates(const std::vector<Candidate>& all) {
+  for (const Candidate& c : all) result_.candidates.push_back({c.active, c.broken, nest_});
 }
 
 /// Returns those of the innermost activation, by slot.

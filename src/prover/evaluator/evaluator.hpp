@@ -5,6 +5,7 @@
 // that jumps or throws becomes a *flight*, and waits there for the expression that it goes to.
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -18,6 +19,7 @@
 #include "java/initialisers.hpp"
 #include "java/library.hpp"
 #include "loops/frame.hpp"
+#include "loops/summary.hpp"
 
 namespace heapsum::prover {
 
@@ -53,7 +55,7 @@ class Evaluator {
   using Body = std::function<void(State&)>;
 
   struct Target {
-    enum class Is : std::uint8_t { label, end, handler };
+    enum class Is : std::uint8_t { label, end, handler, call };  // call: of the innermost recursion
     Is is = Is::handler;
     ExprId of{};  // a loop or blocks
     std::uint32_t label = 0;
@@ -68,6 +70,14 @@ class Evaluator {
   struct Activation {
     syntax::MethodId method;
     ExprId call;
+    Term receiver = kNoTerm;
+  };
+  struct Recursion {
+    syntax::MethodId method;
+    Summary summary;
+    std::size_t depth;      // of the stack at the outermost call
+    int tries;              // around that call
+    std::size_t cycle = 1;  // the most activations from one call to a nested one
   };
   struct Mark {
     std::size_t flights, obligations, candidates, loops;
@@ -79,6 +89,7 @@ class Evaluator {
   void run_early(State& s, const EarlyInitialisers::Start& start);
   [[nodiscard]] Mark mark() const;
   void undo(const Mark& m);
+  void add_candidates(const std::vector<Candidate>& all);
   const std::vector<syntax::Type>& variable_types();
 
   // expressions.cpp
@@ -130,8 +141,20 @@ class Evaluator {
   std::optional<Value> constant(State& s, ExprId at, const syntax::Invoke& e);
   Value dispatch(State& s, ExprId at, const syntax::Invoke& e, std::vector<Value> values);
   Value call(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values);
-  [[nodiscard]] bool is_recursion(syntax::MethodId method, Value receiver) const;
+  Value activate(State& s, ExprId at, syntax::MethodId method, std::vector<Value> values);
+  [[nodiscard]] bool is_recursion(syntax::MethodId method, const std::vector<Value>& values) const;
+  [[nodiscard]] std::string shown(syntax::MethodId method) const;
   Value initialise(State& s, ExprId at, const syntax::If& e);
+
+  // recursions.cpp. A call that returns nothing has to be refused.
+  [[nodiscard]] bool may_summarise(syntax::MethodId method) const;
+  State fork_at_call(State& s, const std::vector<Value>& values);
+  std::optional<Value> nested_call(State& s, syntax::MethodId method,
+                                   const std::vector<Value>& values);
+  std::optional<Value> outermost_call(State& s, ExprId at, syntax::MethodId method,
+                                      const std::vector<Value>& values);
+  bool any_activation(const State& entry, ExprId at, Frame& frame);
+  void require_measure(const Iteration& descent, ExprId at);
 
   // jumps.cpp
   Value of(State& s, ExprId at, const syntax::While& e);
@@ -156,9 +179,10 @@ class Evaluator {
 
   Value statics_;
   std::vector<Activation> stack_;
+  std::deque<Recursion> recursions_;  // around the expression
   std::vector<Flight> flights_;
   int tries_ = 0;  // around the expression
-  Time nest_ = 0;  // of the outermost loop around it
+  Time nest_ = 0;  // of the outermost loop or recursion around it
   /// Each Java exception notes where it was first thrown, by an index of `origins_` plus one.
   std::optional<ColumnId> origin_;
   std::vector<Evaluation::Reached> origins_;

@@ -123,9 +123,9 @@ std::optional<Frame> Evaluator::unroll(State& entry, ExprId head, const Body& bo
       undo(before);
       return frame;
     }
-    cost += result_.loops.size() > before.loops ? kMostCost / 3 + 1
-            : back.guard == entry.guard         ? 1
-                                                : kCostOfBranches;
+    const bool has_invariants =
+        result_.loops.size() > before.loops || result_.candidates.size() > before.candidates;
+    cost += has_invariants ? kMostCost / 3 + 1 : back.guard == entry.guard ? 1 : kCostOfBranches;
     entry = std::move(back);
     drop_dead_variables(entry, head);
   }
@@ -149,9 +149,7 @@ void Evaluator::loop(State entry, ExprId head, const Body& body) {
     body(back);
     const Iteration iteration{entry, start, back, before.effects};
     if (back.is_dead || !grow(*frame, iteration, m_)) {
-      for (const Candidate& c :
-           candidates_of(*frame, iteration, is_invariant, variable_types(), m_))
-        result_.candidates.push_back({c.active, c.broken, nest_});
+      add_candidates(candidates_of(*frame, iteration, is_invariant, variable_types(), m_));
       break;
     }
     undo(before);

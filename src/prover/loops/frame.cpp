@@ -40,10 +40,11 @@ class Growth {
   }
 
   void add_write(const Effects::Written& w) {
-    for (const Term object : m_.t.cases_of(w.object.term, frame_.time)) {
+    const Time first = frame_.outermost.value_or(frame_.time);
+    for (const Term object : m_.t.cases_of(w.object.term, first)) {
       if (object == kZero) continue;
       const Value all{kNoTerm, w.object.kinds};
-      if (m_.t[object].time < frame_.time) {
+      if (m_.t[object].time < first) {
         add_region(w, Region::Extent::one, {object, all.kinds});
         continue;
       }
@@ -86,19 +87,23 @@ bool grow(Frame& frame, const Iteration& iteration, Memory& m) {
   return Growth(frame, m).by(iteration);
 }
 
-void forget(Frame& frame, State& s, Term is_invariant, const std::vector<syntax::Type>& variables,
-            Memory& m) {
-  m.paths.assume(s, is_invariant);
-  for (const auto& [slot, kinds] : frame.variables)
-    s.variables[slot] = m.any(variables[slot], kinds, frame.time);
-  for (auto& [column, regions] : frame.columns) {
+void renew_guesses(Frame& frame, Memory& m) {
+  for (auto& [column, regions] : frame.columns)
     for (Region& region : regions) {
       region.guesses.clear();
       for (const Relation relation : relations_of(m.heap[column], region.extent))
         region.guesses.push_back({relation, m.t.fresh(kBool, 0)});
     }
+}
+
+void forget(Frame& frame, State& s, Term is_invariant, const std::vector<syntax::Type>& variables,
+            Memory& m) {
+  m.paths.assume(s, is_invariant);
+  for (const auto& [slot, kinds] : frame.variables)
+    s.variables[slot] = m.any(variables[slot], kinds, frame.time);
+  renew_guesses(frame, m);
+  for (const auto& [column, regions] : frame.columns)
     m.heap.forget(s.logs, column, regions, frame.time, m.paths.reached(s));
-  }
 }
 
 }  // namespace heapsum::prover

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "solver/houdini.hpp"
@@ -18,6 +19,8 @@ struct Frame {
   std::map<std::size_t, Kinds> variables{};  // by slot
   std::map<ColumnId, std::vector<Region>> columns{};
   Kinds born{};
+  /// The frame of a recursive call has the time of the outermost one. Only older terms are the same in all activations.
+  std::optional<Time> outermost{};
 };
 
 /// One evaluation of a loop's body.
@@ -31,6 +34,8 @@ struct Iteration {
 /// Adds what the iteration has changed. Returns false if that was in the frame already.
 bool grow(Frame& frame, const Iteration& iteration, Memory& m);
 
+void renew_guesses(Frame& frame, Memory& m);
+
 /// Forgets the frame, and gives its regions new guesses. These hold only where `is_invariant` does, which `s` then assumes.
 void forget(Frame& frame, State& s, Term is_invariant, const std::vector<syntax::Type>& variables,
             Memory& m);
@@ -39,5 +44,8 @@ void forget(Frame& frame, State& s, Term is_invariant, const std::vector<syntax:
 std::vector<Candidate> candidates_of(const Frame& frame, const Iteration& iteration,
                                      Term is_invariant, const std::vector<syntax::Type>& variables,
                                      Memory& m);
+/// Returns only the guesses of the regions.
+std::vector<Candidate> candidates_of_regions(const Frame& frame, const Iteration& iteration,
+                                             Memory& m);
 
 }  // namespace heapsum::prover

@@ -49,6 +49,12 @@ class Guesser {
     return std::move(candidates_);
   }
 
+  std::vector<Candidate> of_regions() && {
+    for (const auto& [column, regions] : frame_.columns)
+      for (const Region& region : regions) of_region(column, region);
+    return std::move(candidates_);
+  }
+
  private:
   /// `premise` has one value in all iterations.
   void add(Term premise, const std::function<Term(Moment)>& claim) {
@@ -85,6 +91,7 @@ class Guesser {
     };
     std::vector all{member(region, frame_.time)};
     if (region.extent != Region::Extent::born) return all;
+    if (frame_.outermost) all.clear();  // a call has no earlier iterations
     for (const Effects::Birth& b : std::span(m_.effects.births).subspan(iteration_.since.births)) {
       const Kinds kinds = m_.objects.common(b.objects.kinds, region.objects.kinds);
       if (kinds == Kinds{}) continue;
@@ -177,6 +184,11 @@ std::vector<Candidate> candidates_of(const Frame& frame, const Iteration& iterat
                                      Term is_invariant, const std::vector<syntax::Type>& variables,
                                      Memory& m) {
   return Guesser(frame, iteration, is_invariant, m).all(variables);
+}
+
+std::vector<Candidate> candidates_of_regions(const Frame& frame, const Iteration& iteration,
+                                             Memory& m) {
+  return Guesser(frame, iteration, kNoTerm, m).of_regions();
 }
 
 }  // namespace heapsum::prover
