@@ -66,6 +66,17 @@ std::optional<ClassId> Library::java_class(std::string_view internal_name) const
   return {};
 }
 
+std::optional<FieldId> Library::java_field(std::string_view owner, std::string_view name) const {
+  const auto of = java_class(owner);
+  for (std::size_t slot = 0; of && slot < m_.program[*of].fields.size(); ++slot) {
+    const auto field =
+        names_.fields.find({m_.program[*of].name, m_.program[*of].fields[slot].name});
+    if (field != names_.fields.end() && field->second.name == name)
+      return m_.field(*of, syntax::FieldSlot(slot));
+  }
+  return {};
+}
+
 Strings& Library::strings() {
   if (strings_) return *strings_;
   const auto string = java_class(classfile::kString);

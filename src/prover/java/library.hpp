@@ -81,6 +81,7 @@ class Library {
   void add_facts_of_element(std::size_t row, Term owner, Term element);
   std::optional<syntax::ClassId> class_named(const std::string& lowered) const;
   std::optional<syntax::ClassId> java_class(std::string_view internal_name) const;
+  std::optional<FieldId> java_field(std::string_view owner, std::string_view name) const;
   Strings& strings();
 
   // primitives.cpp
@@ -90,6 +91,7 @@ class Library {
                                   std::span<const Value> v);
   std::optional<Value> of_keys(State& s, const std::string& name, std::span<const Value> v);
   std::optional<Value> of_cells(State& s, const std::string& name, std::span<const Value> v);
+  Value pairs_of(State& s, Value map, syntax::ClassId array);
   Term name_of_key(State& s, Value key);
   Term distinct_name(syntax::ClassId of, Term content);
   ColumnId row(Term number);

@@ -31,6 +31,8 @@ std::optional<Library::Result> Library::primitive(State& s, syntax::MethodId met
     const std::u16string why = strings().text_of(values[0].term);
     return Result{{}, {kTrue, {why.begin(), why.end()}}};
   }
+  if (name == "pairsOf")
+    return Result{pairs_of(s, values[0], m_.program[method].result.resolved.of)};
   std::optional<Value> value = of_choices(s, m_.program[method], name, values);
   if (!value) value = of_strings(s, m_.program[method], name, values);
   if (!value) value = of_keys(s, name, values);
@@ -99,6 +101,26 @@ std::optional<Value> Library::of_keys(State& s, const std::string& name, std::sp
   return Value{m_.objects.is_among(v[0], m_.objects.kinds(std::move(plain)))};
 }
 
+/// Reads the representation of Java 17, whose iterators start at a random slot.
+Value Library::pairs_of(State& s, Value map, ClassId array) {
+  constexpr std::string_view kOfOne = "java/util/ImmutableCollections$Map1",
+                             kOfMany = "java/util/ImmutableCollections$MapN";
+  const auto is_holder = [&](const std::optional<FieldId>& field) {
+    return field && map.kinds == m_.objects.kinds({{field->of, Source::allocated}});
+  };
+  if (const auto table = java_field(kOfMany, "table"); is_holder(table))
+    return m_.load(s, {m_.column(*table), map});
+  const std::array fields{java_field(kOfOne, "k0"), java_field(kOfOne, "v0")};
+  if (!std::ranges::all_of(fields, is_holder)) return {kZero};
+  const Value pair = m_.allocate_array(s, array, t_.number(2));
+  for (int i = 0; const auto& field : fields) {
+    const Value content = m_.load(s, {m_.column(*field), map});
+    m_.store(s, {m_.elements(syntax::element_type(m_.program, array)), pair, t_.number(i++)},
+             content);
+  }
+  return pair;
+}
+
 /// The two inverse functions make it differ from the name of any other class or content.
 Term Library::distinct_name(ClassId of, Term content) {
   const Term number = t_.number(of.value);
@@ -126,17 +148,13 @@ Term Library::name_of_key(State& s, Value key) {
     add_case(m_.objects.kinds(by_identity),
              [&](Value v) { return distinct_name(*object, v.term); });
   for (const std::string_view box : kExactBoxes) {
-    const auto of = java_class(box);
-    for (std::size_t slot = 0; of && slot < m_.program[*of].fields.size(); ++slot) {
-      const auto field =
-          names_.fields.find({m_.program[*of].name, m_.program[*of].fields[slot].name});
-      if (field == names_.fields.end() || field->second.name != "value") continue;
-      add_case(m_.objects.subtypes(*of), [&](Value v) {
-        const Term value = m_.load(s, {m_.column(m_.field(*of, syntax::FieldSlot(slot))), v}).term;
-        return distinct_name(
-            *of, t_[value].sort.is_bool ? t_.choice(value, t_.number(1), kZero) : value);
-      });
-    }
+    const auto field = java_field(box, "value");
+    if (!field) continue;
+    add_case(m_.objects.subtypes(field->of), [&](Value v) {
+      const Term value = m_.load(s, {m_.column(*field), v}).term;
+      return distinct_name(field->of,
+                           t_[value].sort.is_bool ? t_.choice(value, t_.number(1), kZero) : value);
+    });
   }
   if (const auto string = java_class(classfile::kString))
     add_case(m_.objects.subtypes(*string), [&](Value v) { return strings().name(v.term); });

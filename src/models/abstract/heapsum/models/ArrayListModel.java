@@ -143,6 +143,33 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
     return isShorter;
   }
 
+  /** The JDK moves elements between its calls of contains, so these must neither throw nor run code of the user. */
+  private boolean isIn(Collection<?> other, E element) {
+    boolean isKnown = other instanceof HashSetModel || other instanceof ArrayListModel
+        || other instanceof LinkedListModel;
+    if (isKnown && other != this && Keys.isPlain(element)) return other.contains(element);
+    throw refuse("removeAll or retainAll with this kind of collection or element");
+  }
+
+  /** The JDK counts each removed element as a modification. */
+  private boolean keepOnly(Collection<?> other, boolean isMember) {
+    nonNull(other);
+    Elements<E> kept = new Elements<>();
+    for (int i = 0; i < size(); i++) {
+      if (isIn(other, elements.get(i)) == isMember) kept.insert(kept.count(), elements.get(i));
+    }
+    int removed = size() - kept.count();
+    modCount += removed;
+    elements.assign(kept);
+    return removed > 0;
+  }
+
+  @Override
+  public boolean removeAll(Collection<?> other) { return keepOnly(other, false); }
+
+  @Override
+  public boolean retainAll(Collection<?> other) { return keepOnly(other, true); }
+
   @Override
   public void sort(Comparator<? super E> order) {
     boolean isNatural = order == null || order == (Object) Comparator.naturalOrder();
@@ -206,12 +233,6 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
   public boolean addAll(int index, Collection<? extends E> from) { throw unmodelled(); }
 
   @Override
-  public boolean removeAll(Collection<?> other) { throw unmodelled(); }
-
-  @Override
-  public boolean retainAll(Collection<?> other) { throw unmodelled(); }
-
-  @Override
   public void replaceAll(UnaryOperator<E> operator) { throw unmodelled(); }
 
   @Override
@@ -252,6 +273,13 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
     }
 
     @Override
+    public Object[] toArray() {
+      Object[] all = new Object[size()];
+      for (int i = 0; i < all.length; i++) all[i] = elements.get(first + i);
+      return all;
+    }
+
+    @Override
     public E set(int index, E element) { throw unmodelled(); }
 
     @Override
@@ -277,9 +305,6 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
 
     @Override
     public boolean removeIf(Predicate<? super E> filter) { throw unmodelled(); }
-
-    @Override
-    public Object[] toArray() { throw unmodelled(); }
 
     @Override
     public <T> T[] toArray(T[] given) { throw unmodelled(); }

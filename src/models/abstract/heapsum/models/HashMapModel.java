@@ -84,9 +84,19 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
   /** The JDK may enlarge its table before it reads the entries. Another class of map could see that in a callback. */
   @Override
   public final void putAll(Map<? extends K, ? extends V> from) {
-    if (!(nonNull(from) instanceof HashMapModel) || from == this) throw refuse("putAll of this kind of map");
+    nonNull(from);
     table.mayMoveNodes();
-    from.forEach(this::put);
+    if (from instanceof HashMapModel && from != this) from.forEach(this::put);
+    else putPairs(Primitives.pairsOf(from));
+  }
+
+  /** The keys differ, so their order does not matter. */
+  @SuppressWarnings("unchecked")
+  private void putPairs(Object[] pairs) {
+    if (pairs == null) throw refuse("putAll of this kind of map");
+    for (int i = 0; i < pairs.length; i += 2) {
+      if (pairs[i] != null) put((K) pairs[i], (V) pairs[i + 1]);
+    }
   }
 
   @Override
@@ -143,6 +153,28 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
     nonNull(function);
     V old = valueAfterGrowth(key);
     V value = old == null ? given : unlessModified(table.modCount(), table.layout(), function.apply(old, given));
+    return putOrRemove(key, value);
+  }
+
+  @Override
+  public V compute(K key, BiFunction<? super K, ? super V, ? extends V> function) {
+    nonNull(function);
+    V old = valueAfterGrowth(key);
+    return putOrRemove(key, unlessModified(table.modCount(), table.layout(), function.apply(key, old)));
+  }
+
+  @Override
+  public V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends V> function) {
+    nonNull(function);
+    V old = table.value(nameOf(key));
+    if (old == null) return null;
+    return putOrRemove(key, unlessModified(table.modCount(), table.layout(), function.apply(key, old)));
+  }
+
+  @Override
+  public V replace(K key, V value) { return containsKey(key) ? put(key, value) : null; }
+
+  private V putOrRemove(K key, V value) {
     if (value == null) remove(key);
     else put(key, value);
     return value;
@@ -251,19 +283,10 @@ public sealed class HashMapModel<K, V> extends AbstractMap<K, V> implements Clon
   public boolean remove(Object key, Object value) { throw unmodelled(); }
 
   @Override
-  public V replace(K key, V value) { throw unmodelled(); }
-
-  @Override
   public boolean replace(K key, V old, V value) { throw unmodelled(); }
 
   @Override
   public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) { throw unmodelled(); }
-
-  @Override
-  public V compute(K key, BiFunction<? super K, ? super V, ? extends V> function) { throw unmodelled(); }
-
-  @Override
-  public V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends V> function) { throw unmodelled(); }
 
   @Override
   public Object clone() { throw unmodelled(); }

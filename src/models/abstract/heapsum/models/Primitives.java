@@ -59,6 +59,12 @@ final class Primitives {
   /** Returns a number for a plain key (see Keys). Two keys have the same name exactly if they are equal. */
   static native int name(Object key);
 
+  /**
+   * Returns each key of a map of Map.of, followed by its value, in any order and with any pairs of nulls. Returns null
+   * for any other map, and may do so for these too. The array must not be written.
+   */
+  static native Object[] pairsOf(Object map);
+
   // Every object has rows of cells and a set of marks, with any int as an index. A new object has no marks. No model
   // reads a cell of a new object before it has written it, so a prover may choose the first content.
 

@@ -6,8 +6,8 @@ import static heapsum.models.Primitives.refuse;
 import static heapsum.models.Primitives.unit;
 
 /**
- * Recognizes simple regular expressions: characters and classes of characters, each perhaps with a +. They are well
- * formed, never match the empty string, and need no more stack for a longer string.
+ * Recognizes simple regular expressions: characters and classes of characters, each perhaps with +, * or ?. They are
+ * well formed, never match the empty string, and need no more stack for a longer string.
  */
 final class Regexes {
   private static final int LONGEST = 40;
@@ -61,10 +61,15 @@ final class Regexes {
 
   static void requireSimple(String regex) {
     int index = Primitives.isLiteral(regex) && length(regex) > 0 && length(regex) <= LONGEST ? 0 : -1;
+    boolean mayBeEmpty = true;
     while (index >= 0 && index < length(regex)) {
       index = afterAtom(regex, index);
-      if (has(regex, index, '+')) index++;
+      boolean isOptional = has(regex, index, '*') || has(regex, index, '?');
+      if (!isOptional) mayBeEmpty = false;
+      if (isOptional || has(regex, index, '+')) index++;
     }
-    if (index != length(regex) || index > LONGEST) throw refuse("a regular expression that is not a simple literal");
+    if (index != length(regex) || index > LONGEST || mayBeEmpty) {
+      throw refuse("a regular expression that is not a simple literal");
+    }
   }
 }

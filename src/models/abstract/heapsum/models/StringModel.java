@@ -20,6 +20,7 @@ import static heapsum.models.Primitives.unitsOf;
 
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 
 /**
  * A string is a name with a length and units. A result is any string of which some facts are assumed. Each method for
@@ -82,7 +83,13 @@ public final class StringModel {
     return other instanceof String && name(self) == name(other);
   }
 
-  public static int hashCode(String self) { return anyInt(Integer.MIN_VALUE, Integer.MAX_VALUE); }
+  /** The exact codes of literals make the tables of Map.of and Set.of known. */
+  public static int hashCode(String self) {
+    if (!Primitives.isLiteral(self)) return anyInt(Integer.MIN_VALUE, Integer.MAX_VALUE);
+    int hash = 0;
+    for (int i = 0; i < length(self); i++) hash = 31 * hash + unit(self, i);
+    return hash;
+  }
 
   public static int compareTo(String self, String other) {
     if (equals(self, nonNull(other))) return 0;
@@ -196,6 +203,10 @@ public final class StringModel {
 
   public static String strip(String self) { return anyOfLength(0, length(self)); }
 
+  public static String stripLeading(String self) { return strip(self); }
+
+  public static String stripTrailing(String self) { return strip(self); }
+
   public static boolean isBlank(String self) { return isEmpty(self) || Primitives.anyBoolean(); }
 
   // Regular expressions.
@@ -207,6 +218,16 @@ public final class StringModel {
     assume(parts.length <= Math.max(1, length(self)));
     if (isOneUnit && indexOf(self, regex) < 0) assume(parts.length == 1 && equals(self, parts[0]));
     if (isOneUnit && !startsWith(self, regex)) assume(parts.length > 0);
+    return parts;
+  }
+
+  public static String[] split(String self, String regex, int limit) {
+    if (limit == 0) return split(self, regex);
+    boolean isOneUnit = Regexes.isOneUnit(nonNull(regex));
+    if (!isOneUnit) Regexes.requireSimple(regex);
+    String[] parts = anyStrings();
+    assume(parts.length > 0 && parts.length - 1 <= length(self) && (limit < 0 || parts.length <= limit));
+    if (isOneUnit && limit != 1) assume(parts.length > 1 == indexOf(self, regex) >= 0);
     return parts;
   }
 
@@ -228,6 +249,18 @@ public final class StringModel {
   public static String concat(String self, String tail) {
     int length = sumOfSizes(length(self), length(nonNull(tail)));
     return anyOfLength(length, length);
+  }
+
+  public static String join(CharSequence delimiter, CharSequence... parts) {
+    StringJoinerModel all = new StringJoinerModel(nonNull(delimiter));
+    for (CharSequence part : nonNull(parts)) all.add(part);
+    return all.toString();
+  }
+
+  public static String join(CharSequence delimiter, Iterable<? extends CharSequence> parts) {
+    StringJoinerModel all = new StringJoinerModel(nonNull(delimiter));
+    for (CharSequence part : nonNull(parts)) all.add(part);
+    return all.toString();
   }
 
   public static String repeat(String self, int count) {
@@ -296,7 +329,7 @@ public final class StringModel {
 
   public static String format(String format, Object... arguments) { return Formats.format(format, arguments); }
 
-  public static IntStream chars(String self) { throw unmodelled(); }
+  public static IntStream chars(String self) { return StreamSupport.intStream(new Units(self), false); }
 
   public static IntStream codePoints(String self) { throw unmodelled(); }
 }

@@ -2,6 +2,7 @@
 package heapsum.models;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -22,7 +24,7 @@ import java.util.function.UnaryOperator;
 final class Arguments {
   private static final String UNITS = "aab,, \t=A\u00df\u0130\ud83d\ude00";
   private static final List<String> STRINGS = strings();
-  private static final List<String> PARTS = List.of("", "a", "b", ",", " ", "ab", "a,", ".", "(", "\\s+");
+  private static final List<String> PARTS = List.of("", "a", "b", ",", " ", "ab", "a,", ".", "(", "\\s+", " *,a?");
   private static final List<String> REGEX_PARTS = List.of("a", "b", ",", "[", "[", "[^", "]", "]", "]", "-", "a-z",
       "z-a", "+", "*", "?", "\\", "\\s", "\\.", "\\b", "[a,]", "[^0-9]", "&&", "^", "{", "}", "(", "|");
   private static final List<String> FORMATS = List.of("", "a", "%s", "%s", "%d", "%n", "%%", "%", "%5s", "%s %d");
@@ -30,6 +32,8 @@ final class Arguments {
       List.of(39, 40, 41, (int) 'a', (int) ',', 0x1f600, -1234567890, 1 << 30, Integer.MIN_VALUE, Integer.MAX_VALUE);
   private static final List<Object> ELEMENTS =
       List.of(0, 1, 2, 3, 1L, 'a', "a", "b", 0.0, -0.0, Double.NaN, TimeUnit.DAYS, new Object());
+  private static final List<Map<?, ?>> IMMUTABLE_MAPS =
+      List.of(Map.of(), Map.of(1, "a"), Map.of("a", 1, 2, 2, 1000, 3));
   private static final List<Locale> LOCALES = List.of(Locale.ROOT, new Locale("tr"), new Locale("lt"));
 
   /** An object whose methods are callbacks. */
@@ -53,6 +57,7 @@ final class Arguments {
     this.run = run;
     functions = Map.of(
         Consumer.class, (Consumer<Object>) a -> run.callback("accept", a),
+        IntConsumer.class, (IntConsumer) a -> run.callback("accept", a),
         BiConsumer.class, (BiConsumer<Object, Object>) (a, b) -> run.callback("accept", new Object[] {a, b}),
         Predicate.class, (Predicate<Object>) a -> run.callback("test", a) % 2 == 0,
         Function.class, (Function<Object, Object>) this::applied,
@@ -112,6 +117,12 @@ final class Arguments {
     return all.isEmpty() ? null : among(all);
   }
 
+  private CharSequence[] parts() {
+    CharSequence[] all = new CharSequence[below(4)];
+    Arrays.setAll(all, i -> below(6) == 0 ? null : string());
+    return all;
+  }
+
   private Object primitive(Class<?> type) {
     if (type == boolean.class) return below(2) == 0;
     if (type == char.class) return UNITS.charAt(below(UNITS.length()));
@@ -137,6 +148,9 @@ final class Arguments {
       return object(among(List.of(Collection.class, Map.class, CharSequence.class)));
     }
     if (type == Object.class) return element();
+    if (type == Map.class && below(3) == 0) return among(IMMUTABLE_MAPS);
+    if (type == CharSequence[].class) return parts();
+    if (type == Iterable.class && below(4) > 0) return Arrays.asList(parts());
     if (type == Locale.class) return among(LOCALES);
     if (type == char[].class) return string().toCharArray();
     if (type == Object[].class) return below(2) == 0 ? new Object[below(6)] : new Integer[] {7, 7, 7, 7, 7, 7};

@@ -2,6 +2,7 @@
 package heapsum.models;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -117,6 +118,13 @@ final class Primitives {
   static int name(Object key) {
     Map<Object, Integer> names = Arguments.isValue(key) ? VALUE_NAMES : OBJECT_NAMES;
     return names.computeIfAbsent(key, unused -> VALUE_NAMES.size() + OBJECT_NAMES.size());
+  }
+
+  static Object[] pairsOf(Object map) {
+    if (map.getClass() != Map.of().getClass() && map.getClass() != Map.of(0, 0).getClass()) return null;
+    List<Object> all = new ArrayList<>(Collections.nCopies(2, null));
+    ((Map<?, ?>) map).forEach((key, value) -> Collections.addAll(all, key, value));
+    return all.toArray();
   }
 
   @SuppressWarnings("unchecked")

@@ -22,6 +22,7 @@ import java.util.Spliterator;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Executes the steps of a sequence, on the JDK's classes or on the models. Both make the same calls while their events
@@ -163,7 +164,8 @@ abstract class Run {
         boolean isOfObject = above == Object.class && !isContent(method, types);
         boolean isIdentityHash = method.getName().equals("hashCode") && above == Collection.class;
         boolean isStatic = Modifier.isStatic(method.getModifiers()) && above != String.class;
-        boolean isErased = method.getName().equals("compareTo") && method.getParameterTypes()[0] == Object.class;
+        boolean isErased = method.getName().matches("compareTo|tryAdvance|forEachRemaining")
+            && method.getParameterTypes()[0] == Object.class;
         if (!Modifier.isPublic(method.getModifiers()) || isOfObject || isIdentityHash || isStatic || isErased) continue;
         if (model != null && Catalog.inModel(model, method).isEmpty()) continue;
         all.putIfAbsent(method.getName() + Arrays.toString(method.getParameterTypes()), method);
@@ -210,6 +212,7 @@ abstract class Run {
 
   /** Describes a result. Later steps can call the methods of a new collection, builder, iterator or entry. */
   private String shown(Object o) {
+    if (o instanceof IntStream stream) return shown(stream.spliterator());
     suggest(o);
     if (o instanceof Object[] all) return Arrays.stream(all).map(this::shown).toList() + " " + all.getClass().getName();
     boolean isStateful = o instanceof Iterable || o instanceof Map || o instanceof Iterator || o instanceof Map.Entry
