@@ -31,7 +31,7 @@ class Houdini::Queries {
   void settle(Term guess, bool holds) { settled_.emplace(guess, holds); }
 
  private:
-  static constexpr unsigned kSimplex = 2;
+  static constexpr unsigned kSimplex = 2, kTrueFirst = 1;
   // The clock is looked at between such portions of work.
   static constexpr std::uint64_t kPortion = 250'000;
   // Z3 does not count the work of loading a term, or of evaluating a condition in a model.
@@ -40,6 +40,8 @@ class Houdini::Queries {
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
     z3::solver solver(z3_, z3::solver::simple());
     solver.set("smt.arith.solver", kSimplex);
+    // By default Z3 stays near its last model, and each new one would satisfy only one or two more conditions.
+    solver.set("smt.phase_selection", kTrueFirst);
     add_facts(conditions, solver);
     z3::expr_vector names(z3_);
     for (const Term condition : conditions) {
