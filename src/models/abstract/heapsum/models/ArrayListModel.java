@@ -171,6 +171,18 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
   public boolean retainAll(Collection<?> other) { return keepOnly(other, true); }
 
   @Override
+  public void replaceAll(UnaryOperator<E> operator) {
+    nonNull(operator);
+    for (int i = 0; i < size(); i++) {
+      int before = elements.writes();
+      E replacement = operator.apply(elements.get(i));
+      refuseIfChanged(before, elements.writes());
+      elements.set(i, replacement);
+    }
+    modCount++;
+  }
+
+  @Override
   public void sort(Comparator<? super E> order) {
     boolean isNatural = order == null || order == (Object) Comparator.naturalOrder();
     if (!isNatural && size() > 1) throw refuse("a sort with a comparator");
@@ -233,9 +245,6 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
   public boolean addAll(int index, Collection<? extends E> from) { throw unmodelled(); }
 
   @Override
-  public void replaceAll(UnaryOperator<E> operator) { throw unmodelled(); }
-
-  @Override
   public ListIterator<E> listIterator() { throw unmodelled(); }
 
   @Override
@@ -278,6 +287,9 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
       for (int i = 0; i < all.length; i++) all[i] = elements.get(first + i);
       return all;
     }
+
+    @Override
+    public Iterator<E> iterator() { return new SubListCursor<>(this); }
 
     @Override
     public E set(int index, E element) { throw unmodelled(); }
@@ -323,9 +335,6 @@ public final class ArrayListModel<E> extends AbstractList<E> implements RandomAc
 
     @Override
     public boolean contains(Object element) { throw unmodelled(); }
-
-    @Override
-    public Iterator<E> iterator() { throw unmodelled(); }
 
     @Override
     public ListIterator<E> listIterator(int index) { throw unmodelled(); }

@@ -83,6 +83,8 @@ final class Traversal<E> implements Spliterator<E> {
   @Override
   public int characteristics() {
     checkUndisturbed();
+    // That of a table may have lost SIZED.
+    if (hasAdvanced && (characteristics & SUBSIZED) == 0) throw refuse("the size of a spliterator that has advanced");
     return characteristics;
   }
 

@@ -37,7 +37,7 @@ final class Catalog {
     List<Class<?>> all = new ArrayList<>(PUBLIC);
     for (Class<?> outer : PUBLIC) all.addAll(List.of(outer.getDeclaredClasses()));
     all.addAll(List.of(Table.class.getDeclaredClasses()));
-    all.addAll(List.of(Traversal.class, Units.class));
+    all.addAll(List.of(Traversal.class, Units.class, SubListCursor.class));
     all.removeIf(type -> !type.isAnnotationPresent(Replaces.class));
     return all;
   }

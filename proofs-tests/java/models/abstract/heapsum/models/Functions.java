@@ -10,16 +10,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Holds the models of single static methods to the JDK, and the simple regular expressions to its compiler. */
+/** Holds the models of single static methods and of formats to the JDK, and the simple regular expressions to its compiler. */
 final class Functions {
   private static final int CALLS = 400;
   private static final int REGEXES = 100_000;
+  private static final int FORMATS = 30_000;
   private static final List<Class<?>> MODELS =
       List.of(CharacterFunctions.class, IntegerFunctions.class, LongFunctions.class, DoubleFunctions.class);
   private static final List<Integer> INTS = List.of(-1, 0, 1, 2, 2, 7, 10, 10, 36, 37, (int) '7', (int) 'a', (int) 'Z',
       0xdf, 0x660, 0x10400, Character.MAX_CODE_POINT + 1, Integer.MIN_VALUE, Integer.MAX_VALUE);
   private static final List<String> NUMERALS =
       Arrays.asList(null, "", "0", "-", "+1", "-2147483648", "9223372036854775807", "z", "1e3", " 1 ", "NaN");
+  private static final List<Object> FORMATTED =
+      Arrays.asList(null, "a", -7, Long.MIN_VALUE, 0.5f, -1e300, Double.MIN_VALUE, Double.NaN, new Nameless());
+
+  private static final class Nameless {
+    @Override
+    public String toString() { return null; }
+  }
 
   private Functions() {}
 
@@ -40,7 +48,28 @@ final class Functions {
       String regex = draws.regex();
       if (isAccepted(regex) && !isSimple(regex)) faults.add("this regular expression is not simple: " + regex);
     }
+    for (int i = 0; i < FORMATS && faults.isEmpty(); i++) faultOfFormat(draws).ifPresent(faults::add);
     return faults;
+  }
+
+  /** The JDK must not throw where the model returns. */
+  private static Optional<String> faultOfFormat(Arguments draws) {
+    StringBuilder format = new StringBuilder("%");
+    for (int i = draws.below(4); i > 0; i--) format.append(draws.among(List.of("-", "0", ",", "5", "12", ".", ".2")));
+    format.append(draws.among(List.of("s", "d", "x", "f", "n", "%", "")));
+    Object[] given = {draws.among(FORMATTED)};
+    Step step = new Step(0);
+    step.values().add("");
+    Primitives.follow(step);
+    try {
+      Formats.format(format.toString(), given);
+      String.format(format.toString(), given);
+      return Optional.empty();
+    } catch (Stop refused) {
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      return Optional.of("the format " + format + " throws " + e);
+    }
   }
 
   private static Object[] argumentsOf(Method method, Arguments draws) {

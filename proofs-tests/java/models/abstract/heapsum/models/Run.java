@@ -108,7 +108,9 @@ abstract class Run {
     fill(made, arguments.among(SIZES));
     event("filled");
     if (made instanceof List<?> list && made instanceof RandomAccess && arguments.below(3) == 0) {
-      event(shown(list.subList(list.size() / 3, list.size())));
+      List<?> part = list.subList(list.size() / 3, list.size());
+      event(shown(part));
+      if (arguments.below(2) == 0) event(shown(part.iterator()));
     }
     if (arguments.below(2) == 0) return;
     if (made instanceof Collection<?> collection) event(shown(collection.iterator()));
