@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Generates Java methods with loops, and plants a failure in each on a state that a JVM has reached.
+"""Generates Java methods with loops or recursions, and plants a failure in each on a state that a JVM has reached.
 
-usage: plant.py FOLDER FIRST_SEED METHODS
+usage: plant.py FOLDER FIRST_SEED METHODS [loops|recursions]
 
 It leaves the classes Planted0, Planted1, ... in the folder. Each of their methods has thrown an IllegalMonitorStateException on a
 JVM, so a prover must leave that exception open. The failure needs the whole state, so it is lost if any part of that is.
@@ -34,6 +34,7 @@ class Theme:
     statements: list[str]
     tests: list[str]
     loops: list[str]
+    variables: list[str]  # that the setup declares
 
 
 def number_of(reference: str, value: str) -> str:
@@ -52,7 +53,7 @@ NUMBERS = Theme(
     {"int n": ["0", "1", "2", "3", "5", "7"], "int x": ["0", "1", "-3", "9", "2147483646", "-2147483648"]},
     "int y = K; boolean f = false;", ["n", "x", "y", flag("f")],
     ["x = E;", "y = E;", "y++;", "x--;", "x += 2;", "f = C;", "f = !f;", "y = Math.min(E, E);"],
-    ["E < E", "E == K", "E >= K", "E != E", "f", "!f"], [])
+    ["E < E", "E == K", "E >= K", "E != E", "f", "!f"], [], ["int y", "boolean f"])
 THEMES = [
     Theme({"Shape a": ["one", "two"], "Shape b": ["one", "two"]},
           "if (a == null || b == null) return; a.edge = K; Shape c = a, d = new Square();",
@@ -62,7 +63,7 @@ THEMES = [
            "if (a instanceof Square) ((Square) a).edge = 0;", "if (b instanceof Circle) ((Circle) b).edge = -1;",
            "if (c != null) c = c.next;", "if (c != null) c.edge = E;", "if (c != null) c.next = d;", "a.next = null;",
            "b.next = a;", "d = new Circle();"],
-          ["a == b", "c == null", "c instanceof Square", "a.next != null"], []),
+          ["a == b", "c == null", "c instanceof Square", "a.next != null"], [], ["Shape c", "Shape d"]),
     Theme({}, "Shape c = null, d = new Square();",
           ["d.edge", number_of("c", "c.edge"), flag("c == d"), flag("c instanceof Circle"), flag("d.next == null"),
            "(c == null || c.next == null ? -9 : c.next.edge)", "(c == null || c.next == null || c.next.next == null ? 1 : 0)"],
@@ -70,13 +71,13 @@ THEMES = [
            "{ Shape e = new Square(); e.edge = E; e.next = c; c = e; }", "if (c != null) c.edge = E;", "d.next = c;",
            "if (c != null) c.next = null;", "if (c != null && c.next != null) c.next.bump();", "d = new Square();",
            "if (c != null) d = c;"],
-          ["c == null", "c != d"], []),
+          ["c == null", "c != d"], [], ["Shape c", "Shape d"]),
     Theme({"int[] v": ["row", "other"], "int[] w": ["row", "other"]},
           "if (v == null || w == null || v.length < 3 || w.length < 3) return; v[0] = K;",
           ["v[0]", "v[1]", "v[2]", "w[0]", "w[2]", "v.length", flag("v == w")],
           ["v[1] = E;", "w[0]++;", "w[2] = v[0];", "v[(E & 1)] = K;", "w = new int[3];", "v = w;", "w[0]--;",
            "try { w[E] = K; } catch (ArrayIndexOutOfBoundsException e) { y--; }", "System.arraycopy(v, 0, w, 1, 2);"],
-          ["v == w"], ["for (int I = 0; I < v.length; I++)", "for (int I : v)"]),
+          ["v == w"], ["for (int I = 0; I < v.length; I++)", "for (int I : v)"], []),
     Theme({"List<Integer> p": ["list", "linked"], "List<Integer> q": ["list", "linked"]},
           "if (p == null || q == null) return; List<Integer> r = new ArrayList<>();",
           ["p.size()", "q.size()", "r.size()", element("p", "0"), element("q", "1"), element("r", "0"), element("r", "1")],
@@ -85,14 +86,14 @@ THEMES = [
            "r = new ArrayList<>(r);", "try { q.remove(y); } catch (IndexOutOfBoundsException e) { x++; }"],
           ["p == q", "r.isEmpty()"],
           ["for (Integer G : p)", "for (int I = 0; I < r.size() && I < 9; I++)",
-           "for (Iterator<Integer> G = p.iterator(); G.hasNext(); G.remove()) if (G.next() != null)"]),
+           "for (Iterator<Integer> G = p.iterator(); G.hasNext(); G.remove()) if (G.next() != null)"], ["List<Integer> r"]),
     Theme({"Map<String, Integer> t": ["table"], "String s": ['"a"', '"b"', 'new String("a")', '""']},
           "if (t == null || s == null) return; Map<String, Integer> u = new HashMap<>(); Set<Integer> z = new HashSet<>();",
           ["t.size()", "u.size()", "z.size()", number_of('u.get("a")', 'u.get("a")'), number_of("t.get(s)", "t.get(s)"),
            flag("u.containsKey(s)"), flag('t.containsKey("b")'), flag("z.contains(1)")],
           ["u.put(W, E);", "t.put(W, E);", "u.put(W, null);", "u.remove(W);", "t.remove(W);", "u.clear();", "z.add(E);",
            "z.remove(E);", "u.merge(W, 1, Integer::sum);", "z.clear();"],
-          ["u.containsKey(W)", "z.contains(E)"], ["for (String G : t.keySet())"]),
+          ["u.containsKey(W)", "z.contains(E)"], ["for (String G : t.keySet())"], ["Map<String, Integer> u", "Set<Integer> z"]),
     Theme({"String s": ['"a,b"', '"ab"', '" a "', '""']},
           "if (s == null) return; StringBuilder o = new StringBuilder();",
           ["s.length()", "o.length()", "s.indexOf(',')", "(s.isEmpty() ? -9 : s.charAt(0))", flag('s.equals("b")'),
@@ -100,13 +101,13 @@ THEMES = [
           ["o.append(W);", "o.append(E);", "s = s.trim();", "if (!s.isEmpty()) s = s.substring(1);",
            "if (s.length() < 9) s = s + W;", "o.setLength(0);",
            "s = W;", "try { o.deleteCharAt(y); } catch (IndexOutOfBoundsException e) { x++; }"],
-          ["s.isEmpty()", "s.contains(W)"], ["for (char I : s.toCharArray())"]),
+          ["s.isEmpty()", "s.contains(W)"], ["for (char I : s.toCharArray())"], ["StringBuilder o"]),
     Theme({}, "Tally.count = K; long g = K;", ["Tally.count", "(int) g", "(int) (g >> 32)"],
           ["Tally.count++;", "Tally.count = E;", "y = Late.FIRST;", "Late.uses = E;",
            "g = g * 65537 + E;", "x = x * 31 + y;", "y = x >>> 1;",
            "y = (byte) x;", "y = x / 2;", "y = x % 3;", "y = x ^ y;", "x = -x;", "y = x << 3;", "y = x & y;",
            "try { y = x / y; } catch (ArithmeticException e) { x++; } finally { g++; }"],
-          [], []),
+          [], [], ["long g"]),
 ]
 INPUTS = """
     Shape one = {}, two = {}; one.edge = {}; one.next = {}; two.next = one;
@@ -131,13 +132,16 @@ class Method:
         shapes = [f"new {self.random.choice(['Shape', *SUBCLASSES])}()" for _ in range(2)]
         self.inputs = INPUTS.format(*shapes, self.random.randint(-1, 2), self.random.choice(["null", "one", "two"]))
         setup = self.filled(NUMBERS.setup + " " + self.theme.setup)
-        body = self.block(self.random.randint(0, 1), 0) + self.loop(0) + self.block(self.random.randint(0, 1), 1)
-        body += self.probe()
+        body = self.code()
         chosen = len(self.probes) - 1 if self.random.random() < 0.6 else self.random.randrange(len(self.probes))
         self.observed = self.probes[chosen]
         for number in range(len(self.probes)):
             body = body.replace(f"<{number}>", PROBE if number == chosen else "")
         self.body = f"{setup}\n{body}"
+
+    def code(self) -> str:
+        body = self.block(self.random.randint(0, 1), 0) + self.loop(0) + self.block(self.random.randint(0, 1), 1)
+        return body + self.probe()
 
     def filled(self, text: str) -> str:
         parts: dict[str, Callable[[], str]] = {
@@ -188,6 +192,22 @@ class Method:
         return f"public static void {self.name}({self.parameters}) {{\n{self.body.replace(PROBE, probe)}}}\n"
 
 
+class RecursiveMethod(Method):
+    """A method that passes all its variables to a recursive one. The code of that one follows its own."""
+
+    def code(self) -> str:
+        declared = [*NUMBERS.parameters, *self.theme.parameters, *NUMBERS.variables, *self.theme.variables]
+        call = f"{self.name}r({', '.join(d.split()[-1] for d in declared)}"
+        self.indices = ["k"]
+        inner = self.block(self.random.randint(1, 2), 1) + self.probe()
+        for test in ["k > 0", "k == 2"][:self.random.randint(1, 2)]:
+            inner += f"if ({test}) y = {call}, k - 1);\n" + self.block(self.random.randint(0, 2), 2) + self.probe()
+        inner += f"return {self.number()};\n"
+        self.indices = []
+        return (f"y = {call}, (n & 3) + 2);\n{self.probe()}}}\n"
+                f"private static int {self.name}r({', '.join(declared)}, int k) {{\n{inner}")
+
+
 def run_all(folder: Path, classes: dict[str, list[str]], calls: list[tuple[str, Method]]) -> list[str]:
     """Compiles the classes, and returns the lines that the calls print."""
     header = "import java.util.*;\n"
@@ -222,9 +242,9 @@ def run_with(folder: Path, probes: list[tuple[Method, str]]) -> list[str]:
     return run_all(folder, classes, calls)
 
 
-def plant(folder: Path, first_seed: int, count: int) -> None:
+def plant(folder: Path, first_seed: int, count: int, kind: type[Method]) -> None:
     # The JVM does not reach the probe of every method.
-    methods = [Method(seed) for seed in range(first_seed, first_seed + count * 3 // 2 + 10)]
+    methods = [kind(seed) for seed in range(first_seed, first_seed + count * 3 // 2 + 10)]
     printing = [(m, f'System.out.println("{m.name}"' + "".join(f' + " " + (long) {o}' for o in m.observed) + ");")
                 for m in methods]
     states: dict[str, list[list[str]]] = {}
@@ -245,4 +265,4 @@ def plant(folder: Path, first_seed: int, count: int) -> None:
 
 if __name__ == "__main__":
     Path(sys.argv[1]).mkdir(parents=True, exist_ok=True)
-    plant(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3]))
+    plant(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3]), RecursiveMethod if "recursions" in sys.argv[4:] else Method)

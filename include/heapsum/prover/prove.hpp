@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proofs for inputs of any size. The prover evaluates a program into one formula: it joins branches, inlines calls, and
-// replaces a loop by one arbitrary iteration under the invariants that Houdini finds [houdini].
+// replaces a loop by one arbitrary iteration under the invariants that Houdini finds [houdini]. A recursion becomes one
+// arbitrary activation.
 //
 // Promise: unless the prover gives up, each run of the program returns, never ends, is excluded by an assumption, or reaches
 // one of the open obligations. An open obligation need not be reachable.

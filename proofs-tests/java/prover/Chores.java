@@ -5,6 +5,7 @@ import java.util.stream.*;
 /** Everyday methods. Those whose names end in Wrong fail on some input, and the others on none. */
 public class Chores {
   private static final Set<String> STOP_WORDS = Set.of("a", "an", "the");
+  private static final Map<String, Integer> UNITS = Map.of("s", 1, "m", 60, "h", 3600);
 
   private Chores() {}
 
@@ -153,4 +154,51 @@ public class Chores {
   public static Set<String> tags(String line) {
     return line == null ? Set.of() : Arrays.stream(line.split(",")).map(String::trim).collect(Collectors.toSet());
   }
+
+  public static int seconds(String unit) { return unit == null ? 0 : UNITS.getOrDefault(unit, 0); }
+
+  public static int afterHeader(List<String> lines) {
+    int count = 0;
+    if (lines == null || lines.isEmpty()) return count;
+    for (String line : lines.subList(1, lines.size())) if (line != null) count++;
+    return count;
+  }
+
+  public static void blankOutNulls(List<String> all) { if (all != null) all.replaceAll(s -> s == null ? "" : s); }
+
+  public static String price(double amount, int id) { return String.format("%05d %.2f", id, amount); }
+
+  public static Map<String, String> pairs(String[] words) {
+    Map<String, String> all = new HashMap<>();
+    if (words == null || words.length % 2 != 0) return all;
+    for (int i = 0; i < words.length; i += 2) all.put(words[i], words[i + 1]);
+    return all;
+  }
+
+  public static int afterHeaderWrong(List<String> lines) {
+    int count = 0;
+    if (lines == null || lines.isEmpty()) return count;
+    for (String line : lines.subList(1, lines.size())) if (line != null) lines.add(line);
+    return count;
+  }
+
+  public static String priceWrong(double amount, int id) { return String.format("%05d %.2f", amount, id); }
+
+  public static Map<String, String> pairsWrong(String[] words) {
+    Map<String, String> all = new HashMap<>();
+    if (words == null || words.length % 2 != 0) return all;
+    for (int i = 0; i < words.length; i += i == 80 ? 1 : 2) all.put(words[i], words[i + 1]);
+    return all;
+  }
+
+  public static int copies() { return new HashMap<>(UNITS).get("h") + new HashMap<>(Map.of("d", 1)).get("d"); }
+
+  public static int copiesWrong() { return new HashMap<>(UNITS).get("d"); }
+
+  public static String firstWrong(List<String> words) { return words == null ? "" : words.stream().findFirst().orElse(""); }
+
+  /** A JVM draws the order. */
+  public static void orderWrong() { assert !STOP_WORDS.iterator().next().equals("a"); }
+
+  public static void otherOrderWrong() { assert !STOP_WORDS.iterator().next().equals("the"); }
 }

@@ -86,7 +86,10 @@ public class Recursions {
     if (n != gap) node.text = "";
     return node;
   }
-  public static void allocated(int n) { if (n < 100) for (Node x = chain(n, 0); x != null; x = x.next) x.text.length(); }
+  public static void allocated(int n) {
+    Node x = n < 100 ? chain(n, 0) : null;
+    if (x != null && x.next != null && x.next.next != null) x.next.next.text.length();
+  }
   public static void allocatedWrong(int n) {
     if (n == 90) for (Node x = chain(n, 40); x != null; x = x.next) x.text.length();
   }

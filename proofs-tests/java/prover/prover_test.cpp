@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The prover alone on Java, with no search and no JVM to correct it; and what `check` makes of its results.
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <vector>
@@ -74,10 +75,52 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
   EXPECT_LE(std::ranges::count_if(all, has_given_up), 4) << "a doubt hides the traps";
 }
 
-void expect_planted_failures_open(int first_seed, std::size_t count) {
+void expect_all_proved_but_the_wrong(const Proofs& all) {
+  for (const auto& [name, proof] : all) {
+    EXPECT_EQ(proof.why_not.value_or(""), "") << name;
+    EXPECT_EQ(proof.is_complete(), !name.ends_with("Wrong")) << name;
+  }
+}
+
+TEST(ProverAlone, ProvesChoresAndNoneOfTheirFaultyTwins) {
+  HS_NEEDS_MODELLED_JDK();
   const ScratchFolder classes;
-  const ToolRun run = shell(
-      fmt::format("python3 tools/prover/plant.py {} {} {}", classes.path(), first_seed, count));
+  compile("proofs-tests/java/prover/Chores.java", classes);
+  Proofs all = proofs_of(classes, "Chores");
+  EXPECT_EQ(all.size(), 41U);
+  EXPECT_EQ(count_open(all.at("shortestFirst"), "a sort with a comparator"), 1U);
+  all.erase("shortestFirst");
+  expect_all_proved_but_the_wrong(all);
+}
+
+TEST(ProverAlone, ProvesRecursionsAndNoneThatFailsOnAJvm) {
+  HS_NEEDS_MODELLED_JDK();
+  const ScratchFolder classes;
+  compile("proofs-tests/java/prover/Recursions.java", classes);
+  const ToolRun run = shell(jdk_tool("java") + " -ea -cp " + classes.path() + " RecursionRunner");
+  EXPECT_EQ(run.exit_code, 0) << run.err;
+  EXPECT_EQ(run.out, "");
+  const Proofs all = proofs_of(classes, "Recursions");
+  EXPECT_EQ(all.size(), 27U);
+  expect_all_proved_but_the_wrong(all);
+  EXPECT_EQ(count_open(all.at("depthWrong"), "the depth of the recursion of Recursions.count"), 1U);
+}
+
+TEST(ProverAlone, LeavesAFailureOpenInEachFaultyProgram) {
+  HS_NEEDS_MODELLED_JDK();
+  const std::string folder = "proofs-tests/java/prover/faulty";
+  const ScratchFolder classes;
+  compile(folder + "/*.java", classes);
+  for (const auto& file : std::filesystem::directory_iterator(root() / folder))
+    EXPECT_FALSE(proofs_of(classes, file.path().stem().string()).at("of").open.empty())
+        << file.path();
+}
+
+void expect_planted_failures_open(int first_seed, std::size_t count,
+                                  const std::string& in = "loops", std::size_t least_percent = 95) {
+  const ScratchFolder classes;
+  const ToolRun run = shell(fmt::format("python3 tools/prover/plant.py {} {} {} {}", classes.path(),
+                                        first_seed, count, in));
   ASSERT_EQ(run.exit_code, 0) << run.err;
   std::size_t seen = 0, open = 0;
   for (int n = 0; seen < count && !::testing::Test::HasFailure(); ++n)
@@ -90,12 +133,18 @@ void expect_planted_failures_open(int first_seed, std::size_t count) {
       EXPECT_TRUE(is_open || is_refused || proof.why_not) << name;
       EXPECT_NE(proof.why_not, "no run of it ends") << name;
     }
-  EXPECT_GE(open, count * 95 / 100) << "the prover gives up too often for this to be a test";
+  EXPECT_GE(open, count * least_percent / 100)
+      << "the prover gives up too often for this to be a test";
 }
 
 TEST(ProverAlone, LeavesPlantedFailuresOpen) {
   HS_NEEDS_MODELLED_JDK();
   expect_planted_failures_open(0, 500);
+}
+
+TEST(ProverAlone, LeavesPlantedFailuresOfRecursionsOpen) {
+  HS_NEEDS_MODELLED_JDK();
+  expect_planted_failures_open(0, 100, "recursions", 90);
 }
 
 class ManyPlantedFailures : public ::testing::TestWithParam<int> {};
@@ -144,6 +193,18 @@ TEST(ProverAlone, RefusesOnlyTheObjectsOfASubclassThatOverridesAModel) {
             1U);
 }
 
+TEST(ProverAlone, AdmitsFewerNestedCallsOfALargeFrame) {
+  HS_NEEDS_MODELLED_JDK();
+  std::string variables = "long v = 0";
+  for (int i = 0; i < 200; ++i) variables += fmt::format(", v{} = 0", i);
+  const Proofs all = proofs_of_source("private static void down(int n) { " + variables +
+                                      R"(; if (n > 0) down(n - 1); }
+    public static void shallow(int n) { if (n < 50) down(n); }
+    public static void deepWrong(int n) { if (n < 900) down(n); })");
+  EXPECT_TRUE(all.at("shallow").is_complete());
+  EXPECT_EQ(count_open(all.at("deepWrong"), "the depth of the recursion of T.down"), 1U);
+}
+
 TEST(ProverAlone, RunsAnInitializerLateIfItReadsWhatMainWrites) {
   HS_NEEDS_MODELLED_JDK();
   const auto is_proved = [](const std::string& claim) {
@@ -183,6 +244,16 @@ TEST(ProverInCheck, AProofMakesAMethodOnListsSafeUnlessInductionIsOff) {
   const nlohmann::json without = checked_loop(kNotNull, kCounts, {"--induction", "off"});
   EXPECT_EQ(without["verdict"], "inconclusive");
   EXPECT_FALSE(without["methods"][0].contains("proof"));
+}
+
+TEST(ProverInCheck, EachCorrectProgramIsSafeWithLittleWork) {
+  HS_NEEDS_MODELLED_JDK();
+  for (const auto& file :
+       std::filesystem::directory_iterator(root() / "proofs-tests/java/prover/correct")) {
+    const ToolRun run = heapsum(
+        {"check", file.path().string(), "--entry", "of", "-j", "1", "--max-work", "2000000"});
+    EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  }
 }
 
 TEST(ProverInCheck, AFailureBeyondTheBoundsIsNamedAsNotProved) {

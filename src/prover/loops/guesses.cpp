@@ -2,7 +2,9 @@
 // The guessed invariants of a loop, each with the condition under which it is broken.
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <functional>
+#include <numeric>
 #include <span>
 
 #include "frame.hpp"
@@ -11,7 +13,8 @@ namespace heapsum::prover {
 
 namespace {
 
-constexpr std::size_t kMostBounds = 8, kMostConstants = 3, kMostInPairs = 8;
+constexpr std::size_t kMostBounds = 8, kMostConstants = 3, kMostInPairs = 8, kMostUnset = 2;
+constexpr Wide kLongestStep = 16;
 
 enum Moment : std::uint8_t { at_entry, at_start, at_end };
 
@@ -46,6 +49,9 @@ class Guesser {
       for (const Quantity& y : counters_)
         if (&x < &y)
           add(t_.both(x.exists, y.exists), [&](Moment i) { return t_.equal(x.at[i], y.at[i]); });
+    unset_.resize(std::min(unset_.size(), kMostUnset));
+    flags_.resize(std::min(flags_.size(), kMostInPairs));
+    for (const Quantity& reference : unset_) of_unset(reference);
     return std::move(candidates_);
   }
 
@@ -76,6 +82,8 @@ class Guesser {
                                                 : std::vector{rises, falls})
       add(kTrue, [&](Moment i) { return m_.heap.holds(r, x.at[at_entry], x.at[i], frame_.time); });
     if (type.is_number() && type.kind != syntax::Type::Kind::character) numbers_.push_back(x);
+    if (type.kind == syntax::Type::Kind::boolean) flags_.push_back(x);
+    if (type.is_reference() && x.at[at_entry] == kZero) unset_.push_back(x);
   }
 
   Value any_object(Kinds kinds) {
@@ -119,14 +127,18 @@ class Guesser {
       }
       candidates_.push_back({guess.active, t_.both(is_repeated_, broken), 0});
     }
-    if (region.extent != Region::Extent::one || of.is_reference || of.is_indexed ||
-        of.sort.is_bool || of.use == Column::Use::bookkeeping)
+    if (region.extent != Region::Extent::one || of.is_indexed || of.use == Column::Use::bookkeeping)
       return;
     const auto& [object, exists] = members.front();
-    (of.use == Column::Use::counter ? counters_ : numbers_)
-        .push_back({{value(iteration_.entry, object), value(iteration_.start, object),
-                     value(end_, object)},
-                    exists});
+    const Quantity x{
+        {value(iteration_.entry, object), value(iteration_.start, object), value(end_, object)},
+        exists};
+    if (of.sort.is_bool)
+      flags_.push_back(x);
+    else if (!of.is_reference)
+      (of.use == Column::Use::counter ? counters_ : numbers_).push_back(x);
+    else if (x.at[at_entry] == kZero)
+      unset_.push_back(x);
   }
 
   /// Returns the numbers that the body compares with, and that no iteration changes.
@@ -146,7 +158,24 @@ class Guesser {
     return bounds;
   }
 
+  /// Returns the greatest common divisor of the small constants that the body may add to the number, with the sign of one of them.
+  int step_of(const Quantity& x) {
+    int step = 0;
+    for (const Term next : t_.cases_of(x.at[at_end])) {
+      const Node added = t_[t_.minus(next, x.at[at_start])];
+      if (added.op != Op::number || added.constant == 0 || added.constant > kLongestStep ||
+          added.constant < -kLongestStep)
+        continue;
+      step = std::gcd(step, static_cast<int>(added.constant)) * (added.constant < 0 ? -1 : 1);
+    }
+    return step;
+  }
+
   void of_number(const Quantity& x, const std::vector<Term>& bounds) {
+    if (const int step = std::abs(step_of(x)); step > 1)
+      add(x.exists, [&](Moment i) {
+        return t_.equal(t_.wrapped(t_.minus(x.at[i], x.at[at_entry]), {0, step - 1}), kZero);
+      });
     for (const int least : {-1, 0, 1})
       add(x.exists, [&](Moment i) { return t_.at_most(t_.number(least), x.at[i]); });
     for (const Term bound : bounds) {
@@ -157,9 +186,24 @@ class Guesser {
     }
   }
 
+  /// A search keeps what it has found in a reference that starts as null, and a flag or a count tells whether it is set.
+  void of_unset(const Quantity& reference) {
+    for (const auto* all : {&flags_, &numbers_})
+      for (const Quantity& x : *all)
+        add(t_.both(reference.exists, x.exists), [&](Moment i) {
+          const Term is_null = t_.equal(reference.at[i], kZero);
+          return t_.implies(is_null, t_.equal(x.at[i], x.at[at_entry]));
+        });
+  }
+
   void of_pair(const Quantity& x, const Quantity& y) {
     const Term exist = t_.both(x.exists, y.exists);
     add(exist, [&](Moment i) { return t_.at_most(x.at[i], y.at[i]); });
+    if (step_of(y) == -1 && step_of(x) == 1)
+      add(exist, [&](Moment i) {
+        const Term sum = t_.sum(x.at[i], y.at[i]);
+        return t_.equal(sum, t_.sum(x.at[at_entry], y.at[at_entry]));
+      });
     if (x.at[at_entry] == y.at[at_entry]) return;
     add(exist, [&](Moment i) { return t_.less(x.at[i], y.at[i]); });
     add(exist, [&](Moment i) {
@@ -174,7 +218,7 @@ class Guesser {
   const Term is_invariant_, is_repeated_;
   Memory& m_;
   Terms& t_;
-  std::vector<Quantity> numbers_, counters_;
+  std::vector<Quantity> numbers_, counters_, flags_, unset_;
   std::vector<Candidate> candidates_;
 };
 

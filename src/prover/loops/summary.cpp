@@ -31,8 +31,10 @@ std::vector<Term> Summary::sizes(std::span<const Value> values) {
   return all;
 }
 
-std::vector<Term> Summary::claims(std::span<const Value> values, Term result) {
-  if (result_.is_reference()) return {t_.no(t_.equal(result, kZero))};
+std::vector<Term> Summary::claims(std::span<const Value> values, Term result, Time call) {
+  if (result_.is_reference())
+    return {t_.no(t_.equal(result, kZero)),
+            m_.heap.holds(Relation::old_or_newer, kZero, result, call)};
   if (result_.is_floating()) return {};
   if (!result_.is_number()) return {result, t_.no(result)};
   std::vector<Term> all;
@@ -69,7 +71,7 @@ Value Summary::apply(State& s, std::span<const Value> values) {
     m_.heap.forget(s.logs, column, regions, call, returns);
   note_effects(s, call);
   const Value result = m_.any(result_, results_, call);
-  for (std::size_t i = 0; const Term claim : claims(values, result.term))
+  for (std::size_t i = 0; const Term claim : claims(values, result.term, call))
     t_.add_fact(result.term, {t_.implies(returns, claim), guess_of_claim(i++)});
   return result;
 }
@@ -85,7 +87,8 @@ std::vector<Candidate> Summary::candidates(const Iteration& activation, Value re
   std::vector<Candidate> all = candidates_of_regions(frame_, activation, m_);
   if (activation.back.is_dead) return all;
   const Term returns = m_.paths.reached(activation.back);
-  for (std::size_t i = 0; const Term claim : claims(activation.start.variables, result.term))
+  for (std::size_t i = 0;
+       const Term claim : claims(activation.start.variables, result.term, frame_.time))
     all.push_back({guess_of_claim(i++), t_.both(returns, t_.no(claim)), 0});
   return all;
 }

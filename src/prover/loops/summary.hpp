@@ -37,7 +37,7 @@ class Summary {
  private:
   std::vector<Term> sizes(std::span<const Value> values);
   /// Both the assumption and the check of the guesses about the result use this.
-  std::vector<Term> claims(std::span<const Value> values, Term result);
+  std::vector<Term> claims(std::span<const Value> values, Term result, Time call);
   Term guess_of_claim(std::size_t index);
   void note_effects(const State& s, Time call);
 

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// PruneWrong fails: the list changes under its iterator.
+import java.util.*;
+
+public class PruneWrong {
+  public static int of(List<String> names) {
+    if (names == null) return 0;
+    int removed = 0;
+    for (Iterator<String> all = names.iterator(); all.hasNext(); ) {
+      String name = all.next();
+      if (name == null || name.isBlank()) {
+        names.remove(name);
+        removed++;
+      }
+    }
+    return removed;
+  }
+}
