@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/prover/prove.hpp>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <new>
@@ -29,6 +30,22 @@ std::unique_ptr<Evaluator> evaluated(const syntax::Program& program, const lower
   }
 }
 
+/// Stops at a recursion that has lost its last measure, and returns its obligation. More work could not decide the method.
+std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Houdini& solver) {
+  std::map<Term, const Evaluation::Reached*> depths;  // by the measures that are left
+  for (const Evaluation::Reached& r : evaluation.obligations)
+    for (const Term measure : r.measures) depths.emplace(measure, &r);
+  const Evaluation::Reached* last = nullptr;
+  const auto on_drop = [&](Term guess) {
+    const auto dropped = depths.extract(guess);
+    if (dropped.empty()) return true;
+    last = dropped.mapped();
+    return std::ranges::any_of(last->measures, [&](Term m) { return depths.contains(m); });
+  };
+  if (solver.find_invariants(evaluation.candidates, on_drop)) return {};
+  return last->obligation;
+}
+
 Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
   constexpr std::size_t kMostCandidates = 4000;
   if (static_cast<Wide>(terms.size()) >= kGap / 2) throw GiveUp{"the formula is too large"};
@@ -43,7 +60,8 @@ Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
   for (const auto& [obligation, when] : cases) conditions.push_back(when);
   conditions.push_back(evaluation.returns);
   Houdini solver(terms, meter);
-  solver.find_invariants(evaluation.candidates);
+  if (const auto depth = settle_guesses(evaluation, solver))
+    return {"a recursion may overflow the stack", {*depth}};
   const std::vector<bool> is_possible = solver.possible(conditions);
   const std::set loops(evaluation.loops.begin(), evaluation.loops.end());
   Proof proof{.loops = static_cast<std::uint32_t>(loops.size())};

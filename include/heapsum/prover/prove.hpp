@@ -49,8 +49,8 @@ inline constexpr const char* kBudgetIsOver = "a limit of the run was reached";
 
 struct Proof {
   std::optional<std::string> why_not{};  // the prover gave up, and nothing is proved
-  std::vector<Obligation> open{};
-  std::uint32_t loops = 0;  // that were replaced by an arbitrary iteration
+  std::vector<Obligation> open{};        // if it gave up, at most the one at which it did
+  std::uint32_t loops = 0;               // that were replaced by an arbitrary iteration
 
   [[nodiscard]] bool is_complete() const { return !why_not && open.empty(); }
 };

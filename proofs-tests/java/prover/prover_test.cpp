@@ -77,7 +77,8 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
 
 void expect_all_proved_but_the_wrong(const Proofs& all) {
   for (const auto& [name, proof] : all) {
-    EXPECT_EQ(proof.why_not.value_or(""), "") << name;
+    EXPECT_EQ(proof.open.empty(), proof.is_complete())
+        << name << ": " << proof.why_not.value_or("");
     EXPECT_EQ(proof.is_complete(), !name.ends_with("Wrong")) << name;
   }
 }

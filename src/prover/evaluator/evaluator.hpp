@@ -28,6 +28,8 @@ struct Evaluation {
     Obligation obligation;
     Term when;
     syntax::ExprId at;  // the innermost expression
+    std::vector<Term>
+        measures{};  // of the depth of a recursion: the guesses of which each excludes it
   };
 
   std::vector<Reached> obligations{};

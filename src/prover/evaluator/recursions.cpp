@@ -103,8 +103,11 @@ void Evaluator::require_measure(const Iteration& descent, ExprId at) {
   add_candidates(all);
   const Term overflows = t_.fresh(kBool, m_.now());
   for (const Candidate& c : all) t_.add_fact(overflows, {t_.no(overflows), c.active});
-  State deep = descent.back;
-  refuse(deep, {overflows, "the depth of the recursion of " + shown(r.method)}, at);
+  Evaluation::Reached depth =
+      reached(OutcomeKind::unsupported, "the depth of the recursion of " + shown(r.method), at);
+  depth.when = t_.both(m_.paths.reached(descent.back), overflows);
+  for (const Candidate& c : all) depth.measures.push_back(c.active);
+  result_.obligations.push_back(std::move(depth));
 }
 
 }  // namespace heapsum::prover

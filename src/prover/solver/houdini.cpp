@@ -19,10 +19,11 @@ class Houdini::Queries {
   Queries(const Terms& terms, Meter& meter) : t_(terms), meter_(meter) {}
 
   /// A condition that is found possible switches off the guess of the same index, if there are guesses.
-  std::vector<bool> possible(const std::vector<Term>& conditions,
-                             const std::vector<Term>& guesses) {
+  /// The result is empty if `on_drop` stops the search.
+  std::vector<bool> possible(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
+                             const OnDrop& on_drop) {
     try {
-      return search(conditions, guesses);
+      return search(conditions, guesses, on_drop);
     } catch (const z3::exception& e) {
       throw GiveUp{fmt::format("the solver failed: {}", e.msg())};
     }
@@ -37,7 +38,8 @@ class Houdini::Queries {
   // Z3 does not count the work of loading a term, or of evaluating a condition in a model.
   static constexpr std::uint64_t kWorkOfTerm = 10, kWorkOfCondition = 50;
 
-  std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses) {
+  std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
+                           const OnDrop& on_drop) {
     z3::solver solver(z3_, z3::solver::simple());
     solver.set("smt.arith.solver", kSimplex);
     // By default Z3 stays near its last model, and each new one would satisfy only one or two more conditions.
@@ -50,10 +52,9 @@ class Houdini::Queries {
     }
     std::vector<bool> found(conditions.size());
     while (true) {
-      z3::expr_vector left(z3_), assumed(z3_);
+      z3::expr_vector left(z3_), assumed = unbroken(guesses, found);
       for (std::size_t i = 0; i < conditions.size(); ++i) {
         if (!found[i] && conditions[i] != kFalse) left.push_back(names[static_cast<int>(i)]);
-        if (!found[i] && !guesses.empty()) assumed.push_back(translated(guesses[i]));
       }
       if (left.empty()) return found;
       assumed.push_back(fresh_literal());
@@ -64,9 +65,18 @@ class Houdini::Queries {
       for (std::size_t i = 0; i < conditions.size(); ++i) {
         if (found[i] || !model.eval(names[static_cast<int>(i)], true).is_true()) continue;
         found[i] = true;
-        if (!guesses.empty()) solver.add(!translated(guesses[i]));
+        if (guesses.empty()) continue;
+        if (!on_drop(guesses[i])) return {};
+        solver.add(!translated(guesses[i]));
       }
     }
+  }
+
+  z3::expr_vector unbroken(const std::vector<Term>& guesses, const std::vector<bool>& is_broken) {
+    z3::expr_vector all(z3_);
+    for (std::size_t i = 0; i < guesses.size(); ++i)
+      if (!is_broken[i]) all.push_back(translated(guesses[i]));
+    return all;
   }
 
   bool has_model(z3::solver& solver, const z3::expr_vector& assumed) {
@@ -180,7 +190,7 @@ Houdini::Houdini(const Terms& terms, Meter& meter)
 Houdini::~Houdini() = default;
 
 /// The loops of one nest assume each other's invariants. A later nest only builds on the earlier ones.
-void Houdini::find_invariants(const std::vector<Candidate>& candidates) {
+bool Houdini::find_invariants(const std::vector<Candidate>& candidates, const OnDrop& on_drop) {
   std::map<Time, std::vector<Candidate>> nests;
   for (const Candidate& c : candidates) nests[c.nest].push_back(c);
   for (const auto& [time, nest] : nests) {
@@ -189,13 +199,15 @@ void Houdini::find_invariants(const std::vector<Candidate>& candidates) {
       broken.push_back(c.broken);
       guesses.push_back(c.active);
     }
-    const std::vector<bool> is_dropped = queries_->possible(broken, guesses);
+    const std::vector<bool> is_dropped = queries_->possible(broken, guesses, on_drop);
+    if (is_dropped.empty()) return false;
     for (std::size_t i = 0; i < nest.size(); ++i) queries_->settle(guesses[i], !is_dropped[i]);
   }
+  return true;
 }
 
 std::vector<bool> Houdini::possible(const std::vector<Term>& conditions) {
-  return queries_->possible(conditions, {});
+  return queries_->possible(conditions, {}, {});
 }
 
 }  // namespace heapsum::prover

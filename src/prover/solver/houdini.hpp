@@ -2,6 +2,7 @@
 // Asks Z3 which guessed invariants hold [houdini], and then which conditions may be true.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -19,13 +20,17 @@ struct Candidate {
 
 class Houdini {
  public:
+  /// Takes the literal of a guess that is broken, and returns whether to go on.
+  using OnDrop = std::function<bool(Term)>;
+
   Houdini(const Terms& terms, Meter& meter);
   Houdini(const Houdini&) = delete;
   Houdini& operator=(const Houdini&) = delete;
   ~Houdini();
 
   /// Keeps the greatest set of candidates of which none can be broken while all are assumed.
-  void find_invariants(const std::vector<Candidate>& candidates);
+  /// Returns false if it was stopped. No query may follow then.
+  bool find_invariants(const std::vector<Candidate>& candidates, const OnDrop& on_drop);
   /// Returns for each condition whether it has a model in which the invariants hold.
   std::vector<bool> possible(const std::vector<Term>& conditions);
 
