@@ -103,7 +103,8 @@ void Evaluator::undo(const Mark& m) {
 }
 
 void Evaluator::add_candidates(const std::vector<Candidate>& all) {
-  for (const Candidate& c : all) result_.candidates.push_back({c.active, c.broken, nest_});
+  for (const Candidate& c : all)
+    result_.candidates.push_back({c.active, c.broken, nest_, c.is_measure});
 }
 
 /// Returns those of the innermost activation, by slot.

@@ -102,7 +102,7 @@ std::vector<Candidate> Summary::measures(const Iteration& descent, Wide deepest)
   const Term descends = m_.paths.reached(descent.back), limit = t_.number(deepest);
   std::vector<Candidate> all;
   const auto guess = [&](Term holds) {
-    all.push_back({t_.fresh(kBool, 0), t_.both(descends, t_.no(holds)), 0});
+    all.push_back({t_.fresh(kBool, 0), t_.both(descends, t_.no(holds)), 0, true});
   };
   const auto add = [&](const std::function<Term(const std::vector<Term>&)>& measure) {
     const Term first = measure(at[0]), outer = measure(at[1]), inner = measure(at[2]);

@@ -194,11 +194,16 @@ bool Houdini::find_invariants(const std::vector<Candidate>& candidates, const On
   std::map<Time, std::vector<Candidate>> nests;
   for (const Candidate& c : candidates) nests[c.nest].push_back(c);
   for (const auto& [time, nest] : nests) {
-    std::vector<Term> broken, guesses;
+    std::vector<Term> broken, broken_measures, guesses;
     for (const Candidate& c : nest) {
       broken.push_back(c.broken);
+      broken_measures.push_back(c.is_measure ? c.broken : kFalse);
       guesses.push_back(c.active);
     }
+    // The measures of most unbounded recursions break even under all other guesses, which is a much smaller query.
+    if (std::ranges::any_of(nest, &Candidate::is_measure) &&
+        queries_->possible(broken_measures, guesses, on_drop).empty())
+      return false;
     const std::vector<bool> is_dropped = queries_->possible(broken, guesses, on_drop);
     if (is_dropped.empty()) return false;
     for (std::size_t i = 0; i < nest.size(); ++i) queries_->settle(guesses[i], !is_dropped[i]);

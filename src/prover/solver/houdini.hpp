@@ -16,6 +16,7 @@ struct Candidate {
   Term active;
   Term broken;  // it is false at the loop's entry, or after an iteration
   Time nest;    // of the outermost loop around it
+  bool is_measure = false;
 };
 
 class Houdini {
