@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proofs for inputs of any size. The prover evaluates a program into one formula: it joins branches, inlines calls, and
-// replaces a loop by one arbitrary iteration under the invariants that Houdini finds [houdini].
+// replaces a loop by one arbitrary iteration under the invariants that Houdini finds [houdini]. A recursion becomes one
+// arbitrary activation.
 //
 // Promise: unless the prover gives up, each run of the program returns, never ends, is excluded by an assumption, or reaches
 // one of the open obligations. An open obligation need not be reachable.
@@ -48,8 +49,8 @@ inline constexpr const char* kBudgetIsOver = "a limit of the run was reached";
 
 struct Proof {
   std::optional<std::string> why_not{};  // the prover gave up, and nothing is proved
-  std::vector<Obligation> open{};
-  std::uint32_t loops = 0;  // that were replaced by an arbitrary iteration
+  std::vector<Obligation> open{};        // if it gave up, at most the one at which it did
+  std::uint32_t loops = 0;               // that were replaced by an arbitrary iteration
 
   [[nodiscard]] bool is_complete() const { return !why_not && open.empty(); }
 };
