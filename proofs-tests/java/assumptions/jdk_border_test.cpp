@@ -2,6 +2,7 @@
 // Verdicts that depend on the environment, on the state of a model, or on what a collection of the input may hold.
 #include <fmt/format.h>
 
+#include "../../cli/reading/folder.hpp"
 #include "java/java_tests.hpp"
 
 namespace heapsum::testing::jdk_border_test {
