@@ -119,6 +119,20 @@ TEST(InputClasses, ATestPassesNoObjectThatTheTypeArgumentsExclude) {
   EXPECT_FALSE(says(tests.run, "DefectTest")) << tests.run.out;
 }
 
+TEST(InputClasses, ATestSetsAPublicFieldOfAPrivateType) {
+  HS_NEEDS_JUNIT();
+  const ScratchFolder folder;
+  const Made tests = made(folder.write("T.java", R"(public class T {
+  private static class Hidden {}
+  public Hidden open;
+  private Hidden closed;
+  public void setClosed(Hidden closed) { this.closed = closed; }
+  public int count() { return open == null ? 0 : closed == null ? 1 : 2; }
+})"),
+                          folder, {"--entry", "count", "--cover", "paths"});
+  EXPECT_EQ(tests.passed, 3) << tests.run.out;
+}
+
 TEST(InputClasses, AnInnerLoopStartsItsCountAnew) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;

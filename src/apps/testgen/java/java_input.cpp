@@ -309,7 +309,8 @@ void JavaInput::set(const std::string& holder, const Object& o, const Member& m,
   const std::string on = scene_.as_declaring(holder, o, m);
   if (is_seen && scene_.view.can_write(m) && scene_.is_visible(o, m)) {
     lines_.push_back(fmt::format("{}.{} = {};", on, m.name, written));
-  } else if (const auto setter = scene_.view.setter(m); is_seen && setter) {
+  } else if (const auto setter = scene_.view.setter(m);
+             is_seen && setter && scene_.view.can_say(field->type)) {
     lines_.push_back(fmt::format("{}.{}({});", on, setter->name,
                                  argument(value, field->type, setter->is_overloaded)));
   } else {

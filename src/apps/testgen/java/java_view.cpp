@@ -99,7 +99,7 @@ bool JavaView::can_read(const Member& member) {
 }
 
 bool JavaView::can_write(const Member& member) {
-  return can_read(member) && !field(member)->flags.is_final();
+  return can_read(member) && !field(member)->flags.is_final() && can_say(field(member)->type);
 }
 
 std::optional<JavaView::Setter> JavaView::setter(const Member& member) {
