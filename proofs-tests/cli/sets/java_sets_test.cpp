@@ -116,8 +116,10 @@ class Both {
     return kept.size();
   }
 })");
-  expect("heapsum check Both.java --unwind 8 --accept k,unwind,arrays -j 1 --max-work 6000000", 0,
-         "safe within bounds");
+  expect(
+      "heapsum check Both.java --unwind 8 --accept k,unwind,arrays -j 1 --max-work 6000000 "
+      "--induction off",
+      0, "safe within bounds");
 }
 
 }  // namespace

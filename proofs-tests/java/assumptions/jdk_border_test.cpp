@@ -64,9 +64,9 @@ TEST(JdkBorder, NoAcceptedBoundFixesThePlaceOfANewKey) {
         of, first);
   };
   const std::string concurrent = "java.util.concurrent.ConcurrentHashMap";
-  for (const std::string& fails :
+  for (const std::string& members :
        {claim("HashMap", 1), claim("HashMap", 2), claim("Hashtable", 2), claim(concurrent, 1)})
-    EXPECT_TRUE(is_violation(fails, kAssertion));
+    EXPECT_TRUE(is_violation(members, kAssertion));
   for (const std::string& open : {claim("Hashtable", 1), claim(concurrent, 2)})
     EXPECT_TRUE(is_open(open, "the order of a hash table of the input"));
 }

@@ -28,9 +28,10 @@ void SummaryFile::define_constant(std::string_view name, std::string_view sort,
       fmt::format("(declare-fun {0} () {1}) (assert (= {0} {2}))\n", name, sort, body));
 }
 
-std::string SummaryFile::without_ite(Passage passage) {
+std::string SummaryFile::without_ite(const Passage& passage) {
   constexpr std::string_view kIte = "(ite ";
-  auto& [text, sort] = passage;
+  std::string text = passage.text;
+  const std::string& sort = passage.sort;
   if (uses_assertions_ || sort.empty() || text.find(kIte) == std::string::npos) return text;
   if (sort.starts_with("Float")) use_assertions();  // few solvers combine arrays with floats
   const std::string chooser = symbol(prefix_ + "if/" + sort), call = "(" + chooser + " ";

@@ -33,7 +33,7 @@ class SummaryFile {
   void end();
 
  private:
-  std::string without_ite(Passage passage);
+  std::string without_ite(const Passage& passage);
   void hold(std::string_view defined, std::string_view asserted);
   void use_assertions();
 
