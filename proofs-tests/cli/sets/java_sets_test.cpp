@@ -76,6 +76,18 @@ TEST_F(JavaSets, AWriteThroughAChoiceOfAllocatedObjectsNeedsNoLog) {
          0, "3 complete paths (1 returned, 2 indices out of bounds)");
 }
 
+TEST_F(JavaSets, ANestedChoiceWritesOneObject) {
+  write("Slot.java", R"(class Slot {
+  int v;
+  static void put(int i, int j) {
+    Slot[] inner = {new Slot(), new Slot()}, outer = {inner[i], new Slot()};
+    outer[j].v = 7;
+    assert inner[0].v + inner[1].v + outer[1].v == 7;
+  } })");
+  expect("heapsum run Slot.java --entry put -q", 0,
+         "3 complete paths (1 returned, 2 indices out of bounds)");
+}
+
 TEST_F(JavaSets, AComparisonWithALiteralIsOnlyAboutCharacters) {
   write("Word.java",
         R"(class Word { static int of(String s) { return "ab".equals(s) ? 1 : 0; } })");
