@@ -64,13 +64,11 @@ TEST_F(JavaSets, TheIndicesOfARingBufferTakeLittleWork) {
 
 TEST_F(JavaSets, AWriteThroughAChoiceOfAllocatedObjectsNeedsNoLog) {
   write("Cell.java", R"(class Cell {
-  int v;
   Cell next;
   static void put(int i, int j) {
     Cell[] all = {new Cell(), new Cell(), new Cell()};
     all[i].next = all[j];
-    all[i].next.v = 7;
-    assert all[j].v == 7 && all[0].v + all[1].v + all[2].v == 7;
+    assert all[i].next == all[j] && all[(i + 1) % 3].next == null;
   } })");
   expect("heapsum run Cell.java --entry put -q --stats >out; cat out; ! grep deferred/publish out",
          0, "3 complete paths (1 returned, 2 indices out of bounds)");
@@ -79,13 +77,30 @@ TEST_F(JavaSets, AWriteThroughAChoiceOfAllocatedObjectsNeedsNoLog) {
 TEST_F(JavaSets, ANestedChoiceWritesOneObject) {
   write("Slot.java", R"(class Slot {
   int v;
+  Slot next;
   static void put(int i, int j) {
     Slot[] inner = {new Slot(), new Slot()}, outer = {inner[i], new Slot()};
-    outer[j].v = 7;
-    assert inner[0].v + inner[1].v + outer[1].v == 7;
+    inner[0].v = 1; inner[1].v = 2; outer[1].v = 4;
+    assert outer[j].v == (1 - j) * (1 + i) + 4 * j;
+    outer[j].next = inner[0];
+    assert outer[1 - j].next == null;
   } })");
   expect("heapsum run Slot.java --entry put -q", 0,
          "3 complete paths (1 returned, 2 indices out of bounds)");
+}
+
+TEST_F(JavaSets, CountersAtSymbolicIndicesTakeLittleWork) {
+  write("Bin.java", R"(class Bin {
+  int count;
+  static int spread(int[] xs) {
+    Bin[] bins = {new Bin(), new Bin(), new Bin(), new Bin()};
+    Bin last = bins[0];
+    for (int x : xs) { last = bins[x & 3]; last.count++; }
+    return 10 / (last.count - 3);
+  } })");
+  expect(
+      "heapsum run Bin.java --entry spread -q --max-array-length 14 --unwind 15 --max-work 100000",
+      0, "15 returned, 12 divisions by zero");
 }
 
 TEST_F(JavaSets, AComparisonWithALiteralIsOnlyAboutCharacters) {

@@ -52,7 +52,7 @@ class Store {
   /// Ends the state if the bounds leave the field no target.
   Value read(Location base, FieldSlot f);
   void write(Location base, FieldSlot f, const Value& v, guard::Write::Cause cause);
-  /// Writes in the ordinary heap if the base has `private_holders`. Returns false otherwise.
+  /// Writes a reference in the ordinary heap if the base has `private_holders`. Returns false otherwise.
   bool write_in_cases(Location base, FieldSlot f, const Value& v);
   /// Moves the field of each known object that the base may be into the trace.
   void publish_own(Location base, FieldSlot f) {

@@ -48,19 +48,16 @@ void Store::write(Location base, FieldSlot f, const Value& v, guard::Write::Caus
   log({&field, t}, v, cause);
 }
 
-/// A read from the log is any value until the solver splits cases. That makes arithmetic on such reads far harder than on these.
+/// The numbers behind a logged reference are any values until the solver splits cases, which makes arithmetic on them hard.
+/// A number itself is better in the log: a counter is a constant in each case there, but here it would be a sum of choices.
 bool Store::write_in_cases(Location base, FieldSlot f, const Value& v) {
-  const auto holders = private_holders(base, f);
-  if (!holders || private_holder(base, f)) return false;
   const auto* r = std::get_if<Reference>(&v);
+  const auto holders = r != nullptr ? private_holders(base, f) : std::nullopt;
+  if (!holders || private_holder(base, f)) return false;
   for (const auto& [when, l] : *holders) {
     if (l.is_null()) continue;
-    const Value old = c_.heap[l].fields[f.index()];
-    c_.heap.put(
-        l, f,
-        r != nullptr
-            ? Value(Reference(either(when, r->location(), std::get<Reference>(old).location())))
-            : if_then_else(s_.terms, when, v, old));
+    const Location old = std::get<Reference>(c_.heap[l].fields[f.index()]).location();
+    c_.heap.put(l, f, Reference(either(when, r->location(), old)));
   }
   return true;
 }
@@ -70,7 +67,7 @@ bool Store::write_in_cases(Location base, FieldSlot f, const Value& v) {
 //   when   t = η(x) is not null: common/write-null has split that off
 //   to     ⟨T + (t.f := v) φ η v k⟩
 //   also   a field of an allocated object is in the ordinary heap until deferred/publish
-//          if t is a choice among such objects, each of them gets v under its guard
+//          if t is a choice among such objects and v is a reference, each of them gets v under its guard
 //          where old values are to be shown or compared, t.f is read first
 void write(const Step& s, Config& c, const Reference& r, FieldSlot f, syntax::ExprId,
            const Value& v) {
