@@ -67,7 +67,7 @@ TEST(Shares, AMethodThatRanOutGoesOnToTheResultWithoutALimitForEveryNumberOfJobs
       text += fmt::format("static int m{0}() {{ int side = {0}; return {1}; }}\n", i, result);
     folder.write(side + "/Coin.java", text + "}");
   }
-  for (const std::string command : {"check old/Coin.java --merge none",
+  for (const std::string command : {"check old/Coin.java --merge none --induction off",
                                     "testgen old/Coin.java --replay off", "equiv old new"}) {
     const std::string line = "heapsum " + command + " --bounds fixed ";
     ASSERT_TRUE(says(folder.run(line + "--entry Coin.big --max-work 80000"), "stopped")) << line;
