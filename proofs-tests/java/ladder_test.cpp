@@ -25,7 +25,8 @@ TEST(Ladder, MergesWherePathsAreManyUnlessTheUserSaidNone) {
                                 "assert side != 0; }\n"
                                 "static void rare(int bits) {" +
                                 flips(22) + "assert side == 1 || bits != 0x155555; }\n}");
-  const std::string line = "heapsum check Coin.java --bounds auto --max-work 2000000 --entry ";
+  const std::string line =
+      "heapsum check Coin.java --induction off --bounds auto --max-work 2000000 --entry ";
   EXPECT_TRUE(ends(folder.run(line + "fair"), 0, "merge all"));
   EXPECT_TRUE(ends(folder.run(line + "rare"), 10, "bits = 1398101"));
   EXPECT_TRUE(ends(folder.run(line + "fair --merge none"), 5, "--max-work 2000000 stopped"));
