@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The scheduler's turns, and searches that pause and resume. The judge of a resumed search is the same search without a pause.
+#include <atomic>
 #include <string>
 #include <vector>
 
@@ -68,6 +69,27 @@ programs::Target example(const std::string& name) {
   programs::Wanted wanted;
   wanted.program = (root() / name).string();
   return programs::read(wanted, 0).value();
+}
+
+TEST(Turns, APathThatWasFoundGetsItsInputAfterTheBudgetHasEnded) {
+  const ScratchFile file(
+      "(((class C ([int n]) ((bool m [C a] [C b] (assert (((a $ n) * 3) != ((b $ n) + 7))))))) (C "
+      "m))",
+      ".javalite");
+  const programs::Target target = example(file.name());
+  std::atomic<bool> is_interrupted = false;
+  task::Settings how;
+  how.budget.of_run.cancel = &is_interrupted;
+  const task::Task task = task::task_of(target, how).value();
+  task::Desk desk(task);
+  std::vector<semantics::Config> paths;
+  explore::Hooks hooks;
+  hooks.on_path = [&](std::uint64_t, const semantics::Config& c) { paths.push_back(c); };
+  desk.search(desk.budget(), hooks, {});
+  is_interrupted = true;
+  ASSERT_EQ(paths.size(), 4U);
+  for (const semantics::Config& path : paths)
+    EXPECT_TRUE(desk.input_of(path)) << word(path.outcome().kind);
 }
 
 const task::Settings kLazy{.mode = {semantics::PolicyName::lazy, "lazy"}, .limits = {.k = 4}};

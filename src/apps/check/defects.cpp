@@ -111,7 +111,9 @@ class Confirmer {
     report::Defect d = described(site, path);
     auto input = desk_.input_of(path);
     if (!input) {
-      d.unconfirmed = "the solver found no input that takes the path";
+      all_.is_late |= task_.budget().is_expired();
+      d.unconfirmed = all_.is_late ? "no time was left to find an input that takes the path"
+                                   : "the solver found no input that takes the path";
       return d;
     }
     if (auto other = for_real_functions(site, *input, path)) {

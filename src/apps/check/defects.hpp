@@ -20,7 +20,8 @@ struct Defects {
   std::set<Site> overflows{};         // of these; the stack may be full at any call
   std::vector<std::string> doubts{};  // about what failed only on inputs that no calls make
   std::set<syntax::ExprId>
-      deferred{};  // the bodies that a replay needed, and that are not lowered yet
+      deferred{};        // the bodies that a replay needed, and that are not lowered yet
+  bool is_late = false;  // a path got no input before the deadline
 };
 
 /// Whether recursions that were cut are tried on a virtual machine for a StackOverflowError.

@@ -185,6 +185,7 @@ class MethodRun {
       reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
     const bool is_left = beyond_.most || beyond_.ignored.contains(OutcomeKind::exception);
     Defects found = defects_of(explored_, java_, is_left ? Recursions::left : Recursions::tried);
+    checked_.is_late |= found.is_late;
     checked_.defects = std::move(found.confirmed);
     checked_.unconfirmed = std::move(found.unconfirmed);
     confirmed_ = std::move(found.failing);

@@ -3,6 +3,7 @@
 #include <heapsum/solver/traces.hpp>
 
 #include "aliases/portfolio.hpp"
+#include "grace.hpp"
 
 namespace heapsum::solver::aliases {
 namespace {
@@ -117,14 +118,16 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   }
 
   void set_reporting(bool is_reporting) override {
-    if (!reporting_) {
+    if (is_reporting == (stages_ != &exploring_)) return;
+    if (!is_reporting) {
+      grace_.pause();
+    } else if (const auto budget = grace_.resume()) {
       ChainOptions options = options_;
-      // A path that was found in time gets its description and its input.
-      options.limits.budget = options.limits.budget.extended(std::chrono::milliseconds(500));
-      reporting_.emplace(ws_, terms_, options);
+      options.limits.budget = *budget;
+      reporting_ = std::make_unique<Stages>(ws_, terms_, options);
     }
-    Stages* next = is_reporting ? &*reporting_ : &exploring_;
-    if (std::exchange(stages_, next) != next) std::swap(ws_.work, other_work_);
+    stages_ = is_reporting ? reporting_.get() : &exploring_;
+    std::swap(ws_.work, other_work_);
   }
 
  private:
@@ -213,7 +216,8 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   ChainOptions options_;
   Workspace ws_;
   Stages exploring_;
-  std::optional<Stages> reporting_;
+  Grace grace_{options_.limits.budget};
+  std::unique_ptr<Stages> reporting_;
   Stages* stages_ = &exploring_;
   std::uint64_t other_work_ = 0;
   mutable Stats stats_;
