@@ -28,7 +28,8 @@ constexpr std::uint64_t kMoreSteps = 100'000;           // than the path has
 constexpr std::uint64_t kStepsBeforeWidening = 20'000;  // once a path has called a deferred method
 constexpr std::size_t kPathsKept = 3;                   // of those that end in one defect
 constexpr std::chrono::seconds kBeyond{1};              // an interrupt or the deadline
-constexpr int kPartForInputs = 5;                       // of the time
+constexpr std::size_t kTestsBeyond = 500;  // in that time, since each has to be written and run too
+constexpr int kPartForInputs = 5;          // of the time
 
 /// A path that may become a test.
 struct Candidate {
@@ -167,8 +168,11 @@ class MethodTestRun {
   /// After an interrupt or the deadline, what was found gets its tests, but nobody waits long for them.
   bool is_over() {
     if (!is_late()) return false;
-    if (!until_) until_ = task::Clock::now() + kBeyond;
-    is_cut_short_ = is_cut_short_ || task::Clock::now() >= *until_;
+    if (!until_) {
+      until_ = task::Clock::now() + kBeyond;
+      most_tests_ = made_.tests.size() + kTestsBeyond;
+    }
+    is_cut_short_ |= task::Clock::now() >= *until_ || made_.tests.size() >= most_tests_;
     return is_cut_short_;
   }
 
@@ -249,7 +253,8 @@ class MethodTestRun {
   std::set<std::set<Branch>> seen_{};
   std::map<OutcomeKind, std::set<Branch>> taken_by_{};
   std::map<std::set<Branch>, Config> others_{};  // errors and paths that were cut
-  task::Deadline until_{};  // tests are made after an interrupt or the deadline
+  task::Deadline until_{};      // tests are made after an interrupt or the deadline
+  std::size_t most_tests_ = 0;  // from then on
   bool is_cut_short_ = false;
 };
 
