@@ -29,7 +29,7 @@ COMMANDS = {
     "enumerate": [*INVARIANT, "--range", "0..999", "--count"],
     "sample": [*INVARIANT, "--entry", "of", "--range", "*=0..999"],
 }
-LIMITS = ["timeout", "signal", "memory"]
+LIMITS = ["timeout", "signal", "memory", "work"]
 BESIDE = """import com.google.common.cache.*;
 import com.google.common.collect.*;
 
@@ -83,6 +83,7 @@ def usage_of(pid: int) -> tuple[int, float]:
 def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
     begin, peak, computed, is_signal_due = time.monotonic(), 0, 0.0, limit == "signal"
     errors = folder / "errors.txt"
+    passes = 2 if limit == "work" and words[1] == "view" else 1  # the paths and the verdicts each get the limit
     metered = {**os.environ, "HEAPSUM_METER": "on"}
     with errors.open("w") as log, \
             subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log, env=metered) as child:
@@ -94,7 +95,7 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if took > 3 * seconds + PATIENCE or peak > 20 * MEGABYTES:
+            if took > passes * (3 * seconds + PATIENCE) or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
     took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()
@@ -153,7 +154,7 @@ def ordinary_trials(args: argparse.Namespace, scratch: Path) -> Iterator[Trial]:
     subprocess.run(["javac", "-g", "-cp", args.jar, "Beside.java"], cwd=scratch, check=True)
     beside = ["Beside", "-cp", f".:{args.jar}", "-j", "1"]
     for number, source in enumerate(sorted(EXAMPLES.rglob("*.java"))):
-        for limit in args.limits or [LIMITS[number % len(LIMITS)]]:
+        for limit in args.limits or sorted({LIMITS[number % len(LIMITS)], "work"}):
             words = ["testgen", str(source), "-j", "1", "--no-run", "-o", f"tests{number}{limit}"]
             yield Trial(f"{source.name}, testgen", words, scratch, limit)
     for limit in args.limits or LIMITS:
@@ -168,7 +169,7 @@ def main() -> int:
     parser.add_argument("--programs", type=int, default=200)
     parser.add_argument("--seconds", type=float, default=1, help="of a run; also its millions of units of work")
     parser.add_argument("--commands", nargs="+", choices=COMMANDS, default=list(COMMANDS))
-    parser.add_argument("--limits", nargs="+", choices=[*LIMITS, "work"], help="default: the first three take turns")
+    parser.add_argument("--limits", nargs="+", choices=LIMITS, help="default: they take turns, and work is added for each example")
     parser.add_argument("--jar", default="/usr/share/java/guava.jar", help="of Guava")
     parser.add_argument("--hard-only", action="store_true", help="leave out the examples and the class beside a jar")
     args = parser.parse_args()

@@ -227,10 +227,11 @@ bool is_main(const programs::Wanted& what) {
   return programs::is_java(what.program) && what.entry.empty();
 }
 
-Result<programs::Target, std::string> target_of(const options::Run& options) {
+Result<programs::Target, std::string> target_of(const options::Run& options,
+                                                const task::Settings& how) {
   if (is_main(options.what))
     return programs::read(options.what, options.how.budget.timeout_seconds);
-  auto target = task::read_for(options.what, options.how);
+  auto target = task::read_for(options.what, how);
   if (!target || !writes_smt(options)) return target;
   return programs::as_javalite(std::move(target).value());
 }
@@ -241,10 +242,10 @@ int run(const options::Run& options, cluster::Job* job) {
   catch_interrupts();
   if (options.list_unsupported) return run_lower({options.what, options.output, true});
   RunBudget budget(options.how.budget, job);
-  const auto target = target_of(options);
-  if (!target) return complain(target.error(), kBadInput);
   task::Settings how = options.how;
   budget.attach(how.budget);
+  const auto target = target_of(options, how);
+  if (!target) return complain(target.error(), kBadInput);
   how.shares_choices = true;
   if (is_main(options.what)) how.mode = {semantics::PolicyName::concrete, "concrete"};
   auto task = task::task_of(target.value(), how);

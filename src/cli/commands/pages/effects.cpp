@@ -29,6 +29,7 @@ int run_effects(const options::Effects& options) {
   catch_interrupts();
   RunBudget budget(options.how.how.budget);
   effects::Settings how = options.how;
+  budget.attach(how.how.budget);
   auto target = task::read_for(options.what, how.how);
   if (!target) return complain(target.error(), kBadInput);
   if (const auto task = task::task_of(target.value(), how.how); !task)
@@ -36,7 +37,6 @@ int run_effects(const options::Effects& options) {
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
   for (const auto& to : opened.value()) how.with_whole_paths |= to.kind == options::Format::json;
-  budget.attach(how.how.budget);
   Progress progress(options.progress, task::Clock::now(), "");
   std::function<void(const explore::Result&)> on_progress;
   if (progress.is_on()) on_progress = [&](const explore::Result& so_far) { progress.show(so_far); };
