@@ -126,6 +126,17 @@ TEST(JdkBorder, AContainerHoldsItsOwnerOnlyIfItsTypeArgumentsAdmitThat) {
     EXPECT_TRUE(overflows(type)) << type;
 }
 
+/// On each of these paths, the simplest input has `a` inside itself.
+TEST(JdkBorder, ACycleCountsExactlyIfTheProgramClosesIt) {
+  HS_NEEDS_JDK();
+  const std::string start =
+      "int m(ArrayList<Object> a, ArrayList<Object> b) { "
+      "if (a == null || b == null || a.size() != 1 || !b.isEmpty()) return 0; ";
+  EXPECT_TRUE(is_violation(start + "b.add(a); return b.hashCode(); }",
+                           "uncaught exception StackOverflowError"));
+  EXPECT_TRUE(ends(checked(start + "b.add(7); return a.hashCode(); }"), 0, "safe within bounds"));
+}
+
 TEST(JdkBorder, AnInputMayBeAConstantOfTheJdk) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(is_violation(

@@ -3,11 +3,13 @@
 
 #include <algorithm>
 
+#include <heapsum/explore/concrete.hpp>
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
 #include "java/forged_cycle.hpp"
+#include "java/nesting.hpp"
 #include "labels/cause.hpp"
 
 namespace heapsum::check {
@@ -108,7 +110,15 @@ void Ledger::keep_deep(const semantics::Config& cut) {
   if (!typed) return;
   const auto input = desk_.any_input_of(*typed);
   if (!input || !has_forged_cycle(*places_.java(), *typed, *input))
-    kept.push_back(*std::move(typed));
+    return kept.push_back(*std::move(typed));
+  // The constraint is large, so the solver gets it only where the simplest input breaks it.
+  constexpr std::uint32_t kDeep = 100;
+  constexpr std::uint64_t kSteps = 1'000'000;
+  auto unforged = without_forged_nesting(*places_.java(), desk_.machine(), *std::move(typed));
+  const auto other = unforged ? desk_.any_input_of(*unforged) : std::nullopt;
+  if (unforged && other && !has_forged_cycle(*places_.java(), *unforged, *other) &&
+      explore::beyond_stack(program_, *other, kDeep, kSteps))
+    kept.push_back(*std::move(unforged));
 }
 
 void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
