@@ -189,6 +189,24 @@ TEST(JavaTerms, AFailureInAJarIsShownAtTheUsersLineUnlessTheJarIsChecked) {
             (Thrown{{3, ""}, {4, ""}}));
 }
 
+TEST(JavaTerms, MessagesHaveTheCharactersLoopsAndSwitchesOfTheSource) {
+  HS_NEEDS_JDK();
+  const ScratchFolder folder;
+  const Json found = checked(folder.write("Words.java", std::string_view(R"(class Words {
+      static int space(String s) { return s == null ? 0 : 1 / s.indexOf(' '); }
+      static int digit(char c) { return 1 / (c - '0'); }
+      static int pick(String s) { switch (s) { case "a": return 1; default: return 0; } }
+      static void drain(java.util.ArrayList<String> all) {
+        if (all != null) for (String one : all) all.clear();
+      }
+    })")),
+                             {"--max-work", "2000000"});
+  std::set<std::string> texts;
+  for (const Json& d : found["defects"]) texts.insert(d["where"]["text"].get<std::string>());
+  EXPECT_EQ(texts, (std::set<std::string>{"1 / s.indexOf(' ')", "1 / (c - '0')", R"(s.equals("a"))",
+                                          "for (... : all)"}));
+}
+
 class ExampleOutputs : public ::testing::TestWithParam<const char*> {};
 
 INSTANTIATE_TEST_SUITE_P(Folders, ExampleOutputs,

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <heapsum/lower/origin.hpp>
+
 #include "nodes.hpp"
 
 namespace heapsum::report {
@@ -85,6 +87,29 @@ std::optional<JavaCondition> asserted(const Program& program, ExprId failing) {
     found = JavaCondition{decision->condition, fails_on_no};
   }
   return found;
+}
+
+/// Both are set on the line that reads them. After the string, the variable for the number of its case is set to -1.
+std::optional<syntax::ExprId> iterator_or_subject(const syntax::Program& program,
+                                                  const std::string& variable,
+                                                  syntax::ExprId read) {
+  const std::string name = lower::source_variable(variable);
+  if (name.size() < 2 || name[0] != 'l' ||
+      name.find_first_not_of("0123456789", 1) != std::string::npos)
+    return {};
+  const auto value = lower::held_by(program, variable, read);
+  if (!value || program[*value].where != program[read].where ||
+      !program[*value].type.is_reference())
+    return {};
+  const auto* call = std::get_if<syntax::Invoke>(&program[*value].node);
+  if (call != nullptr && lower::source_member(program, call->method) == "iterator") return value;
+  for (std::size_t i = value->index() + 1; i < read.index(); ++i) {
+    const auto* next = std::get_if<syntax::Assign>(&program.exprs[i].node);
+    if (next == nullptr || next->variable == variable) continue;
+    const auto* number = std::get_if<syntax::Integer>(&program[next->value].node);
+    return number != nullptr && number->value == -1 ? value : std::nullopt;
+  }
+  return {};
 }
 
 }  // namespace heapsum::report

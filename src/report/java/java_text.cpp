@@ -38,7 +38,7 @@ std::string java_constant(const Program& program, const Invoke& call) {
 
 class JavaText {
  public:
-  /// The variables that javac adds for a for-each loop: as the source's expressions, or by their slots.
+  /// Characters and the variables that javac adds: as in the source, or as numbers and slots.
   enum class Copies : std::uint8_t { resolved, kept };
 
   JavaText(const Program& program, const JavaView* java, Copies copies = Copies::resolved)
@@ -82,7 +82,10 @@ class JavaText {
 
   void infix(ExprId left, Operator op, ExprId right, Level least) {
     bracketed(op.level, least, [&] {
-      put(left, op.level).put(" ").put(op.word).put(" ").put(right, next(op.level));
+      const bool compares = op.level == Level::equality || op.level == Level::relation;
+      operand(left, op.level, compares && is_char(right));
+      put(" ").put(op.word).put(" ");
+      operand(right, next(op.level), (compares || op.word == "-") && is_char(left));
     });
   }
 
@@ -90,17 +93,56 @@ class JavaText {
     bracketed(Level::unary, least, [&] { put(word).put(operand, Level::unary); });
   }
 
-  void list(const std::vector<ExprId>& all, std::size_t from = 0) {
+  void list(const std::vector<ExprId>& all, std::size_t from = 0, bool starts_with_char = false) {
     put("(");
     for (std::size_t i = from; i < all.size(); ++i)
-      put(i > from ? ", " : "").put(all[i], Level::any);
+      put(i > from ? ", " : "").operand(all[i], Level::any, starts_with_char && i == from);
     put(")");
+  }
+
+  [[nodiscard]] std::optional<ExprId> copied(const std::string& name, ExprId at) const {
+    return copies_ == Copies::resolved ? iterator_or_subject(program_, name, at) : std::nullopt;
+  }
+
+  /// Returns `all` if this is a call on the iterator of `for (... : all)`.
+  [[nodiscard]] std::optional<ExprId> iterated(ExprId at) const {
+    const auto* call = as<Invoke>(at);
+    if (call == nullptr || !call->arguments.empty()) return {};
+    const auto* name = as<Variable>(call->object);
+    const auto source = name != nullptr ? copied(name->name, call->object) : std::nullopt;
+    const auto* start = source ? as<Invoke>(*source) : nullptr;
+    if (start == nullptr || lower::source_member(program_, start->method) != "iterator") return {};
+    return start->object;
+  }
+  void for_each(ExprId all) { put("for (... : ").put(all, Level::any).put(")"); }
+
+  /// Bytecode has a character as its number.
+  void operand(ExprId at, Level least, bool is_character) {
+    const auto* n = as<syntax::Integer>(at);
+    if (copies_ == Copies::kept || !is_character || n == nullptr || !is_legible(n->value))
+      return void(put(at, least));
+    put(java::literal(java::Primitive{classfile::TypeKind::char_, n->value}, java::Style::report));
+  }
+  static bool is_legible(std::int64_t c) {
+    return (c >= ' ' && c <= '~') || c == '\t' || c == '\n' || c == '\r';
+  }
+  [[nodiscard]] bool is_char(ExprId at) const {
+    const auto* widened = as<Convert>(at);
+    return program_[widened != nullptr && widened->implicit ? widened->operand : at].type.kind ==
+           Type::Kind::character;
+  }
+  [[nodiscard]] bool looks_for_char(const Invoke& e) const {
+    const std::string name = lower::source_member(program_, e.method);
+    return (name == "indexOf" || name == "lastIndexOf") &&
+           program_[program_[e.target].owner].name == "String";
   }
 
   void variable(const std::string& name, ExprId at, Level least) {
     if (const auto loop = copies_ == Copies::resolved ? lower::for_each_variable(program_, name, at)
                                                       : std::nullopt) {
       loop->copy_of ? put(*loop->copy_of, least) : put("index");
+    } else if (const auto source = copied(name, at)) {
+      put(*source, least);
     } else if (!lower::is_stack_variable(name)) {
       put(names_.variable(name));
     } else if (const auto value = lower::held_by(program_, name, at)) {
@@ -203,7 +245,9 @@ class JavaText {
     if (e.body.empty()) return void(put("null"));
     put(e.body.back(), least);
   }
-  void node(ExprId, const Invoke& e, Level least) {
+  void node(ExprId at, const Invoke& e, Level least) {
+    if (depth_ == 1 && program_[at].type.is_reference())
+      if (const auto all = iterated(at)) return for_each(*all);
     switch (lower::role_of(program_, e)) {
       case lower::MethodRole::constructor: return constructor(e);
       case lower::MethodRole::initialiser:
@@ -225,7 +269,7 @@ class JavaText {
         break;
     }
     put(".").put(names_.method(e));
-    list(e.arguments);
+    list(e.arguments, 0, looks_for_char(e));
   }
   /// new StringBuilder().append(a).append(b).toString() is what lowering makes of a + b.
   [[nodiscard]] std::vector<ExprId> concatenated(const Invoke& e) const {
@@ -270,9 +314,10 @@ class JavaText {
   void node(ExprId, const Cast& e, Level least) {
     prefix(fmt::format("({}) ", names_.type(e.class_name)), e.object, least);
   }
-  void node(ExprId, const Convert& e, Level least) {
+  void node(ExprId at, const Convert& e, Level least) {
     // Java converts constants by itself.
-    if (e.implicit || as<syntax::Integer>(e.operand) != nullptr) return void(put(e.operand, least));
+    if (e.implicit || as<syntax::Integer>(e.operand) != nullptr)
+      return operand(e.operand, least, program_[at].type.kind == Type::Kind::character);
     prefix(fmt::format("({}) ", java::primitive_name(e.to)), e.operand, least);
   }
   void node(ExprId, const NewArray& e, Level) {
@@ -309,6 +354,7 @@ class JavaText {
   void node(ExprId, const Goto& e, Level) {
     const auto c = loop_condition(program_, e);
     if (!c) return void(put("loop"));
+    if (const auto all = iterated(c->at)) return for_each(*all);
     put("while (");
     condition(c->at, c->holds, Level::any);
     put(")");
