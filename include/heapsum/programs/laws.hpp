@@ -25,7 +25,7 @@ struct LawCase {
 
   /// Returns the name of the method or the constant.
   [[nodiscard]] std::string member() const;
-  /// Returns the law as it applies here. The collection law is about many methods, and `subject` names one.
+  /// Returns the law as it applies here. `subject` is a method of a collection, or a clause of an order.
   [[nodiscard]] std::string sentence(const std::string& subject = {}) const;
 };
 
@@ -41,7 +41,7 @@ std::string nested_laws(const std::string& statements);
 /// A static method that fails exactly on the objects that break a law, or the reason why there is none.
 struct LawProof {
   LawCase of{};
-  std::string detail{};              // the aliased operands: "this = into"
+  std::string detail{};  // the aliased operands, as in "this = into", or the clause of an order
   std::string parameters{}, body{};  // Java for the package of the class
   std::string obstacle{};
   bool has_parts = false;  // the objects are taken to have all their parts, and to share none

@@ -171,6 +171,27 @@ TEST_F(JavaLaws, ABrokenLawIsListedButFailsOnlyOnRequestAndUntilItIsKnown) {
                    "in the baseline"));
 }
 
+TEST_F(JavaLaws, ABaselineOfOneClauseDoesNotHideTheOther) {
+  folder_.write("S.java", R"(public final class S implements Comparable<S> {
+    static final boolean WRONG = true;
+    private final int n;
+    public S(int n) { this.n = n; }
+    public int compareTo(S o) {
+      return WRONG ? (n < o.n ? -1 : 1) : Math.abs((long) n - o.n) < 2 ? 0 : Integer.compare(n, o.n);
+    }
+  })");
+  // Version 0.4 wrote this for the whole law.
+  folder_.write("old", R"({"findings": {"2d8c16ccf10f680f": ""}, "heapsum_baseline": 1})");
+  const Names commands{"scan S.java --show law --fail-on law", "check S.java --property laws"};
+  ASSERT_EQ(run("check S.java --property laws --write-baseline known").exit_code, 0);
+  for (const std::string& command : commands)
+    for (const char* file : {"known", "old"})
+      EXPECT_TRUE(ends(run(command + " --baseline " + file), 0, "in the baseline")) << file;
+  correct();
+  for (const std::string& command : commands)
+    EXPECT_TRUE(ends(run(command + " --baseline known"), 10, "S.compareTo is transitive"));
+}
+
 TEST_F(JavaLaws, CheckRefutesTheWrongVersionAndProvesTheRightOne) {
   folder_.write("S.java", std::string("package p; ") + kValues);
   const ToolRun wrong = run("check S.java --property laws --format json");

@@ -43,8 +43,13 @@ bool is_of_collection_law(const Defect& d) {
   return d.is_of_law() && d.cause->law == name_of(programs::Law::collection);
 }
 
-/// Baselines up to version 0.4 have one finding of the collection law for a class, with this sentence.
-std::string former_sentence(const Defect& d) {
+/// Returns the sentence of the whole law. Baselines up to version 0.4 have only that, and it covers each clause and method.
+std::string whole_sentence(const Defect& d) {
+  const std::string& text = d.where.text;
+  for (const std::string_view clause : {" is antisymmetric", " is transitive"})
+    if (text.ends_with(clause))
+      return text.substr(0, text.size() - clause.size()) + " is antisymmetric and transitive";
+  if (!is_of_collection_law(d)) return text;
   const std::string owner = d.entry.substr(0, d.entry.rfind('.'));
   return fmt::format("the size, iterator, contains and remove of {} agree",
                      owner.substr(owner.find_last_of(".$") + 1));
@@ -172,7 +177,7 @@ std::string Collection::method_key(const Defect& d) const {
 /// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
 std::string Collection::group_of(const Defect& d) const {
   if (d.is_of_law())
-    return report::hash_of(d.where.file + (is_of_collection_law(d) ? d.entry : d.where.text));
+    return report::hash_of(d.where.file + (is_of_collection_law(d) ? d.entry : whole_sentence(d)));
   const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
   return report::hash_of(word(*d.label) +
                          (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));
@@ -205,15 +210,18 @@ void Collection::mark_known(const std::vector<Defect*>& defects,
     const std::string key = d.cause->rethrow->title + method_key(d).substr(title(d).size());
     return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), key, text, number));
   };
+  const auto is_in_whole_law = [&](const Defect& d) {
+    if (!d.is_of_law() || whole_sentence(d) == d.where.text) return false;
+    return baseline.contains(fingerprint(d, Label::broken_law, whole_sentence(d), 0)) ||
+           baseline.contains(fingerprint(d, Label::unreached_state, whole_sentence(d), 0));
+  };
   std::set<std::string> unused = baseline;
   std::map<std::string, int> seen;
   for (Defect* one : defects) {
     Defect& d = *one;
     d.fingerprint = fingerprint(d, *d.label, d.where.stable_text(),
                                 seen[fingerprint(d, *d.label, d.where.stable_text(), 0)]++);
-    d.is_known = unused.erase(d.fingerprint) > 0 ||
-                 (is_of_collection_law(d) &&
-                  baseline.contains(fingerprint(d, *d.label, former_sentence(d), 0)));
+    d.is_known = unused.erase(d.fingerprint) > 0 || is_in_whole_law(d);
   }
   constexpr int kMostAlike = 4;
   for (Defect* d : defects)

@@ -169,7 +169,7 @@ class LawCheck {
         return d.entry.ends_with(fmt::format("{}.law{}", kProofClass, &one - proofs_.data()));
       });
       if (proof == proofs_.end() || proof->has_cache || !breaks_law(d)) continue;
-      locate(d, proof->of);
+      locate(d, proof->of, proof->detail);
       d.where.file = project_.source_of(proof->of.declared_in);
       d.entry = row_name(*proof);
       call_it_a_law(d);
@@ -231,7 +231,7 @@ class LawCheck {
       row.reasons.emplace_back(
           "not checked: objects with a null part, or with parts that they share otherwise");
     report::Defect d = symbolic.value_or(report::Defect{});
-    locate(d, proof.of);
+    locate(d, proof.of, proof.detail);
     d.where.file = project_.source_of(proof.of.declared_in);
     all_.properties.push_back({d.kind, d.where, report::Standing::open});
     const auto reached = std::ranges::find_if(by_calls_, [&](const report::ScanFinding& one) {

@@ -12,9 +12,9 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
     this.values = values;
   }
 
-  /** Names the method that is wrong, where one law is about several. */
-  BrokenLaw about(String method) {
-    subject = method;
+  /** Names the method or the clause that is wrong, where one law has several. */
+  BrokenLaw about(String part) {
+    subject = part;
     return this;
   }
 

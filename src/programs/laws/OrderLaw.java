@@ -17,12 +17,13 @@ public final class OrderLaw {
 
   private static void antisymmetry(int ab, int ba) {
     if (ab < 0 ? ba <= 0 : ab > 0 ? ba >= 0 : ba != 0)
-      throw new BrokenLaw("first to second is %s, but second to first is %s", ab, ba);
+      throw new BrokenLaw("first to second is %s, but second to first is %s", ab, ba).about("antisymmetric");
   }
 
   private static boolean transitivity(int ab, int bc, int ac) {
     boolean isBroken = ab == 0 && bc == 0 ? ac != 0 : ab <= 0 && bc <= 0 ? ac >= 0 : ab >= 0 && bc >= 0 && ac <= 0;
-    if (isBroken) throw new BrokenLaw("first to second is %s and second to third is %s, but first to third is %s", ab, bc, ac);
+    if (isBroken)
+      throw new BrokenLaw("first to second is %s and second to third is %s, but first to third is %s", ab, bc, ac).about("transitive");
     return true;
   }
 }

@@ -161,18 +161,20 @@ class AliasProof {
   std::map<std::string, std::vector<std::string>> objects_{};  // by type
 };
 
-LawProof order_proof(Api& api, const LawCase& law) {
+LawProof order_proof(Api& api, const LawCase& law, const std::string& clause) {
   const classfile::ClassFile& c = *api.find(law.owner);
   const classfile::Method& m = *declared_method(c, law.method);
   const auto type = compared_type(c, m, law.constant);
-  LawProof proof{law};
+  LawProof proof{law, clause};
+  const bool has_third = clause == "transitive";
   const auto named = [&](const ValueType& of) {
     if (!of.is_primitive && !api.is_named(of.name, package_of(law.owner)))
       proof.obstacle = source_name(of) + " is not accessible";
     return source_name(of);
   };
-  proof.parameters =
-      fmt::format("{0} first, {0} second, {0} third", named(type.value_or(ValueType{law.owner})));
+  proof.parameters = fmt::format(
+      fmt::runtime(has_third ? "{0} first, {0} second, {0} third" : "{0} first, {0} second"),
+      named(type.value_or(ValueType{law.owner})));
   std::string order = source_name({law.owner}) + "." + law.member();
   if (type && !m.flags.is_static()) {
     order = "order";
@@ -185,9 +187,10 @@ LawProof order_proof(Api& api, const LawCase& law) {
     order += fmt::format("({})", fmt::join(arguments, ", "));
   }
   proof.body = fmt::format(
-      "if (first != null && second != null && third != null) heapsumlaws.OrderLaw.{}first, second, "
-      "third);",
-      type ? "by(" + order + ", " : "natural(");
+      "try {{ if (first != null && second != null && {1} != null) heapsumlaws.OrderLaw.{0}first, "
+      "second, {1}); }} "
+      "catch ({2} one) {{ if (one.get().equals(\"{3}\")) throw one; }}",
+      type ? "by(" + order + ", " : "natural(", has_third ? "third" : "first", kBrokenLaw, clause);
   return proof;
 }
 
@@ -238,7 +241,8 @@ std::vector<LawProof> proofs_of(Api& api, const LawCase& law) {
   switch (law.law) {
     case Law::hash: return {equality_proof(api, law, "hashes")};
     case Law::symmetry: return {equality_proof(api, law, "symmetry")};
-    case Law::order: return {order_proof(api, law)};
+    case Law::order:
+      return {order_proof(api, law, "antisymmetric"), order_proof(api, law, "transitive")};
     case Law::alias: return alias_proofs(api, law);
     case Law::copy:
     case Law::collection: break;

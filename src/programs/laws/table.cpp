@@ -97,18 +97,18 @@ bool is_size(const Candidate& it) {
 struct LawRow {
   Law law;
   const char* name;
-  const char* sentence;  // {0} is the class, and {1} the member
+  const char* sentence;  // {0} is the class, {1} the member, and {2} the subject
   bool (*is_about)(const Candidate&);
 };
 
 constexpr auto kLaws = std::to_array<LawRow>({
     {Law::hash, "hash", "equal objects of {0} have the same hashCode", is_hash},
     {Law::symmetry, "symmetry", "{0}.equals is symmetric", is_equality},
-    {Law::order, "order", "{0}.{1} is antisymmetric and transitive", is_order},
+    {Law::order, "order", "{0}.{1} is {2}", is_order},
     {Law::alias, "alias", "{0}.{1} gives aliased arguments the result of equal copies",
      writes_with_alias},
     {Law::copy, "copy", "calls on a copy from {0}.{1} leave the original unchanged", is_copy},
-    {Law::collection, "collection", "{0}.{1} behaves as in the JDK's collections", is_size},
+    {Law::collection, "collection", "{0}.{2} behaves as in the JDK's collections", is_size},
 });
 
 const LawRow& row_of(Law law) { return *std::ranges::find(kLaws, law, &LawRow::law); }
@@ -161,7 +161,7 @@ std::string LawCase::member() const {
 
 std::string LawCase::sentence(const std::string& subject) const {
   return fmt::format(fmt::runtime(row_of(law).sentence), owner.substr(owner.find_last_of("/$") + 1),
-                     subject.empty() ? member() : subject);
+                     member(), subject.empty() ? member() : subject);
 }
 
 std::vector<LawCase> law_cases(Api& api, const std::string& of_class, const Selection& selection) {
