@@ -137,6 +137,15 @@ TEST(JdkBorder, ACycleCountsExactlyIfTheProgramClosesIt) {
   EXPECT_TRUE(ends(checked(start + "b.add(7); return a.hashCode(); }"), 0, "safe within bounds"));
 }
 
+TEST(JdkBorder, APrivateDequeSuppliesANullOnlyByPolling) {
+  HS_NEEDS_JDK();
+  const std::string start =
+      R"(private final Deque<String> all = new ArrayDeque<>(); private String text = "";
+      void keep() { all.push(text); } int m() { return text.length(); } )";
+  EXPECT_TRUE(ends(checked(start + "void undo() { text = all.pop(); }"), 0, "safe"));
+  EXPECT_TRUE(is_violation(start + "void undo() { text = all.poll(); }", "null dereference"));
+}
+
 TEST(JdkBorder, AnInputMayBeAConstantOfTheJdk) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(is_violation(

@@ -18,7 +18,8 @@ bool is_of(const MethodRef& ref, std::string_view package, std::string_view clas
 constexpr std::string_view kValueClasses =
     "String Integer Long Short Byte Character Boolean Float Double";
 constexpr std::string_view kCollections =
-    "ArrayList LinkedList Vector Stack HashMap LinkedHashMap TreeMap HashSet LinkedHashSet TreeSet";
+    "ArrayList LinkedList Vector Stack HashMap LinkedHashMap TreeMap HashSet LinkedHashSet TreeSet "
+    "ArrayDeque";
 // Methods of collections that put no null there, and give nothing away by which others could.
 constexpr std::string_view kAddNothing =
     "size isEmpty empty get getOrDefault getFirst getLast first last firstKey lastKey floorKey "
@@ -47,7 +48,7 @@ bool is_harmless(const MethodRef& ref, bool is_on_own_object) {
   if (is_of(ref, "java/lang/", "Object Record Enum Number StringBuilder") ||
       is_of(ref, "java/util/", kCollections) || ref.owner.name.starts_with("java/util/Abstract"))
     return true;
-  return !is_on_own_object && is_of(ref, "java/util/", "ArrayDeque PriorityQueue Random");
+  return !is_on_own_object && is_of(ref, "java/util/", "PriorityQueue Random");
 }
 
 /// It answers an element, or throws.
