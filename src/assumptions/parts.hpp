@@ -11,7 +11,7 @@ namespace heapsum::assumptions {
 struct Facts::Parts {
   Parts(classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
         const Budget& budget)
-      : code(path, seeds, entry), escape(code, budget), statics(code, escape) {}
+      : code(path, seeds, entry, budget), escape(code, budget), statics(code, escape) {}
 
   FieldPlace place(const FieldName& name) {
     return {&code.hierarchy().find(name.owner), name.field};

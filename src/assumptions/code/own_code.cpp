@@ -53,13 +53,16 @@ bool calls_back(OwnCode& code, const std::string& owner) {
 }  // namespace
 
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
-                 const std::string& entry)
-    : hierarchy_(path, [](std::string_view) { return std::optional<std::string>(); }) {
+                 const std::string& entry, const Budget& budget)
+    : budget_(budget),
+      hierarchy_(path, [](std::string_view) { return std::optional<std::string>(); }) {
   add_classes(seeds);
   graph_ = boost::adjacency_list<>(methods_.size());
   for (const auto pass : {&OwnCode::add_lambda, &OwnCode::add_edges})
-    for (const OwnMethod& m : methods_)
+    for (const OwnMethod& m : methods_) {
+      if (budget.is_expired()) return;
       for (std::size_t n = 0; n < m.code().size(); ++n) (this->*pass)({&m, n});
+    }
   find_roles(entry);
 }
 
@@ -68,7 +71,7 @@ void OwnCode::add_classes(const std::vector<std::string>& seeds) {
   std::deque<std::string> waiting(seeds.begin(), seeds.end());
   std::set<std::string> seen, nests;
   std::size_t size = 0;
-  while (!waiting.empty()) {
+  while (!waiting.empty() && !budget_.is_expired()) {
     const std::string name = std::move(waiting.front());
     waiting.pop_front();
     if (name.empty() || classfile::is_of_the_runtime(name) || name.starts_with("heapsum/Jml"))

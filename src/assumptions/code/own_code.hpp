@@ -8,6 +8,7 @@
 
 #include <boost/graph/adjacency_list.hpp>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 
 #include "flow.hpp"
@@ -67,9 +68,12 @@ struct OwnLambda {
 
 class OwnCode {
  public:
+  /// The result is incomplete if the budget expires.
   OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
-          const std::string& entry);
+          const std::string& entry, const Budget& budget);
 
+  /// An analysis that runs later, on demand, bounds its own steps and asks only this.
+  [[nodiscard]] bool is_cancelled() const { return budget_.is_cancelled(); }
   Hierarchy& hierarchy() { return hierarchy_; }
   [[nodiscard]] const std::vector<const Klass*>& classes() const { return classes_; }
   [[nodiscard]] bool is_own(const std::string& name) const { return names_.contains(name); }
@@ -104,6 +108,7 @@ class OwnCode {
   void find_roles(const std::string& entry);
   void find_overridden(OwnMethod& m);
 
+  Budget budget_;
   Hierarchy hierarchy_;
   std::vector<const Klass*> classes_{};
   std::set<std::string> names_{};

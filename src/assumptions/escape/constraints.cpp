@@ -52,7 +52,8 @@ Constraints::Constraints(OwnCode& code, const Budget& budget)
       if (is_open && !f.flags.is_final()) graph.flow(caller_, node_of(&f));
     }
   for (const OwnLambda& one : code.lambdas()) lambda(one);
-  for (const OwnMethod& m : code.methods()) enter(m);
+  for (const OwnMethod& m : code.methods())
+    if (!budget.is_expired()) enter(m);
   graph.solve(budget);
 }
 

@@ -30,6 +30,7 @@ Escape::Escape(OwnCode& code, const Budget& budget)
   mark_written(all_.escaped, nullptr, nullptr);
   find_inputs();
   for (const Constraints::Comparison& comparison : all_.comparisons) {
+    if (budget.is_expired()) return;
     compare(comparison, comparison.left, comparison.right);
     compare(comparison, comparison.right, comparison.left);
     equates_inputs_ |= comparison.is_by_equals && all_.graph.has(comparison.left, kOutside) &&
@@ -147,15 +148,10 @@ std::set<SiteId> Escape::compared_at(const At& at) const {
   return found == compared_at_.end() ? std::set<SiteId>() : found->second;
 }
 
-std::set<SiteId> Escape::with_contents(Sites objects) const {
-  std::set<SiteId> all;
-  while (!objects.empty()) {
-    const SiteId id = objects.back();
-    objects.pop_back();
-    if (all.insert(id).second && id != kOutside && !is_own(id))
-      std::ranges::copy(sites(site(id).contents), std::back_inserter(objects));
-  }
-  return all;
+std::set<SiteId> Escape::with_contents(const Sites& objects) const {
+  const Sites all =
+      all_.graph.with_contents(objects, [&](SiteId id) { return id != kOutside && !is_own(id); });
+  return {all.begin(), all.end()};
 }
 
 std::optional<std::set<std::string>> Escape::classes_of(const Sites& sites) const {

@@ -17,7 +17,7 @@ class Escape {
   const Sites& held_by(const classfile::Field* field) { return sites(all_.node_of(field)); }
   const Sites& operand(const At& at, std::size_t word) { return sites(all_.node_of(at, word)); }
   /// Returns the objects and, at any depth, the contents of those that are arrays or JDK objects of the program.
-  [[nodiscard]] std::set<SiteId> with_contents(Sites objects) const;
+  [[nodiscard]] std::set<SiteId> with_contents(const Sites& objects) const;
   /// Returns the exact classes of the objects; nothing if one is not known.
   [[nodiscard]] std::optional<std::set<std::string>> classes_of(const Sites& sites) const;
   [[nodiscard]] bool is_own(SiteId id) const { return all_.is_own(site(id)); }

@@ -7,7 +7,7 @@ namespace heapsum::assumptions {
 
 namespace {
 
-constexpr std::size_t kWordBits = 64;
+constexpr std::size_t kWordBits = 64, kFewSites = 16;
 
 inline std::uint64_t word_at(const std::vector<std::uint64_t>& bits, std::size_t n) {
   return n < bits.size() ? bits[n] : 0;
@@ -15,6 +15,10 @@ inline std::uint64_t word_at(const std::vector<std::uint64_t>& bits, std::size_t
 
 inline bool has_bit(const std::vector<std::uint64_t>& bits, SiteId site) {
   return ((word_at(bits, site / kWordBits) >> (site % kWordBits)) & 1U) != 0;
+}
+
+inline SiteId lowest_site(std::size_t n, std::uint64_t word) {
+  return static_cast<SiteId>(n * kWordBits) + static_cast<SiteId>(std::countr_zero(word));
 }
 
 void set_bit(std::vector<std::uint64_t>& bits, SiteId site) {
@@ -70,15 +74,21 @@ void PointsTo::add(Node to, SiteId site) {
 /// `added` are sites of `from`. Of many, most are in both sets already, so whole words are compared.
 void PointsTo::add_all(Node from, const Sites& added, Node to) {
   const Bits &given = nodes_[from].members, &known = nodes_[to].members;
-  if (added.size() < given.size()) {
-    for (const SiteId site : added) add(to, site);
+  const Bits& refused = nodes_[to].type->second.refused;
+  if (added.size() < std::min(given.size(), kFewSites)) {
+    for (const SiteId site : added)
+      if (!has_bit(known, site) && !has_bit(refused, site)) add(to, site);
     return;
   }
-  const Bits& refused = nodes_[to].type->second.refused;
+  // Most edges carry nothing new, and a loop without branches finds that out fastest.
+  std::uint64_t news = given.size() > known.size() ? 1 : 0;
+  if (news == 0)
+    for (std::size_t n = 0; n < given.size(); ++n) news |= given[n] & ~known[n];
+  if (news == 0) return;
   for (std::size_t n = 0; n < given.size(); ++n)
     for (auto left = given[n] & ~word_at(known, n) & ~word_at(refused, n); left != 0;
          left &= left - 1)
-      add(to, static_cast<SiteId>(n * kWordBits) + static_cast<SiteId>(std::countr_zero(left)));
+      add(to, lowest_site(n, left));
 }
 
 void PointsTo::flow(Node from, Node to) {
@@ -87,14 +97,44 @@ void PointsTo::flow(Node from, Node to) {
   add_all(from, nodes_[from].sites, to);
 }
 
+Sites PointsTo::with_contents(const Sites& roots,
+                              const std::function<bool(SiteId)>& is_opened) const {
+  Sites all;
+  Bits seen(size() / kWordBits + 1);
+  const auto visit = [&](SiteId site) {
+    if (!has_bit(seen, site)) all.push_back(site);
+    set_bit(seen, site);
+  };
+  std::ranges::for_each(roots, visit);
+  for (std::size_t done = 0; done < all.size();) {
+    const SiteId site = all[done++];
+    if (!is_opened(site)) continue;
+    const Bits& inner = nodes_[sites_[site].contents].members;
+    for (std::size_t n = 0; n < inner.size(); ++n)
+      for (auto left = inner[n] & ~seen[n]; left != 0; left &= left - 1)
+        visit(lowest_site(n, left));
+  }
+  return all;
+}
+
 void PointsTo::watch(Node node, std::function<void(SiteId)> watcher) {
   nodes_[node].watchers.push_back(std::move(watcher));
 }
 
+/// A node with many edges waits until the others are done, so that it passes on many sites at once.
 void PointsTo::solve(const Budget& budget) {
-  for (; !waiting_.empty() && !budget.is_expired(); waiting_.pop_front()) {
-    const Node from = waiting_.front();
+  constexpr std::size_t kManyEdges = 64;
+  std::deque<Node> hubs, due;
+  while (!(waiting_.empty() && hubs.empty() && due.empty()) && !budget.is_expired()) {
+    if (waiting_.empty() && due.empty()) due.swap(hubs);
+    std::deque<Node>& queue = due.empty() ? waiting_ : due;
+    const Node from = queue.front();
+    queue.pop_front();
     Set& set = nodes_[from];
+    if (&queue == &waiting_ && set.next.size() > kManyEdges) {
+      hubs.push_back(from);
+      continue;
+    }
     const auto first = static_cast<std::ptrdiff_t>(std::exchange(set.passed_on, set.sites.size()));
     const Sites added(set.sites.begin() + first, set.sites.end());
     for (const Node to : set.next) add_all(from, added, to);

@@ -47,6 +47,9 @@ class PointsTo {
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
   [[nodiscard]] bool has(Node node, SiteId site) const;
+  /// Returns the roots and, at any depth, the contents of the sites that are opened.
+  [[nodiscard]] Sites with_contents(const Sites& roots,
+                                    const std::function<bool(SiteId)>& is_opened) const;
   bool admits(Node node, SiteId site);
   [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
   [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }

@@ -2,6 +2,7 @@
 #include "field_facts.hpp"
 
 #include <algorithm>
+#include <unordered_set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -187,13 +188,15 @@ class Finder {
   void find_classes() {
     const std::string type = name_of(field_.field->type);
     const Sites& held = escape_.held_by(field_.field);
+    std::unordered_set<const Site*> direct;
+    for (const SiteId id : held) direct.insert(&escape_.site(id));
     Sites roots = held;
     if (std::ranges::count(held, kOutside) > 0 && is_container(code_.hierarchy(), type) &&
         !field_.field->type.class_name.empty())
       std::ranges::copy(escape_.sites(escape_.site(kOutside).contents), std::back_inserter(roots));
-    for (const SiteId id : escape_.with_contents(std::move(roots))) {
+    for (const SiteId id : escape_.with_contents(roots)) {
       const Site& site = escape_.site(id);
-      const bool is_direct = std::ranges::count(held, id) > 0;
+      const bool is_direct = direct.contains(&site);
       if (site.kind == Site::Kind::allocated && is_direct &&
           (code_.is_own(type) || is_abstract_container(type)))
         all_.classes.insert(site.type);
@@ -204,10 +207,8 @@ class Finder {
     }
     // The points-to graph has no types, so it also finds objects that the field cannot have.
     std::erase_if(unmodelled_, [&](const Site* site) {
-      const bool is_direct =
-          std::ranges::any_of(held, [&](SiteId id) { return &escape_.site(id) == site; });
       const bool fits = !field_.field->type.is_array() && admits_containers(type);
-      return !(is_direct && fits) && !may_contain_containers(*field_.field);
+      return !(direct.contains(site) && fits) && !may_contain_containers(*field_.field);
     });
     all_.is_unmodelled = !unmodelled_.empty();
     if (!field_.field->flags.is_static()) find_views(type);

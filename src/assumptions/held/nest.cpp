@@ -108,9 +108,9 @@ bool Nest::is_overridden(const MethodPlace& place) {
   const auto is_same = [&](const classfile::Method& m) {
     return m.name == place.method->name && m.descriptor == place.method->descriptor;
   };
-  return place.owner->is_abstract() || std::ranges::any_of(code_.classes(), [&](const Klass* k) {
-           return k != place.owner && std::ranges::any_of(k->file->methods, is_same) &&
-                  hierarchy_.is_below(k->name, place.owner->name);
+  return place.owner->is_abstract() ||
+         std::ranges::any_of(code_.subtypes(place.owner->name), [&](const Klass* k) {
+           return k != place.owner && std::ranges::any_of(k->file->methods, is_same);
          });
 }
 
@@ -140,6 +140,8 @@ void Nest::note_limits(Range range) {
   limits_.insert({n - 1, n, n + 1});
 }
 
-void Nest::spend(std::size_t work) { is_lost_ |= (work_ += work) > kMostWork; }
+void Nest::spend(std::size_t work) {
+  is_lost_ |= (work_ += work) > kMostWork || code_.is_cancelled();
+}
 
 }  // namespace heapsum::assumptions::held
