@@ -17,6 +17,7 @@ from hard_programs import Program, program
 
 GRACE, PATIENCE = 3, 12  # seconds until a run is too late, and until it is killed
 MEGABYTES = 100
+SETUP_OF_JAR = 150  # seconds: half of what docs/limits.md allows
 LONGEST_GAP = 1.0  # seconds of the processor without a look at the budget
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples/java"
 ENTRY = ["new/{}.class", "--entry", "of"]
@@ -47,6 +48,7 @@ class Trial(NamedTuple):
     words: list[str]
     folder: Path
     limit: str
+    setup: float = 0  # seconds for analysing a large program, which --max-work does not count
 
 
 class Run(NamedTuple):
@@ -80,7 +82,7 @@ def usage_of(pid: int) -> tuple[int, float]:
     return max(megabytes for megabytes, _ in usages), sum(seconds for _, seconds in usages)
 
 
-def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
+def measure(words: list[str], folder: Path, limit: str, seconds: float, setup: float) -> Run:
     begin, peak, computed, is_signal_due = time.monotonic(), 0, 0.0, limit == "signal"
     errors = folder / "errors.txt"
     passes = 2 if limit == "work" and words[1] == "view" else 1  # the paths and the verdicts each get the limit
@@ -95,7 +97,7 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float) -> Run:
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if took > passes * (3 * seconds + PATIENCE) or peak > 20 * MEGABYTES:
+            if took > setup + passes * (3 * seconds + PATIENCE) or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
     took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()
@@ -158,8 +160,9 @@ def ordinary_trials(args: argparse.Namespace, scratch: Path) -> Iterator[Trial]:
             words = ["testgen", str(source), "-j", "1", "--no-run", "-o", f"tests{number}{limit}"]
             yield Trial(f"{source.name}, testgen", words, scratch, limit)
     for limit in args.limits or LIMITS:
-        yield Trial("beside a jar, check", ["check", *beside], scratch, limit)
-        yield Trial("beside a jar, testgen", ["testgen", *beside, "--no-run", "-o", f"beside{limit}"], scratch, limit)
+        setup = SETUP_OF_JAR if limit == "work" else 0
+        yield Trial("beside a jar, check", ["check", *beside], scratch, limit, setup)
+        yield Trial("beside a jar, testgen", ["testgen", *beside, "--no-run", "-o", f"beside{limit}"], scratch, limit, setup)
 
 
 def main() -> int:
@@ -177,8 +180,8 @@ def main() -> int:
     faults = forced = runs = 0
     with tempfile.TemporaryDirectory() as scratch:
         ordinary = [] if args.hard_only else ordinary_trials(args, Path(scratch))
-        for name, words, folder, limit in chain(hard_trials(args, binary, Path(scratch)), ordinary):
-            run = measure([binary, *words, *options_of(limit, args.seconds)], folder, limit, args.seconds)
+        for name, words, folder, limit, setup in chain(hard_trials(args, binary, Path(scratch)), ordinary):
+            run = measure([binary, *words, *options_of(limit, args.seconds)], folder, limit, args.seconds, setup)
             fault = fault_of(run, limit, args.seconds)
             runs, faults, forced = runs + 1, faults + bool(fault), forced + run.is_forced
             print(f"{name}, {limit}: exit {run.code}, {run.seconds:.1f} s, "

@@ -8,6 +8,7 @@
 
 #include <heapsum/task/bookmark.hpp>
 #include <heapsum/task/desk.hpp>
+#include <heapsum/task/lowering_account.hpp>
 #include <heapsum/task/scheduler.hpp>
 
 #include "tool_run.hpp"
@@ -36,6 +37,17 @@ TEST(Turns, UnusedWorkGoesToTheTaskThatLacksItForEveryNumberOfWorkers) {
               (Shares{{250}, {250, 720}, {250}, {250}}));
     EXPECT_EQ(shares_for({400, 5000}, 1000, workers), (Shares{{500}, {500}}));
   }
+}
+
+TEST(Turns, OnlyVeryLargeProgramsUseUpTheAccountOfLowering) {
+  syntax::Program program;
+  program.exprs.resize(200'000);
+  task::LoweringAccount limited(400'000), unlimited(std::nullopt);
+  for (int n = 0; n < 20; ++n) EXPECT_TRUE(limited.affords_more_than(program));
+  program.exprs.resize(300'000);
+  EXPECT_TRUE(limited.affords_more_than(program));
+  EXPECT_FALSE(limited.affords_more_than(program));
+  EXPECT_TRUE(unlimited.affords_more_than(program));
 }
 
 struct Searched {

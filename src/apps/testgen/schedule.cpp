@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include <heapsum/java/other_order.hpp>
+#include <heapsum/task/lowering_account.hpp>
 #include <heapsum/task/scheduler.hpp>
 
 #include "calls/call_tests.hpp"
@@ -130,6 +131,7 @@ class TestSchedule {
 
   TestAttempt attempt(std::size_t at, task::Rung rung) {
     TestAttempt best;
+    task::LoweringAccount lowering(rung.how.budget.work());
     const auto served = code_[at].serve(rung.deadline, [&](const SharedTarget& target) {
       if (best.target) bookmarks_[at] = {};
       TestAttempt now = once(at, target, rung);
@@ -137,7 +139,8 @@ class TestSchedule {
       best = best.target ? instead_of(std::move(best), std::move(now)) : std::move(now);
       const bool has_room =
           best.stop == explore::Stop::finished || best.stop == explore::Stop::max_steps;
-      return has_room ? lower::Need{best.deferred} : lower::Need{};
+      return has_room && lowering.affords_more_than(target->program) ? lower::Need{best.deferred}
+                                                                     : lower::Need{};
     });
     if (served.is_late) {
       bookmarks_[at] = {};

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/report/describe.hpp>
+#include <heapsum/task/lowering_account.hpp>
 
 #include "../java/origins.hpp"
 #include "grounds/verdict.hpp"
@@ -80,6 +81,8 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   CheckedMethod best;
   Work spent = 0;
   bool is_late = false;
+  task::LoweringAccount lowering(how.budget.work() && beyond.most ? beyond.most
+                                                                  : how.budget.work());
   if (list.project) reporter_.doing("lowering " + list.methods[at].shown());
   const auto served = targets_.of(at).serve(deadline, [&](const auto& target) -> lower::Need {
     is_late = list.project && is_over(deadline);
@@ -92,7 +95,8 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
     if (how.budget.work()) now.work = spent;
     best = instead_of(std::move(best), std::move(now));
     // The next program must not depend on the clock.
-    if (best.is_late || best.is_out_of_work) return {};
+    if (best.is_late || best.is_out_of_work || !lowering.affords_more_than(target->program))
+      return {};
     return {best.unsupported};
   });
   if (!served.last)
