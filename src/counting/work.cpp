@@ -72,7 +72,7 @@ Count Counter::Work::whole(Part part, int depth) {
 }
 
 Count Counter::Work::component(const Part& part, int depth) {
-  meter_.take(1 + 4 * part.conjuncts.size());
+  meter_.take(1 + std::max<std::uint64_t>(4 * part.conjuncts.size(), nodes_of(terms_, part) / 2));
   const Canonical canonical = canonical_of(terms_, part);
   if (const auto at = known_.find(canonical.key); at != known_.end()) {
     ++statistics_.remembered;

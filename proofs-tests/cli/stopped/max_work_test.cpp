@@ -60,6 +60,17 @@ TEST(MaxWork, StopsEveryCommandThatHasATimeoutAndGivesTheSameBytesAgain) {
   EXPECT_EQ(page.exit_code, 0) << page.err;
 }
 
+TEST(MaxWork, StopsASingleCountThatTheEffortWouldAllow) {
+  const ScratchFile file(
+      "(((class C () ((bool m [int a] [int b] [int c] (assert (((a * b) * c) != 720720)))))) (C "
+      "m))",
+      ".javalite");
+  const ToolRun run =
+      within("1000000", {"prob", file.name(), "--range", "*=0..9999", "--effort", "1000000000"});
+  EXPECT_EQ(run.exit_code, 5) << run.err;
+  EXPECT_TRUE(says(run, "not counted exactly within --max-work")) << run.out;
+}
+
 TEST(MaxWork, StopsTheSearchForAContractAndForInvariants) {
   HS_NEEDS_JDK();
   const ToolRun contract = within("1", {"contract", "examples/invariants/Tray.java"});

@@ -46,6 +46,12 @@ Result<std::optional<syntax::ClassId>, std::string> sized_class(const Program& p
       meant.empty() ? std::string() : fmt::format("  hint: did you mean '{}'?\n", meant))};
 }
 
+/// One count may use all the work of the run, or a million units if that is more.
+std::uint64_t steps_within(const task::Budget& budget) {
+  constexpr task::Work kLeast = 1'000'000;
+  return std::max(budget.work().value_or(~task::Work{0}), kLeast);
+}
+
 }  // namespace
 
 Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const Settings& settings) {
@@ -59,6 +65,8 @@ Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const S
   if (!task) return Failure{task.error()};
   Inquiry made(std::move(how), std::move(task).value());
   made.settings.effort.budget = made.task.settings.budget.until(made.task.deadline);
+  made.settings.effort.steps =
+      std::min(settings.effort.steps, steps_within(made.task.settings.budget));
   auto domain = domain_of(made.task, made.settings);
   if (!domain) return Failure{domain.error()};
   made.domain = std::move(domain).value();
@@ -113,8 +121,11 @@ std::vector<std::string> Inquiry::reasons(Sums& sums, const explore::PartCensus&
                               inputs_text(sums.unknown.endless)));
   if (sums.inexact > 0)
     all.push_back(
-        fmt::format("the numbers of {} set{} of inputs were not counted exactly within --effort {}",
-                    sums.inexact, sums.inexact == 1 ? "" : "s", settings.effort.steps));
+        fmt::format("the numbers of {} set{} of inputs were not counted exactly within {}",
+                    sums.inexact, sums.inexact == 1 ? "" : "s",
+                    settings.effort.steps == steps_within(task.settings.budget)
+                        ? "--max-work"
+                        : fmt::format("--effort {}", settings.effort.steps)));
   if (sums.too_many_cases)
     all.emplace_back("the fields that some runs do not read have too many cases to be counted");
   std::ranges::move(programs::unknown_classes(task.target), std::back_inserter(all));
