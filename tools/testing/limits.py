@@ -17,7 +17,7 @@ from hard_programs import Program, program
 
 GRACE, PATIENCE = 3, 12  # seconds until a run is too late, and until it is killed
 MEGABYTES = 100
-SETUP_OF_JAR = 150  # seconds: half of what docs/limits.md allows
+SLOWEST_MILLION, SETUP_OF_JAR = 30, 150  # seconds; docs/limits.md allows 30 for a million units, and 300 besides
 LONGEST_GAP = 1.0  # seconds of the processor without a look at the budget
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples/java"
 ENTRY = ["new/{}.class", "--entry", "of"]
@@ -85,7 +85,7 @@ def usage_of(pid: int) -> tuple[int, float]:
 def measure(words: list[str], folder: Path, limit: str, seconds: float, setup: float) -> Run:
     begin, peak, computed, is_signal_due = time.monotonic(), 0, 0.0, limit == "signal"
     errors = folder / "errors.txt"
-    passes = 2 if limit == "work" and words[1] == "view" else 1  # the paths and the verdicts each get the limit
+    longest = setup + SLOWEST_MILLION * seconds if limit == "work" else 3 * seconds + PATIENCE
     metered = {**os.environ, "HEAPSUM_METER": "on"}
     with errors.open("w") as log, \
             subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=log, env=metered) as child:
@@ -97,7 +97,7 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float, setup: f
             if is_signal_due and time.monotonic() - begin > seconds:
                 is_signal_due = False
                 child.terminate()
-            if took > setup + passes * (3 * seconds + PATIENCE) or peak > 20 * MEGABYTES:
+            if took > longest or peak > 20 * MEGABYTES:
                 child.kill()
             time.sleep(0.01)
     took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()

@@ -62,11 +62,11 @@ TEST(MaxWork, StopsEveryCommandThatHasATimeoutAndGivesTheSameBytesAgain) {
 
 TEST(MaxWork, StopsASingleCountThatTheEffortWouldAllow) {
   const ScratchFile file(
-      "(((class C () ((bool m [int a] [int b] [int c] (assert (((a * b) * c) != 720720)))))) (C "
+      "(((class C () ((bool m [int a] [int b] [int c] (assert (((a * b) * c) < 720720)))))) (C "
       "m))",
       ".javalite");
   const ToolRun run =
-      within("1000000", {"prob", file.name(), "--range", "*=0..9999", "--effort", "1000000000"});
+      within("1000000", {"prob", file.name(), "--range", "*=0..999", "--effort", "1000000000"});
   EXPECT_EQ(run.exit_code, 5) << run.err;
   EXPECT_TRUE(says(run, "not counted exactly within --max-work")) << run.out;
 }
