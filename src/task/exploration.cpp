@@ -101,19 +101,28 @@ class Exploration {
 
   std::size_t cases() const { return writer_ != nullptr ? wish_.cases : 0; }
 
+  /// What solvers and hooks charge at the end of a path is work of its description.
+  Work charged() const {
+    const WorkAccount* account = task_.settings.budget.of_run.account;
+    return account != nullptr ? account->spent : 0;
+  }
+
   explore::Result one_by_one() {
     Desk& desk = *desks_[0];
     explore::Hooks hooks;
     Work shown = 0;
     hooks.on_path = [&](std::uint64_t number, const Config& c) {
       if (hooks_.describes_paths || is_wished(number)) shown += work_of_showing(c);
+      const Work before = charged();
       if (hooks_.on_path) hooks_.on_path(c, desk);
-      if (!is_wished(number)) return;
-      report::PathFinding path = described(desk, c);
-      path.number = number;
-      shown += work_of_showing(path.heap);
-      if (hooks_.on_described) hooks_.on_described(path);
-      writer_->path(path);
+      if (is_wished(number)) {
+        report::PathFinding path = described(desk, c);
+        path.number = number;
+        shown += work_of_showing(path.heap);
+        if (hooks_.on_described) hooks_.on_described(path);
+        writer_->path(path);
+      }
+      shown += charged() - before;
     };
     hooks.on_progress = hooks_.on_progress;
     hooks.keep = desk.keep();
@@ -233,7 +242,11 @@ report::Head head_of(const Task& task) {
 
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,
                       report::Writer* writer) {
-  return Exploration(task, wish, hooks, writer).tail();
+  WorkAccount account;
+  Task counted = task;
+  if (Budget& budget = counted.settings.budget; budget.max_work && budget.of_run.account == nullptr)
+    budget.of_run.account = &account;
+  return Exploration(counted, wish, hooks, writer).tail();
 }
 
 }  // namespace heapsum::task

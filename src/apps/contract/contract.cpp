@@ -115,18 +115,13 @@ Contract found_by(const task::Mode& mode, const programs::Target& target, task::
   task::Task task = task::task_of(target, how).value();
   task.settings.sets = task::Sets::listed;  // facts are read from the choices of a state
   if (end) task.deadline = end;
-  // The solver charges this account too. Beyond its work, the facts of the paths get as much as any description.
-  constexpr task::Work kWorkOfAnyFacts = 1'000'000;
   WorkAccount account;
-  if (const auto work = how.budget.work()) {
-    account.most = std::max(*work, *work + std::max(*work, kWorkOfAnyFacts));
-    task.settings.budget.of_run.account = &account;
-  }
+  if (how.budget.max_work) task.settings.budget.of_run.account = &account;
   Paths paths(target);
   task::Hooks hooks;
   hooks.on_progress = on_progress;
   hooks.on_path = [&](const Config& ended, task::Desk& desk) {
-    constexpr task::Work kWorkOfReference = 8;
+    constexpr task::Work kWorkOfReference = 4;
     account.spent += kWorkOfReference * ended.inputs.references.size();
     paths.add(ended, desk);
   };
