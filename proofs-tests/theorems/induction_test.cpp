@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include <heapsum/explore/concrete.hpp>
-#include <heapsum/induction/prove.hpp>
+#include <heapsum/prover/prove.hpp>
 
 #include "exactness.hpp"
 #include "javalite_text.hpp"
@@ -22,10 +22,20 @@ using semantics::Bound;
 using semantics::Outcome;
 using semantics::PolicyName;
 
+prover::Proof proof_of(const syntax::Program& program, const prover::Rules& rules) {
+  return prover::prove_properties(program, rules, {.steps = 50'000, .solver_work = 500'000});
+}
+
+bool is_open(const prover::Proof& proof, const Outcome& end) {
+  return std::ranges::any_of(proof.open, [&](const prover::Obligation& o) {
+    return o.kind == end.kind && o.where == end.where;
+  });
+}
+
 std::optional<std::string> violation(const syntax::Program& program,
                                      const semantics::Bounds& bounds, Tally& tally) {
   const Explored found = explored(program, PolicyName::summary, bounds, kSmallEffort);
-  const induction::Proof proof = induction::prove(program, {.rounds = 2, .steps = 20'000});
+  const prover::Proof proof = proof_of(program, {.rounds = 2});
   if (proof.why_not) {
     ++tally["given up"];
     return std::nullopt;
@@ -36,12 +46,12 @@ std::optional<std::string> violation(const syntax::Program& program,
     is_cut |= end.bound == Bound::iterations;
     if (!semantics::is_error(end.kind) || c.is_unsure()) continue;
     fails = true;
-    if (std::ranges::find(proof.open, induction::Failure{end.kind, end.where}) == proof.open.end())
+    if (!is_open(proof, end))
       return fmt::format("{} at expression {} is shown not to happen, but does",
                          semantics::word(end.kind), end.where.index());
   }
   if (fails) ++tally["failing"];
-  if (is_cut && !proof.loops.empty()) ++tally["beyond bounds"];
+  if (is_cut && !proof.by.loops.empty()) ++tally["beyond bounds"];
   if (is_cut && proof.open.empty()) ++tally["shown whole"];
   return std::nullopt;
 }
@@ -60,22 +70,22 @@ TEST(RandomInduction, IsSoundWithAttributes) {
 }
 
 /// A loop that calls `set` on the receiver, and then asserts that the field of `this` is as before.
-induction::Proof proof_of_loop(const std::string& role, const std::string& receiver) {
-  return induction::prove(loaded(fmt::format(R"(
+prover::Proof proof_of_loop(const std::string& role, const std::string& receiver) {
+  return proof_of(loaded(fmt::format(R"(
     (((class C ([int v])
         ((C set {} (begin (this $ v := 1) this))
          (bool m [int n] (var int before := (this $ v) in (begin
             (while (n > 0) (begin (if (n = 7) ({} @ set) else null) (n := (n - 1))))
             (assert ((this $ v) = before))))))))
      (C m)))",
-                                             role, receiver)),
-                          {.rounds = 1});
+                                     role, receiver)),
+                  {.rounds = 1});
 }
 
-TEST(Induction, AConstructorLeavesOlderObjectsAloneOnlyWhereItsReceiverIsNew) {
+TEST(Induction, ACallLeavesOlderObjectsAloneOnlyWhereItsReceiverIsNew) {
   for (const char* fresh : {"(new C)", "(var C x := (new C) in (begin x))"})
-    EXPECT_TRUE(proof_of_loop(":constructor", fresh).open.empty()) << fresh;
-  EXPECT_FALSE(proof_of_loop("", "(new C)").open.empty());
+    EXPECT_TRUE(proof_of_loop(":constructor", fresh).is_complete()) << fresh;
+  EXPECT_TRUE(proof_of_loop("", "(new C)").is_complete());
   for (const char* old : {"this", "(var C x := (new C) in (begin (x := this) x))"})
     EXPECT_FALSE(proof_of_loop(":constructor", old).open.empty()) << old;
 }
@@ -90,7 +100,7 @@ TEST(Induction, ALoopMayLeaveANewObjectInAFieldOfTheInput) {
               (assert ((this $ held) != mine))))))))
        (C m)))",
                                          field);
-    return induction::prove(loaded(text), {.rounds = 1}).open.size();
+    return proof_of(loaded(text), {.rounds = 1}).open.size();
   };
   EXPECT_EQ(open("held"), 1U);
   EXPECT_EQ(open("other"), 0U);
@@ -106,10 +116,27 @@ TEST(Induction, TheBaseCaseHasAsManyRoundsAsTheStepAssumes) {
               true)))))))
        (C m)))",
                                          second);
-    return induction::prove(loaded(text), {.rounds = 2}).open.size();
+    return proof_of(loaded(text), {.rounds = 2}).open.size();
   };
   EXPECT_EQ(open(false), 1U);
   EXPECT_EQ(open(true), 0U);
+}
+
+/// x and y swap their values, so the assertion is inductive only after two iterations.
+TEST(Induction, AStepAssumesAsManyIterationsAsItIsGivenAndChecksTheNext) {
+  const auto is_proved = [](std::uint32_t rounds, const std::string& next) {
+    const std::string text = fmt::format(R"(
+      (((class C ()
+          ((bool m [int n] (var int x := -5 in (var int y := -9 in (var int i := 0 in (begin
+              (while (i < n) (var int t := x in (begin (assert (x != -7)) (x := y) (y := {}) (i := (i + 1)))))
+              true))))))))
+       (C m)))",
+                                         next);
+    return proof_of(loaded(text), {.rounds = rounds}).is_complete();
+  };
+  EXPECT_FALSE(is_proved(1, "t"));
+  EXPECT_TRUE(is_proved(2, "t"));
+  EXPECT_FALSE(is_proved(2, "(if (i = 70) -7 else t)"));
 }
 
 /// Of two arrays, which may be one, and an index.
@@ -207,12 +234,13 @@ TEST(RandomInduction, WhatIsShownOfARecursionIsTrueOfItsRun) {
   Tally tally;
   for (int i = 0; i < 500; ++i) {
     const std::string text = random_recursion(random);
-    const syntax::Program program = loaded(text);
+    syntax::Program program = loaded(text);
+    program.stack = 2 * kRoom;
     const bool has_stack = i % 2 == 0;
-    const induction::Proof proof = induction::prove(program, {.rounds = 1, .has_stack = has_stack});
-    if (proof.why_not || proof.recursions.empty()) continue;
-    const bool has_measure =
-        std::ranges::none_of(proof.recursions, [](const auto& r) { return r.measure.empty(); });
+    const prover::Proof proof = proof_of(program, {.rounds = 1, .has_stack = has_stack});
+    if (proof.why_not || proof.by.recursions.empty()) continue;
+    const bool has_measure = std::ranges::none_of(
+        proof.by.recursions, [](const auto& r) { return r.second.measure.empty(); });
     tally["with a measure"] += has_measure ? 1U : 0U;
     tally["shown whole"] += proof.open.empty() ? 1U : 0U;
     const semantics::InputHeap input = semantics::default_input_heap(program);
@@ -225,7 +253,7 @@ TEST(RandomInduction, WhatIsShownOfARecursionIsTrueOfItsRun) {
       const Outcome& end = c.outcome();
       if (!semantics::is_error(end.kind)) return;
       ++tally["failing"];
-      EXPECT_EQ(std::ranges::count(proof.open, induction::Failure{end.kind, end.where}), 1) << text;
+      EXPECT_TRUE(is_open(proof, end)) << text;
     });
   }
   for (const char* kind : {"failing", "deep", "with a measure", "shown whole"})

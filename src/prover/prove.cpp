@@ -8,6 +8,7 @@
 #include <set>
 
 #include "evaluator/evaluator.hpp"
+#include "explanation.hpp"
 #include "solver/houdini.hpp"
 
 namespace heapsum::prover {
@@ -21,7 +22,7 @@ std::unique_ptr<Evaluator> evaluated(const syntax::Program& program, const lower
   for (int round = 0;; ++round) {
     early.is_final |= round == kMostSearches;
     const std::size_t known = early.starts.size();
-    auto evaluator = std::make_unique<Evaluator>(program, java, meter, early);
+    auto evaluator = std::make_unique<Evaluator>(program, java, meter, early, Rules{});
     evaluator->run();
     if (evaluator->ran_initialiser_too_early())
       early = {.is_final = true};
@@ -46,7 +47,10 @@ std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Houdini& 
   return last->obligation;
 }
 
-Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
+/// `witness` must be possible if nothing is open.
+Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness, Meter& meter) {
+  const Evaluation& evaluation = evaluator.result();
+  Terms& terms = evaluator.terms();
   constexpr std::size_t kMostCandidates = 4000;
   if (static_cast<Wide>(terms.size()) >= kGap / 2) throw GiveUp{"the formula is too large"};
   if (evaluation.candidates.size() > kMostCandidates) throw GiveUp{"there are too many loops"};
@@ -58,17 +62,37 @@ Proof solved(const Evaluation& evaluation, Terms& terms, Meter& meter) {
   std::vector<Term> conditions;
   conditions.reserve(cases.size() + 1);
   for (const auto& [obligation, when] : cases) conditions.push_back(when);
-  conditions.push_back(evaluation.returns);
+  conditions.push_back(witness);
   Houdini solver(terms, meter);
-  if (const auto depth = settle_guesses(evaluation, solver))
-    return {"a recursion may overflow the stack", {*depth}};
-  const std::vector<bool> is_possible = solver.possible(conditions);
-  const std::set loops(evaluation.loops.begin(), evaluation.loops.end());
-  Proof proof{.loops = static_cast<std::uint32_t>(loops.size())};
+  if (const auto depth = settle_guesses(evaluation, solver)) return {kMayOverflow, {*depth}};
+  const std::vector<bool> is_possible = solver.possible(
+      conditions, [&](const Houdini::Model& model) { return evaluator.instances(model); });
+  Proof proof{.by = explained(program, evaluation, solver)};
   for (std::size_t i = 0; const auto& [obligation, when] : cases)
     if (is_possible[i++]) proof.open.push_back(obligation);
   // This would also be the sign of contradictory facts.
   if (proof.open.empty() && !is_possible.back()) return {"no run of it ends"};
+  return proof;
+}
+
+Proof or_reason(const std::function<Proof()>& attempt) {
+  try {
+    return attempt();
+  } catch (const GiveUp& stop) {
+    return {stop.why};
+  } catch (const std::bad_alloc&) {
+    return {"memory ran out"};
+  }
+}
+
+/// The search tells whether any input is admitted, so the facts only have to be consistent.
+Proof with_rounds(const syntax::Program& program, const Rules& rules, Meter& meter) {
+  EarlyInitialisers none;
+  Evaluator evaluator(program, nullptr, meter, none, rules);
+  evaluator.run();
+  Proof proof = solved(program, evaluator, kTrue, meter);
+  for (const Obligation& o : proof.open)
+    if (o.kind == semantics::OutcomeKind::unsupported) return {"it has no rule for " + o.what, {o}};
   return proof;
 }
 
@@ -94,7 +118,7 @@ Proof prove(const syntax::Program& program, const lower::JavaNames* java, const 
   if (java != nullptr && !java->abstract_models) return {"the program has no abstract models"};
   if (java != nullptr && !java->abstract_models->refusal.empty())
     return {java->abstract_models->refusal};
-  try {
+  return or_reason([&]() -> Proof {
     Meter meter(limits);
     EarlyInitialisers early;
     const std::unique_ptr<Evaluator> evaluator = evaluated(program, java, meter, early);
@@ -102,12 +126,31 @@ Proof prove(const syntax::Program& program, const lower::JavaNames* java, const 
     for (const Evaluation::Reached& r : evaluator->result().obligations)
       if (r.obligation.kind == semantics::OutcomeKind::unsupported) ends.insert(r.at);
     if (has_more_code && has_more_code(ends)) return {"it needs more code"};
-    return solved(evaluator->result(), evaluator->terms(), meter);
-  } catch (const GiveUp& stop) {
-    return {stop.why};
-  } catch (const std::bad_alloc&) {
-    return {"memory ran out"};
+    return solved(program, *evaluator, evaluator->result().returns, meter);
+  });
+}
+
+Proof prove_properties(const syntax::Program& program, const Rules& rules, const Limits& limits) {
+  if (program.linker != nullptr) return {"the program is not complete"};
+  Meter meter(limits);
+  Rules now = rules;
+  now.rounds = 0;
+  const auto attempt = [&] { return with_rounds(program, now, meter); };
+  const auto may_deepen = [](const auto& loop) { return !loop.second.is_specified; };
+  Proof proof = or_reason(attempt);
+  while (!proof.open.empty() && std::ranges::any_of(proof.by.loops, may_deepen) &&
+         ++now.rounds <= rules.rounds) {
+    Proof deeper = or_reason(attempt);
+    if (deeper.why_not) break;
+    // Two evaluations may know the class of one exception with different precision.
+    const auto is_proved = [&](const Obligation& o) {
+      return std::ranges::none_of(deeper.open, [&](const Obligation& other) {
+        return other.kind == o.kind && other.where == o.where;
+      });
+    };
+    if (std::erase_if(proof.open, is_proved) > 0) proof.by = std::move(deeper.by);
   }
+  return proof;
 }
 
 }  // namespace heapsum::prover

@@ -10,12 +10,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include <heapsum/base/budget.hpp>
+#include <heapsum/programs/contract_facts.hpp>
 #include <heapsum/semantics/outcome.hpp>
 #include <heapsum/syntax/ast.hpp>
 
@@ -35,7 +37,8 @@ struct Limits {
 /// A failure, or with the kind `unsupported` code that the prover does not understand.
 struct Obligation {
   semantics::OutcomeKind kind{};
-  /// Of Java, the innermost expression outside the JDK that leads there. A rethrown exception stays where it was first thrown.
+  /// With abstract models, the innermost expression outside the JDK that leads there; a rethrown exception stays where it was
+  /// first thrown. Otherwise the expression that the machine reports.
   syntax::ExprId where{};
   std::string what{};  // the class of an exception, or what is not understood
   auto operator<=>(const Obligation&) const = default;
@@ -47,10 +50,30 @@ std::string name_of_error(semantics::OutcomeKind kind);
 /// The one reason to give up that may depend on the clock.
 inline constexpr const char* kBudgetIsOver = "a limit of the run was reached";
 
+/// Obligation::what of a recursion without a measure, under Rules::has_stack.
+inline constexpr const char* kMayOverflow = "a recursion may overflow the stack";
+
+/// The loops that were replaced by an arbitrary iteration, and the recursions that were replaced by an arbitrary activation.
+struct Explanation {
+  struct Loop {
+    std::uint32_t rounds = 0;               // the iterations that the step assumes
+    std::vector<std::string> invariants{};  // those about the source's variables: "0 <= i"
+    bool is_specified = false;              // it has written invariants
+  };
+  struct Recursion {
+    std::string method{};
+    std::vector<std::string> invariants{};  // of arguments and results
+    std::string measure{};  // why calls do not nest deeply: "n halves"; empty if they may
+  };
+
+  std::map<syntax::ExprId, Loop> loops{};  // by their first expressions
+  std::map<syntax::MethodId, Recursion> recursions{};
+};
+
 struct Proof {
   std::optional<std::string> why_not{};  // the prover gave up, and nothing is proved
   std::vector<Obligation> open{};        // if it gave up, at most the one at which it did
-  std::uint32_t loops = 0;               // that were replaced by an arbitrary iteration
+  Explanation by{};
 
   [[nodiscard]] bool is_complete() const { return !why_not && open.empty(); }
 };
@@ -62,5 +85,16 @@ using HasMoreCode = std::function<bool(const std::set<syntax::ExprId>&)>;
 /// inputs that lowering has left out; targets.hpp does.
 Proof prove(const syntax::Program& program, const lower::JavaNames* java, const Limits& limits,
             const HasMoreCode& has_more_code = {});
+
+struct Rules {
+  std::uint32_t rounds = 0;  // the most iterations that an inductive step assumes
+  bool has_stack = false;    // a recursion needs a measure that fits Program::stack
+  /// The caller promises that the code of these methods means what src/jml/Jml.java says.
+  programs::ContractPrimitives primitives{};
+};
+
+/// Proves single properties of a program that the machine runs: Javalite, or Java without abstract models. Unless it gives up,
+/// each failure of the machine is open, with its kind and location. So it gives up if unsupported code may be reached.
+Proof prove_properties(const syntax::Program& program, const Rules& rules, const Limits& limits);
 
 }  // namespace heapsum::prover

@@ -112,5 +112,11 @@ TEST(JmlLoops, AFaultBeyondTheBoundsIsNotProvedAway) {
     }
 }
 
+TEST(JmlLoops, EachRuleProvesAMethodAndNotItsFaultyTwin) {
+  HS_NEEDS_JDK();
+  const std::string source = content((root() / "proofs-tests/java/prover/Clauses.java").string());
+  expect_named_verdicts(checked_java(source, {"--bounds", "fixed"}), 25);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::jml_loops_test

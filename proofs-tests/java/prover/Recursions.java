@@ -159,6 +159,15 @@ public class Recursions {
   }
   public static void handlerInsideWrong(int n) { if (n == 90) catchesDeep(n); }
 
+  private static int catchesOwn(int n) {
+    try {
+      return n <= 0 ? 1 / n : catchesOwn(n - 1);
+    } catch (ArithmeticException e) {
+      return 0;
+    }
+  }
+  public static int handlerInside(int n) { return n < 100 ? catchesOwn(n) : 0; }
+
   private static int sumOfHalves(int n) { return n <= 0 ? 0 : halves(n) + sumOfHalves(n - 1); }
   public static int nested(int n) { return n < 100 ? sumOfHalves(n) : 0; }
 

@@ -102,7 +102,7 @@ TEST(ProverAlone, ProvesRecursionsAndNoneThatFailsOnAJvm) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
   EXPECT_EQ(run.out, "");
   const Proofs all = proofs_of(classes, "Recursions");
-  EXPECT_EQ(all.size(), 27U);
+  EXPECT_EQ(all.size(), 28U);
   expect_all_proved_but_the_wrong(all);
   EXPECT_EQ(count_open(all.at("depthWrong"), "the depth of the recursion of Recursions.count"), 1U);
 }
@@ -173,6 +173,17 @@ TEST(ProverAlone, KeepsFailuresApartThatAFinallyThrowsAgain) {
     })");
   EXPECT_EQ(count_open(all.at("m"), "NullPointerException"), 2U);
   EXPECT_EQ(all.at("m").open.size(), 2U);
+}
+
+TEST(ProverAlone, KnowsTheSignsAndZerosOfBitOperations) {
+  HS_NEEDS_MODELLED_JDK();
+  expect_all_proved_but_the_wrong(proofs_of_source(R"(
+    public static void and(int a, int b) { if (a < 0 && b < 0) assert (a & b) < 0; }
+    public static void andWrong(int a, int b) { if (a < 0) assert (a & b) < 0; }
+    public static void or(int a, int b) { if (a != 0) assert (a | b) != 0; }
+    public static void orWrong(int a, int b) { if (a == b) assert (a | b) == 0; }
+    public static void xor(int a, int b) { if (a != b) assert (a ^ b) != 0; }
+    public static void xorWrong(int a, int b) { if (a != 0) assert (a ^ b) != 0; })"));
 }
 
 TEST(ProverAlone, RefusesOnlyTheObjectsOfASubclassThatOverridesAModel) {

@@ -63,6 +63,7 @@ bool Evaluator::has_element(State& s, Value array, Term index, ExprId at) {
   if (!is_object(s, array, at)) return false;
   const Term length = m_.length_of(array.term);
   m_.effects.compared.push_back(length);
+  quantifiers_.note_index(s, index);
   const Term is_negative = t_.less(index, kZero);
   return unless(s, t_.either(is_negative, t_.at_most(length, index)),
                 OutcomeKind::index_out_of_bounds, at);

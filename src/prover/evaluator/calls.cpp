@@ -83,17 +83,21 @@ bool Evaluator::is_recursion(syntax::MethodId method, const std::vector<Value>& 
   constexpr std::ptrdiff_t kMostActivations = 4;
   const Value receiver = values[0];
   // The way to a nested call passes the methods of a mutual recursion again.
-  const auto recent = std::span(stack_).subspan(recursions_.empty() ? 0 : recursions_.back().depth);
+  // Nested quantifiers call the same methods again too.
+  const auto recent = std::span(stack_).subspan(
+      std::max(quantifier_depth_, recursions_.empty() ? 0 : recursions_.back().depth));
   const auto active = std::ranges::count(recent, method, &Activation::method);
   if (active == 0) return false;
   if (active == kMostActivations) return true;
+  if (rules_.has_stack && active == 1 && stack_.back().method != method) return false;
   if (receiver.term != kNoTerm && t_.is_constant(receiver.term)) {
     // A walk over known objects or numbers may end soon, and is exact.
     const auto is_same = [&](const Activation& a) {
       return a.method == method && a.receiver == receiver.term;
     };
     const auto is_symbolic = [&](Value v) {
-      return v.kinds == Kinds{} && !t_[v.term].sort.is_bool && !t_.is_constant(v.term);
+      return (!library_ || v.kinds == Kinds{}) && !t_[v.term].sort.is_bool &&
+             !t_.is_constant(v.term);
     };
     return may_summarise(method) && std::ranges::any_of(recent, is_same) &&
            std::ranges::any_of(values, is_symbolic);
@@ -116,6 +120,7 @@ Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<
     refuse(s, result->refusal, at);
     return result->value;
   }
+  if (const auto value = by_rule(s, at, method, values)) return *value;
   if (library_ && !refuse(s, library_->refusal_of_call(method, values), at)) return {};
   if (program_[method].kind == syntax::Method::Kind::abstract) {
     refuse(s, {kTrue, "the abstract method " + shown(method)}, at);

@@ -16,8 +16,9 @@ constexpr Wide kReceiver = 1, kStatics = 2;
 }  // namespace
 
 Evaluator::Evaluator(const syntax::Program& program, const lower::JavaNames* java, Meter& meter,
-                     EarlyInitialisers& early)
+                     EarlyInitialisers& early, Rules rules)
     : program_(program),
+      rules_(std::move(rules)),
       meter_(meter),
       early_(early),
       m_(program, meter,
@@ -90,8 +91,9 @@ void Evaluator::run_early(State& s, const EarlyInitialisers::Start& start) {
 }
 
 Evaluator::Mark Evaluator::mark() const {
-  return {flights_.size(), result_.obligations.size(), result_.candidates.size(),
-          result_.loops.size(), m_.effects.mark()};
+  return {flights_.size(),      result_.obligations.size(), result_.candidates.size(),
+          result_.loops.size(), result_.recursions.size(),  m_.effects.mark(),
+          quantifiers_.mark()};
 }
 
 void Evaluator::undo(const Mark& m) {
@@ -99,6 +101,8 @@ void Evaluator::undo(const Mark& m) {
   result_.obligations.resize(m.obligations);
   result_.candidates.resize(m.candidates);
   result_.loops.resize(m.loops);
+  result_.recursions.resize(m.recursions);
+  quantifiers_.undo(m.quantifiers);
   m_.effects.undo(m.effects);
 }
 

@@ -15,6 +15,7 @@
 #include <heapsum/syntax/block_order.hpp>
 #include <heapsum/syntax/liveness.hpp>
 
+#include "contracts/quantifiers.hpp"
 #include "formulas/numbers.hpp"
 #include "java/initialisers.hpp"
 #include "java/library.hpp"
@@ -31,22 +32,35 @@ struct Evaluation {
     std::vector<Term>
         measures{};  // of the depth of a recursion: the guesses of which each excludes it
   };
+  struct Loop {
+    syntax::ExprId head;
+    std::vector<Candidate> guesses;
+    std::uint32_t rounds;
+    bool is_specified;
+  };
+  struct Recursion {
+    syntax::MethodId method;
+    std::vector<Candidate> guesses, measures;
+  };
 
   std::vector<Reached> obligations{};
   std::vector<Candidate> candidates{};
-  std::vector<syntax::ExprId> loops{};  // by their heads, once for each evaluation that counts
+  std::vector<Loop> loops{};  // once for each evaluation that counts
+  std::vector<Recursion> recursions{};
   Term returns = kFalse;
 };
 
 class Evaluator {
  public:
-  /// `java` is null for Javalite.
+  /// `java` is null for a program without abstract models.
   Evaluator(const syntax::Program& program, const lower::JavaNames* java, Meter& meter,
-            EarlyInitialisers& early);
+            EarlyInitialisers& early, Rules rules);
 
   void run();
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
+  /// Returns more facts about the quantifiers that the model passes.
+  std::vector<Term> instances(const Houdini::Model& model) { return quantifiers_.instances(model); }
   /// If so, the result is void.
   [[nodiscard]] bool ran_initialiser_too_early() const { return watch_.is_contradicted(); }
 
@@ -77,13 +91,28 @@ class Evaluator {
   struct Recursion {
     syntax::MethodId method;
     Summary summary;
-    std::size_t depth;      // of the stack at the outermost call
-    int tries;              // around that call
-    std::size_t cycle = 1;  // the most activations from one call to a nested one
+    std::size_t depth;         // of the stack at the outermost call
+    int tries;                 // around that call
+    std::size_t cycle = 1;     // the most activations from one call to a nested one
+    bool has_handler = false;  // around a nested call
   };
   struct Mark {
-    std::size_t flights, obligations, candidates, loops;
+    std::size_t flights, obligations, candidates, loops, recursions;
     Effects::Mark effects;
+    Quantifiers::Mark quantifiers;
+  };
+  enum class Until : std::uint8_t { head, cut };
+  /// The cut of an iteration that is being evaluated.
+  struct Cut {
+    std::size_t depth;  // of the stack
+    Until until;
+    Term passed = kFalse;
+  };
+  /// An arbitrary iteration has been evaluated since the mark.
+  struct Step {
+    ExprId head;
+    State base, back;
+    Mark since;
   };
 
   // evaluator.cpp
@@ -132,6 +161,8 @@ class Evaluator {
   Value of(State& s, ExprId at, const syntax::Try& e);
   Value with_handlers(State& s, const syntax::Try& e);
   [[nodiscard]] Evaluation::Reached reached(OutcomeKind kind, std::string what, ExprId at) const;
+  [[nodiscard]] bool is_in_source(ExprId at) const;
+  [[nodiscard]] Obligation as_reported(Obligation o) const;
   bool refuse(State& s, const Refusal& refusal, ExprId at);
   bool unless(State& s, Term fails, OutcomeKind kind, ExprId at);
   bool is_object(State& s, Value v, ExprId at);
@@ -156,7 +187,8 @@ class Evaluator {
   std::optional<Value> outermost_call(State& s, ExprId at, syntax::MethodId method,
                                       const std::vector<Value>& values);
   bool any_activation(const State& entry, ExprId at, Frame& frame);
-  void require_measure(const Iteration& descent, ExprId at);
+  void refuse_exceptions(std::size_t from, ExprId at);
+  std::vector<Candidate> require_measure(const Iteration& descent, ExprId at);
 
   // jumps.cpp
   Value of(State& s, ExprId at, const syntax::While& e);
@@ -169,7 +201,24 @@ class Evaluator {
   std::optional<Frame> unroll(State& entry, ExprId head, const Body& body);
   void drop_dead_variables(State& s, ExprId head);
 
+  // loops/steps.cpp
+  void pass_cut(State& s);
+  Term iterate(State& s, const Body& body, Until until);
+  void step_between_cuts(Step step, const Body& body, Term passed);
+  void step_after_iterations(Step step, const Body& body);
+
+  // contracts/clauses.cpp
+  std::optional<Value> by_rule(State& s, ExprId at, syntax::MethodId method,
+                               const std::vector<Value>& v);
+  Value body_at(State& s, const Quantifier& q, Term index);
+  std::optional<Value> quantified(State& s, Quantifier q);
+  Term returns_at(const Quantifier& q, Term index, Term value);
+  std::optional<Value> snapshot(State& s, ExprId at, syntax::ClassId of, Value array);
+  Term exempts(const State& s, const syntax::Exempt& x, const Cell& cell);
+  Value of(State& s, ExprId at, const syntax::Unchanged& e);
+
   const syntax::Program& program_;
+  const Rules rules_;
   Meter& meter_;
   EarlyInitialisers& early_;
   Memory m_;
@@ -177,14 +226,17 @@ class Evaluator {
   Numbers numbers_{t_};
   std::optional<Library> library_;
   InitialiserWatch watch_{m_};
+  Quantifiers quantifiers_{m_, std::bind_front(&Evaluator::returns_at, this)};
   Evaluation result_;
 
   Value statics_;
   std::vector<Activation> stack_;
   std::deque<Recursion> recursions_;  // around the expression
   std::vector<Flight> flights_;
-  int tries_ = 0;  // around the expression
-  Time nest_ = 0;  // of the outermost loop or recursion around it
+  std::vector<Cut> cuts_;
+  std::size_t quantifier_depth_ = 0;  // of the stack at the innermost quantifier
+  int tries_ = 0;                     // around the expression
+  Time nest_ = 0;                     // of the outermost loop or recursion around it
   /// Each Java exception notes where it was first thrown, by an index of `origins_` plus one.
   std::optional<ColumnId> origin_;
   std::vector<Evaluation::Reached> origins_;

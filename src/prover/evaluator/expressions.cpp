@@ -17,29 +17,29 @@ Value Evaluator::eval(State& s, ExprId at) {
     return Value{};
   };
   using Is = Target::Is;
-  return std::visit(match{[](const syntax::Null&) { return Value{kZero}; },
-                          [](const syntax::Boolean& e) { return Value{Terms::truth(e.value)}; },
-                          [&](const syntax::Integer& e) { return Value{t_.number(e.value)}; },
-                          [&](const syntax::Decimal& e) { return Value{t_.number(e.bits)}; },
-                          [&](const syntax::New& e) { return m_.allocate(s, e.of); },
-                          [&](const syntax::Goto& e) {
-                            return fly(s, {Is::label, e.blocks, e.target});
-                          },
-                          [&](const syntax::BreakLoop& e) {
-                            return fly(s, {Is::end, e.loop});
-                          },
-                          [&](const syntax::ContinueLoop& e) {
-                            return fly(s, {Is::label, e.loop});
-                          },
-                          [&](const syntax::Unsupported& e) {
-                            return refused(e.what.substr(1, e.what.size() - 2));
-                          },
-                          [&](const syntax::Old&) { return refused("a contract"); },
-                          [&](const syntax::Fresh&) { return refused("a contract"); },
-                          [&](const syntax::Unchanged&) { return refused("a contract"); },
-                          [&](const syntax::CallByContract&) { return refused("a contract"); },
-                          [&](const auto& e) { return of(s, at, e); }},
-                    program_[at].node);
+  return std::visit(
+      match{[](const syntax::Null&) { return Value{kZero}; },
+            [](const syntax::Boolean& e) { return Value{Terms::truth(e.value)}; },
+            [&](const syntax::Integer& e) { return Value{t_.number(e.value)}; },
+            [&](const syntax::Decimal& e) { return Value{t_.number(e.bits)}; },
+            [&](const syntax::New& e) { return m_.allocate(s, e.of); },
+            [&](const syntax::Goto& e) {
+              return fly(s, {Is::label, e.blocks, e.target});
+            },
+            [&](const syntax::BreakLoop& e) {
+              return fly(s, {Is::end, e.loop});
+            },
+            [&](const syntax::ContinueLoop& e) {
+              return fly(s, {Is::label, e.loop});
+            },
+            [&](const syntax::Unsupported& e) {
+              return refused(e.what.substr(1, e.what.size() - 2));
+            },
+            [&](const syntax::Old&) { return refused("an old value"); },
+            [&](const syntax::Fresh&) { return refused("a test for a fresh object"); },
+            [&](const syntax::CallByContract&) { return refused("a call by contract"); },
+            [&](const auto& e) { return of(s, at, e); }},
+      program_[at].node);
 }
 
 Value Evaluator::of(State& s, ExprId, const syntax::Variable& e) {

@@ -8,12 +8,33 @@
 
 namespace heapsum::prover {
 
+bool Evaluator::is_in_source(ExprId at) const {
+  return program_.source.place(program_[at].where.begin).line > 0;
+}
+
+/// The machine reports a broken precondition, and an error without a line, at the innermost call that has a line.
+Obligation Evaluator::as_reported(Obligation o) const {
+  const ExprId at = o.where;
+  const bool is_assertion = std::holds_alternative<syntax::Assert>(program_[at].node);
+  if (o.kind == OutcomeKind::unsupported ||
+      (is_assertion ? o.kind != OutcomeKind::precondition : is_in_source(at)))
+    return o;
+  for (std::size_t depth = stack_.size() - 1; depth > 0; --depth) {
+    // An arbitrary activation stands for calls at several locations.
+    if (!recursions_.empty() && depth == recursions_.back().depth)
+      return {OutcomeKind::unsupported, at, "a recursive call that may fail"};
+    o.where = stack_[depth].call;
+    if (is_in_source(o.where)) return o;
+  }
+  if (is_assertion) o.where = at;
+  return o;
+}
+
 Evaluation::Reached Evaluator::reached(OutcomeKind kind, std::string what, ExprId at) const {
+  if (!library_) return {as_reported({kind, at, std::move(what)}), kFalse, at};
   ExprId where = at;
-  for (auto a = stack_.rbegin(); library_ && a != stack_.rend(); where = a->call, ++a)
-    if (program_.source.place(program_[where].where.begin).line > 0 &&
-        library_->is_users(a->method))
-      break;
+  for (auto a = stack_.rbegin(); a != stack_.rend(); where = a->call, ++a)
+    if (is_in_source(where) && library_->is_users(a->method)) break;
   return {{kind, where, std::move(what)}, kFalse, at};
 }
 
@@ -78,7 +99,8 @@ void Evaluator::pass_on(Flight flight) {
   if (flight.state.is_dead) return;
   if (tries_ > 0 || flight.to.is != Target::Is::handler)
     return flights_.push_back(std::move(flight));
-  if (std::ranges::count(program_.allowed, flight.failure.at) > 0) return;
+  const ExprId thrown_at = library_ ? flight.failure.at : flight.failure.obligation.where;
+  if (std::ranges::count(program_.allowed, thrown_at) > 0) return;
   const Term origin = origin_ ? m_.load(flight.state, {*origin_, flight.value}).term : kZero;
   for (const Term number : t_.cases_of(origin)) {
     Evaluation::Reached failure = flight.failure;
@@ -98,7 +120,7 @@ Value Evaluator::of(State& s, ExprId, const syntax::Try& e) {
   const Value v = with_handlers(s, e);
   --tries_;
   for (Flight& flight : take_flights(from, {})) {
-    eval(flight.state, *e.finally);
+    if (flight.to.is != Target::Is::call) eval(flight.state, *e.finally);
     pass_on(std::move(flight));
   }
   eval(s, *e.finally);

@@ -42,11 +42,11 @@ Value Evaluator::of(State& s, ExprId at, const syntax::While& e) {
   loop(s, e.condition, [&](State& x) {
     const std::size_t inside = flights_.size();
     const Term goes_on = eval(x, e.condition).term;
-    const auto iterate = [&](State& y) {
+    const auto repeat = [&](State& y) {
       eval(y, e.body);
       return fly(y, again);
     };
-    branch(x, goes_on, iterate, [&](State& y) { return fly(y, out); });
+    branch(x, goes_on, repeat, [&](State& y) { return fly(y, out); });
     land(x, inside, again);
   });
   land(s, from, out);
@@ -114,7 +114,7 @@ std::optional<Frame> Evaluator::unroll(State& entry, ExprId head, const Body& bo
     Frame frame{m_.tick()};
     State back = entry;
     const Time outer = std::exchange(nest_, nest_ != 0 ? nest_ : frame.time);
-    body(back);
+    iterate(back, body, Until::head);
     nest_ = outer;
     if (back.is_dead) return {};
     const auto leaves = [](const Flight& f) { return f.to.is != Target::Is::handler; };
@@ -139,6 +139,7 @@ void Evaluator::loop(State entry, ExprId head, const Body& body) {
   const Meter::Step step(meter_);
   std::optional<Frame> frame = unroll(entry, head, body);
   if (!frame) return;
+  frame->names = program_[stack_.back().method].local_names;
   const Time outer = std::exchange(nest_, nest_ != 0 ? nest_ : frame->time);
   while (true) {
     const Mark before = mark();
@@ -146,16 +147,25 @@ void Evaluator::loop(State entry, ExprId head, const Body& body) {
     State start = entry;
     forget(*frame, start, is_invariant, variable_types(), m_);
     State back = start;
-    body(back);
+    const Term passed = iterate(back, body, Until::head);
     const Iteration iteration{entry, start, back, before.effects};
-    if (back.is_dead || !grow(*frame, iteration, m_)) {
-      add_candidates(candidates_of(*frame, iteration, is_invariant, variable_types(), m_));
-      break;
+    if (!back.is_dead && grow(*frame, iteration, m_)) {
+      undo(before);
+      continue;
     }
-    undo(before);
+    const bool is_specified = passed != kFalse;
+    result_.loops.push_back({head,
+                             candidates_of(*frame, iteration, is_invariant, variable_types(), m_),
+                             is_specified ? 0 : rules_.rounds, is_specified});
+    add_candidates(result_.loops.back().guesses);
+    m_.effects.births.push_back({{kNoTerm, frame->born}, m_.paths.reached(start), frame->time});
+    m_.paths.assume(entry, t_.no(is_invariant));
+    if (is_specified)
+      step_between_cuts({head, entry, back, before}, body, passed);
+    else
+      step_after_iterations({head, entry, back, before}, body);
+    break;
   }
-  m_.effects.births.push_back({{kNoTerm, frame->born}, m_.paths.reached(entry), frame->time});
-  result_.loops.push_back(head);
   nest_ = outer;
 }
 

@@ -2,8 +2,10 @@
 // A recursive call forks. One side never returns from it, and stands for any activation within it; the other applies the summary.
 //
 // The way down is a loop: its variables are the arguments, and an iteration leads from the start of an activation to that of a
-// nested one. No handler may lie on that way, so an exception of any activation leaves the outermost call in the state that it has.
+// nested one. Without a handler on that way, an exception of any activation leaves the outermost call in the state that it has.
+// With one, no exception may leave an activation.
 #include <algorithm>
+#include <iterator>
 #include <span>
 #include <utility>
 
@@ -34,7 +36,8 @@ State Evaluator::fork_at_call(State& s, const std::vector<Value>& values) {
 std::optional<Value> Evaluator::nested_call(State& s, syntax::MethodId method,
                                             const std::vector<Value>& values) {
   Recursion& r = recursions_.back();
-  if (r.method != method || r.tries != tries_) return {};
+  if (r.method != method) return {};
+  r.has_handler |= tries_ > r.tries;
   r.cycle = std::max(r.cycle, stack_.size() - r.depth);
   State inside = fork_at_call(s, values);
   fly(inside, {Target::Is::call});
@@ -47,7 +50,7 @@ std::optional<Value> Evaluator::outermost_call(State& s, ExprId at, syntax::Meth
   const Mark before = mark();
   State after = s;
   const State entry = fork_at_call(after, values);
-  Frame frame{m_.tick()};
+  Frame frame{.time = m_.tick(), .names = program_[method].local_names};
   const Time outer = std::exchange(nest_, nest_ != 0 ? nest_ : frame.time);
   recursions_.push_back({method, Summary(program_[method], frame.time, m_), stack_.size(), tries_});
   std::optional<Value> result;
@@ -64,7 +67,8 @@ std::optional<Value> Evaluator::outermost_call(State& s, ExprId at, syntax::Meth
 
 /// Evaluates the body until neither the frame of the way down nor the summary grows. Returns false if no measure can exist.
 bool Evaluator::any_activation(const State& entry, ExprId at, Frame& frame) {
-  Summary& summary = recursions_.back().summary;
+  Recursion& r = recursions_.back();
+  Summary& summary = r.summary;
   const auto is_sized = [&](const auto& v) { return has_size(program_, summary.types()[v.first]); };
   while (true) {
     const Mark before = mark();
@@ -73,17 +77,24 @@ bool Evaluator::any_activation(const State& entry, ExprId at, Frame& frame) {
     forget(frame, start, is_invariant, summary.types(), m_);
     summary.begin();
     State end = start, nested;
-    const Value result = activate(end, at, recursions_.back().method, start.variables);
+    const bool had_handler = r.has_handler;
+    // As in a try, the exceptions become flights.
+    tries_ += had_handler ? 1 : 0;
+    const Value result = activate(end, at, r.method, start.variables);
+    tries_ = r.tries;
+    if (had_handler) refuse_exceptions(before.flights, at);
     land(nested, before.flights, {Target::Is::call});
     const Iteration descent{entry, start, nested, before.effects};
     const Iteration activation{start, start, end, before.effects};
     const bool has_grown = !nested.is_dead && grow(frame, descent, m_);
     const bool is_hopeless =
         library_ && !nested.is_dead && std::ranges::none_of(frame.variables, is_sized);
-    if (!summary.grow(activation, result) && !has_grown && !is_hopeless) {
-      add_candidates(candidates_of(frame, descent, is_invariant, summary.types(), m_));
-      add_candidates(summary.candidates(activation, result));
-      if (library_) require_measure(descent, at);
+    if (!summary.grow(activation, result) && !has_grown && !is_hopeless &&
+        had_handler == r.has_handler) {
+      std::vector<Candidate> all = candidates_of(frame, descent, is_invariant, summary.types(), m_);
+      std::ranges::move(summary.candidates(activation, result), std::back_inserter(all));
+      add_candidates(all);
+      result_.recursions.push_back({r.method, std::move(all), require_measure(descent, at)});
       return true;
     }
     undo(before);
@@ -91,14 +102,21 @@ bool Evaluator::any_activation(const State& entry, ExprId at, Frame& frame) {
   }
 }
 
-/// The overflow is a refusal, so that no handler hides it, and a confirmed one does not decide the method.
-void Evaluator::require_measure(const Iteration& descent, ExprId at) {
+void Evaluator::refuse_exceptions(std::size_t from, ExprId at) {
+  for (Flight& flight : take_flights(from, Target{}))
+    refuse(flight.state, {kTrue, "an exception that leaves a recursive call inside a try"}, at);
+}
+
+/// Returns the guessed measures. The overflow is a refusal where a handler could see it. With abstract models it always is, so
+/// that a confirmed one does not decide the method.
+std::vector<Candidate> Evaluator::require_measure(const Iteration& descent, ExprId at) {
+  if (!library_ && !rules_.has_stack) return {};
   constexpr std::size_t kDeepest = 1000;
   Recursion& r = recursions_.back();
   // Each recursion gets half of the stack that those around it leave.
   std::size_t room = program_.stack.value_or(0);
   for (std::size_t i = 0; i < recursions_.size(); ++i) room /= 2;
-  const std::vector<Candidate> all =
+  std::vector<Candidate> all =
       r.summary.measures(descent, static_cast<Wide>(std::min(kDeepest, room / r.cycle)));
   add_candidates(all);
   const Term overflows = t_.fresh(kBool, m_.now());
@@ -106,8 +124,12 @@ void Evaluator::require_measure(const Iteration& descent, ExprId at) {
   Evaluation::Reached depth =
       reached(OutcomeKind::unsupported, "the depth of the recursion of " + shown(r.method), at);
   depth.when = t_.both(m_.paths.reached(descent.back), overflows);
-  for (const Candidate& c : all) depth.measures.push_back(c.active);
+  if (library_)
+    for (const Candidate& c : all) depth.measures.push_back(c.active);
+  else if (tries_ == 0 && !r.has_handler)
+    depth.obligation = {OutcomeKind::exception, at, kMayOverflow};
   result_.obligations.push_back(std::move(depth));
+  return all;
 }
 
 }  // namespace heapsum::prover

@@ -134,9 +134,14 @@ Term Numbers::bitwise(ArithmeticOp op, Type type, Term a, Term b) {
   if (is_and) {
     t_.add_fact(result, {t_.implies(first, t_.between(kZero, result, a))});
     t_.add_fact(result, {t_.implies(second, t_.between(kZero, result, b))});
+    const Term has_natural = t_.either(first, second);
+    t_.add_fact(result, {t_.implies(t_.at_most(kZero, result), has_natural)});
   } else {
     const Term is_natural = is_or ? t_.both(first, second) : t_.equal(first, second);
     t_.add_fact(result, {t_.equal(t_.at_most(kZero, result), is_natural)});
+    const Term is_same = t_.equal(a, b);
+    const Term is_zero = is_or ? t_.both(is_same, t_.equal(a, kZero)) : is_same;
+    t_.add_fact(result, {t_.equal(t_.equal(result, kZero), is_zero)});
   }
   return result;
 }

@@ -7,6 +7,8 @@
 
 #include <map>
 #include <optional>
+#include <span>
+#include <string>
 #include <vector>
 
 #include "solver/houdini.hpp"
@@ -21,6 +23,7 @@ struct Frame {
   Kinds born{};
   /// The frame of a recursive call has the time of the outermost one. Only older terms are the same in all activations.
   std::optional<Time> outermost{};
+  std::span<const std::string> names{};  // of the variables, by slot
 };
 
 /// One evaluation of a loop's body.

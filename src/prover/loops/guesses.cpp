@@ -22,7 +22,18 @@ enum Moment : std::uint8_t { at_entry, at_start, at_end };
 struct Quantity {
   std::array<Term, 3> at;  // by Moment
   Term exists = kTrue;     // the object has the field
+  std::string name{};      // of a variable of the source
 };
+
+std::string sentence(const std::string& left, const char* relation, const std::string& right) {
+  return left.empty() || right.empty() ? "" : left + relation + right;
+}
+
+std::string sentence(const std::string& name, Relation r) {
+  if (r == Relation::is_object) return sentence(name, " != ", "null");
+  if (r == Relation::rises) return sentence(name, " >= ", "its first value");
+  return r == Relation::falls ? sentence(name, " <= ", "its first value") : "";
+}
 
 class Guesser {
  public:
@@ -63,24 +74,49 @@ class Guesser {
 
  private:
   /// `premise` has one value in all iterations.
-  void add(Term premise, const std::function<Term(Moment)>& claim) {
+  void add(Term premise, const std::function<Term(Moment)>& claim, std::string text = {}) {
     const Term first = claim(at_entry), assumed = claim(at_start), last = claim(at_end);
     if (premise == kFalse || first == kFalse || assumed == kTrue) return;
     const Term active = t_.fresh(kBool, 0);
     t_.add_fact(is_invariant_, {t_.implies(t_.both(is_invariant_, premise), assumed), active});
     const Term fails_first = t_.both(m_.paths.reached(iteration_.entry), t_.no(first));
     const Term fails_later = t_.both(is_repeated_, t_.no(last));
-    candidates_.push_back({active, t_.both(premise, t_.either(fails_first, fails_later)), 0});
+    candidates_.push_back(
+        {active, t_.both(premise, t_.either(fails_first, fails_later)), 0, false, std::move(text)});
+  }
+
+  [[nodiscard]] std::string name_of_slot(std::size_t slot) const {
+    const std::string& name = frame_.names[slot];
+    // No variable of a Java source has a hyphen.
+    const bool is_woven = m_.program.is_from_class_files() && name.find('-') != std::string::npos;
+    return is_woven || m_.program.temporaries.contains(name) ? "" : name;
+  }
+
+  std::string name_of_bound(Term bound) {
+    if (t_.is_constant(bound)) return std::to_string(static_cast<std::int64_t>(t_[bound].constant));
+    for (std::size_t slot = 0; slot < iteration_.start.variables.size(); ++slot) {
+      const Value v = iteration_.start.variables[slot];
+      if (name_of_slot(slot).empty()) continue;
+      if (v.term == bound) return name_of_slot(slot);
+      if (v.kinds != Kinds{} && syntax::is_array(m_.program, m_.objects[v.kinds].front().of) &&
+          m_.length_of(v.term) == bound)
+        return name_of_slot(slot) + ".length";
+    }
+    return {};
   }
 
   void of_variable(std::size_t slot, syntax::Type type) {
     using enum Relation;
     if (type.is_floating()) return;
     const Quantity x{{iteration_.entry.variables[slot].term, iteration_.start.variables[slot].term,
-                      end_.variables[slot].term}};
+                      end_.variables[slot].term},
+                     kTrue,
+                     type.kind == syntax::Type::Kind::boolean ? "" : name_of_slot(slot)};
     for (const Relation r : type.is_reference() ? std::vector{is_object, stays_object, old_or_newer}
                                                 : std::vector{rises, falls})
-      add(kTrue, [&](Moment i) { return m_.heap.holds(r, x.at[at_entry], x.at[i], frame_.time); });
+      add(
+          kTrue, [&](Moment i) { return m_.heap.holds(r, x.at[at_entry], x.at[i], frame_.time); },
+          sentence(x.name, r));
     if (type.is_number() && type.kind != syntax::Type::Kind::character) numbers_.push_back(x);
     if (type.kind == syntax::Type::Kind::boolean) flags_.push_back(x);
     if (type.is_reference() && x.at[at_entry] == kZero) unset_.push_back(x);
@@ -177,12 +213,21 @@ class Guesser {
         return t_.equal(t_.wrapped(t_.minus(x.at[i], x.at[at_entry]), {0, step - 1}), kZero);
       });
     for (const int least : {-1, 0, 1})
-      add(x.exists, [&](Moment i) { return t_.at_most(t_.number(least), x.at[i]); });
+      add(
+          x.exists, [&](Moment i) { return t_.at_most(t_.number(least), x.at[i]); },
+          least < 0 ? "" : sentence(std::to_string(least), " <= ", x.name));
     for (const Term bound : bounds) {
-      add(x.exists, [&](Moment i) { return t_.at_most(x.at[i], bound); });
-      add(x.exists, [&](Moment i) { return t_.less(x.at[i], bound); });
+      const std::string name = name_of_bound(bound);
+      add(
+          x.exists, [&](Moment i) { return t_.at_most(x.at[i], bound); },
+          sentence(x.name, " <= ", name));
+      add(
+          x.exists, [&](Moment i) { return t_.less(x.at[i], bound); },
+          sentence(x.name, " < ", name));
       if (!t_.is_constant(x.at[at_entry]))
-        add(x.exists, [&](Moment i) { return t_.at_most(bound, x.at[i]); });
+        add(
+            x.exists, [&](Moment i) { return t_.at_most(bound, x.at[i]); },
+            sentence(name, " <= ", x.name));
     }
   }
 
@@ -198,14 +243,18 @@ class Guesser {
 
   void of_pair(const Quantity& x, const Quantity& y) {
     const Term exist = t_.both(x.exists, y.exists);
-    add(exist, [&](Moment i) { return t_.at_most(x.at[i], y.at[i]); });
+    add(
+        exist, [&](Moment i) { return t_.at_most(x.at[i], y.at[i]); },
+        sentence(x.name, " <= ", y.name));
     if (step_of(y) == -1 && step_of(x) == 1)
       add(exist, [&](Moment i) {
         const Term sum = t_.sum(x.at[i], y.at[i]);
         return t_.equal(sum, t_.sum(x.at[at_entry], y.at[at_entry]));
       });
     if (x.at[at_entry] == y.at[at_entry]) return;
-    add(exist, [&](Moment i) { return t_.less(x.at[i], y.at[i]); });
+    add(
+        exist, [&](Moment i) { return t_.less(x.at[i], y.at[i]); },
+        sentence(x.name, " < ", y.name));
     add(exist, [&](Moment i) {
       const Term growth = t_.minus(x.at[i], x.at[at_entry]);
       return t_.at_most(growth, t_.minus(y.at[i], y.at[at_entry]));

@@ -3,6 +3,8 @@
 
 #include <array>
 
+#include <fmt/format.h>
+
 namespace heapsum::prover {
 
 bool has_size(const syntax::Program& program, syntax::Type type) {
@@ -14,6 +16,9 @@ Summary::Summary(const syntax::Method& method, Time outermost, Memory& m)
     : m_(m), t_(m.t), result_(method.result.resolved), frame_{.outermost = outermost} {
   types_.push_back({syntax::Type::Kind::object, method.owner});
   for (const syntax::Parameter& p : method.parameters) types_.push_back(p.type.resolved);
+  for (std::size_t i = 1; i < types_.size(); ++i)
+    if (has_size(m.program, types_[i]))
+      size_names_.push_back(method.local_names[i] + (types_[i].is_reference() ? ".length" : ""));
 }
 
 void Summary::begin() {
@@ -31,17 +36,21 @@ std::vector<Term> Summary::sizes(std::span<const Value> values) {
   return all;
 }
 
-std::vector<Term> Summary::claims(std::span<const Value> values, Term result, Time call) {
+std::vector<Summary::Claim> Summary::claims(std::span<const Value> values, Term result, Time call) {
   if (result_.is_reference())
-    return {t_.no(t_.equal(result, kZero)),
-            m_.heap.holds(Relation::old_or_newer, kZero, result, call)};
+    return {{t_.no(t_.equal(result, kZero)), "the result != null"},
+            {m_.heap.holds(Relation::old_or_newer, kZero, result, call)}};
   if (result_.is_floating()) return {};
-  if (!result_.is_number()) return {result, t_.no(result)};
-  std::vector<Term> all;
-  for (const int least : {-1, 0, 1}) all.push_back(t_.at_most(t_.number(least), result));
-  for (const Term size : sizes(values))
-    all.insert(all.end(),
-               {t_.at_most(result, size), t_.less(result, size), t_.at_most(size, result)});
+  if (!result_.is_number()) return {{result, "the result is never false"}, {t_.no(result)}};
+  std::vector<Claim> all;
+  for (const int least : {-1, 0, 1})
+    all.push_back({t_.at_most(t_.number(least), result), fmt::format("{} <= the result", least)});
+  for (std::size_t i = 0; const Term size : sizes(values)) {
+    const std::string& name = size_names_[i++];
+    all.push_back({t_.at_most(result, size), "the result <= " + name});
+    all.push_back({t_.less(result, size), "the result < " + name});
+    all.push_back({t_.at_most(size, result), name + " <= the result"});
+  }
   return all;
 }
 
@@ -71,8 +80,8 @@ Value Summary::apply(State& s, std::span<const Value> values) {
     m_.heap.forget(s.logs, column, regions, call, returns);
   note_effects(s, call);
   const Value result = m_.any(result_, results_, call);
-  for (std::size_t i = 0; const Term claim : claims(values, result.term, call))
-    t_.add_fact(result.term, {t_.implies(returns, claim), guess_of_claim(i++)});
+  for (std::size_t i = 0; const Claim& claim : claims(values, result.term, call))
+    t_.add_fact(result.term, {t_.implies(returns, claim.holds), guess_of_claim(i++)});
   return result;
 }
 
@@ -88,40 +97,46 @@ std::vector<Candidate> Summary::candidates(const Iteration& activation, Value re
   if (activation.back.is_dead) return all;
   const Term returns = m_.paths.reached(activation.back);
   for (std::size_t i = 0;
-       const Term claim : claims(activation.start.variables, result.term, frame_.time))
-    all.push_back({guess_of_claim(i++), t_.both(returns, t_.no(claim)), 0});
+       const Claim& claim : claims(activation.start.variables, result.term, frame_.time))
+    all.push_back(
+        {guess_of_claim(i++), t_.both(returns, t_.no(claim.holds)), 0, false, claim.text});
   return all;
 }
 
 /// A measure is not negative in an activation that makes a nested call, and is less in that call. It is small, or about halves.
 std::vector<Candidate> Summary::measures(const Iteration& descent, Wide deepest) {
   constexpr Wide kMostHalvings = 70;  // of a difference of two longs
-  if (descent.back.is_dead) return {{t_.fresh(kBool, 0), kFalse, 0}};
+  if (descent.back.is_dead)
+    return {{t_.fresh(kBool, 0), kFalse, 0, false, "no further call nests"}};
   const std::array at{sizes(descent.entry.variables), sizes(descent.start.variables),
                       sizes(descent.back.variables)};
   const Term descends = m_.paths.reached(descent.back), limit = t_.number(deepest);
   std::vector<Candidate> all;
-  const auto guess = [&](Term holds) {
-    all.push_back({t_.fresh(kBool, 0), t_.both(descends, t_.no(holds)), 0, true});
+  const auto guess = [&](Term holds, std::string text) {
+    all.push_back({t_.fresh(kBool, 0), t_.both(descends, t_.no(holds)), 0, true, std::move(text)});
   };
-  const auto add = [&](const std::function<Term(const std::vector<Term>&)>& measure) {
+  const auto add = [&](const std::string& name,
+                       const std::function<Term(const std::vector<Term>&)>& measure) {
     const Term first = measure(at[0]), outer = measure(at[1]), inner = measure(at[2]);
     if (inner == outer) return;
     const Term is_natural = t_.at_most(kZero, outer), began_small = t_.at_most(first, limit);
     const Term falls = t_.both(is_natural, t_.less(inner, outer)), twice = t_.times(inner, 2);
-    guess(t_.both(falls, t_.either(began_small, t_.at_most(outer, limit))));
+    guess(t_.both(falls, t_.either(began_small, t_.at_most(outer, limit))),
+          fmt::format("{} falls between 0 and {}", name, deepest));
     if (deepest >= kMostHalvings)
-      guess(t_.both(falls, t_.at_most(twice, t_.sum(outer, t_.number(2)))));
+      guess(t_.both(falls, t_.at_most(twice, t_.sum(outer, t_.number(2)))), name + " halves");
   };
   for (std::size_t x = 0; x < at[0].size(); ++x) {
-    add([&](const auto& of) { return of[x]; });
-    add([&](const auto& of) { return t_.minus(limit, of[x]); });
-    add([&](const auto& of) {
+    add(size_names_[x], [&](const auto& of) { return of[x]; });
+    add(fmt::format("{} - {}", deepest, size_names_[x]),
+        [&](const auto& of) { return t_.minus(limit, of[x]); });
+    add(fmt::format("abs({})", size_names_[x]), [&](const auto& of) {
       const Term negated = t_.times(of[x], -1);
       return t_.choice(t_.at_most(kZero, of[x]), of[x], negated);
     });
     for (std::size_t y = 0; y < at[0].size(); ++y)
-      add([&](const auto& of) { return t_.minus(of[x], of[y]); });
+      add(fmt::format("{} - {}", size_names_[x], size_names_[y]),
+          [&](const auto& of) { return t_.minus(of[x], of[y]); });
   }
   return all;
 }

@@ -35,15 +35,21 @@ class Summary {
   std::vector<Candidate> measures(const Iteration& descent, Wide deepest);
 
  private:
+  struct Claim {
+    Term holds;
+    std::string text{};
+  };
+
   std::vector<Term> sizes(std::span<const Value> values);
   /// Both the assumption and the check of the guesses about the result use this.
-  std::vector<Term> claims(std::span<const Value> values, Term result, Time call);
+  std::vector<Claim> claims(std::span<const Value> values, Term result, Time call);
   Term guess_of_claim(std::size_t index);
   void note_effects(const State& s, Time call);
 
   Memory& m_;
   Terms& t_;
   std::vector<syntax::Type> types_;
+  std::vector<std::string> size_names_;
   syntax::Type result_;
   Frame frame_;  // its older objects are older than the call, and its born ones are the call's
   Kinds results_;

@@ -21,15 +21,16 @@ class Houdini::Queries {
   /// A condition that is found possible switches off the guess of the same index, if there are guesses.
   /// The result is empty if `on_drop` stops the search.
   std::vector<bool> possible(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
-                             const OnDrop& on_drop) {
+                             const OnDrop& on_drop, const Refine& refine = {}) {
     try {
-      return search(conditions, guesses, on_drop);
+      return search(conditions, guesses, on_drop, refine);
     } catch (const z3::exception& e) {
       throw GiveUp{fmt::format("the solver failed: {}", e.msg())};
     }
   }
 
   void settle(Term guess, bool holds) { settled_.emplace(guess, holds); }
+  [[nodiscard]] bool holds(Term guess) const { return settled_.at(guess); }
 
  private:
   static constexpr unsigned kSimplex = 2, kTrueFirst = 1;
@@ -39,11 +40,12 @@ class Houdini::Queries {
   static constexpr std::uint64_t kWorkOfTerm = 10, kWorkOfCondition = 50;
 
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
-                           const OnDrop& on_drop) {
+                           const OnDrop& on_drop, const Refine& refine) {
     z3::solver solver(z3_, z3::solver::simple());
     solver.set("smt.arith.solver", kSimplex);
     // By default Z3 stays near its last model, and each new one would satisfy only one or two more conditions.
     solver.set("smt.phase_selection", kTrueFirst);
+    loaded_ = {kNoTerm};
     add_facts(conditions, solver);
     z3::expr_vector names(z3_);
     for (const Term condition : conditions) {
@@ -62,6 +64,7 @@ class Houdini::Queries {
       if (!has_model(solver, assumed)) return found;
       meter_.spend_in_solver(kWorkOfCondition * left.size());
       const z3::model model = solver.get_model();
+      if (is_refined(model, refine, solver)) continue;
       for (std::size_t i = 0; i < conditions.size(); ++i) {
         if (found[i] || !model.eval(names[static_cast<int>(i)], true).is_true()) continue;
         found[i] = true;
@@ -70,6 +73,17 @@ class Houdini::Queries {
         solver.add(!translated(guesses[i]));
       }
     }
+  }
+
+  bool is_refined(const z3::model& model, const Refine& refine, z3::solver& solver) {
+    if (!refine) return false;
+    const std::vector<Term> facts = refine([&](Term formula) {
+      meter_.spend_in_solver(kWorkOfTerm);
+      return model.eval(translated(formula), true).is_true();
+    });
+    add_facts(facts, solver);
+    for (const Term fact : facts) solver.add(translated(fact));
+    return !facts.empty();
   }
 
   z3::expr_vector unbroken(const std::vector<Term>& guesses, const std::vector<bool>& is_broken) {
@@ -104,11 +118,10 @@ class Houdini::Queries {
 
   /// Adds what is known of the terms in the formulas, and of the terms in those facts.
   void add_facts(std::vector<Term> waiting, z3::solver& solver) {
-    std::unordered_set<Term> seen{kNoTerm};
     while (!waiting.empty()) {
       const Term term = waiting.back();
       waiting.pop_back();
-      if (!seen.insert(term).second) continue;
+      if (!loaded_.insert(term).second) continue;
       meter_.spend_in_solver(kWorkOfTerm);
       const Node node = t_[term];
       waiting.insert(waiting.end(), node.operands.begin(), node.operands.end());
@@ -181,6 +194,7 @@ class Houdini::Queries {
   z3::context z3_;
   std::unordered_map<Term, z3::expr> translations_;
   std::unordered_map<Term, bool> settled_{{kTrue, true}};
+  std::unordered_set<Term> loaded_;  // the current solver has their facts
   std::uint64_t spent_ = 0, literals_ = 0;
 };
 
@@ -211,8 +225,10 @@ bool Houdini::find_invariants(const std::vector<Candidate>& candidates, const On
   return true;
 }
 
-std::vector<bool> Houdini::possible(const std::vector<Term>& conditions) {
-  return queries_->possible(conditions, {}, {});
+std::vector<bool> Houdini::possible(const std::vector<Term>& conditions, const Refine& refine) {
+  return queries_->possible(conditions, {}, {}, refine);
 }
+
+bool Houdini::holds(Term guess) const { return queries_->holds(guess); }
 
 }  // namespace heapsum::prover

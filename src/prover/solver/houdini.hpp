@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "formulas/meter.hpp"
@@ -17,12 +18,17 @@ struct Candidate {
   Term broken;  // it is false at the loop's entry, or after an iteration
   Time nest;    // of the outermost loop around it
   bool is_measure = false;
+  std::string text{};  // for people; empty if the source has no name for a part of it
 };
 
 class Houdini {
  public:
   /// Takes the literal of a guess that is broken, and returns whether to go on.
   using OnDrop = std::function<bool(Term)>;
+  /// Returns whether a formula is true in a model.
+  using Model = std::function<bool(Term)>;
+  /// Returns more facts. A model counts only if there are none.
+  using Refine = std::function<std::vector<Term>(const Model&)>;
 
   Houdini(const Terms& terms, Meter& meter);
   Houdini(const Houdini&) = delete;
@@ -33,7 +39,9 @@ class Houdini {
   /// Returns false if it was stopped. No query may follow then.
   bool find_invariants(const std::vector<Candidate>& candidates, const OnDrop& on_drop);
   /// Returns for each condition whether it has a model in which the invariants hold.
-  std::vector<bool> possible(const std::vector<Term>& conditions);
+  std::vector<bool> possible(const std::vector<Term>& conditions, const Refine& refine);
+  /// Takes the literal of a candidate.
+  [[nodiscard]] bool holds(Term guess) const;
 
  private:
   class Queries;

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/induction/prove.hpp>
+#include <heapsum/prover/prove.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 #include <heapsum/task/ladder.hpp>
@@ -24,22 +24,21 @@ BeyondBounds nothing(std::string why_not) {
   return result;
 }
 
-/// Induction counts its own work. A small limit on the work of the task lowers its limits too.
-induction::Limits limits_of(const task::Task& task, std::uint32_t rounds) {
-  constexpr task::Work kWorkOfStep = 10, kWorkOfHardQuery = 1000;
-  induction::Limits limits{.rounds = rounds,
-                           .has_stack = static_cast<bool>(task.target.java),
-                           .budget = task.settings.budget.until(task.deadline)};
+/// The prover counts its own work. A small limit on the work of the task lowers its limits too.
+prover::Limits limits_of(const task::Task& task) {
+  constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kWorkOfUnit = 2;
+  prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
   constexpr std::uint64_t kTimesForWrittenInvariants = 20;
   if (task.target.contracts.primitives.loop_head) {
     limits.steps *= kTimesForWrittenInvariants;
-    limits.hard *= kTimesForWrittenInvariants;
+    limits.solver_work *= kTimesForWrittenInvariants;
   }
   if (const auto work = task.settings.budget.work()) {
-    limits.steps = std::min(limits.steps, *work / kWorkOfStep);
-    limits.hard = std::min(limits.hard, *work / kWorkOfHardQuery);
+    limits.steps = std::min(limits.steps, *work / kWorkOfUnit);
+    limits.solver_work = std::min(limits.solver_work, *work / kWorkOfUnit);
   }
+  limits.budget.account = nullptr;
   return limits;
 }
 
@@ -59,27 +58,21 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
-  const programs::ContractPrimitives& p = task.target.contracts.primitives;
-  induction::Limits limits = limits_of(task, rounds);
-  WorkAccount account;
-  if (const auto work = task.settings.budget.work())
-    account.most = std::max(*work, task::kBriefWork);
-  limits.budget.account = &account;
-  const induction::Proof proof = induction::prove(
-      program, limits, {p.each, p.test_at, p.total, p.value_at, p.loop_head, p.snapshots});
+  const prover::Rules rules{rounds, static_cast<bool>(task.target.java),
+                            task.target.contracts.primitives};
+  const prover::Proof proof = prover::prove_properties(program, rules, limits_of(task));
   if (proof.why_not) return nothing(*proof.why_not);
   BeyondBounds result;
   result.report.shows = Shows::part;
-  for (const induction::Failure& f : proof.open)
-    if (!is_allowed(program, f.where)) result.open.insert({f.kind, f.where});
-  for (const induction::LoopProof& loop : proof.loops)
-    result.report.loops.push_back(
-        {task::as_written(task.target, report::describe(program, loop.head)), loop.rounds,
-         loop.invariants});
-  for (const induction::RecursionProof& r : proof.recursions) {
-    result.report.recursions.push_back({r.method, r.invariants, r.measure});
-    result.may_overflow |= task.target.java && r.measure.empty();
+  for (const prover::Obligation& o : proof.open) {
+    if (!is_allowed(program, o.where)) result.open.insert({o.kind, o.where});
+    result.may_overflow |= o.what == prover::kMayOverflow;
   }
+  for (const auto& [head, loop] : proof.by.loops)
+    result.report.loops.push_back({task::as_written(task.target, report::describe(program, head)),
+                                   loop.rounds, loop.invariants});
+  for (const auto& [method, r] : proof.by.recursions)
+    result.report.recursions.push_back({r.method, r.invariants, r.measure});
   return result;
 }
 

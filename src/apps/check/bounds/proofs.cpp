@@ -36,7 +36,8 @@ std::string without_qualifiers(const std::string& name) {
 
 /// One instruction that may throw one class is one entry.
 report::Proof described_proof(const prover::TargetProof& found) {
-  report::Proof proof{.why_not = found.proof.why_not.value_or(""), .loops = found.proof.loops};
+  report::Proof proof{.why_not = found.proof.why_not.value_or(""),
+                      .loops = static_cast<std::uint32_t>(found.proof.by.loops.size())};
   std::set<std::tuple<std::string, std::uint32_t, bool, std::string, syntax::ExprId>> all;
   for (const prover::Obligation& o : found.proof.open) {
     const syntax::Program& program = found.target->program;
@@ -97,7 +98,7 @@ bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
   const auto left =
       rung.deadline ? *rung.deadline - task::Clock::now() : task::Clock::duration::max();
   if (left / 2 < slot.given) return true;
-  // Contracts and concrete runs are left to the search and to src/induction.
+  // Contracts and concrete runs are left to the search and to beyond_bounds.hpp.
   const auto searched = targets_.of(at).code(rung.deadline);
   if (!searched || !searched.value()->clauses.empty() ||
       rung.how.mode.policy == semantics::PolicyName::concrete)
