@@ -279,6 +279,18 @@ TEST(ProverInCheck, AFailureBeyondTheBoundsIsNamedAsNotProved) {
   EXPECT_EQ(open[0]["where"]["line"], 4);
 }
 
+TEST(ProverInCheck, ARemovalFromAnEmptyMapHidesNoLaterFailure) {
+  HS_NEEDS_JDK();
+  const nlohmann::json found = checked_java(R"(
+    class T { static void m(int n) {
+      new java.util.HashMap<String, String>().remove("a");
+      for (int i = 0; i < n; i++) assert i != 70; } })",
+                                            {"--bounds", "fixed"});
+  EXPECT_TRUE(std::ranges::any_of(found["properties"], [](const nlohmann::json& p) {
+    return p["kind"] == "assertion failure" && p["standing"] == "open";
+  }));
+}
+
 TEST(ProverInCheck, ConfirmedDefectsDecideAMethodOnlyIfTheyAreAllThatIsOpen) {
   HS_NEEDS_MODELLED_JDK();
   const auto has_reasons = [](const std::string& inside) {

@@ -234,7 +234,7 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
     HeapsumEntries<K, V> all = entries();
     Node<K, V> node = all.find(hash, key);
     boolean isAbsent = same(node, null);
-    if (isLinked() || matchesValue || isKnown(isAbsent)) {
+    if (isLinked() || matchesValue || isKnown(isAbsent) || all.count == 0) {
       if (node == null || matchesValue && !Objects.equals(value, node.value)) return null;
       isAbsent = false;
     }
