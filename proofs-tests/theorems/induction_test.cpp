@@ -3,6 +3,7 @@
 // that an exploration within bounds comes to is one that the proof leaves open. The same of random recursions, which the concrete machine
 // runs to their end; where a measure is found, they are not deep.
 #include <algorithm>
+#include <array>
 #include <random>
 
 #include <fmt/format.h>
@@ -258,6 +259,59 @@ TEST(RandomInduction, WhatIsShownOfARecursionIsTrueOfItsRun) {
   }
   for (const char* kind : {"failing", "deep", "with a measure", "shown whole"})
     EXPECT_GT(tally[kind], 20U) << kind;
+}
+
+/// An int or a long, from the parameters a and b.
+std::string random_number(std::mt19937& random, int depth) {
+  const auto one_of = [&](const auto& all) { return all[random() % all.size()]; };
+  constexpr std::array kConstants{
+      "1", "3", "-7", "16", "31", "65599", "2147483647", "-2147483648", "9223372036854775807L"};
+  constexpr std::array kOperators{"+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>", ">>>"};
+  const std::string constant = one_of(kConstants);
+  if (depth == 0) return fmt::format("({} + {})", one_of(std::array{"a", "b"}), constant);
+  const std::string left = random_number(random, depth - 1);
+  const std::string right = random() % 3 == 0 ? constant : random_number(random, depth - 1);
+  if (random() % 8 == 0) return fmt::format("(int ((float {}) - 0.5))", left);
+  if (random() % 6 == 0)
+    return fmt::format("({} {})", one_of(std::array{"int", "byte", "char", "~", "-"}), left);
+  return fmt::format("({} {} {})", left, one_of(kOperators), right);
+}
+
+/// The parameters are 0 on the only path that computes, so the concrete machine knows which of two opposite assertions fails.
+TEST(RandomInduction, ProductsBitsAndFloatsAreThoseOfTheMachine) {
+  std::mt19937 random(5);
+  Tally tally;
+  for (int i = 0; i < 150; ++i) {
+    const std::string number = random_number(random, 2 + i % 2);
+    for (const char* relation : {"<", ">="}) {
+      const syntax::Program program =
+          loaded(fmt::format("(((class C () ((bool m [int a] [long b] (if ((a = 0) and (b = 0)) "
+                             "(assert ((({} % 1021) & 3) {} 2)) else true))))) (C m))",
+                             number, relation));
+      const prover::Proof proof = proof_of(program, {});
+      if (proof.why_not) continue;
+      explore::run_concretely(
+          program, semantics::default_input_heap(program), 10'000, [&](const semantics::Config& c) {
+            const bool fails = semantics::is_error(c.outcome().kind);
+            EXPECT_TRUE(!fails || is_open(proof, c.outcome())) << number << relation;
+            ++tally[fails ? "failing" : proof.is_complete() ? "proved" : "open"];
+          });
+    }
+  }
+  EXPECT_GT(tally["failing"], 100U);
+  EXPECT_GT(tally["proved"], 9 * tally["open"]);
+}
+
+TEST(Induction, ALoopOnBitsIsProvedAndItsFaultyTwinIsNot) {
+  const auto is_proved = [](const std::string& divisor) {
+    return proof_of(loaded(fmt::format(R"(
+      (((class C () ((int m [int x] (begin (while (x != 0) (begin (64 / {}) (x := (x & (x - 1))))) x))))) (C m)))",
+                                       divisor)),
+                    {})
+        .is_complete();
+  };
+  EXPECT_TRUE(is_proved("(x & (- x))"));
+  EXPECT_FALSE(is_proved("((x & (- x)) << 1)"));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 
 #include "evaluator/evaluator.hpp"
 #include "explanation.hpp"
+#include "solver/bits.hpp"
 #include "solver/houdini.hpp"
 
 namespace heapsum::prover {
@@ -68,8 +69,13 @@ Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness,
   const std::vector<bool> is_possible = solver.possible(
       conditions, [&](const Houdini::Model& model) { return evaluator.instances(model); });
   Proof proof{.by = explained(program, evaluation, solver)};
+  // The proof with abstract models comes before any search, and has to be brief.
+  const auto is_refuted = [&](Term when) {
+    return !evaluator.has_abstract_models() &&
+           is_refuted_on_bits(when, evaluator.numbers(), solver, meter);
+  };
   for (std::size_t i = 0; const auto& [obligation, when] : cases)
-    if (is_possible[i++]) proof.open.push_back(obligation);
+    if (is_possible[i++] && !is_refuted(when)) proof.open.push_back(obligation);
   // This would also be the sign of contradictory facts.
   if (proof.open.empty() && !is_possible.back()) return {"no run of it ends"};
   return proof;

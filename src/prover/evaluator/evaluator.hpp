@@ -59,6 +59,8 @@ class Evaluator {
   void run();
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
+  [[nodiscard]] const Numbers& numbers() const { return numbers_; }
+  [[nodiscard]] bool has_abstract_models() const { return static_cast<bool>(library_); }
   /// Returns more facts about the quantifiers that the model passes.
   std::vector<Term> instances(const Houdini::Model& model) { return quantifiers_.instances(model); }
   /// If so, the result is void.

@@ -52,6 +52,12 @@ class Meter {
   }
   [[nodiscard]] std::uint64_t solver_work() const { return solver_work_; }
   void spend_in_solver(std::uint64_t work) { solver_work_ -= std::min(solver_work_, work); }
+  /// The queries on bits together get as much work as those on integers.
+  Budget budget_of_bits() {
+    Budget budget = limits_.budget;
+    budget.account = &on_bits_;
+    return budget;
+  }
 
  private:
   static constexpr int kDeepest = 1500;
@@ -59,6 +65,7 @@ class Meter {
 
   const Limits& limits_;
   std::uint64_t steps_, solver_work_;
+  WorkAccount on_bits_{solver_work_};
   int depth_ = 0;
 };
 

@@ -25,6 +25,13 @@ Range range_of(Type type) {
   return type.kind == Type::Kind::integer ? kInts : kLongs;
 }
 
+const Numbers::Operation* Numbers::operation_of(const Node& node) const {
+  if (node.op != Op::apply) return nullptr;
+  for (const auto& [operation, symbol] : symbols_)
+    if (symbol.value == node.constant) return &operation;
+  return nullptr;
+}
+
 Term Numbers::uninterpreted(const Operation& operation, Sort sort, Term a, Term b) {
   const auto [at, is_new] = symbols_.try_emplace(operation);
   if (is_new) at->second = t_.declare(sort);

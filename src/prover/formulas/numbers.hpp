@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <tuple>
 
 #include <heapsum/syntax/ast.hpp>
 
@@ -17,7 +16,19 @@ Range range_of(syntax::Type type);
 
 class Numbers {
  public:
+  enum class Family : std::uint8_t { binary, unary, conversion, comparison, equality };
+  struct Operation {
+    Family family;
+    int code;  // the operator
+    syntax::Type::Kind from, to;
+    auto operator<=>(const Operation&) const = default;
+  };
+
   explicit Numbers(Terms& terms) : t_(terms) {}
+
+  [[nodiscard]] const Terms& terms() const { return t_; }
+  /// Returns null unless the node is an operation that stayed uninterpreted.
+  [[nodiscard]] const Operation* operation_of(const Node& node) const;
 
   /// The result means nothing for a divisor of zero.
   Term binary(syntax::ArithmeticOp op, syntax::Type result, Term a, Term b);
@@ -27,9 +38,6 @@ class Numbers {
   Term equal(syntax::Type type, Term a, Term b);
 
  private:
-  enum class Family : std::uint8_t { binary, unary, conversion, comparison, equality };
-  using Operation = std::tuple<Family, int, syntax::Type::Kind, syntax::Type::Kind>;
-
   Term uninterpreted(const Operation& operation, Sort sort, Term a, Term b = kNoTerm);
   Term uninterpreted(syntax::ArithmeticOp op, syntax::Type type, Term a, Term b);
   Term product(syntax::Type type, Term a, Term b);

@@ -30,7 +30,9 @@ class Houdini::Queries {
   }
 
   void settle(Term guess, bool holds) { settled_.emplace(guess, holds); }
-  [[nodiscard]] bool holds(Term guess) const { return settled_.at(guess); }
+  [[nodiscard]] bool holds(Term guess) const {
+    return settled_.contains(guess) && settled_.at(guess);
+  }
 
  private:
   static constexpr unsigned kSimplex = 2, kTrueFirst = 1;

@@ -9,7 +9,6 @@
 
 #include <heapsum/base/address_space.hpp>
 #include <heapsum/base/check.hpp>
-#include <heapsum/solver/integers.hpp>
 
 #include "support.hpp"
 #include "z3/context.hpp"
@@ -132,18 +131,6 @@ Found IntegerCore::solve(const Question& q, std::span<const Bound> bounds,
   } catch (const z3::exception& e) {
     return {guard::Answer::unknown, {}, e.msg()};
   }
-}
-
-IntegerRefuter::IntegerRefuter(const guard::Terms& terms, const Limits& limits)
-    : core_(std::make_unique<IntegerCore>(terms, limits.effort)) {}
-
-IntegerRefuter::~IntegerRefuter() = default;
-
-guard::Answer IntegerRefuter::ask(const guard::Path& path, guard::Formula goal) {
-  Question q;
-  q.sent = path.conjuncts();
-  q.sent.push_back(goal);
-  return core_->solve(q).answer;
 }
 
 }  // namespace heapsum::solver
