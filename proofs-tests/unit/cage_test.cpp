@@ -10,6 +10,7 @@
 
 #include <gtest/gtest.h>
 #include <linux/capability.h>
+#include <pthread.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -54,6 +55,18 @@ TEST_F(Cage, AProgramWorksInItsFolder) {
   EXPECT_EQ(end.ending, Ending::ended);
   EXPECT_EQ(end.code, 3);
   EXPECT_EQ(end.output, "hello\n");
+}
+
+/// Such a handler could wait for a lock whose owner was not forked. Here it ends the warden.
+TEST_F(Cage, TheWardenRunsNoForkHandlerOfALibrary) {
+  static pid_t only = 0;
+  only = getpid();
+  const auto before_fork = [] {
+    if (only != 0 && getpid() != only) _exit(1);
+  };
+  ASSERT_EQ(pthread_atfork(before_fork, nullptr, nullptr), 0);
+  EXPECT_EQ(caged(folder_, "echo hello").output, "hello\n");
+  only = 0;
 }
 
 /// The text of a refusal that begins so.

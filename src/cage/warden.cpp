@@ -116,12 +116,17 @@ class Life {
 
 constexpr std::size_t kHead = 24;  // of an answer
 
+/// The warden inherits the locks that other threads held when it was forked, and Z3's handler for a fork waits for one of them.
+pid_t fork_without_handlers() {
+  return static_cast<pid_t>(syscall(SYS_clone, SIGCHLD, 0, 0, 0, 0));
+}
+
 [[noreturn]] void keep(const Command& command, const Birth& birth, const Streams& streams,
                        int socket) {
   leave_terminal("heapsum-warden");
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) _exit(1);
-  const pid_t child = fork();
+  const pid_t child = fork_without_handlers();
   if (child == 0) birth.become(streams, fcntl(ends[1], F_DUPFD_CLOEXEC, kLowest));
   close(ends[1]);
   const int calls = command.walls == Walls::closed ? receive_descriptor(ends[0]) : -1;
