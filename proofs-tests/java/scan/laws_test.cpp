@@ -110,9 +110,9 @@ TEST_F(JavaLaws, EachPassFindsWrongValuesAndTheirTestsPassAfterTheFix) {
               Names({"S$Angle.hashCode hash", "S$Mask.equals symmetry", "S$Rank.compareTo order",
                      "S$Rank.DOWN order", "S$Point.mirror alias", "S$Segment.move alias"}))
         << pass;
-  EXPECT_TRUE(ends(junit(), 1, "Tests run: 6,  Failures: 6"));
+  EXPECT_TRUE(ends(junit(), 1, "Tests run: 7,  Failures: 7"));  // n - o.n breaks both clauses
   correct();
-  EXPECT_TRUE(ends(junit(), 0, "OK (6 tests)"));
+  EXPECT_TRUE(ends(junit(), 0, "OK (7 tests)"));
   EXPECT_EQ(broken(""), Names());
 }
 
@@ -196,11 +196,11 @@ TEST_F(JavaLaws, CheckRefutesTheWrongVersionAndProvesTheRightOne) {
   folder_.write("S.java", std::string("package p; ") + kValues);
   const ToolRun wrong = run("check S.java --property laws --format json");
   EXPECT_EQ(wrong.exit_code, 10) << wrong.err;
-  EXPECT_EQ(nlohmann::json::parse(wrong.out)["defects"].size(), 6U);
+  EXPECT_EQ(nlohmann::json::parse(wrong.out)["defects"].size(), 7U);
   correct();
   // The state of a lambda in a static field is not analysed.
   EXPECT_TRUE(
-      ends(run("check S.java --property laws --exclude DOWN"), 0, "12 properties: 12 pass"));
+      ends(run("check S.java --property laws --exclude DOWN"), 0, "13 properties: 13 pass"));
 }
 
 TEST_F(JavaLaws, CheckKnowsSubclassesAndNeverCallsAnUndecidedLawSafe) {
