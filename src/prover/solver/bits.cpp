@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/guard/formula.hpp>
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/semantics/operators.hpp>
 #include <heapsum/solver/chain.hpp>

@@ -12,6 +12,8 @@
 #include <fmt/format.h>
 #include <z3++.h>
 
+#include <heapsum/solver/z3_context.hpp>
+
 namespace heapsum::prover {
 
 class Houdini::Queries {
@@ -98,6 +100,7 @@ class Houdini::Queries {
   bool has_model(z3::solver& solver, const z3::expr_vector& assumed) {
     while (true) {
       meter_.check_time();
+      if (address_space_left() < heapsum::solver::kRoomForQuery) throw std::bad_alloc();
       const std::uint64_t portion = std::min(kPortion, meter_.solver_work());
       if (portion == 0) throw GiveUp{"the solver ran out of work"};
       solver.set("rlimit", static_cast<unsigned>(portion));
@@ -193,7 +196,8 @@ class Houdini::Queries {
 
   const Terms& t_;
   Meter& meter_;
-  z3::context z3_;
+  solver::Context context_;
+  z3::context& z3_ = *context_;
   std::unordered_map<Term, z3::expr> translations_;
   std::unordered_map<Term, bool> settled_{{kTrue, true}};
   std::unordered_set<Term> loaded_;  // the current solver has their facts
