@@ -172,7 +172,7 @@ def main() -> int:
     parser.add_argument("--programs", type=int, default=200)
     parser.add_argument("--seconds", type=float, default=1, help="of a run; also its millions of units of work")
     parser.add_argument("--commands", nargs="+", choices=COMMANDS, default=list(COMMANDS))
-    parser.add_argument("--limits", nargs="+", choices=LIMITS, help="default: they take turns, and work is added for each example")
+    parser.add_argument("--limits", nargs="+", choices=LIMITS, help="default: they take turns, and each example also gets work")
     parser.add_argument("--jar", default="/usr/share/java/guava.jar", help="of Guava")
     parser.add_argument("--hard-only", action="store_true", help="leave out the examples and the class beside a jar")
     args = parser.parse_args()
