@@ -47,12 +47,12 @@ class Joining {
 
   Joined run(const Meeting& meeting) {
     if (!are_of_one_class(meeting.live)) return Refusal::known;
-    const std::optional<Parting> parted = parting(terms_, a_, b_, names_);
+    std::optional<Parting> parted = parting(terms_, a_, b_, names_);
     if (!parted) return Refusal::path;
     const Sides sides{terms_, parted->sigma};
-    if (!join_control(sides) || !join_environment(sides, meeting.live) ||
-        !HeapJoin(program_, sides, *parted, a_, b_, names_, c_).run())
-      return Refusal::numbers;
+    if (!join_control(sides) || !join_environment(sides, meeting.live)) return Refusal::numbers;
+    add_ages(terms_, *parted, a_, b_, names_);
+    if (!HeapJoin(program_, sides, *parted, a_, b_, names_, c_).run()) return Refusal::numbers;
     c_.path = joined(terms_, *parted, a_.path);
     join_history(meeting);
     c_.heaps_left_out = sides.joined(a_.heaps_left_out, names_.at(b_.heaps_left_out));

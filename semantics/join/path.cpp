@@ -57,18 +57,24 @@ std::optional<Parting> parting(guard::Terms& terms, const Config& a, const Confi
                                Names& names) {
   Parting p;
   p.shared = a.path.shared_with(b.path);
-  Ages in_a(terms, a);
-  in_a.name_all();
   for (const guard::PathNode* x : a.path.after(p.shared))
-    p.delta_a.push_back({x->conjunct, x->is_fact, in_a.of(x->conjunct)});
+    p.delta_a.push_back({x->conjunct, x->is_fact});
   for (const guard::PathNode* x : b.path.after(p.shared))
-    p.delta_b.push_back({names.at(x->conjunct), x->is_fact, names.ages().of(x->conjunct)});
+    p.delta_b.push_back({names.at(x->conjunct), x->is_fact});
   const auto tells_apart = sigma(terms, p);
   if (!tells_apart) return std::nullopt;
   p.sigma = *tells_apart;
+  return p;
+}
+
+void add_ages(guard::Terms& terms, Parting& p, const Config& a, const Config& b, Names& names) {
+  Ages in_a(terms, a);
+  in_a.name_all();
+  for (Conjunct& x : p.delta_a) x.age = in_a.of(x.says);
+  for (std::size_t i = 0; const guard::PathNode* x : b.path.after(p.shared))
+    p.delta_b[i++].age = names.ages().of(x->conjunct);
   shorten(terms, p.delta_a);
   shorten(terms, p.delta_b);
-  return p;
 }
 
 Formula decided_before(guard::Terms& terms, const std::vector<Conjunct>& delta,

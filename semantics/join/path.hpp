@@ -26,6 +26,8 @@ struct Parting {
 
 /// Nothing where no decision tells the paths apart.
 std::optional<Parting> parting(guard::Terms& terms, const Config& a, const Config& b, Names& names);
+/// This walks all their formulas, so it waits until the variables are known to join.
+void add_ages(guard::Terms& terms, Parting& p, const Config& a, const Config& b, Names& names);
 /// The decisions of one side that can be told before the reference is known.
 Formula decided_before(guard::Terms& terms, const std::vector<Conjunct>& delta,
                        std::size_t reference);
