@@ -36,7 +36,8 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       small_(terms_, evaluator_, limits),
       ranges_(terms_, evaluator_),
       integers_(terms_, IntegerCore::kEffortOfTry, &context_),
-      z3_(terms_, limits, &stats.counted_work, &context_) {}
+      z3_(terms_, limits, &stats.counted_work, &context_),
+      budget_(limits.budget) {}
 
 bool PartTable::is_full() const {
   return terms_.size() + terms_.number_count() > kMostNodes || known_.size() > kMostAnswers;
@@ -136,7 +137,7 @@ bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {
 
 /// Drops the formulas that the contradiction does not need. One that is needed stays needed in a smaller core.
 void PartTable::shrink(std::vector<Formula>& core) {
-  for (std::size_t needed = 0; needed < core.size() && core.size() > 1;) {
+  for (std::size_t needed = 0; needed < core.size() && core.size() > 1 && !budget_.is_expired();) {
     Question rest;
     rest.sent = core;
     rest.sent.erase(rest.sent.begin() + static_cast<std::ptrdiff_t>(needed));

@@ -69,6 +69,7 @@ class PartTable {
   SharedContext context_;
   IntegerCore integers_;
   Z3Core z3_;
+  Budget budget_;
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code
   std::unordered_map<Key, PartAnswer, HashKey> known_;                // by codes, ascending
   PartAnswer open_;
