@@ -36,14 +36,6 @@ Places numbered(const Config& c, const LocationSet& objects, std::size_t j) {
   return all;
 }
 
-constexpr std::uint32_t kShortestTable = 32;
-
-/// So many elements from an index on have the number.
-struct Run {
-  std::uint32_t first;
-  NumberTerm number;
-};
-
 /// Of the elements from one to the other; nothing where one of them is not known.
 std::optional<std::vector<Run>> runs(const Object& array, std::uint32_t from, std::uint32_t to) {
   std::vector<Run> all;
@@ -55,7 +47,8 @@ std::optional<std::vector<Run>> runs(const Object& array, std::uint32_t from, st
   return all;
 }
 
-/// As deep as the logarithm of how many there are.
+}  // namespace
+
 NumberTerm searched(const Step& s, std::span<const Run> among, NumberTerm t) {
   if (among.size() == 1) return among[0].number;
   const std::size_t half = among.size() / 2;
@@ -63,8 +56,6 @@ NumberTerm searched(const Step& s, std::span<const Run> among, NumberTerm t) {
   return s.terms.if_then_else(s.terms.less(t, first), searched(s, among.first(half), t),
                               searched(s, among.subspan(half), t));
 }
-
-}  // namespace
 
 std::optional<NumberTerm> looked_up(const Step& s, const Config& c, const Reference& r,
                                     NumberTerm t) {

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <span>
 
 #include <heapsum/semantics/unknown.hpp>
 
@@ -42,6 +43,17 @@ Places places_of(const LocationSet& objects, FieldSlot f);
 /// (l, element j) under φ ∧ t = j, for each of the objects (φ, l) and each of its elements, those
 /// that the path refutes at sight left out. The path says that t is within the bounds of r.
 Places elements_of(const Step& s, Config& c, const LocationSet& objects, NumberTerm t);
+
+inline constexpr std::uint32_t kShortestTable = 32;
+
+/// The elements from an index up to the next run have this number.
+struct Run {
+  std::uint32_t first;
+  NumberTerm number;
+};
+
+/// Returns the number at index t as a binary search, so that the term has logarithmic depth.
+NumberTerm searched(const Step& s, std::span<const Run> among, NumberTerm t);
 
 /// What a long array of known numbers has at t, by a search among the indices at which the number changes: nothing where it is
 /// none. The path says that t is within its bounds.

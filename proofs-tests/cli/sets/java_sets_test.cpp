@@ -41,6 +41,32 @@ TEST_F(JavaSets, APathShowsNoTablesThatOnlyTheJdkHolds) {
          "returned \"7\"");
 }
 
+TEST_F(JavaSets, ALookupInAStaticTableTakesLittleWork) {
+  write("Spaces.java", R"(class Spaces {
+  static int count(char[] text) {
+    int n = 0;
+    for (char c : text) if (Character.isSpaceChar(c)) n++;
+    return n;
+  } })");
+  expect("heapsum run Spaces.java --entry count --max-array-length 1 --max-work 1000000 -q", 0,
+         "6 complete paths");
+}
+
+TEST_F(JavaSets, ATableKeepsAWriteThroughAnAlias) {
+  write("Squares.java", R"(class Squares {
+  int[] row;
+  static void read(Squares a, Squares b, int i) {
+    if (a == null || b == null || i < 0 || i > 63) return;
+    int[] table = new int[64];
+    for (int j = 0; j < 64; j++) table[j] = j * j;
+    b.row = new int[64];
+    a.row = table;
+    b.row[9] = -1;
+    assert table[i] == (a == b && i == 9 ? -1 : i * i);
+  } })");
+  expect("heapsum check Squares.java --entry read --unwind 65 --induction off", 0, "safe");
+}
+
 TEST_F(JavaSets, AFrameTakesLittleWork) {
   expect("heapsum check Framed.java --entry framed --k 12 --unwind 13 --max-work 300000" +
              kWithinBounds,

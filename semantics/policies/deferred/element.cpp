@@ -89,10 +89,28 @@ class ArrayAccess {
     std::vector<Value> cases;
     cases.reserve(slots_.size());
     for (const auto& slot : slots_) cases.push_back(store_.read(array_, slot.value));
+    if (const auto number = search_in_table(cases)) return *number;
     Value value = cases.back();
     for (std::size_t i = cases.size() - 1; i-- > 0;)
       value = if_then_else(s_.terms, slots_[i].guard, cases[i], value);
     return value;
+  }
+
+  /// An array with many known numbers is a table, even if an alias may have changed some others.
+  std::optional<NumberTerm> search_in_table(const std::vector<Value>& cases) {
+    const auto is_literal = [](const Value& v) {
+      const auto* number = std::get_if<NumberTerm>(&v);
+      return number != nullptr && number->is_literal();
+    };
+    if (std::ranges::count_if(cases, is_literal) < kShortestTable) return std::nullopt;
+    std::vector<Run> runs;
+    for (std::size_t i = 0; i < cases.size(); ++i) {
+      const NumberTerm number = std::get<NumberTerm>(cases[i]);
+      const auto j = slots_[i].value.index() - syntax::element_slot(0).index();
+      if (runs.empty() || runs.back().number != number)
+        runs.push_back({static_cast<std::uint32_t>(j), number});
+    }
+    return searched(s_, runs, index_);
   }
 
   bool is_private() {
@@ -121,6 +139,15 @@ class ArrayAccess {
   std::vector<guard::Cell<FieldSlot>> slots_;
 };
 
+/// True if the ordinary heap has the current value of each element.
+bool has_private_elements(const Step& s, Config& c, Location array) {
+  if (array.is_symbolic()) return false;
+  Store store(s, c);
+  for (std::uint32_t j = 0; store.has_term(array) && j < most_elements(c.heap[array]); ++j)
+    if (!store.private_holder(array, syntax::element_slot(j))) return false;
+  return true;
+}
+
 }  // namespace
 
 std::uint32_t Store::room(Location array) {
@@ -140,12 +167,14 @@ std::uint32_t Store::room(Location array) {
 //   to     ⟨T′ φ′ η (if i=0 then v0 else if i=1 then v1 …) k⟩
 //   also   numbers and bools discover nothing, so their vj is t.j
 void read_element(const Step& s, Config& c, const Reference& r, NumberTerm t, syntax::ExprId at) {
+  if (!t.is_literal() && has_private_elements(s, c, r.location()))
+    if (const auto number = looked_up(s, c, r, t)) {
+      c.yields(*number);
+      return s.fired(RuleId::deferred_read_element, c);
+    }
   ArrayAccess access(s, c, r.location(), t);
   if (access.names_nothing()) return contradicts(c, at);
-  const auto number = term_at(s.traces->view(), r.location()) == guard::kAbsent
-                          ? looked_up(s, c, r, t)
-                          : std::nullopt;
-  Value value = number ? Value(*number) : access.read(s.program[at].type);
+  Value value = access.read(s.program[at].type);
   if (c.ended()) return;
   c.yields(std::move(value));
   s.fired(RuleId::deferred_read_element, c);
