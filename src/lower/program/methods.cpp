@@ -170,8 +170,9 @@ syntax::ExprId Methods::grafted(const std::string& text, Span where) {
   return hierarchy_.path().derived<ParsedTexts>().graft(program_, text, where);
 }
 
-void Methods::add_texts() {
+void Methods::add_texts(const Budget& budget) {
   for (const auto& [id, owner, text] : take_texts()) {
+    if (budget.is_expired()) return;
     const syntax::ExprId body = grafted(text, program_[id].where);
     program_.methods[id.index()].body = body;
   }

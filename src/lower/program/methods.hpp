@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/base/budget.hpp>
 #include <heapsum/syntax/ast.hpp>
 
 #include "classes.hpp"
@@ -99,7 +100,8 @@ class Methods {
   std::string of_model(const std::string& key, const ModelName& m,
                        const std::function<std::string(std::string_view)>& resolved);
   /// Bodies that are texts wait until no method is being lowered: that may be done twice.
-  void add_texts();
+  /// If the budget expires, some methods stay without a body, and the program must be discarded.
+  void add_texts(const Budget& budget = {});
   /// Adds an expression that is written in Javalite (models/graft.hpp).
   syntax::ExprId grafted(const std::string& text, Span where);
   struct Text {

@@ -50,16 +50,18 @@ void World::reach_candidates() {
 }
 
 std::optional<Job> World::next() {
-  methods.add_texts();
+  methods.add_texts(budget);
   while (!methods.has_job()) {
+    if (is_late()) return {};
     const std::size_t before = classes.order().size();
     reach_candidates();
     keys.settle();
     methods.settle_calls();
+    if (is_late()) return {};
     const bool names_more = object_methods.settle_classes(), tells_more = facts.settle();
     const bool more =
         shared.settle() || names_more || tells_more || classes.order().size() > before;
-    methods.add_texts();
+    methods.add_texts(budget);
     if (!more && !methods.has_job() && !implementations.add() && !stubs.add() &&
         !(entry.has_input() && (lambda_inputs.add() || implementations.add_others())))
       return {};
