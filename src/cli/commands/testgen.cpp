@@ -165,7 +165,7 @@ int run_weave(const options::Weave& options) {
 
 int run_testgen(const options::Testgen& given) {
   catch_interrupts();
-  const RunBudget budget(given.how.how.budget);
+  RunBudget budget(given.how.how.budget);
   options::Testgen options = given;
   budget.attach(options.how.how.budget);
   const programs::Wanted& what = options.what;
@@ -176,7 +176,9 @@ int run_testgen(const options::Testgen& given) {
   auto targets = programs::all_targets(list.value(), what, list.value().java ? seconds / 2 : 0,
                                        lower::kFirstInstructions);
   if (!targets) return complain(targets.error(), kBadInput);
-  return tests_of_class(list.value(), std::move(targets).value(), options, "");
+  const int code = tests_of_class(list.value(), std::move(targets).value(), options, "");
+  budget.end_watch();
+  return code;
 }
 
 }  // namespace heapsum::cli
