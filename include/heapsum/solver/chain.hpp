@@ -51,9 +51,8 @@ struct ChainOptions {
   bool reuse_models = true;
   bool slice = true;
   bool sat = true;
-  bool cross_check = false;       // every answer is checked against bare Z3 and by evaluation; slow
-  bool has_free_indices = false;  // no bound keeps indices small, so bit-blasting does not pay
-  std::size_t table_rows = 0;     // the most live rows of the case table; 0: there is none
+  bool cross_check = false;    // every answer is checked against bare Z3 and by evaluation; slow
+  std::size_t table_rows = 0;  // the most live rows of the case table; 0: there is none
   std::size_t table_rows_with_numbers = 8192;  // the same, once a row compares numbers
 };
 

@@ -24,21 +24,20 @@ class SatLayer : public Layer {
   SatLayer(const guard::Terms& terms, const ChainOptions& o, Stats& stats)
       : core_(terms, o.limits, Reasoning::orders),
         of_differences_(terms, o.limits, Reasoning::differences),
+        bits_(terms, o.limits),
         parts_(terms, o.limits, stats),
         limits_(o.limits),
         arithmetic_(terms),
         evaluator_(terms),
         terms_(&terms),
-        counted_work_(&stats.counted_work) {
-    if (!o.has_free_indices) bits_.emplace(terms, o.limits);
-  }
+        counted_work_(&stats.counted_work) {}
 
   std::optional<guard::Verdict> answer(Question& q) override {
     const bool is_first = q.turn == 0;
     const unsigned turn = is_first ? first_turn_ : kGrowth * q.turn;
     q.turn = turn <= longest_turn(q) ? turn : 0;
-    if (is_first) bits_go_on_ = bits_.has_value();
-    const Found of_bits = bits_go_on_ ? bits_->solve(q, q.path->model()) : Found{};
+    if (is_first) bits_go_on_ = true;
+    const Found of_bits = bits_go_on_ ? bits_.solve(q, q.path->model()) : Found{};
     count(of_bits);
     if (of_bits.answer != guard::Answer::unknown) return won(turn), verdict_of(q, of_bits);
     if (is_first) is_for_bits_ = of_bits.assignments > 0;
@@ -120,7 +119,7 @@ class SatLayer : public Layer {
 
   // Beside other arithmetic a difference stays whole: the core then sees that x - y < z and z < x - y contradict.
   SatCore core_, of_differences_;
-  std::optional<BitCore> bits_;
+  BitCore bits_;
   Parts parts_;
   Limits limits_;
   Arithmetic arithmetic_;
