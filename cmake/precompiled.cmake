@@ -10,8 +10,8 @@ set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <ite
 # What works on a configuration of the machine reads all of its headers. Boost.Multiprecision and the JSON library stay
 # out: g++ instantiates the templates of a precompiled header again in each unit, and few units need those two.
 set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <heapsum/explore/engine.hpp>)
-set(on_machine bisim counting report programs task java jvm apps_check apps_testgen apps_compare apps_contract apps_diff apps_effects apps_enumerate
-               apps_equiv apps_prob apps_scan apps_view api options cli)
+set(on_machine bisim counting report programs task java jvm apps_check apps_testgen apps_contract apps_effects apps_enumerate
+               apps_equiv apps_prob apps_scan api options cli)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
 # inlining, made for files of usual length, would hold back what many files make together.
 set(each_step base guard solver semantics explore)
@@ -29,10 +29,6 @@ macro(precompile target headers)
 endmacro()
 
 foreach(room IN LISTS HEAPSUM_ROOMS)
-  get_target_property(kind heapsum_${room} TYPE)
-  if(kind STREQUAL "INTERFACE_LIBRARY")
-    continue()
-  endif()
   if(room IN_LIST each_step)
     if(NOT room STREQUAL "semantics")  # its steps are the inner loop of every policy, and keep -O3
       target_compile_options(heapsum_${room} PRIVATE -O2)

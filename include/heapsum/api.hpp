@@ -183,7 +183,7 @@ std::variant<Comparison, Error> compare(const Request& request,
 /// Which methods can fail, and on which input.
 std::variant<Judgement, Error> check(const Request& request);
 
-/// As in "0.4.0".
+/// As in "0.5.0".
 std::string version();
 
 }  // namespace heapsum::api
