@@ -215,6 +215,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);
   program.entry_called = parts(start.entry).method;
+  if (world.is_late()) return {};
   const Source source = program.source;
   auto checked = syntax::check_types(std::move(program));
   if (!checked) return Failure{no_javalite(checked.error(), source)};

@@ -83,20 +83,26 @@ void Methods::call_on_objects(const std::string& of, const MethodPlace& named) {
   if (!m.code) call_on_objects(named.owner->name, m.name, m.descriptor);
 }
 
-void Methods::settle_calls() {
+void Methods::settle_calls(const Budget& budget) {
   const auto order = classes_.order();
-  for (auto& [call, settled] : calls_)
+  for (auto& [call, settled] : calls_) {
+    if (settled == order.size()) continue;
+    if (budget.is_expired()) return;
+    const auto& [of, called, descriptor] = call;
+    std::vector<bool>& is_receiver = receivers_[of];
     for (; settled < order.size(); ++settled) {
-      const auto& [of, called, descriptor] = call;
       const std::string& c = order[settled];
+      if (settled == is_receiver.size())
+        is_receiver.push_back(!classes_.klass(c).is_interface() && hierarchy_.is_below(c, of));
+      if (!is_receiver[settled]) continue;
       const Klass& k = classes_.klass(c);
-      if (k.is_interface() || !hierarchy_.is_below(c, of)) continue;
       const auto resolved = hierarchy_.method(of, called, descriptor);
       const auto place = resolved ? selected_method(hierarchy_, c, *resolved)
                                   : hierarchy_.method(c, called, descriptor);
       if (place && !place->method->flags.is_static() && !place->method->flags.is_private())
         implement(k, resolved.value_or(*place), *place);
     }
+  }
 }
 
 syntax::MethodId Methods::id_of(const MethodPlace& place, const Request& how) {

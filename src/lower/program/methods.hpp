@@ -84,7 +84,7 @@ class Methods {
   /// Requests the method that a call of `resolved` runs on objects of the class.
   syntax::MethodId selected_in(const Klass& k, const MethodPlace& resolved);
   /// Requests them. Classes that are reached later want this again.
-  void settle_calls();
+  void settle_calls(const Budget& budget);
   std::string name(const std::string& key, const std::vector<std::string>& wishes) {
     return names_.of(key, wishes);
   }
@@ -131,6 +131,8 @@ class Methods {
   std::map<std::pair<const Klass*, std::string>, syntax::MethodId> requested_{};
   // By class, name and descriptor: for how many of the classes, in their order, it is settled.
   std::map<std::tuple<std::string, std::string, std::string>, std::size_t> calls_{};
+  /// For each called type, which classes can receive the call, in the order of the classes.
+  std::map<std::string, std::vector<bool>> receivers_{};
   std::vector<Text> texts_{};
   std::deque<Job> jobs_{};
 };

@@ -56,12 +56,13 @@ std::optional<Job> World::next() {
     const std::size_t before = classes.order().size();
     reach_candidates();
     keys.settle();
-    methods.settle_calls();
+    methods.settle_calls(budget);
     if (is_late()) return {};
     const bool names_more = object_methods.settle_classes(), tells_more = facts.settle();
     const bool more =
         shared.settle() || names_more || tells_more || classes.order().size() > before;
     methods.add_texts(budget);
+    if (is_late()) return {};
     if (!more && !methods.has_job() && !implementations.add() && !stubs.add() &&
         !(entry.has_input() && (lambda_inputs.add() || implementations.add_others())))
       return {};
