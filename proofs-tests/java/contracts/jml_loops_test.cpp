@@ -112,6 +112,25 @@ TEST(JmlLoops, AFaultBeyondTheBoundsIsNotProvedAway) {
     }
 }
 
+TEST(JmlLoops, AFrameOfElementsIsProvedOnlyIfNoIterationWritesAnother) {
+  HS_NEEDS_JDK();
+  const std::string source = R"(class T {
+  //@ requires a != null && 0 < k && k < a.length;
+  //@ assignable a[0], a[k];
+  static void fixed(int[] a, int k, int n) { for (int i = 0; i < n; i++) { a[0]++; a[k] = i; } }
+  //@ requires a != null && a.length > 1;
+  //@ assignable a[0];
+  static void movingOpen(int[] a, int n) { for (int i = 0; i < n; i++) a[i / 1000 & 1]++; }
+  //@ requires a != null && a.length > 1;
+  //@ assignable a[0];
+  static void lateOpen(int[] a, int n) { for (int i = 0; i < n; i++) { a[0]++; if (i == 1000) a[1]++; } }
+  //@ requires a != null && a.length > 1 && a[0] == 0;
+  //@ assignable a[0];
+  static void indirectOpen(int[] a, int n) { for (int i = 0; i < n; i++) a[a[0] / 1000 & 1]++; }
+})";
+  expect_named_verdicts(checked_java(source, {"--bounds", "fixed"}), 4);
+}
+
 TEST(JmlLoops, EachRuleProvesAMethodAndNotItsFaultyTwin) {
   HS_NEEDS_JDK();
   const std::string source = content((root() / "proofs-tests/java/prover/Clauses.java").string());

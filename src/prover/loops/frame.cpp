@@ -41,11 +41,14 @@ class Growth {
 
   void add_write(const Effects::Written& w) {
     const Time first = frame_.outermost.value_or(frame_.time);
+    // Single elements cost a loop over an array one more evaluation, so only programs with frames have them.
+    const bool is_one_element = m_.program.watches_writes && m_.heap[w.column].is_indexed &&
+                                w.index != kNoTerm && m_.t[w.index].time < first;
     for (const Term object : m_.t.cases_of(w.object.term, first)) {
       if (object == kZero) continue;
       const Value all{kNoTerm, w.object.kinds};
       if (m_.t[object].time < first) {
-        add_region(w, Region::Extent::one, {object, all.kinds});
+        add_region(w, Region::Extent::one, {object, all.kinds}, is_one_element ? w.index : kNoTerm);
         continue;
       }
       add_region(w, Region::Extent::born, {kNoTerm, m_.objects.common(frame_.born, all.kinds)});
@@ -54,12 +57,15 @@ class Growth {
     }
   }
 
-  void add_region(const Effects::Written& w, Region::Extent extent, Value objects) {
+  void add_region(const Effects::Written& w, Region::Extent extent, Value objects,
+                  Term index = kNoTerm) {
     if (objects.kinds == Kinds{}) return;
     std::vector<Region>& all = frame_.columns[w.column];
-    auto at = std::ranges::find_if(
-        all, [&](const Region& r) { return r.extent == extent && r.objects.term == objects.term; });
-    if (at == all.end()) at = all.insert(at, {extent, {objects.term}});
+    auto at = std::ranges::find_if(all, [&](const Region& r) {
+      return r.extent == extent && r.objects.term == objects.term && r.index == index;
+    });
+    if (at == all.end())
+      at = all.insert(at, {.extent = extent, .objects = {objects.term}, .index = index});
     widen(at->objects.kinds, objects.kinds);
     widen(at->written, w.values);
   }

@@ -69,7 +69,7 @@ void Summary::note_effects(const State& s, Time call) {
       if (region.extent == Region::Extent::born) object.term = t_.fresh(born, call);
       if (region.extent == Region::Extent::older)
         object.term = t_.fresh(m_.objects.references(object.kinds, call), call);
-      m_.effects.written.push_back({column, object, region.written});
+      m_.effects.written.push_back({column, object, region.written, region.index});
     }
 }
 

@@ -168,7 +168,9 @@ Value Heap::read_in_loop(const Forgotten& forgotten, const Cell& cell, Value bef
   const Term is_meant = t_.both(is_inside, objects_.is_among(cell.object.term, cell.object.kinds));
   Term is_forgotten = kFalse;
   for (const Region& region : forgotten.regions) {
-    const Term is_covered = covers(region, cell.object, forgotten.loop);
+    Term is_covered = covers(region, cell.object, forgotten.loop);
+    if (region.index != kNoTerm)
+      is_covered = t_.both(is_covered, t_.equal(region.index, cell.index));
     if (is_covered == kFalse) continue;
     is_forgotten = t_.either(is_forgotten, is_covered);
     now.kinds = objects_.joined(now.kinds, region.written);

@@ -72,6 +72,7 @@ struct Region {
   Value objects;    // it has a term only for the extent `one`
   Kinds written{};  // of the values
   std::vector<Guess> guesses{};
+  Term index = kNoTerm;  // if it has only this element of one array
 };
 
 class Heap {

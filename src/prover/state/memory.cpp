@@ -100,7 +100,7 @@ void Memory::store(State& s, const Cell& cell, Value value) {
   // Lowering marks some objects at each use. The repetitions would put the marks into the frames of loops.
   if (heap[cell.column].is_ghost && heap.read(s.logs, cell) == value) return;
   if (on_access) on_access(Access::write, cell.column, cell.object);
-  effects.written.push_back({cell.column, cell.object, value.kinds});
+  effects.written.push_back({cell.column, cell.object, value.kinds, cell.index});
   heap.write(s.logs, cell, value);
 }
 

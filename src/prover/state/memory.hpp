@@ -16,6 +16,7 @@ struct Effects {
     ColumnId column;
     Value object;
     Kinds values;
+    Term index = kNoTerm;  // if it is one cell
   };
   struct Birth {
     Value objects;  // without a term: the born objects of the loop of this time
