@@ -133,17 +133,23 @@ CheckedMethod Proofs::around(std::size_t at, const task::Rung& rung, bool may_pr
                              const Search& search) {
   if (!may_prove) return search(rung);
   const bool is_in_time = try_proof(at, rung);
+  const auto decides = [&](CheckedMethod& m) {
+    const bool was_stopped = m.coverage != Coverage::all && (m.is_late || rung.is_over());
+    const bool is_decided = apply(at, m);
+    // The paths, invariants and proof of a report must not depend on the clock, so a longer turn repeats such an attempt.
+    m.is_late |= !is_in_time || (is_decided && was_stopped);
+    return is_decided;
+  };
   if (const auto& proof = slots_[at].proof; proof && proof->is_complete() && !rung.most) {
     task::Rung brief{rung.how, rung.deadline, kWorkAfterProof};
     brief.how.budget.bookmark = nullptr;
     brief.how.budget.work_share =
         std::min(kWorkAfterProof, rung.how.budget.work().value_or(kWorkAfterProof));
     CheckedMethod m = search(brief);
-    if (apply(at, m)) return m;
+    if (decides(m)) return m;
   }
   CheckedMethod m = search(rung);
-  // A longer turn may give the proof its time.
-  if (!apply(at, m) && !is_in_time) m.is_late |= m.coverage != Coverage::all;
+  decides(m);
   return m;
 }
 

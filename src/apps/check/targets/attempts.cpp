@@ -37,6 +37,9 @@ void add_defects(CheckedMethod& to, CheckedMethod found) {
 }
 
 CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later) {
+  if (later.is_late && later.coverage != Coverage::all && earlier.coverage == Coverage::all &&
+      later.defects.size() <= earlier.defects.size())
+    return earlier;
   if (later.is_stopped) add_defects(later, std::move(earlier));
   return later;
 }

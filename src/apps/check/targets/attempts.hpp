@@ -21,6 +21,7 @@ namespace heapsum::check {
 /// Adds the defects of `found`.
 void add_defects(CheckedMethod& to, CheckedMethod found);
 /// Returns `later`, with the defects of `earlier` if it was stopped and may have missed them.
+/// A result for all inputs is not given up for one that ran out of time.
 CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later);
 
 /// Several threads may use it, each with another method.
