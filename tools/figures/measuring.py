@@ -81,8 +81,9 @@ class Bench:
             errors.seek(0)
             if process.returncode not in VERDICT_CODES and not killed:
                 sys.exit(f"{errors.read()}figures: error: exit code {process.returncode} of {' '.join(command)}")
-            return Measurement(out.read(), usage.ru_utime + usage.ru_stime, killed, time.monotonic() - begin,
-                               usage.ru_maxrss // 1024)
+            # A killed heapsum has not reaped its worker, so its usage lacks the time and the memory of the search.
+            seconds = limit if killed else usage.ru_utime + usage.ru_stime
+            return Measurement(out.read(), seconds, killed, time.monotonic() - begin, usage.ru_maxrss // 1024)
 
     def heapsum(self, *words: str, cache: str = "") -> Measurement:
         limit = [] if "--timeout" in words else ["--timeout", str(self.timeout)]

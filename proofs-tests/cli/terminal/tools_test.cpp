@@ -41,6 +41,15 @@ TEST(RetiredWords, MayStandInKeysOptionsNamesAndComments) {
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
 }
 
+TEST(Figures, AStoppedRunCountsWithTheTimeThatItGot) {
+  EXPECT_TRUE(says(shell(R"sh(PYTHONPATH=tools/figures python3 -B -c '
+from measuring import Bench
+line = "heapsum run examples/lists/contains.javalite --mode lazy --k 40 -q"
+run = Bench(None, None, 0).measure(*line.split(), limit=0.25)
+print(run.killed, run.seconds)')sh"),
+                   "True 0.25"));
+}
+
 TEST(Figures, AreWrittenIntoTheirTableWithTheMachine) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;
