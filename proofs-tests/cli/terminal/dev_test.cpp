@@ -50,7 +50,8 @@ class Dev {
   ToolRun run(const std::string& arguments, const std::string& says = {},
               const std::string& setting = {}) {
     return shell(
-        fmt::format("cd {0} && export BUILD_SAYS='{1}' && CONDA_PREFIX= PATH={0}/bin {3} ./dev {2}",
+        fmt::format("cd {0} && export BUILD_SAYS='{1}' HEAPSUM_PROGRESS_SECONDS=86400 && "
+                    "CONDA_PREFIX= PATH={0}/bin {3} ./dev {2}",
                     folder_.path(), says, arguments, setting));
   }
 
@@ -176,6 +177,53 @@ TEST(Dev, ShowsProgressWhileTheBuildRunsWhereAwkIsMawk) {
           "for i in $(seq 3000); do grep -q 'building 60 files' shown && exit 0; /bin/sleep 0.02; "
           "done\nexit 1\n");
   EXPECT_EQ(dev.run("build 2> shown").exit_code, 0);
+}
+
+/// Runs ./dev test with `script` as one of its tools. There, `await WORDS` is silent until ./dev has printed the words.
+ToolRun tested_with_silent(const std::string& tool, const std::string& script) {
+  Dev dev;
+  dev.put("id", "#!/bin/sh\necho 0\n");
+  dev.put("dpkg", kMissing);
+  dev.put("cmake", kConfigures);
+  for (const char* idle : {"apt-get", "env", "ninja", "ctest", "python3"})
+    dev.put(idle, "#!/bin/sh\n");
+  dev.put("await",
+          "#!/bin/sh\n"
+          "for i in $(seq 600); do grep -q \"$1\" shown && exit 0; /bin/sleep 0.1; done; exit 1\n");
+  dev.put(tool, "#!/bin/sh\nset -e\n" + script);
+  return dev.run("test > shown 2>&1; code=$?; cat shown; exit $code", "",
+                 "HEAPSUM_PROGRESS_SECONDS=1");
+}
+
+TEST(DevProgress, ASilentBuildReportsItsCountAndKeepsAnUnfinishedLineWhole) {
+  const ToolRun run = tested_with_silent("ninja",
+                                         "await 'dev: building the first files, [0-9]* seconds'\n"
+                                         "printf '[1/9] 1.5 Building a.o\\na.cpp:1:1: '\n"
+                                         "await 'dev: 1 of 9 files, [0-9]* seconds'\n"
+                                         "echo 'error: wrong'; exit 3\n");
+  EXPECT_EQ(run.exit_code, 3) << run.out;
+  EXPECT_TRUE(says(run.out, "\na.cpp:1:1: error: wrong\n")) << run.out;
+}
+
+TEST(DevProgress, SilentCasesReportTheirCountAndAFailureKeepsItsExitCode) {
+  const ToolRun run = tested_with_silent("ctest",
+                                         "await 'dev: running the first cases, [0-9]* seconds'\n"
+                                         "echo '1/2 Test #1: quick ...   Passed   1 sec'\n"
+                                         "await 'dev: 1 of 2 cases, [0-9]* seconds'\n"
+                                         "echo '2/2 Test #2: long ...***Failed   9 sec'; exit 8\n");
+  EXPECT_EQ(run.exit_code, 8) << run.out;
+  EXPECT_TRUE(says(run.out, "long ...***Failed")) << run.out;
+  EXPECT_FALSE(says(run.out, "quick")) << run.out;
+}
+
+TEST(DevProgress, InstallingAndConfiguringReportProgressAndHideTheirOutput) {
+  for (const auto& [tool, state] : {std::pair{"apt-get", "installing packages"},
+                                    std::pair{"cmake", "running cmake --preset test"}}) {
+    const ToolRun run = tested_with_silent(
+        tool, fmt::format("echo chatter; await 'dev: {}, [0-9]* seconds'\n", state));
+    EXPECT_EQ(run.exit_code, 0) << run.out;
+    EXPECT_FALSE(says(run.out, "chatter")) << run.out;
+  }
 }
 
 TEST(Dev, SaysNothingOfABuildThatIsDone) {
