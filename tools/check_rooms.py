@@ -15,6 +15,7 @@ sees = {room: {room, *rest.split()} for room, rest in rows}
 folders = {room: [root / ("semantics" if room == "semantics" else f"src/{room}"), root / f"include/heapsum/{room}"]
            for room in sees}
 SOLVERS = re.compile(r"z3")
+MAKES_SOLVER = re.compile(r"z3::(solver|optimize)(::simple|[({]| \w+[({][^&]*;)|mk_solver")
 IMPURE = {"iostream", "thread", "random", "chrono", "fstream", "mutex", "atomic"}
 complaints = []
 used = {room: {room} for room in sees}
@@ -43,6 +44,8 @@ for room, places in folders.items():
         for number, text in enumerate(file.read_text().splitlines(), 1):
             if include := re.match(r'\s*#\s*include\s*([<"])([^>"]+)', text):
                 check(room, file, number, include[2], include[1] == '"')
+            if MAKES_SOLVER.search(text) and file.name != "z3_solvers.hpp":
+                complaints.append(f"{file.relative_to(root)}:{number}: error: ask heapsum/solver/z3_solvers.hpp for a solver")
 for room in sees:
     for unused in sorted(sees[room] - used[room]):
         complaints.append(f"docs/rooms.txt: error: {room} never looks at {unused}")

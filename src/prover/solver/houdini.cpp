@@ -13,6 +13,7 @@
 #include <z3++.h>
 
 #include <heapsum/solver/z3_context.hpp>
+#include <heapsum/solver/z3_solvers.hpp>
 
 namespace heapsum::prover {
 
@@ -45,7 +46,7 @@ class Houdini::Queries {
 
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
                            const OnDrop& on_drop, const Refine& refine) {
-    z3::solver solver(z3_, z3::solver::simple());
+    z3::solver solver = heapsum::solver::Z3Solvers::incremental(z3_);
     solver.set("smt.arith.solver", kSimplex);
     // By default Z3 stays near its last model, and each new one would satisfy only one or two more conditions.
     solver.set("smt.phase_selection", kTrueFirst);

@@ -9,6 +9,7 @@
 
 #include <heapsum/base/address_space.hpp>
 #include <heapsum/base/check.hpp>
+#include <heapsum/solver/z3_solvers.hpp>
 
 #include "support.hpp"
 #include "z3/context.hpp"
@@ -22,12 +23,11 @@ class IntegerCore::Session {
       : terms_(terms),
         owned_(context_of(shared)),
         translator_(terms, *context_),
-        solver_(*context_, z3::solver::simple()),
+        solver_(Z3Solvers::incremental(*context_)),
         effort_(effort) {
     constexpr unsigned kPlainSimplex = 2;  // faster than the default on queries this small
     z3::params params(*context_);
     params.set("rlimit", effort * kCountOfEffort);
-    params.set("ctrl_c", false);
     params.set("auto_config", false);
     params.set("arith.solver", kPlainSimplex);
     params.set("arith.propagate_eqs", false);

@@ -15,6 +15,7 @@
 #include <z3++.h>
 
 #include <heapsum/base/address_space.hpp>
+#include <heapsum/solver/z3_solvers.hpp>
 
 #include "layers.hpp"
 #include "limits.hpp"
@@ -62,7 +63,7 @@ class Z3Core::Session {
         limits_(limits),
         owned_(context_of(shared)),
         translator_(terms, context_),
-        solver_(context_, z3::solver::simple()) {
+        solver_(Z3Solvers::incremental(context_)) {
     if (limits.budget.cancel != nullptr || limits.budget.memory != nullptr) watch();
     set_limits(solver_, kNoTimeout, 0);
   }
@@ -130,14 +131,14 @@ class Z3Core::Session {
   /// A circuit that is too large is only rewritten, which decides it if the path fixes its inputs.
   z3::solver own_solver(const Question& q) {
     const CircuitSize size = circuit_size(terms_, q);
-    if (!is_too_large(size, effort_)) return {context_, size.has_floats ? "QF_FPBV" : "QF_BV"};
+    if (!is_too_large(size, effort_))
+      return Z3Solvers::for_logic(context_, size.has_floats ? "QF_FPBV" : "QF_BV");
     z3::params options(context_);
     options.set("flat", false);  // nested products would grow exponentially
     const auto step = [&](const char* name) { return z3::tactic(context_, name); };
-    return z3::with(
-               step("simplify") & step("propagate-values") & step("solve-eqs") & step("simplify"),
-               options)
-        .mk_solver();
+    return Z3Solvers::from(
+        z3::with(step("simplify") & step("propagate-values") & step("solve-eqs") & step("simplify"),
+                 options));
   }
 
   /// Z3 has a faster way with floats, which is none of many scopes.
@@ -214,7 +215,6 @@ class Z3Core::Session {
     z3::params options(context_);
     options.set("timeout", ms);
     options.set("rlimit", steps);
-    options.set("ctrl_c", false);
     solver.set(options);
   }
 
