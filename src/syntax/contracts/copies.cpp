@@ -97,6 +97,7 @@ std::vector<ExprId> Copies::conjuncts(ExprId clause, const std::string& self,
     written[made] = known != written.end() ? known->second : print(build_.program(), at);
     all.push_back(made);
   }
+  self_.clear();
   return all;
 }
 
