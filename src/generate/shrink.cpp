@@ -62,17 +62,24 @@ class Shrinker {
       drop_from(*fields);
       for (syntax::Field& field : *fields) replace(field, {field.type, field.name, field.where});
     }
+    drop_from(declared.invariants);
+    drop_from(declared.interfaces);
+    drop_from(declared.never_as);
     replace(declared.extends, {});
     replace(declared.is_stream, false);
   }
 
   void shrink(syntax::Method& method) {
+    if (method.kind == syntax::Method::Kind::abstract) return;
     for (std::vector<syntax::ExprId> pending{method.body}; !pending.empty();) {
       syntax::Node& node = program_.exprs[pending.back().index()].node;
       pending.pop_back();
       shrink(node);
       for (const syntax::ExprId child : syntax::children(node)) pending.push_back(child);
     }
+    replace(method.contract, {});
+    drop_from(method.contract.clauses);
+    if (method.contract.modifies) drop_from(*method.contract.modifies);
     drop_from(method.parameters);
     replace(method.role, syntax::Method::Role::ordinary);
     replace(method.is_library, false);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Programs that walk and relink a structure. They come from a grammar, of which each program uses the core and a few features.
-#include <heapsum/generate/programs.hpp>
+#include <heapsum/generate/whole_language.hpp>
 
 #include <algorithm>
 #include <array>
@@ -24,11 +24,19 @@ enum class Feature : std::uint8_t {
   exceptions,
   jumps,
   attributes,
+  // Only extended walks have the following ones.
+  contracts,
+  calls,
+  interfaces,
+  operators,
+  rare_attributes,
   count
 };
 
 /// `#` and a letter stand for a nonterminal: S statement, L loop, R reference, V variable, F field, C condition, N number,
-/// I index, O object, A attribute, D declaration.
+/// I index, O object, A attribute, Q clause, Y invariant, P condition at entry, W location at entry, Z reference at entry.
+/// A program has all productions of the following ones, and not a choice: D field, M member, T class, H heading of Node,
+/// K contract of the entry, E attribute of the entry.
 struct Production {
   Feature feature;
   char of;
@@ -94,6 +102,38 @@ constexpr auto kProductions = std::to_array<Production>({
   {Feature::jumps, 'S', "(if #C (unsupported \"a call\") else true)"}, {Feature::jumps, 'S', "(begin)"},
 
   {Feature::attributes, 'A', ":owned"}, {Feature::attributes, 'A', ":unshared"}, {Feature::attributes, 'A', ":ghost"},
+
+  {Feature::contracts, 'K', "#Q #Q (modifies #W #W)"},
+  {Feature::contracts, 'Z', "this"}, {Feature::contracts, 'Z', "p"}, {Feature::contracts, 'Z', "(#Z $ #F)"},
+  {Feature::contracts, 'P', "true"}, {Feature::contracts, 'P', "(#Z != null)"}, {Feature::contracts, 'P', "(#Z != #Z)"},
+  {Feature::contracts, 'P', "((this @ peek) != #Z)"}, {Feature::contracts, 'P', "(i > 0)"},
+  {Feature::contracts, 'Q', ""}, {Feature::contracts, 'Q', "(requires #P)"}, {Feature::contracts, 'Q', "(ensures #P)"},
+  {Feature::contracts, 'Q', "(ensures (#Z = (old #Z)))"}, {Feature::contracts, 'Q', "(ensures ((fresh #Z) or (result = result)))"},
+  {Feature::contracts, 'Q', "(signals NullPointerException #P)"}, {Feature::contracts, 'Q', "(signals RuntimeException e (e != null))"},
+  {Feature::contracts, 'W', ""}, {Feature::contracts, 'W', "(#Z $ #F)"}, {Feature::contracts, 'W', "(#Z $ *)"},
+  {Feature::arrays, 'W', "((#Z $ children) at i)"}, {Feature::arrays, 'W', "((#Z $ children) at *)"},
+  {Feature::tables, 'W', "((#Z $ counts) at i)"}, {Feature::tables, 'W', "((#Z $ counts) at *)"},
+  {Feature::numbers, 'W', "(#Z $ key)"}, {Feature::statics, 'W', "(Node $ last)"},
+  {Feature::contracts, 'M', "(pure Node peek (this $ #F)) (Node put [Node p] [int i] (requires #P) (this $ #F := p)) #Y"},
+  {Feature::contracts, 'Y', ""}, {Feature::contracts, 'Y', ""}, {Feature::contracts, 'Y', "(invariant ((this $ link) != this))"},
+  {Feature::contracts, 'S', "(#V @ put #R i)"}, {Feature::contracts, 'C', "(unchanged (#V $ #F))"}, {Feature::contracts, 'C', "(unchanged (Node $ *))"},
+
+  {Feature::calls, 'T', "(class Answer ([Node given] [int number]) ())"},
+  {Feature::calls, 'R', "((call Answer #V) $ given)"}, {Feature::calls, 'C', "(((call Answer) $ number) < #N)"},
+
+  {Feature::interfaces, 'H', "implements Linked"}, {Feature::interfaces, 'D', "[Linked peer]"},
+  {Feature::interfaces, 'T', "(interface Stepping ((abstract Node step))) (interface Linked extends Stepping ((bool is-last ((this @ step) = null))))"},
+  {Feature::interfaces, 'T', "(class End implements Linked () ((Node step null)))"},
+  {Feature::interfaces, 'R', "((#V $ peer) @ step)"}, {Feature::interfaces, 'C', "((#V $ peer) @ is-last)"}, {Feature::interfaces, 'S', "(#V $ peer := #R)"},
+
+  {Feature::operators, 'D', "[int size]"}, {Feature::operators, 'N', "(#V $ size)"}, {Feature::operators, 'N', "(- #N)"},
+  {Feature::operators, 'N', "(abs #N)"}, {Feature::operators, 'N', "(~ #N)"}, {Feature::operators, 'N', "(int (from-bits 1073741824))"},
+  {Feature::operators, 'S', "(#V $ size := #N)"}, {Feature::operators, 'C', "(#N >= #N)"},
+
+  {Feature::rare_attributes, 'E', ":independent-iterations 8 :stack 50 :array-lengths (5) :temporaries (z) :shown-as stroll"},
+  {Feature::rare_attributes, 'T', "(class Leaf extends Node :never-as (Node) () ())"}, {Feature::rare_attributes, 'D', "[Leaf leaf]"},
+  {Feature::rare_attributes, 'R', "(#V $ leaf)"}, {Feature::rare_attributes, 'C', "(#R instanceof Leaf)"},
+  {Feature::rare_attributes, 'L', "(var int n := 0 in (while (n < 5) (begin #S (n := (n + 1)))))"},
 });
 // clang-format on
 
@@ -102,28 +142,48 @@ class WalkMaker {
   explicit WalkMaker(const std::vector<std::uint32_t>& choices) : choices_(choices) {
     for (std::uint32_t n = 1 + choices_.below(3); n > 0; --n)
       features_.push_back(
-          static_cast<Feature>(choices_.below(static_cast<std::uint32_t>(Feature::count))));
+          static_cast<Feature>(choices_.below(static_cast<std::uint32_t>(Feature::contracts))));
   }
 
+  WalkMaker& extend() {
+    constexpr auto kFirst = static_cast<std::uint32_t>(Feature::contracts);
+    features_.push_back(static_cast<Feature>(
+        kFirst + choices_.below(static_cast<std::uint32_t>(Feature::count) - kFirst)));
+    if (choices_.below(2) == 1) features_.push_back(Feature::contracts);
+    return *this;
+  }
+
+  syntax::Program program() {
+    auto parsed = syntax::parse(Source("walk.javalite", text()));
+    HS_CHECK(parsed.ok());
+    return std::move(parsed).value();
+  }
+
+ private:
   std::string text() {
-    std::string all = "(((class Node ([Node next #A] [Node link #A]";
-    for (const Production& p : kProductions)
-      if (p.of == 'D' && has(p.feature)) all += p.text;
+    std::string all = "(((class Node " + each('H') + "([Node next #A] [Node link #A]" + each('D');
     const bool returns_node = choices_.below(2) == 1;
     all += returns_node ? ") ((Node" : ") ((bool";
     all += choices_.below(4) == 3 ? " walk [Node spare]" : " walk";
-    all += " [Node p] [int i] (var Node x := this in (var Node y := p in (begin #S #L #S ";
+    all += " [Node p] [int i] " + each('K') +
+           "(var Node x := this in (var Node y := p in (begin #S #L #S ";
     all += returns_node ? "#R))))" : "(if #C true else false)))))";
-    all += " (Node step (this $ next))))";
+    all += " (Node step (this $ next))" + each('M') + "))" + each('T');
     if (has(Feature::subclasses)) {
       all += " (class Fork extends Node ([Node side]";
       all += has(Feature::arrays) ? " [(array Fork) forks]" : "";
       all += ") ((Node step (this $ side))))";
     }
-    return expanded(all + ") (Node walk))", 3);
+    return expanded(all + ") (Node walk " + each('E') + "))", 3);
   }
 
- private:
+  [[nodiscard]] std::string each(char nonterminal) const {
+    std::string all;
+    for (const Production& p : kProductions)
+      if (p.of == nonterminal && has(p.feature)) (all += p.text) += ' ';
+    return all;
+  }
+
   [[nodiscard]] bool has(Feature f) const {
     return f == Feature::core || std::ranges::count(features_, f) > 0;
   }
@@ -153,9 +213,11 @@ class WalkMaker {
 }  // namespace
 
 syntax::Program make_walk(const std::vector<std::uint32_t>& choices) {
-  auto program = syntax::parse(Source("walk.javalite", WalkMaker(choices).text()));
-  HS_CHECK(program.ok());
-  return std::move(program).value();
+  return WalkMaker(choices).program();
+}
+
+syntax::Program make_extended_walk(const std::vector<std::uint32_t>& choices) {
+  return WalkMaker(choices).extend().program();
 }
 
 }  // namespace heapsum::generate
