@@ -16,7 +16,8 @@ inline constexpr std::size_t kMostCompletions = 500;
 
 /// The states of lazy within the bounds that `c` stands for. A state without symbolic references
 /// stands for itself. The list is empty where lazy has no such state: at the bounds the policies may
-/// part (design S11). Nothing where there are more than kMostCompletions.
+/// part (design S11). Nothing where there are more than kMostCompletions, or after a call by contract,
+/// whose results may be other objects than inputs.
 std::optional<std::vector<semantics::Config>> completions(const syntax::Program& program,
                                                           guard::Terms& terms,
                                                           const semantics::Bounds& bounds,

@@ -150,11 +150,11 @@ Snapshot stack_of(const semantics::Config& c) { return {{}, c.path, c.env, c.kon
 
 }  // namespace
 
-std::optional<Expansion> DeferredRelation::expansion_of(const semantics::Config& right) const {
-  constexpr std::size_t kMostTerms = 24;
+std::optional<Expansion> DeferredRelation::expansion_of(const semantics::Config& right,
+                                                        std::size_t most_terms) const {
   if (!right.ended()) return std::nullopt;
   semantics::Config copy = right;
-  if (semantics::deferred::uncertain_terms(machine_, copy) > kMostTerms) return std::nullopt;
+  if (semantics::deferred::uncertain_terms(machine_, copy) > most_terms) return std::nullopt;
   return semantics::deferred::expanded(machine_, std::move(copy));
 }
 

@@ -20,7 +20,7 @@ class DeferredRelation {
 
   /// Returns the expansion if the state has ended and is small enough; its size is quadratic.
   [[nodiscard]] std::optional<semantics::deferred::Expansion> expansion_of(
-      const semantics::Config& right) const;
+      const semantics::Config& right, std::size_t most_terms = 24) const;
   /// `before` is the evidence of the predecessors, or null.
   Relation relates(const semantics::Config& left, const semantics::Config& right,
                    const std::optional<semantics::deferred::Expansion>& expansion,

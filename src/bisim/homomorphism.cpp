@@ -22,7 +22,11 @@ Stand stand_of(const auto& unknown) {
 
 /// The object that was discovered where the unknown stands.
 bool is_own(const Config& c, const InputReference& unknown, Location l) {
-  return l.is_input() && c.heap.input(l).name == unknown.name;
+  if (!l.is_input()) return false;
+  const semantics::AccessPathPtr& name = c.heap.input(l).name;
+  // An unknown that finds the object of an earlier initialization takes that name, and its other new objects do not.
+  return name == unknown.name || (name && name->base && name->base == unknown.name->base &&
+                                  name->field == unknown.name->field);
 }
 
 /// The picked value with which l is of the class, if it may be; 0 where it has one class.
@@ -69,6 +73,7 @@ std::optional<Parting> HomomorphismBuilder::make() {
     h_.inputs_[i] = Location::input(i);
     images_.insert(Location::input(i));
   }
+  if (auto parting = map_calls()) return parting;
   const std::vector<Event> events = left_.history.of_input();
   for (const Event& e : events)
     if (e.kind == Event::Kind::element) told_apart_.push_back(e.added);
@@ -84,6 +89,20 @@ std::optional<Parting> HomomorphismBuilder::make() {
   return std::nullopt;
 }
 
+/// No unknown leads to the object that holds the results of a call by contract. Both sides have one for each call, in order.
+std::optional<Parting> HomomorphismBuilder::map_calls() {
+  if (left_.inputs.calls.size() != right_.inputs.calls.size())
+    return Parting{"the number of calls by contract", std::to_string(left_.inputs.calls.size()),
+                   std::to_string(right_.inputs.calls.size())};
+  for (std::size_t i = given_, next = given_; i < left_.heap.input_count(); ++i) {
+    if (!left_.heap.input(Location::input(i)).answers) continue;
+    while (!right_.heap.input(Location::input(next)).answers) ++next;
+    h_.inputs_[i] = Location::input(next++);
+    images_.insert(*h_.inputs_[i]);
+  }
+  return std::nullopt;
+}
+
 /// h(target) is what the counterpart picks.
 std::optional<Parting> HomomorphismBuilder::map_unknown(const InputReference& unknown,
                                                         std::uint32_t value) {
@@ -93,7 +112,8 @@ std::optional<Parting> HomomorphismBuilder::map_unknown(const InputReference& un
   if (!index)
     return Parting{words_.path(unknown.name), words_.location(left_, target), "never read"};
   const InputReference& other = right_.inputs.references[*index];
-  for (std::uint32_t i = 0; i < other.targets->size(); ++i) {
+  // New objects come last. An array or string from an earlier initialization of the field has their name, but is an alias.
+  for (auto i = static_cast<std::uint32_t>(other.targets->size()); i-- > 0;) {
     const Location t = (*other.targets)[i];
     if (!is_image(unknown, target, other, t)) continue;
     h_.right().pick(other.choice, i);
@@ -155,7 +175,8 @@ guard::Formula HomomorphismBuilder::known_elements() {
 bool HomomorphismBuilder::is_image(const InputReference& unknown, Location l,
                                    const InputReference& other, Location t) const {
   if (is_own(left_, unknown, l))
-    return is_own(right_, other, t) && kind_of(right_, t, left_.heap[l].of) && !images_.contains(t);
+    return is_own(right_, other, t) && kind_of(right_, t, left_.heap[l].of) &&
+           !images_.contains(t) && left_.heap.input(l).call == right_.heap.input(t).call;
   return h_(l) == t;
 }
 

@@ -71,6 +71,7 @@ class HomomorphismBuilder {
 
  private:
   std::vector<Homomorphism::Condition> conditions();
+  std::optional<Parting> map_calls();
   std::optional<Parting> map_unknown(const semantics::InputReference& unknown, std::uint32_t value);
   void pick_class(semantics::Location l, syntax::ClassId of);
   std::optional<Parting> map_symbols();

@@ -225,6 +225,14 @@ guard::Content Interpreter::symbol_at(const Key& key, std::optional<guard::Numbe
 }
 
 guard::Content Interpreter::symbol_of_left(guard::NodeRef n) {
+  // A frame states what a field held at entry by picks, and a lazy path has decided each of them.
+  if (!n.is_number && left_terms_.node(n.index).kind == guard::FormulaKind::pick) {
+    const guard::FormulaNode pick = left_terms_.node(n.index);
+    return guard::constant(std::ranges::any_of(choices(), [&](const semantics::Event& e) {
+      return e.kind == semantics::Event::Kind::choice && e.target == pick.b &&
+             left_->inputs.references[e.reference].choice.value == pick.a;
+    }));
+  }
   if (!n.is_number)
     return symbol_at(field_or_parameter(left_->inputs.bools[left_terms_.node(n.index).a]), {});
   const semantics::InputSymbol& symbol =

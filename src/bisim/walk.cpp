@@ -65,13 +65,7 @@ class Walk {
 
  private:
   void walk() {
-    while (std::ranges::any_of(right_.start, semantics::is_unbound) && may_go_on()) {
-      const auto at =
-          std::find_if(right_.start.rbegin(), right_.start.rend(), semantics::is_unbound).base() -
-          1;
-      const std::vector<Config> next = successors(right_, *at);
-      right_.start.insert(right_.start.erase(at), next.begin(), next.end());
-    }
+    bind_parameters(right_, [this] { return may_go_on(); });
     if (result_.stop == explore::Stop::finished) begin(std::move(left_.start), {});
     if (!share_.from.empty()) follow_route();
     while (!waiting_.empty() && may_go_on()) {
@@ -194,13 +188,6 @@ class Walk {
     return false;
   }
 
-  static std::vector<Config> successors(Side& side, Config c) {
-    std::vector<Config> all;
-    side.step(c, all);
-    all.insert(all.begin(), std::move(c));
-    return all;
-  }
-
   void match(std::vector<LeftState> left, std::vector<Config> right, std::size_t seen_right,
              Way way) {
     const auto binds = [](const Config& c) { return !c.heaps_left_out.is_false(); };
@@ -312,7 +299,7 @@ class Walk {
       if (partner == nullptr) partner = open_partner(decisions, candidates);
       if (partner != nullptr) {
         partners.insert(partner);
-      } else {
+      } else if (!parts_at_length(left, candidates)) {
         alone(left, std::move(disagreement), way);
       }
       disagreement.reset();
@@ -321,16 +308,20 @@ class Walk {
     for (Candidate* c : partners) c->pair.left.push_back(one);
   }
 
-  /// A value may be a literal under one policy and a term under another. Only the first then goes on
-  /// beyond --unwind, and the two are not compared further.
   bool parts_at_unwind(const Config& left, const std::vector<Event>& decisions,
                        std::vector<Candidate>& candidates) {
-    if (program_.independent_iterations == 0) return false;
     bool parts = false;
     for (Candidate& c : candidates)
-      if (is_cut_in_loop(left) != is_cut_in_loop(c.pair.right) &&
-          same_decisions(decisions, c.decisions))
+      if (part_at_unwind(program_, left, c.pair.right) && same_decisions(decisions, c.decisions))
         parts = c.is_open = true;
+    if (parts) ++result_.at_the_edge;
+    return parts;
+  }
+
+  bool parts_at_length(const Config& left, std::vector<Candidate>& candidates) {
+    bool parts = false;
+    for (Candidate& c : candidates)
+      if (part_at_length(program_, left, c.pair.right)) parts = c.is_open = true;
     if (parts) ++result_.at_the_edge;
     return parts;
   }
@@ -374,9 +365,13 @@ class Walk {
 
   /// Does a bound bind on one of the sides, so that a lazier policy may have other heaps?
   bool is_at_an_edge() {
-    const bool lazier = left_.completions || right_.completions;
-    if (lazier && bound_binds_) ++result_.at_the_edge;
-    return lazier && bound_binds_;
+    if (may_have_other_heaps()) ++result_.at_the_edge;
+    return may_have_other_heaps();
+  }
+
+  bool may_have_other_heaps() const {
+    return (left_.completions || right_.completions) &&
+           (bound_binds_ || depends_on_discovery(program_));
   }
 
   /// Nothing represents a left state.
@@ -405,8 +400,7 @@ class Walk {
     }
     if (pair.right.is_unsure() || (segment == nullptr && is_at_an_edge())) return;
     if (segment != nullptr)
-      segment->add({.alone = steps + 1,
-                    .is_at_edge = bound_binds_ && (left_.completions || right_.completions)});
+      segment->add({.alone = steps + 1, .is_at_edge = may_have_other_heaps()});
     Parting parting{"the next step", "no such successor", words_.control(pair.right)};
     report_orphan(
         {Disagreement::Kind::right_alone, steps, {}, std::move(pair.right), std::move(parting)},

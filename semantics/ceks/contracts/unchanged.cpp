@@ -158,7 +158,7 @@ void unchanged(const Step& s, Config& c, ExprId at, const syntax::Unchanged& e) 
   const std::vector<Cell> cells = frame.written();
   if (const Exempt* open = frame.undecided(cells))
     return identified(s, c, frame.object_of(*open),
-                      [&](Config& side, const Reference&) { side.eval(at); });
+                      [&](Config& side, const Reference&) { unchanged(s, side, at, e); });
   compare_from(s, c, e, cells, 0, guard::yes());
 }
 
