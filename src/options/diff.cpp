@@ -13,6 +13,7 @@ constexpr const char* kDiffExamples = R"(Examples:
   heapsum diff list.javalite --left lazier#    compare lazier# with summary
   heapsum diff list.javalite --right lazier    compare lazy with lazier
   heapsum diff list.javalite --accept unwind   exit 0 if they agree within the bounds
+  heapsum diff list.javalite --k 99 --sample 50  compare only 50 sampled paths
   heapsum diff --random 1000 --seed 7 -j 4     compare them on generated programs
   heapsum diff --random 1000 --published-rule  find a counterexample to the paper's rule
 
@@ -38,7 +39,8 @@ void add_series(CLI::App& command, diff::Series& into) {
             "--timeout is off unless given, and --max-work limits each program, to 200000 units "
             "unless given",
             {1, kGreatestBound});
-  add_whole(command, "--seed", into.seed, "Seed the programs of --random with N (default 0)",
+  add_whole(command, "--seed", into.seed,
+            "Seed the programs of --random and the paths of --sample with N (default 0)",
             {0, kGreatestCount});
   add_text(
       command, "--counterexample", into.file,
@@ -51,8 +53,10 @@ void settle_series(const CLI::App& command, Diff& into) {
     for (const char* name : names)
       if (command.count(name) > 0) throw CLI::ValidationError(fmt::format("{} {}", name, why));
   };
+  into.how.seed = into.series.seed;
   if (into.series.count == 0) {
-    refuse({"--seed", "--counterexample"}, "needs --random N");
+    refuse({"--counterexample"}, "needs --random N");
+    if (into.how.samples == 0) refuse({"--seed"}, "needs --random N or --sample N");
     if (command.count("PROGRAM") == 0)
       throw CLI::ValidationError("PROGRAM is required, or --random N");
     return;
@@ -86,6 +90,9 @@ void add_diff(CLI::App& diff, Diff& into) {
   add_whole(diff, "-j,--jobs", into.how.how.jobs, "Compare on N threads; the result is the same",
             kJobs);
   add_sets(diff, into.how.how);
+  add_whole(diff, "--sample", into.how.samples,
+            "Compare only N sampled paths, which works at any --k, and exit with 0 if they agree",
+            {1, kGreatestBound});
   add_series(diff, into.series);
   diff.callback([&diff, &into] { settle_series(diff, into); });
   add_reports(diff, into, kDiffFormats);

@@ -54,8 +54,22 @@ const char* conclusion(const std::string& verdict) {
   if (verdict == kRelated) return "every step of one is a step of the other";
   if (verdict == kRelatedWithinBounds)
     return "within the accepted bounds, every step of one is a step of the other";
+  if (verdict == kRelatedOnSamples)
+    return "related on samples: on these paths, every step of one is a step of the other";
   return verdict == kDisagreement ? "they disagree"
                                   : "no disagreement, but not everything was compared";
+}
+
+std::string samples_text(const SampledPaths& s) {
+  return fmt::format("{} in {} {}, to depth {}; {} at the bound, {} given up",
+                     counted(s.paths, "sampled path"), counted(s.flows, "flow"),
+                     s.paths == 1 ? "agrees" : "agree", s.depth, s.at_bound, s.given_up);
+}
+
+Json json_of(const SampledPaths& s) {
+  return {{"seed", s.seed},         {"paths", s.paths},       {"flows", s.flows},
+          {"at_bound", s.at_bound}, {"given_up", s.given_up}, {"depth", s.depth},
+          {"work", s.work}};
 }
 
 void write_covered_rules(const RandomDiffFindings& f, std::ostream& out) {
@@ -117,6 +131,7 @@ Json json_of(const DiffFindings& f) {
                {"right_ended", f.right_ended},
                {"came_back", f.came_back}});
   if (f.related_k) json["related_k"] = *f.related_k;
+  if (f.sampled) json["sampled"] = json_of(*f.sampled);
   if (f.disagreement) json["disagreement"] = json_of(*f.disagreement);
   return json;
 }
@@ -175,6 +190,15 @@ void write_text(const DiffFindings& f, std::ostream& out) {
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
   if (f.related_k && f.verdict == kNotAllCompared)
     fmt::print(out, "the policies are related at k {}, up to where paths are cut\n", *f.related_k);
+  if (f.sampled && f.disagreement) {
+    fmt::print(out, "found on a sampled path of seed {}\n", f.sampled->seed);
+  } else if (f.sampled) {
+    fmt::print(out, "{}{}\n", f.options.k ? fmt::format("at k {}, ", *f.options.k) : "",
+               samples_text(*f.sampled));
+  }
+  if (!f.to_accept.empty())
+    fmt::print(out, "  hint: with --accept {}, the policies are related within these bounds\n",
+               f.to_accept);
   fmt::print(out, "{}\n", conclusion(f.disagreement ? kDisagreement : f.verdict));
 }
 
@@ -189,8 +213,10 @@ void write_text(const RandomDiffFindings& f, std::ostream& out) {
                found->program);
     write_disagreement(found->findings, out);
   }
-  fmt::print(out, "{} related within the bounds; {} of states compared\n",
-             counted(f.related, "program is", "programs are"), counted(f.pairs, "pair"));
+  fmt::print(out, "{} related {}; {} of states compared\n",
+             counted(f.related, "program is", "programs are"),
+             f.has_only_samples ? "on samples" : "within the bounds", counted(f.pairs, "pair"));
+  if (f.sampled.work > 0) fmt::print(out, "  {}\n", samples_text(f.sampled));
   if (f.discarded > 0)
     fmt::print(out, "  {} compared only in part, and discarded (--max-work {} each)\n",
                counted(f.discarded, "more was", "more were"), f.options.max_work.value_or(0));
@@ -205,6 +231,7 @@ void write_json(const RandomDiffFindings& f, std::ostream& out) {
                {"programs", f.wanted},
                {"related", f.related},
                {"discarded", f.discarded},
+               {"sampled", json_of(f.sampled)},
                {"rules", f.rules}});
   if (const auto& found = f.counterexample)
     json.update({{"number", found->number},

@@ -26,12 +26,24 @@ struct Derivation {
 /// The verdicts. Within bounds: only bounds that the user accepts have cut paths.
 inline constexpr const char* kRelated = "related";
 inline constexpr const char* kRelatedWithinBounds = "related within bounds";
+inline constexpr const char* kRelatedOnSamples = "related on samples";
 inline constexpr const char* kDisagreement = "disagreement";
 inline constexpr const char* kNotAllCompared = "inconclusive";
 
 inline bool is_related(const std::string& verdict) {
-  return verdict == kRelated || verdict == kRelatedWithinBounds;
+  return verdict == kRelated || verdict == kRelatedWithinBounds || verdict == kRelatedOnSamples;
 }
+
+/// The counts of sampled walks.
+struct SampledPaths {
+  std::uint64_t seed = 0;
+  std::uint64_t paths = 0;  // that agree to their end, or to where a bound cuts them
+  std::uint64_t flows = 0;
+  std::uint64_t at_bound = 0;  // paths on which --k or --scope kept an object out
+  std::uint64_t given_up = 0;
+  std::uint32_t depth = 0;  // of the deepest input
+  std::uint64_t work = 0;
+};
 
 struct DiffFindings {
   std::string file, entry, left, right;
@@ -52,6 +64,9 @@ struct DiffFindings {
   std::string sets{};  // of a summary: task::sets_in_use
   std::optional<std::uint32_t>
       related_k{};  // the largest k at which all states were compared, and are related
+  std::optional<SampledPaths> sampled{};
+  std::string
+      to_accept{};  // the value of --accept, if only cuts keep the policies from being related
 };
 
 /// The result of `diff --random`.
@@ -74,6 +89,8 @@ struct RandomDiffFindings {
   };
   std::optional<Counterexample> counterexample;
   std::string sets{};
+  SampledPaths sampled{};  // of all programs
+  bool has_only_samples = false;
 };
 
 /// A side of the comparison: its name and the table of its formulas.

@@ -19,7 +19,9 @@ TEST(RandomDiff, FindsNoDisagreementAndCountsTheRulesOfBothPolicies) {
   const json& rules = found.at("rules");
   for (const char* rule : {"deferred/write", "lazy/initialise-alias", "ceks/catch"})
     EXPECT_GT(rules.at(rule), 0) << rule;
-  EXPECT_FALSE(rules.contains("ceks/call-by-contract"));
+  for (const char* rule : {"ceks/unchanged", "deferred/unchanged", "ceks/call-by-contract"})
+    EXPECT_GT(rules.at(rule), 0) << rule;
+  EXPECT_FALSE(rules.contains("ceks/element-beyond"));
   EXPECT_FALSE(rules.contains("lazier/read"));
 }
 

@@ -1,18 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
 // Smaller bounds come first. They take a fraction of the time, give an answer where the whole bound is out of reach, and show a
-// disagreement on the smallest heaps.
+// disagreement on the smallest heaps. Once a rung is costly, paths are sampled at the whole bound, before the rung uses up the time.
 #include <algorithm>
 
-#include "lock_step.hpp"
+#include "sampling.hpp"
 
 namespace heapsum::diff {
 namespace {
 
 class Deepening {
  public:
-  Deepening(const Sides& sides, const Settings& settings) : whole_(sides), settings_(settings) {}
+  Deepening(const Sides& sides, const Settings& settings)
+      : whole_(sides), settings_(settings), before_samples_(sides.left.budget()) {
+    if (const auto end = before_samples_.deadline)
+      before_samples_ = before_samples_.within((*end - task::Clock::now()) / 2);
+  }
 
   Deepest run() {
+    try {
+      Deepest found = climb();
+      if (found.walk.disagreement || is_all_compared(found.walk.counts)) return found;
+      if (!whole_.left.budget().is_expired()) sample();
+      if (samples_) found.walk.sampled = samples_->walk.sampled;
+      return found;
+    } catch (const SampleDisagrees&) {
+      samples_->related_k = related_;
+      return *samples_;
+    }
+  }
+
+ private:
+  /// Ends the rung at hand.
+  struct SampleDisagrees {};
+
+  static constexpr std::uint64_t kFewPairs = 20'000, kManyPairs = 2'000'000, kMostSamples = 5'000;
+  static constexpr std::size_t kSharesOfWork = 8;
+
+  void sample() {
+    if (samples_) return;
+    const auto all = settings_.how.budget.work();
+    const task::Work work = all ? std::min(*all / kSharesOfWork, kWorkOfSampling) : kWorkOfSampling;
+    // Most of the time stays with the rungs, which alone can relate the policies.
+    Sides sides = whole_;
+    if (const auto end = sides.left.deadline; end && !all)
+      sides.left.deadline = sides.right.deadline =
+          sides.left.budget().within((*end - task::Clock::now()) / 4).deadline;
+    samples_.emplace(sampled_and_shrunk(sides, {kMostSamples, settings_.seed, work}));
+    if (samples_->walk.disagreement) throw SampleDisagrees{};
+  }
+
+  Deepest climb() {
     const std::uint32_t last = whole_.left.bounds.k;
     std::uint64_t pairs = 0;
     for (std::uint32_t k = 0; k < last && last != semantics::kUnbounded;) {
@@ -34,22 +71,19 @@ class Deepening {
     return all.walk.disagreement && last != semantics::kUnbounded ? smallest(all) : all;
   }
 
- private:
-  static constexpr std::uint64_t kFewPairs = 20'000;
-  static constexpr std::size_t kSharesOfWork = 8;
-
   Deepest walked_at(std::uint32_t k) {
-    Sides sides = whole_;
-    for (task::Task* side : {&sides.left, &sides.right}) {
-      if (k == whole_.left.bounds.k) continue;
-      side->bounds.k = k;
-      side->bounds.unwind = settings_.how.limits.unwind.value_or(k + 1);
-      side->settings.budget.divide_work(kSharesOfWork);
-    }
+    const bool is_whole = k == whole_.left.bounds.k;
+    Sides sides = is_whole ? whole_ : at_k(whole_, k);
+    for (task::Task* side : {&sides.left, &sides.right})
+      if (!is_whole) side->settings.budget.divide_work(kSharesOfWork);
+    const OnPairs on_pairs = [this](std::uint64_t pairs) {
+      if (settings_.on_progress) settings_.on_progress(pairs);
+      if (pairs >= kManyPairs || before_samples_.is_late()) sample();
+    };
     // A limit on work promises the same result every time.
     const bool is_parallel = settings_.how.jobs > 1 && !settings_.how.budget.work();
-    Walked walk = is_parallel ? walked_in_parallel(sides, settings_.how.jobs, settings_.on_progress)
-                              : walked(sides, settings_.on_progress);
+    Walked walk = is_parallel ? walked_in_parallel(sides, settings_.how.jobs, on_pairs)
+                              : walked(sides, on_pairs);
     if (!walk.disagreement && is_all_compared(walk.counts) && k != semantics::kUnbounded)
       related_ = k;
     return {std::move(sides), std::move(walk), related_};
@@ -67,6 +101,8 @@ class Deepening {
 
   const Sides& whole_;
   const Settings& settings_;
+  Budget before_samples_;
+  std::optional<Deepest> samples_;
   std::uint32_t untried_ = 0;
   std::optional<std::uint32_t> related_;
 };

@@ -4,12 +4,13 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/semantics/intrinsics.hpp>
 #include <heapsum/task/engine.hpp>
 #include <heapsum/task/reasons.hpp>
 
-#include "lock_step.hpp"
+#include "sampling.hpp"
 
 namespace heapsum::diff {
 
@@ -59,6 +60,18 @@ const char* verdict_of(const Walked& walk, const task::BoundKinds& accepted) {
   return r.cuts.empty() ? report::kRelated : report::kRelatedWithinBounds;
 }
 
+/// Returns the value of --accept that covers all cuts.
+std::string bounds_of_cuts(const bisim::Result& result) {
+  explore::Result only_cuts;
+  only_cuts.cuts = result.cuts;
+  const task::BoundKinds by = task::left_out_by(only_cuts);
+  std::vector<std::string_view> words;
+  if (by.heaps) words.emplace_back("k");
+  if (by.rounds) words.emplace_back("unwind");
+  if (by.arrays) words.emplace_back("arrays");
+  return fmt::format("{}", fmt::join(words, ","));
+}
+
 }  // namespace
 
 DiffFindings findings_of(const Sides& sides, const Walked& walk, const task::BoundKinds& accepted) {
@@ -78,6 +91,20 @@ DiffFindings findings_of(const Sides& sides, const Walked& walk, const task::Bou
   f.reasons = all_reasons(sides.left, walk.counts);
   f.disagreement = walk.disagreement;
   f.verdict = verdict_of(walk, accepted);
+  f.sampled = walk.sampled;
+  if (f.verdict == report::kNotAllCompared &&
+      report::is_related(verdict_of(walk, {.heaps = true, .rounds = true, .arrays = true})))
+    f.to_accept = bounds_of_cuts(walk.counts);
+  return f;
+}
+
+DiffFindings findings_of_samples(const Deepest& found, std::uint64_t wanted) {
+  DiffFindings f = findings_of(found.sides, found.walk, {});
+  f.to_accept.clear();
+  if (f.disagreement) return f;
+  f.verdict = f.left_ended == wanted ? report::kRelatedOnSamples : report::kNotAllCompared;
+  if (f.left_ended < wanted && found.walk.counts.stop == explore::Stop::finished)
+    f.reasons.emplace_back("too many sampled paths were given up; try smaller bounds");
   return f;
 }
 
@@ -94,6 +121,11 @@ std::string complaint(const Settings& settings) {
 DiffFindings compared(const programs::Target& target, const Settings& settings) {
   programs::Target alike = target;
   semantics::answer_nothing_known(alike.program);
+  if (settings.samples > 0) {
+    const Sampling how{settings.samples, settings.seed, settings.how.budget.work(),
+                       settings.on_progress};
+    return findings_of_samples(sampled_and_shrunk(sides_of(alike, settings), how), how.paths);
+  }
   const Deepest deepest = deepened(sides_of(alike, settings), settings);
   DiffFindings found = findings_of(deepest.sides, deepest.walk, settings.accepted);
   found.related_k = deepest.related_k;

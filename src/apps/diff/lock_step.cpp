@@ -37,32 +37,53 @@ Sides sides_of(const programs::Target& target, const Settings& settings) {
   return sides;
 }
 
-Walked walked(const Sides& sides, const OnPairs& on_progress, const bisim::Share& share) {
+Sides at_k(Sides sides, std::uint32_t k) {
+  for (task::Task* one : {&sides.left, &sides.right}) {
+    one->bounds.k = k;
+    one->bounds.unwind = one->settings.limits.unwind.value_or(k + 1);
+  }
+  return sides;
+}
+
+std::pair<bisim::Side, bisim::Side> Machines::start() {
+  return {side(sides.left, left), side(sides.right, right)};
+}
+
+void Machines::add_fired(semantics::RuleCounts& sum) {
+  for (std::size_t rule = 0; rule < sum.size(); ++rule)
+    sum[rule] += left.machine().fired()[rule] + right.machine().fired()[rule];
+}
+
+report::DiffFindings::Disagreement Machines::described(const bisim::Disagreement& d) {
   const syntax::Program& program = sides.left.program();
-  task::Desk left(sides.left), right(sides.right);
+  bisim::Disagreement named = d;
+  if (d.right && d.right->is_deferred()) {
+    semantics::deferred::Expansion shown{*d.right, {}, {}};
+    semantics::deferred::add_names(right.machine(), *d.right, shown);
+    named.right = std::move(shown.state);
+  }
+  auto found = report::describe(program, named, {sides.left_name, left.terms()},
+                                {sides.right_name, right.terms()});
+  const auto heap = d.left ? left.input_of(*d.left) : right.input_of(*d.right);
+  if (heap) found.heap = report::describe(program, *heap);
+  return found;
+}
+
+Walked walked(const Sides& sides, const OnPairs& on_progress, const bisim::Share& share) {
+  Machines machines(sides);
   explore::Budget budget = sides.left.budget();
   if (const auto most = sides.left.settings.budget.work())
     budget.is_out_of_work = [&, most](std::uint64_t) {
-      return work_at(left) + work_at(right) >= *most;
+      return work_at(machines.left) + work_at(machines.right) >= *most;
     };
   std::function<void(const bisim::Result&)> tell;
   if (on_progress) tell = [&](const bisim::Result& so_far) { on_progress(so_far.pairs); };
+  auto [left, right] = machines.start();
   Walked walk{
-      bisim::check(program, side(sides.left, left), side(sides.right, right), budget, tell, share)};
-  for (std::size_t rule = 0; rule < walk.fired.size(); ++rule)
-    walk.fired[rule] = left.machine().fired()[rule] + right.machine().fired()[rule];
-  if (const auto d = std::exchange(walk.counts.disagreement, std::nullopt)) {
-    bisim::Disagreement named = *d;
-    if (d->right && d->right->is_deferred()) {
-      semantics::deferred::Expansion shown{*d->right, {}, {}};
-      semantics::deferred::add_names(right.machine(), *d->right, shown);
-      named.right = std::move(shown.state);
-    }
-    walk.disagreement = report::describe(program, named, {sides.left_name, left.terms()},
-                                         {sides.right_name, right.terms()});
-    const auto heap = d->left ? left.input_of(*d->left) : right.input_of(*d->right);
-    if (heap) walk.disagreement->heap = report::describe(program, *heap);
-  }
+      bisim::check(sides.left.program(), std::move(left), std::move(right), budget, tell, share)};
+  machines.add_fired(walk.fired);
+  if (const auto d = std::exchange(walk.counts.disagreement, std::nullopt))
+    walk.disagreement = machines.described(*d);
   return walk;
 }
 

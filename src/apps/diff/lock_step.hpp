@@ -8,7 +8,7 @@
 
 #include <heapsum/apps/diff/diff.hpp>
 #include <heapsum/bisim/check.hpp>
-#include <heapsum/task/task.hpp>
+#include <heapsum/task/desk.hpp>
 
 namespace heapsum::diff {
 
@@ -18,12 +18,27 @@ struct Sides {
 };
 
 Sides sides_of(const programs::Target& target, const Settings& settings);
+/// Returns the sides with another k. Unless the user has set --unwind, it follows k.
+Sides at_k(Sides sides, std::uint32_t k);
+
+/// The machines of a walk.
+struct Machines {
+  explicit Machines(const Sides& of) : sides(of), left(of.left), right(of.right) {}
+
+  std::pair<bisim::Side, bisim::Side> start();
+  void add_fired(semantics::RuleCounts& sum);
+  report::DiffFindings::Disagreement described(const bisim::Disagreement& d);
+
+  const Sides& sides;
+  task::Desk left, right;
+};
 
 /// The result of a walk. It holds no state, so it may pass between threads.
 struct Walked {
   bisim::Result counts{};
   std::optional<report::DiffFindings::Disagreement> disagreement{};
   semantics::RuleCounts fired{};  // by both sides; of a single walk only
+  std::optional<report::SampledPaths> sampled{};
 };
 
 using OnPairs = std::function<void(std::uint64_t related)>;
@@ -45,7 +60,7 @@ struct Deepest {
   Walked walk;
   std::optional<std::uint32_t> related_k;
 };
-/// Walks with growing k, up to that of the sides.
+/// Walks with growing k, up to that of the sides. If that is out of reach, it also samples paths there.
 Deepest deepened(const Sides& sides, const Settings& settings);
 
 }  // namespace heapsum::diff

@@ -9,14 +9,15 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
-#include <heapsum/generate/programs.hpp>
+#include <heapsum/explore/flow.hpp>
 #include <heapsum/generate/shrink.hpp>
+#include <heapsum/generate/whole_language.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/print.hpp>
 #include <heapsum/task/engine.hpp>
 #include <heapsum/task/methods.hpp>
 
-#include "lock_step.hpp"
+#include "sampling.hpp"
 
 namespace heapsum::diff {
 
@@ -24,16 +25,13 @@ namespace {
 
 constexpr task::Work kWorkOfProgram = 200'000;
 constexpr std::uint32_t kLongUnwind = 6;
+constexpr std::uint64_t kSampledOneIn = 8, kSamplesOfProgram = 4;
 constexpr std::uint64_t kBatch = 1024;
-constexpr std::uint64_t kSpareDiscards = 20;  // beyond one for each program that is wanted
+constexpr std::uint64_t kSpareDiscards = 20;  // beyond two for each program that is wanted
 
-/// False for the rules of a policy that is on neither side, and for those that `diff` never runs: it ignores contracts, and bounds
-/// the lengths of arrays.
+/// False for the rules of a policy that is on neither side, and for those that `diff` never runs: it bounds the lengths of arrays.
 bool is_rule_of(const Settings& settings, std::string_view rule) {
-  constexpr std::array<std::string_view, 7> kNeverRun{
-      "ceks/fresh",         "ceks/unchanged",        "deferred/fresh",
-      "deferred/unchanged", "ceks/call-by-contract", "ceks/element-beyond",
-      "ceks/element-cut"};
+  constexpr std::array<std::string_view, 2> kNeverRun{"ceks/element-beyond", "ceks/element-cut"};
   if (std::ranges::count(kNeverRun, rule) > 0) return false;
   const std::string_view folder = rule.substr(0, rule.find('/'));
   const bool defers = settings.how.sets != task::Sets::listed && !settings.has_published_rule;
@@ -44,8 +42,12 @@ bool is_rule_of(const Settings& settings, std::string_view rule) {
 }
 
 /// Returns the options with which `diff` repeats a comparison.
-std::string flags_of(const Settings& settings, const report::Options& bounds) {
+std::string flags_of(const Settings& settings, const report::DiffFindings& found) {
+  const report::Options& bounds = found.options;
   std::string flags;
+  if (const auto& samples = found.sampled)
+    flags += fmt::format(" --sample {} --seed {} --max-work {}", samples->paths + 1, samples->seed,
+                         bounds.max_work.value_or(0));
   if (settings.has_published_rule) flags += " --published-rule";
   if (settings.how.sets == task::Sets::listed) flags += " --sets listed";
   if (settings.left != Settings{}.left) flags += fmt::format(" --left {}", word(settings.left));
@@ -69,7 +71,8 @@ class SeriesRun {
         settings_(std::move(settings)),
         deadline_(task::deadline_of(settings_.how.budget.timeout_seconds, task::Clock::now())) {
     task::Settings& how = settings_.how;
-    how.budget.max_work = how.budget.max_work.value_or(kWorkOfProgram);
+    how.budget.max_work =
+        how.budget.max_work.value_or(kWorkOfProgram * std::max<task::Work>(settings_.samples, 1));
     draws_bounds_ = !how.limits.k && !how.limits.unwind;
     how.limits.k = how.limits.k.value_or(3);  // a scope alone would give each program other bounds
   }
@@ -83,7 +86,8 @@ class SeriesRun {
           fired_[rule] > 0 || is_rule_of(settings_, id))
         found_.rules.emplace(id, fired_[rule]);
     found_.verdict =
-        found_.reasons.empty() ? report::kRelatedWithinBounds : report::kNotAllCompared;
+        found_.has_only_samples ? report::kRelatedOnSamples : report::kRelatedWithinBounds;
+    if (!found_.reasons.empty()) found_.verdict = report::kNotAllCompared;
     if (found_.counterexample) found_.verdict = report::kDisagreement;
     return std::move(found_);
   }
@@ -101,7 +105,8 @@ class SeriesRun {
   }
 
   [[nodiscard]] programs::Target generated(std::uint64_t number) const {
-    auto target = target_of(syntax::print(generate::program_of_series(series_.seed, number)));
+    auto target =
+        target_of(syntax::print(generate::program_of_whole_language(series_.seed, number)));
     HS_CHECK(target.ok());
     return std::move(target).value();
   }
@@ -115,11 +120,41 @@ class SeriesRun {
     found_.options.max_array_length = settings_.how.limits.max_array_length;
     found_.has_published_rule = settings_.has_published_rule;
     found_.sets = task::sets_in_use(first.program, sides.right.settings, sides.right.bounds);
-    found_.seed = series_.seed;
+    found_.has_only_samples = settings_.samples > 0;
+    if (found_.has_only_samples && draws_bounds_)
+      found_.options.k = found_.options.unwind = std::nullopt;
+    found_.seed = found_.sampled.seed = series_.seed;
     found_.wanted = series_.count;
   }
 
   [[nodiscard]] Trial tried(const programs::Target& target, std::uint64_t number) const {
+    if (settings_.samples > 0) return tried_on_samples(target, number, settings_.samples);
+    Trial whole = tried_whole(target, number);
+    if (!draws_bounds_ || whole.walk.disagreement || mixed(number).first % kSampledOneIn != 0)
+      return whole;
+    Trial deep = tried_on_samples(target, number, kSamplesOfProgram);
+    if (deep.walk.disagreement || !stop_of(deep).empty()) return deep;
+    whole.walk.sampled = deep.walk.sampled;
+    return whole;
+  }
+
+  /// The generator's vocabularies take turns by the number, so other draws must not.
+  [[nodiscard]] explore::FlowDigest mixed(std::uint64_t number) const {
+    return explore::FlowDigest{}.then(series_.seed).then(number);
+  }
+
+  [[nodiscard]] Trial tried_on_samples(const programs::Target& target, std::uint64_t number,
+                                       std::uint64_t paths) const {
+    constexpr std::array kDeep{20U, 20U, 30U, 40U, 70U, 70U, 120U, 200U};
+    Settings settings = settings_;
+    if (draws_bounds_) settings.how.limits.k = kDeep.at(mixed(number).second % kDeep.size());
+    Sides sides = sides_of(target, settings);
+    sides.left.deadline = sides.right.deadline = deadline_;
+    const Deepest found = sampled(sides, {paths, number, settings.how.budget.work()});
+    return {found.walk, findings_of_samples(found, paths)};
+  }
+
+  [[nodiscard]] Trial tried_whole(const programs::Target& target, std::uint64_t number) const {
     Settings settings = settings_;
     // Two of three programs get a smaller k with a larger --unwind, so that they run along the edge of the bound.
     if (draws_bounds_ && number % 3 != 0) {
@@ -166,7 +201,7 @@ class SeriesRun {
           tell(fmt::format("{} of {} programs are related", related, series_.count));
         });
     for (std::size_t i = 0; i < needed; ++i) count(trials[i], first + i);
-    if (found_.discarded > series_.count + kSpareDiscards)
+    if (found_.discarded > 2 * series_.count + kSpareDiscards)
       found_.reasons.emplace_back(
           "too many programs were discarded; raise --max-work or change the bounds");
   }
@@ -174,6 +209,13 @@ class SeriesRun {
   void count(const Trial& trial, std::uint64_t number) {
     found_.pairs += trial.findings.pairs;
     for (std::size_t rule = 0; rule < fired_.size(); ++rule) fired_[rule] += trial.walk.fired[rule];
+    if (const auto& samples = trial.walk.sampled) {
+      using Counts = report::SampledPaths;
+      for (const auto counter :
+           {&Counts::paths, &Counts::flows, &Counts::at_bound, &Counts::given_up, &Counts::work})
+        found_.sampled.*counter += (*samples).*counter;
+      found_.sampled.depth = std::max(found_.sampled.depth, samples->depth);
+    }
     if (trial.walk.disagreement) {
       shrink(number, trial.findings);
     } else if (const std::string why = stop_of(trial); !why.empty()) {
@@ -196,10 +238,10 @@ class SeriesRun {
       return trial.walk.disagreement.has_value();
     };
     std::string text =
-        generate::shrunk(generate::program_of_series(series_.seed, number), disagrees);
+        generate::shrunk(generate::program_of_whole_language(series_.seed, number), disagrees);
     // The comment comes last, so that the source locations of the findings stay right.
     text += fmt::format("; To repeat the disagreement: heapsum diff FILE{}\n",
-                        flags_of(settings_, findings.options));
+                        flags_of(settings_, findings));
     findings.file = series_.file.empty()
                         ? fmt::format("disagreement-{}-{}.javalite", series_.seed, number)
                         : series_.file;

@@ -23,6 +23,8 @@ struct Settings {
   task::BoundKinds accepted{};  // paths that these cut leave the sides related within bounds
   bool has_published_rule =
       false;  // the summary initialises by the paper's wrong rule (docs/differs.md, D1)
+  std::uint64_t samples = 0;  // if not 0, only so many sampled paths are compared
+  std::uint64_t seed = 0;     // of the sampled paths
 };
 
 /// Why these sides cannot be compared; empty: they can.
