@@ -12,6 +12,7 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "bits/bit_core.hpp"
+#include "parts/sum_chains.hpp"
 #include "sat/arithmetic.hpp"
 #include "sat/sat_core.hpp"
 #include "support.hpp"
@@ -91,14 +92,41 @@ class Search {
     constexpr unsigned kFirstTurn = 25;
     if (Found found = solve_by_bits(kFirstTurn); found.answer != Answer::unknown) return found;
     if (!by_orders_)
-      if (Found linear = integers_.solve(question_, bounds_); linear.answer == Answer::unsat)
-        return linear;
+      if (Found linear = solve_in_integers(); linear.answer != Answer::unknown) return linear;
     if (Found found = solve_by_bits(0); found.answer != Answer::unknown) return found;
     by_bits_ = false;
     if (by_orders_)
       if (Found found = sat_.solve(question_, nullptr, bounds_); found.answer != Answer::unknown)
         return found;
     return z3_.solve(question_, bounds_);
+  }
+
+  /// In a chain of sums, a smaller value often needs an overflow, which takes Z3 seconds to find or refute. Once that happens,
+  /// only values without an overflow are sought.
+  Found solve_in_integers() {
+    if (!avoids_overflow_) {
+      Found found = integers_.solve(question_, bounds_);
+      avoids_overflow_ = found.answer == Answer::unknown && !values_.empty() &&
+                         length_of_chain(*terms_, question_) > 0;
+      if (!avoids_overflow_) return checked(std::move(found));
+    }
+    Found found = checked(integers_.solve_without_overflow(question_, bounds_));
+    return found.answer == Answer::sat ? found : Found{Answer::unsat, {}, {}};
+  }
+
+  /// The integers only approximate some operations, so their values count once they are checked.
+  Found checked(Found found) {
+    if (found.answer != Answer::sat) return found;
+    const guard::ModelPtr model = model_of(question_.unknowns, found.values);
+    const auto is_kept = [&](const Bound& b) {
+      return b.lo <= value_of(*model, b.unknown) && value_of(*model, b.unknown) <= b.hi;
+    };
+    return std::ranges::all_of(bounds_, is_kept) && is_model(model) ? found : Found{};
+  }
+
+  bool is_model(const guard::ModelPtr& model) {
+    return std::ranges::all_of(question_.sent,
+                               [&](guard::Formula f) { return evaluator_.holds(f, model); });
   }
 
   Found solve_by_bits(unsigned turn) {
@@ -147,17 +175,23 @@ class Search {
     const auto model = std::make_shared<guard::Model>();
     for (std::size_t i = 0; i < values_.size(); ++i)
       set_value(*model, question_.unknowns[i], i == at_ ? value : values_[i]);
-    const auto holds = [&](guard::Formula f) { return evaluator_.holds(f, model); };
-    if (!std::ranges::all_of(question_.sent, holds)) return false;
+    if (!is_model(model)) return false;
     values_[at_] = value;
     return true;
   }
 
-  /// After a query that was too much work, further ones mostly are too. Small values are then only tried.
+  /// After a query that was too much work, further ones mostly are too. Small values are then only tried. Trying them
+  /// first also leaves less to bisect.
   void minimise() {
-    if (rank() == 0 || goes_with_the_rest(0)) return;
-    if (!is_open_) bisect();
-    for (std::uint64_t small = 1; is_open_ && small < std::min(rank(), kTriedRanks); ++small)
+    try_small_values();
+    if (rank() == 0 || is_open_) return;
+    bisect();
+    if (is_open_) try_small_values();
+  }
+
+  void try_small_values() {
+    const std::uint64_t end = question_.unknowns[at_].is_number() || is_open_ ? kTriedRanks : 1;
+    for (std::uint64_t small = 0; small < std::min(rank(), end); ++small)
       goes_with_the_rest(value_at(small));
   }
 
@@ -189,6 +223,7 @@ class Search {
   guard::Evaluator evaluator_;
   Question question_;
   bool is_open_ = false;  // a query was too much work
+  bool avoids_overflow_ = false;
   bool by_bits_ = true;
   bool by_orders_ = false;  // no arithmetic: the SAT core decides it
   std::vector<Bound> bounds_;

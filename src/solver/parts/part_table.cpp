@@ -11,6 +11,7 @@
 #include "parts/congruence.hpp"
 #include "parts/guesses.hpp"
 #include "parts/repair.hpp"
+#include "parts/sum_chains.hpp"
 
 namespace heapsum::solver {
 namespace {
@@ -97,11 +98,13 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->congruence;
     return {Answer::unsat, {}, std::move(core)};
   }
-  if (guess(q, base, a)) {
+  const std::size_t sums = length_of_chain(terms_, q);
+  if ((sums > 0 && base && balance(q, base, a)) || guess(q, base, a)) {
     ++stats_->guessed;
     return a;
   }
-  if (nodes <= kMostIntegerNodes && solve_in_integers(q, a)) {
+  if (solve_without_overflow(q, sums, a) ||
+      (nodes <= kMostIntegerNodes && solve_in_integers(q, a))) {
     ++stats_->integers;
     return a;
   }
@@ -124,6 +127,21 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
   return found.answer != Answer::sat || fits(q, model_of(q.unknowns, found.values), a)
              ? a
              : PartAnswer{};
+}
+
+bool PartTable::balance(const Question& q, const ModelPtr& base, PartAnswer& answer) {
+  const auto failing =
+      std::ranges::find_if_not(q.sent, [&](Formula f) { return evaluator_.holds(f, base); });
+  return failing != q.sent.end() &&
+         std::ranges::any_of(balanced(evaluator_, terms_.node(*failing), unknowns(*failing), base),
+                             [&](const ModelPtr& model) { return fits(q, model, answer); });
+}
+
+bool PartTable::solve_without_overflow(const Question& q, std::size_t sums, PartAnswer& answer) {
+  if (sums == 0) return false;
+  *counted_work_ += 2 * sums * sums;
+  const Found found = integers_.solve_without_overflow(q);
+  return found.answer == Answer::sat && fits(q, model_of(q.unknowns, found.values), answer);
 }
 
 bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {

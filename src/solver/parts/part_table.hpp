@@ -53,6 +53,8 @@ class PartTable {
   bool guess(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool enumerate(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
+  bool balance(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
+  bool solve_without_overflow(const Question& q, std::size_t sums, PartAnswer& answer);
   bool solve_in_integers(const Question& q, PartAnswer& answer);
   void shrink(std::vector<guard::Formula>& core);
   bool solve_in_ranges(const Question& q, std::uint64_t most_points, PartAnswer& answer);

@@ -34,11 +34,16 @@ class IntegerCore::Session {
     solver_.set(params);
   }
 
-  Found solve(const Question& q, std::span<const Bound> bounds, std::vector<guard::Formula>* core) {
+  enum class Sums : std::uint8_t { wrap, exact };
+
+  Found solve(const Question& q, std::span<const Bound> bounds, std::vector<guard::Formula>* core,
+              Sums sums) {
     const std::vector<guard::NumberTerm> integers = translator_.add(q.sent);
-    allow_for(integers);
+    allow_for(integers, sums);
     solver_.push();
-    const Symbols symbols = define(integers);
+    Symbols symbols = define(integers, sums);
+    for (const Unknown u : q.unknowns)
+      if (const z3::expr* other = translator_.integer_of(u)) symbols.emplace(u, *other);
     for (const Bound& b : bounds)
       if (const auto symbol = symbols.find(b.unknown); symbol != symbols.end())
         solver_.add((*context_).int_val(b.lo) <= symbol->second &&
@@ -60,22 +65,26 @@ class IntegerCore::Session {
   using Symbols = std::map<Unknown, z3::expr>;
   static constexpr unsigned kCountOfEffort = 2'000;
 
-  /// A division by an unknown is the costliest circuit, so a try that may spare Z3 one is worth more effort.
-  void allow_for(std::span<const guard::NumberTerm> integers) {
-    constexpr unsigned kTimesForDivider = 8;
+  /// A division by an unknown is the costliest circuit, so a try that may spare Z3 one is worth more effort. Without overflow
+  /// there is little search, so the effort may grow with the query.
+  void allow_for(std::span<const guard::NumberTerm> integers, Sums sums) {
+    constexpr unsigned kTimesForDivider = 8, kTermsOfTry = 20;
     const bool has_divider = std::ranges::any_of(integers, [&](guard::NumberTerm t) {
       using enum guard::NumberKind;
       const guard::NumberNode& n = terms_.node(t);
       return (n.kind == divide || n.kind == remainder) && !n.right.is_literal();
     });
-    if (effort_ == kEffortOfTry && std::exchange(had_divider_, has_divider) != has_divider)
-      solver_.set("rlimit", effort_ * kCountOfEffort * (has_divider ? kTimesForDivider : 1));
+    unsigned times = has_divider ? kTimesForDivider : 1;
+    if (sums == Sums::exact) times = 1 + static_cast<unsigned>(integers.size()) / kTermsOfTry;
+    if (effort_ == kEffortOfTry && std::exchange(times_, times) != times)
+      solver_.set("rlimit", effort_ * kCountOfEffort * times);
   }
 
-  Symbols define(std::span<const guard::NumberTerm> integers) {
+  Symbols define(std::span<const guard::NumberTerm> integers, Sums sums) {
     Symbols symbols;
     for (const guard::NumberTerm t : integers) {
-      solver_.add(translator_.definition(t));
+      solver_.add(sums == Sums::wrap ? translator_.definition(t)
+                                     : translator_.definition_without_overflow(t));
       if (const auto unknown = unknown_at(terms_, {true, t.node()}))
         symbols.emplace(*unknown, translator_.number(t));
     }
@@ -100,6 +109,9 @@ class IntegerCore::Session {
       const auto symbol = symbols.find(u);
       values.push_back(
           symbol == symbols.end() ? 0 : model.eval(symbol->second, true).get_numeral_int64());
+      if (u.kind() == UnknownKind::choice)
+        values.back() = std::clamp<std::int64_t>(values.back(), 0,
+                                                 terms_.values(guard::ChoiceId(u.index())) - 1);
     }
     return values;
   }
@@ -110,7 +122,7 @@ class IntegerCore::Session {
   IntegerTranslator translator_;
   z3::solver solver_;
   unsigned effort_;
-  bool had_divider_ = false;  // the last query
+  unsigned times_ = 1;  // the effort, in the last query
 };
 
 IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedContext* shared)
@@ -120,12 +132,23 @@ IntegerCore::~IntegerCore() = default;
 
 Found IntegerCore::solve(const Question& q, std::span<const Bound> bounds,
                          std::vector<guard::Formula>* core) {
+  return in_session([&](Session& s) { return s.solve(q, bounds, core, Session::Sums::wrap); });
+}
+
+Found IntegerCore::solve_without_overflow(const Question& q, std::span<const Bound> bounds) {
+  Found found =
+      in_session([&](Session& s) { return s.solve(q, bounds, nullptr, Session::Sums::exact); });
+  if (found.answer == guard::Answer::unsat) found.answer = guard::Answer::unknown;
+  return found;
+}
+
+Found IntegerCore::in_session(const std::function<Found(Session&)>& ask) {
   if (address_space_left() < kRoomForContext) return {guard::Answer::unknown, {}, {}};
   // An exception leaves the session half done, and ends it.
   std::unique_ptr<Session> session = std::move(session_);
   try {
     if (!session) session = std::make_unique<Session>(terms_, effort_, shared_);
-    Found found = session->solve(q, bounds, core);
+    Found found = ask(*session);
     session_ = std::move(session);
     return found;
   } catch (const z3::exception& e) {

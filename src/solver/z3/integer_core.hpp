@@ -4,6 +4,7 @@
 // Promise: `unsat` is right for the bit-vector query. The values of a `sat` are a guess, which the caller must check.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <span>
 #include <vector>
@@ -28,12 +29,17 @@ class IntegerCore {
   IntegerCore(const IntegerCore&) = delete;
   IntegerCore& operator=(const IntegerCore&) = delete;
 
-  /// Of `q.sent`. Only bounds of integers count. If it is unsat, `core` gets conjuncts that contradict each other.
+  /// Of `q.sent`. Bounds of floats do not count. If it is unsat, `core` gets conjuncts that contradict each other.
   Found solve(const Question& q, std::span<const Bound> bounds = {},
               std::vector<guard::Formula>* core = nullptr);
+  /// Seeks a model in which no sum overflows, and never returns unsat. Each overflow is a case split for `solve`, so this
+  /// succeeds on much longer chains of sums.
+  Found solve_without_overflow(const Question& q, std::span<const Bound> bounds = {});
 
  private:
   class Session;
+  Found in_session(const std::function<Found(Session&)>& ask);
+
   const guard::Terms& terms_;
   unsigned effort_;
   SharedContext* shared_;

@@ -33,6 +33,15 @@ std::vector<guard::NumberTerm> IntegerTranslator::add(std::span<const guard::For
   return integers;
 }
 
+z3::expr IntegerTranslator::definition_without_overflow(Term t) {
+  const guard::NumberNode& node = terms_.node(t);
+  const bool adds = node.kind == guard::NumberKind::add;
+  if (!adds && node.kind != guard::NumberKind::subtract) return definition(t);
+  const z3::expr a = number(node.left);
+  const z3::expr b = number(node.right);
+  return is_within(number(t), terms_.range(t)) && number(t) == (adds ? a + b : a - b);
+}
+
 z3::expr IntegerTranslator::constant(Role role, std::uint32_t index) {
   constexpr std::uint32_t kRoles = 5;
   const z3::symbol name =
@@ -58,10 +67,15 @@ z3::expr IntegerTranslator::atom_or_conjunction(std::uint32_t index) {
     // The last value stands for all beyond the others.
     const z3::expr choice = constant(Role::choice, node.a);
     const z3::expr value = context_.int_val(node.b);
+    others_.emplace(Unknown(UnknownKind::choice, node.a), choice);
     const bool is_last = node.b + 1 == terms_.values(guard::ChoiceId(node.a));
     if (node.b == 0) return is_last ? context_.bool_val(true) : choice <= value;
     return is_last ? choice >= value : choice == value;
   }
+  if (node.kind == guard::FormulaKind::symbol)
+    others_.emplace(
+        Unknown(UnknownKind::boolean, node.a),
+        z3::ite(constant(Role::boolean, index), context_.int_val(1), context_.int_val(0)));
   if (!guard::compares(node.kind) || node.left.is_float()) return constant(Role::boolean, index);
   return node.kind == guard::FormulaKind::less ? number(node.left) < number(node.right)
                                                : number(node.left) == number(node.right);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <span>
 #include <unordered_map>
 #include <vector>
@@ -13,6 +14,8 @@
 #include <z3++.h>
 
 #include <heapsum/guard/formula.hpp>
+
+#include "question.hpp"
 
 namespace heapsum::solver {
 
@@ -28,6 +31,13 @@ class IntegerTranslator {
   z3::expr number(guard::NumberTerm t);
   [[nodiscard]] const z3::expr& definition(guard::NumberTerm t) const {
     return definitions_.at(t.node());
+  }
+  /// The same, but a sum or difference does not wrap. This loses models, and needs no case split.
+  z3::expr definition_without_overflow(guard::NumberTerm t);
+  /// Returns the integer that stands for a boolean or choice in a formula that was added.
+  [[nodiscard]] const z3::expr* integer_of(Unknown u) const {
+    const auto found = others_.find(u);
+    return found == others_.end() ? nullptr : &found->second;
   }
 
  private:
@@ -52,6 +62,7 @@ class IntegerTranslator {
   z3::context& context_;
   z3::sort sort_;
   std::unordered_map<std::uint32_t, z3::expr> formulas_, definitions_;  // by node
+  std::map<Unknown, z3::expr> others_;                                  // booleans and choices
 };
 
 }  // namespace heapsum::solver
