@@ -182,6 +182,8 @@ struct PathLog {
   std::size_t definitions_of_objects =
       0;                        // and so many the names of objects too; the rest serve guards
   bool has_late_reads = false;  // some name has an `@`
+  std::string
+      forced_alias{};  // an access path that is too long for --k, unless it has an alias on its way
 };
 
 struct PathFinding {

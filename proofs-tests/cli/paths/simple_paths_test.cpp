@@ -94,6 +94,46 @@ TEST(SimplePaths, AWriteToAnAllocatedArrayIsOneWrite) {
   }
 }
 
+TEST(SimplePaths, ElementsThatLookLikeAWriteAtANegativeIndexAreListed) {
+  for (const char* index : {"i", "(i & j)"}) {
+    const Texts found = returning(
+        "(array bool)",
+        fmt::format("(assume (i < 2)) (assume ((i & j) < 2)) (var (array bool) e := (new (array "
+                    "bool) 2) in (begin (e at 0 := ({0} = 0)) (e at 1 := ({0} = 1)) e))",
+                    index));
+    EXPECT_TRUE(found.at(3).starts_with("new (array bool) #1[0] := ")) << found.at(3);
+  }
+}
+
+TEST(SimplePaths, ALaterEquationSimplifiesAWrittenValue) {
+  const auto last_write = [](const std::string& body) {
+    return returning("int", body + " 0").end()[-2];
+  };
+  const std::string copy =
+      "(a $ next := (b $ next)) (var N r := (this $ next) in (begin (b $ next := r) ";
+  EXPECT_EQ(last_write(copy + "(assume (r = null))))"), "b.next := null");
+  EXPECT_EQ(last_write(copy + "(assume (r = a))))"), "b.next := a");
+  EXPECT_EQ(
+      last_write("(a $ n := i) (var int r := (this $ n) in (begin (b $ n := r) (assume (r = 7))))"),
+      "b.n := 7");
+}
+
+TEST(SimplePaths, ALongTermIsNamedAfterItsVariable) {
+  const ScratchFile program(program_of("int", R"((a $ next := b)
+      (var N tail := (((this $ next) $ next) $ next) in (var int rest := (((i - j) - (a $ n)) - (b $ n)) in
+        (if (rest > 0) (tail $ n := (rest - (tail $ n))) else 0))))"));
+  const ToolRun run = heapsum({"run", program.name()});
+  for (const char* text : {"tail1.n := rest1 - tail1.n", "rest1 = ((i - j) - a.n) - b.n"})
+    EXPECT_TRUE(says(run, text)) << run.out;
+}
+
+TEST(SimplePaths, AnAliasThatKForcesIsPointedOut) {
+  const ScratchFile program(program_of("int", "(((a $ next) $ next) $ n)"));
+  EXPECT_TRUE(says(heapsum({"run", program.name(), "--k", "2"}),
+                   "--k forces an alias at or before a.next.next\n"));
+  EXPECT_FALSE(says(heapsum({"run", program.name(), "--k", "3"}), "forces"));
+}
+
 TEST(SimplePaths, AReadOfAnAllocatedArrayHasACaseForEachWrite) {
   const std::string counted =
       "(var (array int) e := (new (array int) 3) in (begin (e at i := 7) (e at j)))";

@@ -41,6 +41,8 @@ class DeferredPath {
         log.writes.push_back({number, *std::move(write)});
     if (has_result(naming_, ended_))
       path.value = log.result = naming_.value(simple_.at_end(ended_.outcome().value));
+    if (path.heaps_left_out)
+      log.forced_alias = naming_.shown_path(simple_.beyond(machine_.bounds().k));
     // The heap would repeat such a write for each element.
     if (formulas == Formulas::brief && simple_.writes_at_symbolic_index()) shown_.sets.clear();
     if (shown_.sets.empty()) return with_definitions(std::move(path));

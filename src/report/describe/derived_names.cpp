@@ -8,12 +8,15 @@
 #include <fmt/ranges.h>
 
 #include "describe/naming.hpp"
+#include "describe/simplify/simple_path.hpp"
 
 namespace heapsum::report {
 
 Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
   using semantics::Derivation;
-  constexpr std::size_t kLongestName = 72;
+  constexpr std::size_t kLongestName = 72, kLongestRepeatedName = 16;
+  const SimplePath::Holder* holder = simple_ != nullptr ? simple_->holder_of(p) : nullptr;
+  const std::string stem = holder != nullptr ? holder->stem : "r";
   const auto name = [&](semantics::Location l) { return operand(semantics::Reference(l)); };
   const auto plain = [](std::string text) { return PathText{std::move(text), {}, 0}; };
   PathText made =
@@ -32,7 +35,7 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                       },
                       [&](const Derivation::Select& select) {
                         return plain(
-                            define('r', [this, &select] { return select_text(select.cases); }));
+                            define(stem, [this, &select] { return select_text(select.cases); }));
                       },
                       [&](const Derivation::Same& same) {
                         const std::string left = name(same.a);
@@ -56,10 +59,12 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
   if (is_late)
     made = {fmt::format("{}@{}", text(made), p.derivation->after), {}, 0, made.visibility};
   has_late_names_ |= is_late;
-  const bool is_long = (is_late && is_base_late) || made.start.size() > kLongestName;
+  const bool is_long =
+      (is_late && is_base_late) || made.start.size() > kLongestName ||
+      (holder != nullptr && holder->is_repeated && text(made).size() > kLongestRepeatedName);
   if (is_long && &p != assigned_ && made.visibility == Visibility::shown &&
       syntax::field(program_, p.owner, p.field).type.resolved.is_reference())
-    made = plain(define('r', [whole = text(made)] { return whole; }));
+    made = plain(define(stem, [whole = text(made)] { return whole; }));
   made.is_late = is_late || is_base_late;
   return made;
 }
@@ -83,11 +88,11 @@ std::string Naming::select_text(const std::vector<guard::Cell<semantics::Locatio
   return shown;
 }
 
-std::string Naming::define(char letter, std::function<std::string()> meaning) const {
+std::string Naming::define(const std::string& stem, std::function<std::string()> meaning) const {
   const std::vector<std::string>& taken = program_[program_.entry].local_names;
   std::string name;
   do {
-    name = fmt::format("{}{}", letter, ++short_names_[letter]);
+    name = fmt::format("{}{}", stem, ++short_names_[stem]);
   } while (std::ranges::count(taken, name) > 0);
   definitions_.emplace_back(name, std::move(meaning));
   return name;
@@ -97,7 +102,7 @@ std::string Naming::short_name(guard::Formula f) const {
   const guard::Formula positive = f.negated() ? !f : f;
   std::string& name = named_nodes_[{false, f.node()}];
   if (name.empty())
-    name = define('c', [this, positive] {
+    name = define("c", [this, positive] {
       defined_ = positive;
       std::string meaning = formula(positive);
       defined_ = {};
@@ -108,8 +113,18 @@ std::string Naming::short_name(guard::Formula f) const {
 
 std::string Naming::short_name(guard::NumberTerm t) const {
   std::string& name = named_nodes_[{true, t.node()}];
-  if (name.empty()) name = define('n', [this, t] { return as_it_is(t); });
+  if (name.empty())
+    name = define(is_held(t) ? simple_->holder_of(t)->stem : "n", [this, t] {
+      defined_number_ = t;
+      std::string meaning = as_it_is(t);
+      defined_number_ = {};
+      return meaning;
+    });
   return name;
+}
+
+bool Naming::is_held(guard::NumberTerm t) const {
+  return simple_ != nullptr && t != defined_number_ && simple_->holder_of(t) != nullptr;
 }
 
 void Naming::share(std::span<const guard::Formula> parts) {

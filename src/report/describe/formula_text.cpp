@@ -277,7 +277,10 @@ std::string Naming::show(NumberTerm t, bool nested, Budget& left) const {
   if (left.known != nullptr && n.kind == NumberKind::if_then_else)
     if (const std::optional<bool> known = left.known->value(n.condition))
       return show(*known ? n.left : n.right, nested, left);
-  if (auto sum = is_sum(terms_, t) ? sum_of(terms_, t) : std::nullopt)
+  auto sum = is_sum(terms_, t) ? sum_of(terms_, t) : std::nullopt;
+  const bool is_short = sum && sum->is_shorter() && sum->parts.size() < 3;
+  if (is_held(t) && !is_short) return short_name(t);
+  if (sum && (is_short || !(is_held(n.left) || is_held(n.right))))
     return show(*std::move(sum), nested, left);
   --left.atoms;
   if (n.kind == NumberKind::symbol) return path(name_of(t));

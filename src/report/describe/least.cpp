@@ -239,6 +239,13 @@ class Reduction {
 
   [[nodiscard]] bool is_implied(std::size_t i) const {
     const Difference& d = *differences_[i];
+    // A term that no other conjunct mentions is free, and most tests have such a term.
+    const auto is_elsewhere = [&](NumberTerm t) {
+      return std::ranges::any_of(compared_, [&](std::size_t j) {
+        return j != i && (differences_[j]->left == t || differences_[j]->right == t);
+      });
+    };
+    if (d.left != d.right && !(is_elsewhere(d.left) && is_elsewhere(d.right))) return false;
     const auto at_most = [&](const Difference& of, std::int64_t by) {
       const std::optional<std::int64_t> known = greatest_difference(of, i);
       return known && *known <= by;

@@ -56,6 +56,10 @@ class Naming {
   [[nodiscard]] bool is_internal(const semantics::Event& e) const;
 
   [[nodiscard]] std::string path(const semantics::AccessPathPtr& p) const;
+  /// The same, but empty if the source language has no such access path.
+  [[nodiscard]] std::string shown_path(const semantics::AccessPathPtr& p) const {
+    return p && text_at(*p).visibility == Visibility::shown ? path(p) : "";
+  }
   /// What an object may be of on the path.
   [[nodiscard]] std::vector<syntax::ClassId> classes(semantics::Location l) const;
   /// Square, or Square | Circle.
@@ -136,9 +140,11 @@ class Naming {
   [[nodiscard]] std::string select_text(
       const std::vector<guard::Cell<semantics::Location>>& cases) const;
   [[nodiscard]] std::string as_it_is(guard::NumberTerm t) const;
-  std::string define(char letter, std::function<std::string()> meaning) const;
+  std::string define(const std::string& stem, std::function<std::string()> meaning) const;
   std::string short_name(guard::Formula f) const;
   std::string short_name(guard::NumberTerm t) const;
+  /// True if the number is shown by the name of its variable.
+  [[nodiscard]] bool is_held(guard::NumberTerm t) const;
   [[nodiscard]] bool is_shared(guard::Formula f) const {
     return f != defined_ && shared_.contains(f.node());
   }
@@ -192,9 +198,10 @@ class Naming {
   std::map<guard::NumberTerm, semantics::AccessPathPtr> integer_names_;
   std::unordered_set<std::uint32_t> shared_;  // nodes
   mutable std::vector<std::pair<std::string, std::function<std::string()>>> definitions_;
-  mutable std::map<char, std::size_t> short_names_;
+  mutable std::map<std::string, std::size_t> short_names_;
   mutable std::unordered_map<guard::NodeRef, std::string, guard::NodeHash> named_nodes_;
-  mutable guard::Formula defined_{};                         // whose meaning is being shown
+  mutable guard::Formula defined_{};  // whose meaning is being shown
+  mutable guard::NumberTerm defined_number_{};
   mutable const semantics::AccessPath* assigned_ = nullptr;  // it gets no short name
   mutable bool is_in_index_ = false, has_late_names_ = false;
 };

@@ -334,7 +334,10 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
                 definition_texts(style.verbose ? definitions
                                                : definitions.first(path.log->definitions_of_path)));
   }
-  if (path.heaps_left_out) Block("bound", ink, out).line("larger inputs are left out of this path");
+  Block bound("bound", ink, out);
+  if (path.heaps_left_out) bound.line("larger inputs are left out of this path");
+  if (path.log && !path.log->forced_alias.empty())
+    bound.lines("--k forces an alias at or before " + path.log->forced_alias, 2);
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);
     write_heap(path, style, ink, out);

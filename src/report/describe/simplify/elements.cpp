@@ -138,9 +138,11 @@ std::vector<Elements::Write> Elements::writes_for(const std::vector<Content>& el
                                                   const Content& fill) {
   Slots slots{.values = {elements.begin(), elements.end()}};
   undo_writes(slots);
-  // The copy of a part of an array depends on writes that may be beyond its end.
+  // The copy of a part of an array depends on writes that may be beyond its end, and the elements `i = 0`, `i = 1` … look
+  // like a write at i, which may be negative.
   if (std::ranges::any_of(slots.writes, [&](const Write& write) {
-        return ranges_.of(write.index).greatest >= std::ssize(elements);
+        const auto [least, greatest] = ranges_.of(write.index);
+        return least < 0 || greatest >= std::ssize(elements);
       }))
     slots = {.values = {elements.begin(), elements.end()}};
   add_constant_writes(slots, fill);

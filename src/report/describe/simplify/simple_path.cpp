@@ -27,6 +27,7 @@ SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine
   add_private_fields(source);
   for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
     numbers_.push_back(numbers_.back() + (pass_->log[w].is_hidden ? 0 : 1));
+  find_holders(source);
   name_objects(shown);
 }
 
@@ -170,7 +171,15 @@ std::vector<semantics::deferred::Assignment> SimplePath::writes() {
     if (write.is_hidden) continue;
     // The place has an access path of its own, since that of its content may get a short name.
     path(pass_->names[write.place].key.base);
-    all.push_back({new_path(write.place), shown(write.value)});
+    // A later test may have equated the value with one that depends on no write.
+    const Content simpler = pass_->names.simplest(write.value);
+    const auto name = pass_->names.name_of(simpler);
+    const auto* number = std::get_if<guard::NumberTerm>(&simpler);
+    const auto* truth = std::get_if<guard::Formula>(&simpler);
+    const bool is_plain = name                ? pass_->names[*name].is_plain
+                          : number != nullptr ? number->is_literal()
+                                              : truth->is_constant();
+    all.push_back({new_path(write.place), shown(is_plain ? simpler : write.value)});
   }
   return all;
 }

@@ -6,6 +6,7 @@
 // of the trace.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -34,7 +35,20 @@ class SimplePath {
   /// Returns null for a symbol of the trace that stands for no name.
   semantics::AccessPathPtr path_of(const guard::Content& symbol);
 
+  /// A variable of the source, for a short name.
+  struct Holder {
+    std::string stem;
+    bool is_repeated = false;  // the path mentions the reference several times
+  };
+  /// Returns null unless a variable held the reference, and its name depends on a write or an index.
+  [[nodiscard]] const Holder* holder_of(const semantics::AccessPath& reference) const;
+  /// Returns null unless a variable held the shown number, and it has many operands.
+  [[nodiscard]] const Holder* holder_of(guard::NumberTerm number) const;
+  /// Returns the first access path that the tests show to be an object, and that is longer than k allows without an alias.
+  semantics::AccessPathPtr beyond(std::uint32_t k);
+
  private:
+  void find_holders(const FrontEnd& source);
   [[nodiscard]] semantics::Location location(NameId id) const;
   [[nodiscard]] semantics::Value shown(const guard::Content& v) const;
   const semantics::AccessPathPtr& path(NameId id);
@@ -53,6 +67,8 @@ class SimplePath {
   std::unique_ptr<Translation> pass_;
   std::vector<std::uint32_t> numbers_{0};        // by write of the log: its printed number
   std::vector<semantics::AccessPathPtr> paths_;  // by name
+  std::map<const semantics::AccessPath*, Holder> holders_of_references_;
+  std::map<guard::NumberTerm, Holder> holders_of_numbers_;
 };
 
 }  // namespace heapsum::report
