@@ -15,6 +15,7 @@ constexpr const char* kCompareExamples = R"(Examples:
   heapsum compare list.javalite --k 1..6                      compare all symbolic modes
   heapsum compare list.javalite --k 1..6 --plot figure.svg    also plot the results
   heapsum compare list.javalite --modes lazy,summary --k 2,4,8 --timeout 600 --format csv -o list.csv
+  heapsum compare list.javalite --k 5,20 --estimate           estimate what lazy cannot count
   heapsum compare list.javalite --scope Node=1..6             sweep a scope
   heapsum compare list.javalite tree.javalite --repeat 5 --format latex
 
@@ -114,6 +115,8 @@ void add_compare(CLI::App& compare, Compare& into) {
   add_whole(compare, "--repeat", into.how.repeat,
             "Run each row N times, and show the median, minimum and maximum of its processor time",
             {1, 1000});
+  compare.add_flag("--estimate", into.how.estimates,
+                   "Estimate the number of paths in each row that a lazy policy does not finish");
   compare.callback([&compare, &into] { settle_comparison(compare, into); });
   into.how.modes = all_modes();
   compare
@@ -132,8 +135,10 @@ void add_compare(CLI::App& compare, Compare& into) {
             "Measure N rows at a time. The counts are the same, but rows may slow each other down",
             kJobs);
   add_reports(compare, into, kCompareFormats);
-  add_text(compare, "--plot", into.plot, "Plot time and path counts against k; this needs gnuplot",
-           "FILE.svg");
+  add_text(
+      compare, "--plot", into.plot,
+      "Plot time and path counts against k, as a PNG if the name ends in .png; this needs gnuplot",
+      "FILE.svg");
   compare.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   add_progress(compare, into.progress);
   add_sets(compare, into.how.how);

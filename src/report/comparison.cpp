@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -57,6 +58,19 @@ std::optional<Ratio> to_summary(const Comparison& comparison, const ComparisonRo
   const Stats& its = base->figures->stats;
   return Ratio{.paths = over(static_cast<double>(mine.complete), static_cast<double>(its.complete)),
                .seconds = over(mine.seconds, its.seconds)};
+}
+
+long double PathEstimate::paths() const { return std::round(std::pow(10.0L, log10_paths)); }
+
+const PathEstimate* estimate_of(const Comparison& comparison, const ComparisonRow& row) {
+  if (!comparison.estimates) return nullptr;
+  const auto found = comparison.estimates->find({row.mode, row.k});
+  return found == comparison.estimates->end() || found->second.runs == 0 ? nullptr : &found->second;
+}
+
+std::optional<std::uint64_t> paths_of_summary(const Comparison& comparison, std::uint32_t k) {
+  const ComparisonRow* base = baseline(comparison, k);
+  return base == nullptr ? std::nullopt : std::optional(base->figures->stats.complete);
 }
 
 std::vector<std::string> answerers(const Comparison& comparison) {

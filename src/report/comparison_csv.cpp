@@ -2,6 +2,7 @@
 // A comparison as CSV [RFC 4180, with plain line feeds]: a heading, then one line a row. What a row
 // does not have is empty.
 #include <algorithm>
+#include <iterator>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -88,6 +89,14 @@ std::vector<std::string> cells_of(const Comparison& c, const ComparisonRow& row,
   return cells;
 }
 
+std::vector<std::string> estimate_cells(const Comparison& c, const ComparisonRow& row) {
+  const PathEstimate* e = estimate_of(c, row);
+  if (e == nullptr) return std::vector<std::string>(4);
+  const auto base = static_cast<long double>(paths_of_summary(c, row.k).value_or(0));
+  return {fmt::format("{:.10g}", e->paths()), e->is_lower_bound ? "lower_bound" : "estimate",
+          figure_text(e->relative_error), base > 0 ? fmt::format("{:.6g}", e->paths() / base) : ""};
+}
+
 }  // namespace
 
 void write_csv(Comparisons all, std::ostream& out) {
@@ -105,6 +114,9 @@ void write_csv(Comparisons all, std::ostream& out) {
   if (has_scope) title.emplace_back("scope");
   const std::size_t first_of_last = title.size();
   for (const std::string& stage : last) title.push_back("questions_" + stage);
+  if (all.front().estimates)
+    title.insert(title.end(), {"estimated_paths", "estimate_kind", "estimate_relative_error",
+                               "estimate_to_summary"});
   write_line(title, out);
   for (const Comparison& c : all)
     for (const ComparisonRow& row : c.rows) {
@@ -114,6 +126,7 @@ void write_csv(Comparisons all, std::ostream& out) {
       for (const std::string& stage : last)
         cells.push_back(row.figures ? std::to_string(count_of(row.figures->stats.queries, stage))
                                     : "");
+      if (c.estimates) std::ranges::move(estimate_cells(c, row), std::back_inserter(cells));
       write_line(cells, out);
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The curves of a comparison, as figure 2 of [ehs] has them: a script for gnuplot that draws an SVG
+// The curves of a comparison, as figure 2 of [ehs] has them: a script for gnuplot that draws a picture
 // with two panels, seconds and paths against k, one line a mode. Where a row was stopped, the line
 // goes on, dashed, to an open end at what was found till then.
 #include <algorithm>
@@ -21,6 +21,7 @@ using Curve = std::vector<std::pair<std::uint32_t, double>>;
 /// What one mode has in one panel.
 struct Line {
   Curve finished, open;  // open: from the last finished point to where it was stopped
+  Curve estimated;       // from the last finished point through the estimates
 };
 
 struct Panel {
@@ -40,8 +41,10 @@ struct Pen {
 constexpr Pen kPens[] = {
     {"#0072b2", 7}, {"#d55e00", 5}, {"#009e73", 9}, {"#cc79a7", 13}, {"#e69f00", 11}};
 
+constexpr const char* kEstimateStyle = "with linespoints linewidth 2 dashtype 3 pointtype 2";
+
 constexpr const char* kFrame =
-    R"(set terminal svg size 1000,400 dynamic enhanced font 'Helvetica,13' background '#ffffff'
+    R"(background '#ffffff'
 set encoding utf8
 set multiplot layout 1,2 margins 0.075,0.83,0.14,0.89 spacing 0.1,0
 set logscale y
@@ -60,6 +63,16 @@ std::vector<std::string> modes_of(const Comparison& c) {
   return modes;
 }
 
+Curve estimates_of(const Comparison& c, const std::string& mode) {
+  constexpr double kLastDecade = 300;  // gnuplot computes with doubles
+  Curve curve;
+  for (const ComparisonRow& row : c.rows)
+    if (const PathEstimate* e = row.mode == mode ? estimate_of(c, row) : nullptr;
+        e != nullptr && !e->is_lower_bound && e->log10_paths >= 0 && e->log10_paths < kLastDecade)
+      curve.emplace_back(row.k, static_cast<double>(e->paths()));
+  return curve;
+}
+
 /// Zero is nowhere on a logarithmic axis; such points are left out.
 Line line_of(const Comparison& c, const std::string& mode, const Panel& panel) {
   Line line;
@@ -74,6 +87,9 @@ Line line_of(const Comparison& c, const std::string& mode, const Panel& panel) {
       line.open.emplace_back(row.k, y);
     }
   }
+  if (panel.figure == paths) line.estimated = estimates_of(c, mode);
+  if (!line.estimated.empty() && !line.finished.empty())
+    line.estimated.insert(line.estimated.begin(), line.finished.back());
   return line;
 }
 
@@ -87,7 +103,7 @@ void write_curve(const std::string& name, const Curve& curve, std::ostream& out)
 std::string decades(const std::vector<Line>& lines) {
   std::vector<double> shown;
   for (const Line& line : lines)
-    for (const Curve* curve : {&line.finished, &line.open})
+    for (const Curve* curve : {&line.finished, &line.open, &line.estimated})
       for (const auto& [k, y] : *curve) shown.push_back(std::log10(y));
   if (shown.empty()) return "[1:10]";
   const auto [least, most] = std::minmax_element(shown.begin(), shown.end());
@@ -103,6 +119,11 @@ std::vector<std::string> drawn(const Line& line, const std::string& name, const 
       "{} with linespoints linewidth 2 pointtype {} pointsize 0.8 linecolor '{}' title {} "
       "noenhanced",
       line.finished.empty() ? "NaN" : "$" + name, pen.point, pen.colour, gnuplot_string(mode))};
+  if (!line.estimated.empty()) {
+    write_curve(name + "estimated", line.estimated, out);
+    parts.push_back(
+        fmt::format("${}estimated {} linecolor '{}' notitle", name, kEstimateStyle, pen.colour));
+  }
   if (line.open.empty()) return parts;
   write_curve(name + "open", line.open, out);
   parts.push_back(fmt::format("${}open with lines linewidth 2 dashtype 2 linecolor '{}' notitle",
@@ -127,16 +148,21 @@ void write_panel(const Comparison& c, const Panel& panel, std::ostream& out) {
     all.emplace_back(
         "NaN with linespoints linewidth 2 dashtype 2 pointtype 6 pointsize 1.1 linecolor "
         "'#555555' title 'stopped early'");
+  if (std::ranges::any_of(modes, [&](const std::string& m) { return !estimates_of(c, m).empty(); }))
+    all.push_back(fmt::format("NaN {} linecolor '#555555' title 'estimated'", kEstimateStyle));
   out << fmt::format("set ylabel '{}'\nset yrange {}\nplot {}\n", panel.title, decades(lines),
                      fmt::join(all, ", \\\n  "));
 }
 
 }  // namespace
 
-void write_plot(const Comparison& c, std::ostream& out) {
+void write_plot(const Comparison& c, PlotFormat format, std::ostream& out) {
   const auto [least, most] = std::minmax_element(
       c.rows.begin(), c.rows.end(), [](const auto& a, const auto& b) { return a.k < b.k; });
-  out << kFrame
+  out << (format == PlotFormat::png
+              ? "set terminal pngcairo size 1000,400 enhanced font 'Helvetica,10' "
+              : "set terminal svg size 1000,400 dynamic enhanced font 'Helvetica,13' ")
+      << kFrame
       << fmt::format("set xrange [{}-0.3:{}+0.3]\nset xtics {}\n", least->k, most->k,
                      std::max(1U, (most->k - least->k) / 10))
       << fmt::format("set label 1 {} at screen 0.4525,0.955 center font ',15' noenhanced\n",

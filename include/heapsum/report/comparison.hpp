@@ -59,12 +59,25 @@ struct Ratio {
   std::optional<double> paths, seconds;  // none: by zero
 };
 
+/// An estimate of the complete paths of a row that did not finish.
+struct PathEstimate {
+  std::uint32_t runs = 0;  // 0: a limit stopped the first one, so there is no estimate
+  double log10_paths = 0;  // the count may exceed a double; minus infinity stands for no path
+  std::optional<double> relative_error{};  // the standard error, as a share of the estimate
+  /// The estimate was below the paths that are known to exist, and their number has replaced it.
+  bool is_lower_bound = false;
+
+  [[nodiscard]] long double paths() const;
+};
+
 struct Comparison {
   std::string tool_version, solver_version;
   std::string file, entry;
   Options options{};  // of all rows; their bounds are in the rows
   std::vector<ComparisonRow> rows{};
   std::optional<std::uint32_t> repeat{};  // runs of each row, if the user gave a number
+  /// With --estimate, by mode and k.
+  std::optional<std::map<std::pair<std::string, std::uint32_t>, PathEstimate>> estimates{};
 };
 
 /// One comparison for each program and scope, with the same modes. Never empty.
@@ -82,6 +95,10 @@ std::uint64_t count_of(const std::map<Key, std::uint64_t>& counts, const Like& k
 std::uint64_t other_errors(const Stats& stats);
 /// None where the row has no figures, or summary did not finish at its bound.
 std::optional<Ratio> to_summary(const Comparison& comparison, const ComparisonRow& row);
+/// Returns null if the row has none.
+const PathEstimate* estimate_of(const Comparison& comparison, const ComparisonRow& row);
+/// Returns the complete paths of the summary, if it finished at this k.
+std::optional<std::uint64_t> paths_of_summary(const Comparison& comparison, std::uint32_t k);
 /// Who answered questions, in any row: the keys of Stats::queries but "total", the cheapest first.
 std::vector<std::string> answerers(const Comparison& comparison);
 
@@ -103,7 +120,8 @@ void write_json(Comparisons all, std::ostream& out);
 /// A line for each program and bound, with the modes side by side [ehs 2016, table 1]. So is the text of several comparisons.
 void write_markdown(Comparisons all, std::ostream& out);
 void write_latex(Comparisons all, std::ostream& out);
-/// Seconds and paths against k, logarithmic: gnuplot makes an SVG of it on its standard output.
-void write_plot(const Comparison& comparison, std::ostream& out);
+enum class PlotFormat : std::uint8_t { svg, png };
+/// Seconds and paths against k, logarithmic: gnuplot makes a picture of it on its standard output.
+void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out);
 
 }  // namespace heapsum::report

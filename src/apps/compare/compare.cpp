@@ -11,6 +11,7 @@
 #include <heapsum/cluster/calls.hpp>
 #include <heapsum/task/methods.hpp>
 
+#include "estimate.hpp"
 #include "row.hpp"
 
 namespace heapsum::compare {
@@ -77,7 +78,8 @@ class Measurement {
       if (std::string why = obstacle(rows, at); !why.empty() && rows[at].note != "interrupted")
         rows[at] = skipped(at, std::move(why));
     for (std::size_t at = 0; at < rows.size(); ++at)
-      tables_[plan_[at].table].rows.push_back(std::move(rows[at]));
+      tables_[plan_[at].table].rows.push_back(rows[at]);
+    if (settings_.estimates) add_estimates(rows);
     return tables_;
   }
 
@@ -104,6 +106,36 @@ class Measurement {
         how.mode = mode;
         plan_.push_back({&target, how, tables_.size() - 1});
       }
+  }
+
+  void add_estimates(const std::vector<ComparisonRow>& rows) {
+    for (Comparison& table : tables_) table.estimates.emplace();
+    std::mutex mutex;
+    task::each_in_its_share(
+        rows.size(), settings_.how.jobs, {}, [&](std::size_t at, task::Deadline) {
+          const Planned& planned = plan_[at];
+          if (rows[at].status == Status::finished || is_cancelled() ||
+              planned.how.mode.policy == semantics::PolicyName::summary)
+            return;
+          const report::PathEstimate found =
+              estimated(*planned.target, planned.how, known_paths(rows, at));
+          const std::lock_guard lock(mutex);
+          tables_[planned.table].estimates->emplace(std::pair(rows[at].mode, rows[at].k), found);
+        });
+  }
+
+  /// Larger bounds keep each complete path, and lazy has a path for each flow.
+  std::uint64_t known_paths(const std::vector<ComparisonRow>& rows, std::size_t at) const {
+    const semantics::PolicyName own = plan_[at].how.mode.policy;
+    std::uint64_t most = 0;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const semantics::PolicyName other = plan_[i].how.mode.policy;
+      const bool has_no_more = other == own || (own == semantics::PolicyName::lazy &&
+                                                other == semantics::PolicyName::summary);
+      if (has_no_more && rows[i].figures && is_within(plan_[i], plan_[at]))
+        most = std::max(most, rows[i].figures->stats.complete);
+    }
+    return most;
   }
 
   bool is_cancelled() const { return settings_.how.budget.of_run.is_cancelled(); }

@@ -11,6 +11,8 @@
 
 namespace heapsum::compare {
 
+inline constexpr std::chrono::seconds kGrace{10};  // after the timeout, before a row is killed
+
 struct ProcessEnd {
   std::string result;   // what the work gave
   std::string trouble;  // empty: it gave its result. Else why not: "out of memory", …

@@ -18,8 +18,6 @@ namespace {
 using report::ComparisonRow;
 using Status = ComparisonRow::Status;
 
-constexpr std::chrono::seconds kGrace{10};  // after the timeout, before a row is killed
-
 /// Explores once.
 report::Figures figures(const task::Task& task, const OnProgress& on_progress) {
   report::Figures f;

@@ -3,6 +3,7 @@
 #include "compare.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <sstream>
 
@@ -11,6 +12,7 @@
 #include <heapsum/apps/compare/compare.hpp>
 #include <heapsum/apps/view/view.hpp>
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 
 #include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
@@ -47,11 +49,15 @@ void write(report::Comparisons c, const programs::Target& target, options::Table
 /// False, with the complaint printed, where there is no picture.
 bool plot(const Comparison& c, const std::string& file) {
   std::ostringstream script;
-  report::write_plot(c, script);
+  const bool is_png = has_extension(file, ".png");
+  if (!is_png && !has_extension(file, ".svg") && std::filesystem::path(file).has_extension())
+    fmt::print(stderr, "{}: warning: the plot is an SVG; --plot writes .svg and .png files\n",
+               file);
+  report::write_plot(c, is_png ? report::PlotFormat::png : report::PlotFormat::svg, script);
   const auto picture = compare::drawn(script.str());
   if (!picture) return complain(fmt::format("heapsum: error: {}\n", picture.error()), 0) != 0;
   // gnuplot does not notice a failed write.
-  if (picture.value().find("</svg>") == std::string::npos)
+  if (picture.value().find(is_png ? "IEND" : "</svg>") == std::string::npos)
     throw WriteFailure(file, "the output of gnuplot is incomplete");
   write_file(file, picture.value());
   return true;

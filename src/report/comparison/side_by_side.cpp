@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "estimate_words.hpp"
 #include "row_words.hpp"
 #include "text/text_layout.hpp"
 
@@ -25,15 +26,16 @@ std::string program_label(const Comparison& c, Comparisons all) {
   return is_ambiguous ? c.file : brief(c.file);
 }
 
-/// Seconds, states and paths.
-std::array<std::string, 3> measures_of(const Comparison& c, const ComparisonRow& row) {
-  if (!row.figures) return {"-", "-", "-"};
+/// Seconds, states, paths and estimated paths.
+std::array<std::string, 4> measures_of(const Comparison& c, const ComparisonRow& row) {
+  const std::string estimate = estimate_of(c, row) != nullptr ? estimate_text(c, row) : "-";
+  if (!row.figures) return {"-", "-", "-", estimate};
   const Figures& f = *row.figures;
   const std::string mark = row.status == ComparisonRow::Status::finished ? "" : "≥";
   const std::string time = row.time
                                ? spread_text(*row.time)
                                : fmt::format("{:.4f}", c.repeat ? f.cpu_seconds : f.stats.seconds);
-  return {mark + time, mark + grouped(f.stats.states), mark + grouped(f.stats.complete)};
+  return {mark + time, mark + grouped(f.stats.states), mark + grouped(f.stats.complete), estimate};
 }
 
 void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideBySide& table) {
@@ -81,6 +83,10 @@ SideBySide side_by_side(Comparisons all) {
   if (std::ranges::any_of(all, has_unfinished_row))
     table.notes.emplace_back(
         "A run that was stopped has ≥, and one that failed or was skipped has -.");
+  if (first.estimates) {
+    table.measures.emplace_back("estimate");
+    table.notes.emplace_back(kEstimateNote);
+  }
   for (const Comparison& c : all) {
     SideBySide::Cells names{program_label(c, all)};
     if (has_scope) names.push_back(scope_text(c));

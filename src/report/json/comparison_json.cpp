@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // A comparison for programs: one object by docs/comparison.schema.json, keys sorted, one row a
 // line.
+#include <cmath>
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include <heapsum/report/comparison.hpp>
 
+#include "comparison/estimate_words.hpp"
 #include "json_parts.hpp"
 
 namespace heapsum::report {
@@ -42,6 +45,14 @@ json json_of(const Comparison& c, const ComparisonRow& row) {
   if (const auto& t = row.time)
     all["cpu_seconds"] = {
         {"runs", t->runs}, {"median", t->median}, {"min", t->least}, {"max", t->most}};
+  // A number that is not finite is written as null.
+  if (const PathEstimate* e = estimate_of(c, row))
+    all["estimate"] = {{"paths", std::round(std::pow(10.0, e->log10_paths))},
+                       {"log10_paths", e->log10_paths},
+                       {"kind", e->is_lower_bound ? "lower_bound" : "estimate"},
+                       {"relative_error", or_null(e->relative_error)},
+                       {"runs", e->runs},
+                       {"text", estimate_text(c, row)}};
   const std::optional<Ratio> ratio = to_summary(c, row);
   all["to_summary"] =
       ratio ? json{{"paths", or_null(ratio->paths)}, {"seconds", or_null(ratio->seconds)}}

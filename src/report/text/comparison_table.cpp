@@ -11,6 +11,7 @@
 #include <heapsum/base/memory.hpp>
 #include <heapsum/report/comparison.hpp>
 
+#include "comparison/estimate_words.hpp"
 #include "comparison/row_words.hpp"
 #include "text_layout.hpp"
 
@@ -161,6 +162,26 @@ void write_costs(const Comparison& c, std::ostream& out) {
   table.write(out);
 }
 
+void write_estimates(const Comparison& all, std::ostream& out) {
+  if (!all.estimates || all.estimates->empty()) return;
+  // This table has a row for each estimate, whose status is that of the estimate.
+  Comparison c;
+  for (const ComparisonRow& row : all.rows)
+    if (estimate_of(all, row) != nullptr) {
+      c.rows.push_back({.mode = row.mode, .k = row.k, .figures = Figures{}});
+    } else if (all.estimates->contains({row.mode, row.k})) {
+      c.rows.push_back(
+          {row.mode, row.k, row.unwind, Status::skipped, "a limit stopped the estimate"});
+    }
+  ComparisonTable table(c);
+  table.add("estimated", "paths", std::bind_front(estimate_text, std::cref(all)));
+  table.add("standard", "error", std::bind_front(estimate_error_text, std::cref(all)));
+  table.add("estimate ÷", "summary's", std::bind_front(estimated_ratio_text, std::cref(all)));
+  out << "\nestimates for the rows that did not finish\n\n";
+  table.write(out);
+  out << '\n' << kEstimateNote << '\n';
+}
+
 void write_questions(const Comparison& all, std::ostream& out) {
   Comparison c = all;
   std::erase_if(c.rows, [](const ComparisonRow& row) { return !row.figures; });
@@ -251,6 +272,7 @@ void write_conclusion(const Comparison& c, std::ostream& out) {
 void write_text(const Comparison& c, std::ostream& out) {
   out << fmt::format("{} in {}\n{}, {}\n\n", c.entry, c.file, modes_text(c), bounds_text(c));
   write_costs(c, out);
+  write_estimates(c, out);
   write_questions(c, out);
   write_conclusion(c, out);
 }

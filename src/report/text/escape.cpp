@@ -106,9 +106,10 @@ std::string latex_escaped(std::string_view text) {
         result += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
     }
   }
-  constexpr std::string_view kAtLeast = "≥";
-  for (std::size_t at = 0; (at = result.find(kAtLeast, at)) != std::string::npos;)
-    result.replace(at, kAtLeast.size(), "$\\geq$");
+  using Sign = std::pair<std::string_view, std::string_view>;
+  for (const auto& [sign, command] : {Sign("≥", "$\\geq$"), Sign("≈", "$\\approx$")})
+    for (std::size_t at = 0; (at = result.find(sign, at)) != std::string::npos;)
+      result.replace(at, sign.size(), command);
   return result;
 }
 

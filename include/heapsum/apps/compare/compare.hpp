@@ -39,6 +39,7 @@ struct Settings {
   std::vector<Scope>
       scopes{};  // of the same classes, none before a smaller one; empty: that of `how`
   std::optional<std::uint32_t> repeat{};  // runs of each row, for its processor time
+  bool estimates = false;  // the paths of the rows that a lazy policy does not finish
 };
 
 /// Its bounds fit the target (task::bounds_of).
@@ -51,7 +52,7 @@ std::vector<report::Comparison> measured(std::span<const programs::Target> targe
 
 /// Pictures are drawn by gnuplot, where it is installed.
 bool has_gnuplot();
-/// The SVG that a script draws; the error is ready to print behind "error: ".
+/// The picture that a script draws; the error is ready to print behind "error: ".
 Result<std::string, std::string> drawn(const std::string& script);
 
 }  // namespace heapsum::compare
