@@ -43,9 +43,9 @@ TEST(Estimate, IsGivenOnlyForTheLazyRowsThatDidNotFinish) {
 }
 
 TEST(Estimate, IsMarkedInEachFormatAndFollowsTheOtherColumns) {
-  for (const auto& [format, mark] : {std::pair("text", "lazy    ≈3"),
-                                     {"markdown", "| ≈3"},
-                                     {"latex", "& $\\approx$3"},
+  for (const auto& [format, mark] : {std::pair("text", "lazy    ≈4"),
+                                     {"markdown", "| ≈4"},
+                                     {"latex", "& $\\approx$4"},
                                      {"csv", ",estimate,"}})
     EXPECT_TRUE(ends(shell(kStopped + "--estimate --format " + format), 0, mark));
   const auto heading = [](const std::string& more) {

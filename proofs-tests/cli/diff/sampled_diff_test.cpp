@@ -53,7 +53,7 @@ TEST(SampledDiff, IsRelatedOnSamplesForEachPolicy) {
 }
 
 TEST(SampledDiff, ReachesTheBoundInJava) {
-  const json found = diffed("examples/java/SortedList.java --entry insert --k 30 --sample 200", 0);
+  const json found = diffed("examples/java/SortedList.java --entry insert --k 30 --sample 600", 0);
   EXPECT_EQ(found.at("sampled").at("depth"), 30);
 }
 

@@ -38,9 +38,9 @@ TEST(DiffOfContracts, RelatesCallsByContract) {
 
 TEST(DiffOfArrays, ALengthThatOnlyLazyKnowsIsNoDisagreement) {
   const std::string members =
-      "(int m [N a] (begin (this $ n := 1) (a $ n := 9) ((new (array int) (this $ n)) $ length)))";
+      "(int m [N a] (begin (a $ n := 9) ((new (array int) (this $ n)) $ length)))";
   EXPECT_TRUE(ends(diff_of(members, ""), 5, "the policies differ at a bound"));
-  EXPECT_TRUE(ends(diff_of(members, "--max-array-length 9"), 0, "every step"));
+  EXPECT_TRUE(ends(diff_of(members, "--max-array-length 9 --accept arrays"), 0, "every step"));
 }
 
 TEST(DiffOfArrays, RelatesListedSetsThatInitializeAFieldTwice) {
@@ -66,15 +66,22 @@ std::vector<std::string> java_examples() {
   return all;
 }
 
+/// Returns each method and constructor that has code, with its descriptor.
+std::vector<std::string> java_entries_of(const std::string& example) {
+  const InputFolder folder;
+  return lines_of(folder
+                      .run("javac -nowarn -d . " + (root() / example).string() + R"sh( &&
+      find . -name '*.class' | sort | xargs javap -p -s -c | awk '
+        /^[a-z].*[{]$/ { match($0, /(class|interface) [^ <]+/); split(substr($0, RSTART, RLENGTH), w); owner = w[2] }
+        /^  [^ ]/ { name = match($0, /[^ ]+[(]/) ? substr($0, RSTART, RLENGTH - 1) : "" }
+        /^    descriptor:/ { descriptor = $2 }
+        /^    Code:/ && name != "" { print owner "." (name == owner ? "<init>" : name) descriptor }')sh")
+                      .out);
+}
+
 std::vector<std::string> entries_of(const std::string& example) {
+  if (example.ends_with(".java")) return java_entries_of(example);
   std::vector<std::string> all;
-  if (example.ends_with(".java")) {
-    const ToolRun run = shell(
-        "heapsum check --k 0 --max-work 1 --replay off --induction off --report json " + example);
-    const nlohmann::json found = nlohmann::json::parse(run.out);
-    for (const nlohmann::json& method : found.at("methods")) all.push_back(method.at("entry"));
-    return all;
-  }
   const syntax::Program program =
       syntax::parse(Source(example, shell("cat " + example).out)).value();
   for (const syntax::Class& c : program.classes)
