@@ -53,6 +53,8 @@ class Sampler {
   // The allowance of a walk also bounds its memory, since each walk has machines of its own.
   static constexpr task::Work kLeastAllowance = 50'000, kAllowanceOfDepth = 2'500,
                               kMostAllowance = 3'000'000;
+  // With listed sets, each step is compared on all formulas, and the case table has kilobytes for each.
+  static constexpr std::size_t kMostListedFormulas = 20'000;
   static constexpr std::uint64_t kSpareWalks = 20;
   static constexpr std::size_t kMostParents = 1000;
 
@@ -83,8 +85,13 @@ class Sampler {
     const auto with_solvers = [&](task::Work own) {
       return setup + own + std::max(account.spent, machines.left.work(0) + machines.right.work(0));
     };
+    const bool is_listed = pair.right.settings.mode.policy == semantics::PolicyName::summary &&
+                           machines.right.solver().traces() == nullptr;
     explore::Budget budget = pair.left.budget();
-    budget.is_out_of_work = [&](task::Work own) { return with_solvers(own) >= most; };
+    budget.is_out_of_work = [&](task::Work own) {
+      return with_solvers(own) >= most ||
+             (is_listed && machines.right.terms().size() > kMostListedFormulas);
+    };
     bisim::Sample one = bisim::sample(machines.left.machine(), machines.start(), plan, budget);
     counts_.work += with_solvers(one.work);
     sum_.counts.pairs += one.result.pairs;
