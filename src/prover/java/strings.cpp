@@ -39,7 +39,7 @@ Value Strings::literal(const std::u16string& text) {
 }
 
 Symbol Strings::any_function() {
-  return t_.declare({false, {1 - kGap, kLastInput}, true}, m_.now());
+  return t_.declare({false, {-m_.now() * kGap, kLastInput}, true}, m_.now());
 }
 
 Value Strings::any(Symbol function, Term index) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Strings. Each has a *name*, which equal strings share. Lengths, units and searches are functions of names.
-// A string never changes, so all strings that are not inputs count as older than all allocations.
+// A string never changes, so a new result of a model counts as older than all allocations. Only `new String` allocates.
 #pragma once
 
 #include <map>
