@@ -18,13 +18,13 @@ namespace {
 
 /// Each evaluation may find more class initializers to run early.
 std::unique_ptr<Evaluator> evaluated(const syntax::Program& program, const lower::JavaNames* java,
-                                     Meter& meter, EarlyInitialisers& early) {
+                                     Meter& meter, EarlyInitialisers& early, ExitRule rule) {
   constexpr int kMostSearches = 2;
   for (int round = 0;; ++round) {
     early.is_final |= round == kMostSearches;
     const std::size_t known = early.starts.size();
     auto evaluator = std::make_unique<Evaluator>(program, java, meter, early, Rules{});
-    evaluator->run();
+    evaluator->run(rule);
     if (evaluator->ran_initialiser_too_early())
       early = {.is_final = true};
     else if (early.starts.size() == known)
@@ -48,6 +48,47 @@ std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Houdini& 
   return last->obligation;
 }
 
+/// The queries that follow Houdini.
+struct FinalQueries {
+  Evaluator& evaluator;
+  Houdini& solver;
+  Meter& meter;
+
+  [[nodiscard]] std::vector<bool> possible(const std::vector<Term>& conditions) const {
+    return solver.possible(conditions,
+                           [&](const Houdini::Model& model) { return evaluator.instances(model); });
+  }
+  /// The proof with abstract models comes before any search, and has to be brief.
+  [[nodiscard]] bool is_refuted(Term when) const {
+    return !evaluator.has_abstract_models() &&
+           is_refuted_on_bits(when, evaluator.numbers(), solver, meter);
+  }
+  [[nodiscard]] bool is_impossible(Term when) const {
+    return !possible({when})[0] || is_refuted(when);
+  }
+};
+
+/// Returns the obligations that stay open with the lemmas. A lack of work here must not cost what is proved without them.
+std::vector<Obligation> open_with_lemmas(const std::vector<Obligation>& open,
+                                         const std::map<Obligation, Term>& cases,
+                                         const FinalQueries& queries) {
+  try {
+    bool has_new_fact = false;
+    for (const Evaluation::Lemma& lemma : std::vector(queries.evaluator.result().lemmas)) {
+      if (!queries.is_impossible(lemma.broken)) continue;
+      queries.evaluator.terms().add_fact(lemma.claim, {lemma.claim});
+      has_new_fact = true;
+    }
+    std::vector<Obligation> left = open;
+    if (has_new_fact)
+      std::erase_if(left, [&](const Obligation& o) { return queries.is_impossible(cases.at(o)); });
+    return left;
+  } catch (const GiveUp&) {
+    queries.meter.check_time();
+    return open;
+  }
+}
+
 /// `witness` must be possible if nothing is open.
 Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness, Meter& meter) {
   const Evaluation& evaluation = evaluator.result();
@@ -66,16 +107,12 @@ Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness,
   conditions.push_back(witness);
   Houdini solver(terms, meter);
   if (const auto depth = settle_guesses(evaluation, solver)) return {kMayOverflow, {*depth}};
-  const std::vector<bool> is_possible = solver.possible(
-      conditions, [&](const Houdini::Model& model) { return evaluator.instances(model); });
+  const FinalQueries queries{evaluator, solver, meter};
+  const std::vector<bool> is_possible = queries.possible(conditions);
   Proof proof{.by = explained(program, evaluation, solver)};
-  // The proof with abstract models comes before any search, and has to be brief.
-  const auto is_refuted = [&](Term when) {
-    return !evaluator.has_abstract_models() &&
-           is_refuted_on_bits(when, evaluator.numbers(), solver, meter);
-  };
   for (std::size_t i = 0; const auto& [obligation, when] : cases)
-    if (is_possible[i++] && !is_refuted(when)) proof.open.push_back(obligation);
+    if (is_possible[i++] && !queries.is_refuted(when)) proof.open.push_back(obligation);
+  if (!proof.open.empty()) proof.open = open_with_lemmas(proof.open, cases, queries);
   // This would also be the sign of contradictory facts.
   if (proof.open.empty() && !is_possible.back()) return {"no run of it ends"};
   return proof;
@@ -91,12 +128,20 @@ Proof or_reason(const std::function<Proof()>& attempt) {
   }
 }
 
+Proof with_exits_on_demand(const std::function<Proof(ExitRule)>& attempt) {
+  Proof proof = attempt(ExitRule::refuse);
+  const auto is_exit = [](const Obligation& o) { return o.what == kRefusedExit; };
+  return std::ranges::any_of(proof.open, is_exit) ? attempt(ExitRule::summarise) : proof;
+}
+
 /// The search tells whether any input is admitted, so the facts only have to be consistent.
 Proof with_rounds(const syntax::Program& program, const Rules& rules, Meter& meter) {
-  EarlyInitialisers none;
-  Evaluator evaluator(program, nullptr, meter, none, rules);
-  evaluator.run();
-  Proof proof = solved(program, evaluator, kTrue, meter);
+  Proof proof = with_exits_on_demand([&](ExitRule rule) {
+    EarlyInitialisers none;
+    Evaluator evaluator(program, nullptr, meter, none, rules);
+    evaluator.run(rule);
+    return solved(program, evaluator, kTrue, meter);
+  });
   for (const Obligation& o : proof.open)
     if (o.kind == semantics::OutcomeKind::unsupported) return {"it has no rule for " + o.what, {o}};
   return proof;
@@ -124,16 +169,19 @@ Proof prove(const syntax::Program& program, const lower::JavaNames* java, const 
   if (java != nullptr && !java->abstract_models) return {"the program has no abstract models"};
   if (java != nullptr && !java->abstract_models->refusal.empty())
     return {java->abstract_models->refusal};
-  return or_reason([&]() -> Proof {
-    Meter meter(limits);
+  Meter meter(limits);
+  const auto attempt = [&](ExitRule rule) -> Proof {
     EarlyInitialisers early;
-    const std::unique_ptr<Evaluator> evaluator = evaluated(program, java, meter, early);
+    const std::unique_ptr<Evaluator> evaluator = evaluated(program, java, meter, early, rule);
     std::set<syntax::ExprId> ends;
     for (const Evaluation::Reached& r : evaluator->result().obligations)
       if (r.obligation.kind == semantics::OutcomeKind::unsupported) ends.insert(r.at);
     if (has_more_code && has_more_code(ends)) return {"it needs more code"};
     return solved(program, *evaluator, evaluator->result().returns, meter);
-  });
+  };
+  Proof proof = or_reason([&] { return with_exits_on_demand(attempt); });
+  proof.exhausted = meter.exhausted();
+  return proof;
 }
 
 Proof prove_properties(const syntax::Program& program, const Rules& rules, const Limits& limits) {
@@ -156,6 +204,7 @@ Proof prove_properties(const syntax::Program& program, const Rules& rules, const
     };
     if (std::erase_if(proof.open, is_proved) > 0) proof.by = std::move(deeper.by);
   }
+  proof.exhausted = meter.exhausted();
   return proof;
 }
 

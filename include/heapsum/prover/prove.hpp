@@ -70,10 +70,14 @@ struct Explanation {
   std::map<syntax::MethodId, Recursion> recursions{};
 };
 
+/// A counted limit that a proof has used up.
+enum class Exhausted : std::uint8_t { nothing, steps, solver_work };
+
 struct Proof {
   std::optional<std::string> why_not{};  // the prover gave up, and nothing is proved
   std::vector<Obligation> open{};        // if it gave up, at most the one at which it did
   Explanation by{};
+  Exhausted exhausted = Exhausted::nothing;  // with more of it, less may stay open
 
   [[nodiscard]] bool is_complete() const { return !why_not && open.empty(); }
 };

@@ -100,7 +100,34 @@ Term Evaluator::exempts(const State& s, const syntax::Exempt& x, const Cell& cel
   return t_.both(is_it, t_.equal(s.variables[x.index_slot.index()].term, cell.index));
 }
 
-/// It is true if an arbitrary cell of each column is exempt, or as in the input. Otherwise it may have either value.
+/// Returns the claim of a lemma: each write of an input in the column is exempt, in whatever iteration or activation it happens.
+/// Only a location that the input determines is the same at each write as it is here.
+Term Evaluator::writes_only_exempt(const State& s, const syntax::Unchanged& e, ColumnId column) {
+  if (result_.loops.empty() && result_.recursions.empty()) return kFalse;
+  const auto varies = [&](syntax::LocalSlot slot) {
+    return t_[s.variables[slot.index()].term].time > 0;
+  };
+  std::vector<syntax::Exempt> fixed = e.except;
+  std::erase_if(fixed, [&](const syntax::Exempt& x) {
+    return !x.of_class &&
+           (varies(x.object_slot) || (x.part == syntax::HeapPart::element && varies(x.index_slot)));
+  });
+  Evaluation::Lemma lemma{t_.fresh(kBool, m_.now()), kFalse};
+  for (const Effects::Written& w : m_.effects.written) {
+    if (w.column != column || w.when == kFalse) continue;
+    const Cell cell{column, w.object,
+                    w.index != kNoTerm ? w.index : t_.fresh({false, kSizes}, m_.now())};
+    Term is_outside = t_.both(w.when, t_.less(kZero, w.object.term));
+    for (const syntax::Exempt& x : fixed)
+      is_outside = t_.both(is_outside, t_.no(exempts(s, x, cell)));
+    lemma.broken = t_.either(lemma.broken, is_outside);
+  }
+  result_.lemmas.push_back(lemma);
+  return lemma.claim;
+}
+
+/// It is true if in each column an arbitrary cell is exempt or as in the input, or if each write is exempt. Otherwise it may have
+/// either value.
 Value Evaluator::of(State& s, ExprId, const syntax::Unchanged& e) {
   // In a loop or a recursion, code that is not yet evaluated may have written more.
   if (nest_ != 0) return {t_.fresh(kBool, m_.now())};
@@ -117,6 +144,7 @@ Value Evaluator::of(State& s, ExprId, const syntax::Unchanged& e) {
     const Term before = m_.heap.read(Logs{}, cell).term;
     Term is_kept = t_.equal(before, m_.heap.read(s.logs, cell).term);
     for (const syntax::Exempt& x : e.except) is_kept = t_.either(is_kept, exempts(s, x, cell));
+    is_kept = t_.either(is_kept, writes_only_exempt(s, e, column));
     all = t_.both(all, t_.implies(m_.objects.is_among(object.term, inputs), is_kept));
   }
   return {t_.either(all, t_.fresh(kBool, m_.now()))};

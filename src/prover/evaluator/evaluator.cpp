@@ -37,7 +37,8 @@ Value Evaluator::of(State&, ExprId at, const syntax::Text& e) {
   return string;
 }
 
-void Evaluator::run() {
+void Evaluator::run(ExitRule rule) {
+  exit_rule_ = rule;
   const syntax::Method& entry = program_[program_.entry];
   State s{.is_dead = false, .variables = std::vector<Value>(entry.locals)};
   if (const auto statics = program_.statics)

@@ -19,6 +19,7 @@
 #include "formulas/numbers.hpp"
 #include "java/initialisers.hpp"
 #include "java/library.hpp"
+#include "loops/exits.hpp"
 #include "loops/frame.hpp"
 #include "loops/summary.hpp"
 
@@ -42,11 +43,16 @@ struct Evaluation {
     syntax::MethodId method;
     std::vector<Candidate> guesses, measures;
   };
+  /// The claim is a fact if `broken` is impossible.
+  struct Lemma {
+    Term claim, broken;
+  };
 
   std::vector<Reached> obligations{};
   std::vector<Candidate> candidates{};
   std::vector<Loop> loops{};  // once for each evaluation that counts
   std::vector<Recursion> recursions{};
+  std::vector<Lemma> lemmas{};
   Term returns = kFalse;
 };
 
@@ -56,7 +62,7 @@ class Evaluator {
   Evaluator(const syntax::Program& program, const lower::JavaNames* java, Meter& meter,
             EarlyInitialisers& early, Rules rules);
 
-  void run();
+  void run(ExitRule rule);
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
   [[nodiscard]] const Numbers& numbers() const { return numbers_; }
@@ -93,6 +99,7 @@ class Evaluator {
   struct Recursion {
     syntax::MethodId method;
     Summary summary;
+    Exits exits;
     std::size_t depth;         // of the stack at the outermost call
     int tries;                 // around that call
     std::size_t cycle = 1;     // the most activations from one call to a nested one
@@ -189,8 +196,12 @@ class Evaluator {
   std::optional<Value> outermost_call(State& s, ExprId at, syntax::MethodId method,
                                       const std::vector<Value>& values);
   bool any_activation(const State& entry, ExprId at, Frame& frame);
-  void refuse_exceptions(std::size_t from, ExprId at);
   std::vector<Candidate> require_measure(const Iteration& descent, ExprId at);
+
+  // exits.cpp
+  void take_exits(State& s, const std::vector<Value>& values);
+  void renew_exits();
+  bool check_exits(const State& start, const Mark& before, ExprId at);
 
   // jumps.cpp
   Value of(State& s, ExprId at, const syntax::While& e);
@@ -217,10 +228,12 @@ class Evaluator {
   Term returns_at(const Quantifier& q, Term index, Term value);
   std::optional<Value> snapshot(State& s, ExprId at, syntax::ClassId of, Value array);
   Term exempts(const State& s, const syntax::Exempt& x, const Cell& cell);
+  Term writes_only_exempt(const State& s, const syntax::Unchanged& e, ColumnId column);
   Value of(State& s, ExprId at, const syntax::Unchanged& e);
 
   const syntax::Program& program_;
   const Rules rules_;
+  ExitRule exit_rule_ = ExitRule::refuse;
   Meter& meter_;
   EarlyInitialisers& early_;
   Memory m_;

@@ -3,7 +3,7 @@
 //
 // The way down is a loop: its variables are the arguments, and an iteration leads from the start of an activation to that of a
 // nested one. Without a handler on that way, an exception of any activation leaves the outermost call in the state that it has.
-// With one, no exception may leave an activation.
+// exits.cpp has the rules for a way with a handler.
 #include <algorithm>
 #include <iterator>
 #include <span>
@@ -39,6 +39,7 @@ std::optional<Value> Evaluator::nested_call(State& s, syntax::MethodId method,
   if (r.method != method) return {};
   r.has_handler |= tries_ > r.tries;
   r.cycle = std::max(r.cycle, stack_.size() - r.depth);
+  take_exits(s, values);
   State inside = fork_at_call(s, values);
   fly(inside, {Target::Is::call});
   return r.summary.apply(s, values);
@@ -52,7 +53,12 @@ std::optional<Value> Evaluator::outermost_call(State& s, ExprId at, syntax::Meth
   const State entry = fork_at_call(after, values);
   Frame frame{.time = m_.tick(), .names = program_[method].local_names};
   const Time outer = std::exchange(nest_, nest_ != 0 ? nest_ : frame.time);
-  recursions_.push_back({method, Summary(program_[method], frame.time, m_), stack_.size(), tries_});
+  const syntax::Method& callee = program_[method];
+  recursions_.push_back({method,
+                         Summary(callee, callee.result.resolved, frame.time, m_),
+                         {Summary(callee, {syntax::Type::Kind::object}, frame.time, m_)},
+                         stack_.size(),
+                         tries_});
   std::optional<Value> result;
   if (any_activation(entry, at, frame)) {
     m_.effects.births.push_back({{kNoTerm, frame.born}, m_.paths.reached(entry), frame.time});
@@ -76,21 +82,21 @@ bool Evaluator::any_activation(const State& entry, ExprId at, Frame& frame) {
     State start = entry;
     forget(frame, start, is_invariant, summary.types(), m_);
     summary.begin();
+    renew_exits();
     State end = start, nested;
     const bool had_handler = r.has_handler;
     // As in a try, the exceptions become flights.
     tries_ += had_handler ? 1 : 0;
     const Value result = activate(end, at, r.method, start.variables);
     tries_ = r.tries;
-    if (had_handler) refuse_exceptions(before.flights, at);
+    const bool has_all_exits = had_handler ? check_exits(start, before, at) : !r.has_handler;
     land(nested, before.flights, {Target::Is::call});
     const Iteration descent{entry, start, nested, before.effects};
     const Iteration activation{start, start, end, before.effects};
     const bool has_grown = !nested.is_dead && grow(frame, descent, m_);
     const bool is_hopeless =
         library_ && !nested.is_dead && std::ranges::none_of(frame.variables, is_sized);
-    if (!summary.grow(activation, result) && !has_grown && !is_hopeless &&
-        had_handler == r.has_handler) {
+    if (!summary.grow(activation, result) && !has_grown && !is_hopeless && has_all_exits) {
       std::vector<Candidate> all = candidates_of(frame, descent, is_invariant, summary.types(), m_);
       std::ranges::move(summary.candidates(activation, result), std::back_inserter(all));
       add_candidates(all);
@@ -100,11 +106,6 @@ bool Evaluator::any_activation(const State& entry, ExprId at, Frame& frame) {
     undo(before);
     if (is_hopeless) return false;
   }
-}
-
-void Evaluator::refuse_exceptions(std::size_t from, ExprId at) {
-  for (Flight& flight : take_flights(from, Target{}))
-    refuse(flight.state, {kTrue, "an exception that leaves a recursive call inside a try"}, at);
 }
 
 /// Returns the guessed measures. The overflow is a refusal where a handler could see it. With abstract models it always is, so

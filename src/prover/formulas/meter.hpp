@@ -52,6 +52,11 @@ class Meter {
   }
   [[nodiscard]] std::uint64_t solver_work() const { return solver_work_; }
   void spend_in_solver(std::uint64_t work) { solver_work_ -= std::min(solver_work_, work); }
+  [[nodiscard]] Exhausted exhausted() const {
+    if (steps_ == 0) return Exhausted::steps;
+    return solver_work_ == 0 || on_bits_.spent >= on_bits_.most ? Exhausted::solver_work
+                                                                : Exhausted::nothing;
+  }
   /// The queries on bits together get as much work as those on integers.
   Budget budget_of_bits() {
     Budget budget = limits_.budget;

@@ -45,6 +45,8 @@ void Evaluator::step_after_iterations(Step step, const Body& body) {
   for (std::uint32_t i = 0; i < rules_.rounds; ++i) {
     result_.obligations.resize(step.since.obligations);
     flights_.resize(step.since.flights);
+    for (Effects::Written& w : std::span(m_.effects.written).subspan(step.since.effects.written))
+      w.when = kFalse;
     iterate(step.back, body, Until::head);
   }
   for (std::uint32_t i = 0; i < rules_.rounds; ++i) iterate(step.base, body, Until::head);

@@ -12,8 +12,8 @@ bool has_size(const syntax::Program& program, syntax::Type type) {
   return type.is_number() && !type.is_floating();
 }
 
-Summary::Summary(const syntax::Method& method, Time outermost, Memory& m)
-    : m_(m), t_(m.t), result_(method.result.resolved), frame_{.outermost = outermost} {
+Summary::Summary(const syntax::Method& method, syntax::Type result, Time outermost, Memory& m)
+    : m_(m), t_(m.t), result_(result), frame_{.outermost = outermost} {
   types_.push_back({syntax::Type::Kind::object, method.owner});
   for (const syntax::Parameter& p : method.parameters) types_.push_back(p.type.resolved);
   for (std::size_t i = 1; i < types_.size(); ++i)

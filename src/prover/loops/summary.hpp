@@ -20,7 +20,7 @@ bool has_size(const syntax::Program& program, syntax::Type type);
 class Summary {
  public:
   /// `outermost` is the time of the outermost call.
-  Summary(const syntax::Method& method, Time outermost, Memory& m);
+  Summary(const syntax::Method& method, syntax::Type result, Time outermost, Memory& m);
 
   [[nodiscard]] const std::vector<syntax::Type>& types() const { return types_; }
 

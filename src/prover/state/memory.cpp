@@ -100,13 +100,13 @@ void Memory::store(State& s, const Cell& cell, Value value) {
   // Lowering marks some objects at each use. The repetitions would put the marks into the frames of loops.
   if (heap[cell.column].is_ghost && heap.read(s.logs, cell) == value) return;
   if (on_access) on_access(Access::write, cell.column, cell.object);
-  effects.written.push_back({cell.column, cell.object, value.kinds, cell.index});
+  effects.written.push_back({cell.column, cell.object, value.kinds, cell.index, paths.reached(s)});
   heap.write(s.logs, cell, value);
 }
 
 void Memory::fill(State& s, const Effects::Written& where, Heap::Content content) {
   if (on_access) on_access(Access::write, where.column, where.object);
-  effects.written.push_back(where);
+  effects.written.emplace_back(where).when = paths.reached(s);
   heap.fill(s.logs, where.column, where.object, std::move(content));
 }
 

@@ -17,6 +17,7 @@ struct Effects {
     Value object;
     Kinds values;
     Term index = kNoTerm;  // if it is one cell
+    Term when = kFalse;    // kFalse if other entries stand for this write, as for that of a summary
   };
   struct Birth {
     Value objects;  // without a term: the born objects of the loop of this time
