@@ -43,6 +43,14 @@ const classfile::InnerClass* nesting(const Klass& k) {
   return at == k.file->inner_classes.end() ? nullptr : &*at;
 }
 
+/// An abstract model has only the public supertypes of its class. So that of StringBuilder lacks the superclass that it shares with
+/// StringBuffer, and a program must not get hold of that class.
+bool has_unmodelled_superclass(Hierarchy& hierarchy, const Klass& k) {
+  const std::string builder = "java/lang/StringBuilder";
+  return (k.name == builder || k.name == "java/lang/StringBuffer") &&
+         hierarchy.find(builder).super == kObject;
+}
+
 }  // namespace
 
 std::string ClassFacts::fact(const std::string& name) {
@@ -101,6 +109,8 @@ std::string ClassFacts::fact_of(const std::string& fact, const std::string& of) 
   const Klass& k = hierarchy_.find(of);
   if (fact == "is-interface") return truth(k.is_interface());
   if (fact == "is-enum") return truth(k.super == kEnum);
+  if (fact == "superclass" && has_unmodelled_superclass(hierarchy_, k))
+    return R"((unsupported "the superclass of a string builder"))";
   if (fact == "superclass")
     return k.super.empty() || k.is_interface() ? "null" : constants_.class_object(k.super);
   const classfile::Field* all = k.super == kEnum ? values_of(k) : nullptr;
