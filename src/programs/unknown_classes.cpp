@@ -7,6 +7,7 @@
 
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/lower/doubts.hpp>
+#include <heapsum/models/models.hpp>
 #include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
@@ -20,6 +21,12 @@ bool has_others(const syntax::Program& program, const lower::JavaNames& names,
     const auto name = names.classes.find(c.name);
     return name != names.classes.end() && name->second == type && c.concrete.size() > 1;
   });
+}
+
+/// The part of an abstract model keeps the elements of its collection in cells, which are not fields, and may hold any object.
+bool has_cells(const lower::JavaNames& names, const syntax::Class& c) {
+  const auto name = names.classes.find(c.name);
+  return name != names.classes.end() && name->second.starts_with(models::kAbstractPackage);
 }
 
 /// The classes that types lead to from the arguments, the program's own static fields, and answers of unknown methods.
@@ -46,9 +53,11 @@ std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
               {classfile::java_name(member->second.owner), "immutable", member->second.name}))
         add(f.type);
   }
-  for (std::size_t i = 0; i < waiting.size(); ++i)
+  for (std::size_t i = 0; i < waiting.size(); ++i) {
     for (const syntax::Field& f : waiting[i]->fields)
       if (!f.is_ghost) add(f.type);
+    if (program.object && has_cells(names, *waiting[i])) add_below(program[*program.object]);
+  }
   return all;
 }
 

@@ -75,6 +75,23 @@ TEST(ProverAlone, ProvesNoTrapAndEachFailsOnAJvm) {
   EXPECT_LE(std::ranges::count_if(all, has_given_up), 4) << "a doubt hides the traps";
 }
 
+TEST(ProverAlone, ProvesNothingOfObjectsThatItDoesNotModel) {
+  HS_NEEDS_MODELLED_JDK();
+  const ScratchFolder classes;
+  compile("proofs-tests/java/prover/Doubts.java", classes);
+  EXPECT_EQ(shell(jdk_tool("java") + " -ea -cp " + classes.path() + " Doubts").out, "10");
+  Proofs all = proofs_of(classes, "Doubts");
+  all.erase("main");
+  EXPECT_EQ(all.size(), 10U);
+  for (const auto& [name, proof] : all) {
+    const std::string why = proof.why_not.value_or(proof.open.empty() ? "" : proof.open[0].what);
+    const char* reason = name.ends_with("class") ? "superclass" : "AssertionError";
+    if (name.starts_with("callback")) reason = "threw nothing";
+    if (name.starts_with("immutable")) reason = "tags";
+    EXPECT_NE(why.find(reason), std::string::npos) << name << ": " << why;
+  }
+}
+
 void expect_all_proved_but_the_wrong(const Proofs& all) {
   for (const auto& [name, proof] : all) {
     EXPECT_EQ(proof.open.empty(), proof.is_complete())
@@ -173,6 +190,26 @@ TEST(ProverAlone, KeepsFailuresApartThatAFinallyThrowsAgain) {
     })");
   EXPECT_EQ(count_open(all.at("m"), "NullPointerException"), 2U);
   EXPECT_EQ(all.at("m").open.size(), 2U);
+}
+
+TEST(ProverAlone, FollowsAnExceptionOutOfARecursiveCall) {
+  HS_NEEDS_MODELLED_JDK();
+  const Proofs all = proofs_of_source(R"(
+    private static int find(int n, int[] seen) {
+      if (n <= 0) throw new IllegalStateException();
+      try { return find(n - 1, seen); } finally { if (n == 30) seen[0] = 1; }
+    }
+    public static void caught(int n) { try { if (n < 99) find(n, new int[1]); } catch (IllegalStateException e) { } }
+    public static void otherWrong(int n) { try { if (n == 90) find(n, new int[0]); } catch (IllegalStateException e) { } }
+    public static void deepWrong(int n) { try { find(n, new int[1]); } catch (IllegalStateException e) { } }
+    public static void writtenWrong(int n) {
+      int[] seen = {0};
+      try { if (n == 90) find(n, seen); } catch (IllegalStateException e) { assert seen[0] == 0; }
+    })");
+  EXPECT_EQ(all.size(), 4U);
+  expect_all_proved_but_the_wrong(all);
+  EXPECT_EQ(count_open(all.at("otherWrong"), "ArrayIndexOutOfBoundsException"), 1U);
+  EXPECT_EQ(count_open(all.at("writtenWrong"), "AssertionError"), 1U);
 }
 
 TEST(ProverAlone, KnowsTheSignsAndZerosOfBitOperations) {
