@@ -81,6 +81,16 @@ bool ResumingFrontier::has_new_decision(const semantics::History& history) {
   return decisions_.size() > known;
 }
 
+/// The calls that lead to an array tell whether an accepted bound covers its length.
+bool ResumingFrontier::has_new_callers(const semantics::Config& ended) {
+  if (ended.outcome().bound != semantics::Bound::lengths) return false;
+  std::set<syntax::ExprId> calls{ended.outcome().where};
+  ended.kont.each_of_oldest(ended.kont.depth(), [&](const semantics::Frame& frame) {
+    if (const auto* call = std::get_if<semantics::PopTo>(&frame)) calls.insert(call->call);
+  });
+  return callers_.insert(std::move(calls)).second;
+}
+
 void ResumingFrontier::note_end(const semantics::Config& ended) {
   if (ended.is_unsure() && is_replaying()) stop_skipping();
   is_recording_ &= !ended.is_unsure();
@@ -96,6 +106,7 @@ void ResumingFrontier::note_end(const semantics::Config& ended) {
   same.skipped += at_.alike;
   skipped_paths_ += at_.alike;
   ++same.seen;
+  if (has_new_callers(ended)) pin();
   if (has_new_decision(ended.history) || same.seen <= kEndsPinned || is_replaying() ||
       semantics::is_error(outcome.kind))
     pin();

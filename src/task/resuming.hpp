@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <unordered_set>
 #include <vector>
@@ -56,6 +57,7 @@ class ResumingFrontier final : public explore::Frontier {
   void skip_to_next();
   void stop_skipping();
   bool has_new_decision(const semantics::History& history);
+  bool has_new_callers(const semantics::Config& ended);
 
   Nodes earlier_, nodes_{};
   std::size_t next_ = 0;    // of earlier_
@@ -67,7 +69,8 @@ class ResumingFrontier final : public explore::Frontier {
   std::map<End, Ends> ends_{};
   std::uint64_t skipped_paths_ = 0;
   std::unordered_set<std::uint64_t> decisions_{};
-  semantics::History noted_{};  // its events are in decisions_
+  std::set<std::set<syntax::ExprId>> callers_;  // of the arrays at which paths were cut
+  semantics::History noted_{};                  // its events are in decisions_
 };
 
 }  // namespace heapsum::task
