@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/engine.hpp>
+#include <heapsum/java/capacity.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -48,11 +49,13 @@ class MethodRun {
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
+    checked_.gaps_of_program = task::reasons_of_program(task_);
     confirm();
     if (java_.on_confirmed) java_.on_confirmed(checked_.defects);
     // Otherwise a program with more code follows, and replaces this result.
     if (!reaches_deferred() || checked_.is_late || checked_.is_out_of_work) prove();
     judge();
+    if (checked_.shown && !shown_.shows_all()) name_limit(checked_.shown->limit, checked_);
     return std::move(checked_);
   }
 
@@ -101,6 +104,8 @@ class MethodRun {
       if (semantics::is_error(c.outcome().kind) || c.outcome().kind == OutcomeKind::cut)
         update_places();
       ledger_.see(c);
+      if (beyond_.accepted.arrays && places_->java() != nullptr && !is_cut_at_capacity_)
+        is_cut_at_capacity_ = java::is_cut_at_capacity(*places_->java(), c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
     };
@@ -166,12 +171,10 @@ class MethodRun {
   void refuse_cuts_of_libraries(const explore::Result& result) {
     const java::JavaView& view = *places_->java();
     report::MethodCheck& m = checked_.method;
-    std::string_view reason;
+    std::string_view reason = is_cut_at_capacity_ ? java::kCapacityIsNoInput : "";
     for (const auto& [cut, paths] : result.cuts)
-      if (view.is_capacity(cut.where))
-        reason = java::kCapacityIsNoInput;
-      else if (reason.empty() && cut.bound == semantics::Bound::iterations &&
-               !view.is_users(cut.where) && (m.complete == 0 || !m.unreached.empty()))
+      if (reason.empty() && cut.bound == semantics::Bound::iterations &&
+          !view.is_users(cut.where) && (m.complete == 0 || !m.unreached.empty()))
         reason =
             "--accept does not cover a loop of a library while code that may lie behind it is "
             "unreached";
@@ -199,7 +202,7 @@ class MethodRun {
   /// What is shown for all inputs is no longer a matter of bounds; what the program leaves out stays left out.
   void prove() {
     const report::MethodCheck& m = checked_.method;
-    std::vector<std::string> lasting = task::reasons_of_program(task_);
+    std::vector<std::string> lasting = checked_.gaps_of_program;
     if (!beyond_.rounds || m.vacuous || m.reasons == lasting || !checked_.unconfirmed.empty())
       return;
     reporter_.doing(fmt::format("induction on {}", checked_.method.entry));
@@ -290,7 +293,7 @@ class MethodRun {
 
   Standing standing(const Site& site, bool is_settled) const {
     // A proof covers only the inputs that the program has.
-    if (shown_.shows(site) && task::reasons_of_program(task_).empty()) return Standing::pass;
+    if (shown_.shows(site) && checked_.gaps_of_program.empty()) return Standing::pass;
     if (!is_settled) return Standing::open;
     return ledger_.looked_at().contains(site) ? Standing::pass : Standing::not_reached;
   }
@@ -311,6 +314,7 @@ class MethodRun {
   CheckedMethod checked_{};
   bool is_accepted_ = false;          // what is left out, by who accepts it
   bool is_only_longer_left_ = false;  // nothing else is left out than longer arrays
+  bool is_cut_at_capacity_ = false;
   BeyondBounds shown_{};
 };
 

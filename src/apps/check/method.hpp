@@ -41,6 +41,7 @@ struct CheckedMethod {
   std::vector<report::Defect> defects, unconfirmed;
   std::set<syntax::ExprId> unsupported{};       // where paths ended at unsupported code
   std::uint64_t ended = 0, returned_false = 0;  // paths, as the ledger counts them
+  std::vector<std::string> gaps_of_program{};   // the reasons that no proof removes
 };
 
 /// A search for bugs, which needs no verdict. Only the defects that it wants get a small input and a replay.

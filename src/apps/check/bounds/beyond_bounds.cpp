@@ -24,9 +24,9 @@ BeyondBounds nothing(std::string why_not) {
   return result;
 }
 
-/// The prover counts its own work. A small limit on the work of the task lowers its limits too.
-prover::Limits limits_of(const task::Task& task) {
-  constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kWorkOfUnit = 2;
+/// A proof decides what no search can, so it may use many times the work of a small task.
+ProofWork work_of_induction(const task::Task& task) {
+  constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kTimesWork = 32;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
   constexpr std::uint64_t kTimesForWrittenInvariants = 20;
@@ -34,12 +34,10 @@ prover::Limits limits_of(const task::Task& task) {
     limits.steps *= kTimesForWrittenInvariants;
     limits.solver_work *= kTimesForWrittenInvariants;
   }
-  if (const auto work = task.settings.budget.work()) {
-    limits.steps = std::min(limits.steps, *work / kWorkOfUnit);
-    limits.solver_work = std::min(limits.solver_work, *work / kWorkOfUnit);
-  }
   limits.budget.account = nullptr;
-  return limits;
+  const auto work = task.settings.budget.work();
+  if (!work || *work >= limits.solver_work) return {limits};
+  return {limits, kTimesWork * *work};
 }
 
 }  // namespace
@@ -60,9 +58,11 @@ BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   const syntax::Program& program = task.program();
   const prover::Rules rules{rounds, static_cast<bool>(task.target.java),
                             task.target.contracts.primitives};
-  const prover::Proof proof = prover::prove_properties(program, rules, limits_of(task));
-  if (proof.why_not) return nothing(*proof.why_not);
-  BeyondBounds result;
+  const ProofWork work = work_of_induction(task);
+  const prover::Proof proof = prover::prove_properties(program, rules, work.limits());
+  BeyondBounds result = nothing(proof.why_not.value_or(""));
+  result.limit = work.reached_by(proof);
+  if (proof.why_not) return result;
   result.report.shows = Shows::part;
   for (const prover::Obligation& o : proof.open) {
     if (!is_allowed(program, o.where)) result.open.insert({o.kind, o.where});

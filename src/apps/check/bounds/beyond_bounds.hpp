@@ -10,6 +10,8 @@
 #include <heapsum/report/check.hpp>
 #include <heapsum/task/task.hpp>
 
+#include "proof_work.hpp"
+
 namespace heapsum::check {
 
 struct BeyondBounds {
@@ -17,6 +19,7 @@ struct BeyondBounds {
       open{};  // where a run may still fail, of all that may; where nothing is shown, none
   report::Induction report{};
   bool may_overflow = false;  // the stack of Java
+  ProofLimit limit = ProofLimit::none;
 
   [[nodiscard]] bool shows_all() const { return report.shows == report::Induction::Shows::all; }
   [[nodiscard]] bool shows(const Site& site) const {

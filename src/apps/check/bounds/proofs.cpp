@@ -18,16 +18,12 @@ namespace {
 
 constexpr Work kWorkAfterProof = 300'000;
 
-/// The prover counts its own work. It gets about half of what --max-work gives the method.
-prover::Limits limits_of_proof(const task::Rung& rung) {
-  constexpr Work kWorkOfStep = 2, kWorkOfSolverUnit = 2;
+/// The prover gets about half of what --max-work gives the method.
+ProofWork work_of_proof(const task::Rung& rung) {
   prover::Limits limits{.budget = rung.how.budget.until(rung.deadline)};
   if (auto& end = limits.budget.deadline) *end -= (*end - task::Clock::now()) / 2;
-  if (const auto work = rung.how.budget.work()) {
-    limits.steps = std::min(limits.steps, *work / kWorkOfStep);
-    limits.solver_work = std::min(limits.solver_work, *work / kWorkOfSolverUnit);
-  }
-  return limits;
+  if (const auto work = rung.how.budget.work()) return {limits, *work / 2};
+  return {limits};
 }
 
 std::string without_qualifiers(const std::string& name) {
@@ -103,12 +99,14 @@ bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
   if (!searched || !searched.value()->clauses.empty() ||
       rung.how.mode.policy == semantics::PolicyName::concrete)
     return true;
-  const prover::TargetProof found = prover::prove(targets_.list(), at, limits_of_proof(rung));
+  const ProofWork work = work_of_proof(rung);
+  const prover::TargetProof found = prover::prove(targets_.list(), at, work.limits());
   if (found.proof.why_not == prover::kBudgetIsOver) {
     slot.given = left;
     return false;
   }
   slot.proof = described_proof(found);
+  slot.limit = work.reached_by(found.proof);
   if (found.proof.why_not) return true;
   slot.grounds.grounds = found.target->java.value().grounds;
   slot.grounds.reached = found.target->java.value().reached;
@@ -118,9 +116,15 @@ bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
 bool Proofs::apply(std::size_t at, CheckedMethod& searched) {
   const Slot& slot = slots_[at];
   searched.method.proof = slot.proof;
+  name_limit(slot.limit, searched);
   if (!slot.proof || !slot.proof->why_not.empty()) return false;
   if (slot.proof->is_complete() && !searched.defects.empty()) refute_proof(searched);
   if (searched.coverage == Coverage::all) return true;
+  // A proof covers what bounds and limits leave out, but not the inputs that lowering does.
+  if (!searched.gaps_of_program.empty()) {
+    searched.method.proof = {.why_not = searched.gaps_of_program.front()};
+    return false;
+  }
   if (searched.method.vacuous || searched.method.options.mode.empty() ||
       !searched.unconfirmed.empty() || !are_all_confirmed(*slot.proof, searched.defects))
     return false;

@@ -29,6 +29,7 @@ class Proofs {
  private:
   struct Slot {
     std::optional<report::Proof> proof{};
+    ProofLimit limit = ProofLimit::none;
     lower::JavaNames grounds{};     // of its program
     task::Clock::duration given{};  // to the last try, which ran out of time
   };

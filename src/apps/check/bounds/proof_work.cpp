@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "proof_work.hpp"
+
+#include <algorithm>
+
+#include "../method.hpp"
+
+namespace heapsum::check {
+
+prover::Limits ProofWork::limits() const {
+  if (!allowed) return own;
+  return {std::min(own.steps, *allowed), std::min(own.solver_work, *allowed), own.budget};
+}
+
+/// The own limit on steps only says that the code is too large for a proof, as the JDK's often is.
+ProofLimit ProofWork::reached_by(const prover::Proof& proof) const {
+  if (proof.is_complete() || proof.exhausted == prover::Exhausted::nothing) return ProofLimit::none;
+  if (proof.exhausted == prover::Exhausted::steps)
+    return limits().steps < own.steps ? ProofLimit::max_work : ProofLimit::none;
+  return limits().solver_work < own.solver_work ? ProofLimit::max_work : ProofLimit::own;
+}
+
+void name_limit(ProofLimit limit, CheckedMethod& m) {
+  if (limit == ProofLimit::none || m.coverage != Coverage::open || !m.defects.empty()) return;
+  const char* reason = limit == ProofLimit::max_work
+                           ? "a proof ran out of work; a higher --max-work gives it more"
+                           : "a proof ran out of work at the prover's own limit";
+  if (std::ranges::count(m.method.reasons, reason) == 0) m.method.reasons.emplace_back(reason);
+}
+
+}  // namespace heapsum::check

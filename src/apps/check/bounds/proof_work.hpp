@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The work of a proof. The prover counts its own, and a small --max-work lowers its limits.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include <heapsum/prover/prove.hpp>
+
+namespace heapsum::check {
+
+struct CheckedMethod;
+
+/// The limit on work that has ended a proof.
+enum class ProofLimit : std::uint8_t { none, own, max_work };
+
+struct ProofWork {
+  prover::Limits own;
+  std::optional<std::uint64_t> allowed{};  // by --max-work: steps, and as many units of the solver
+
+  [[nodiscard]] prover::Limits limits() const;
+  [[nodiscard]] ProofLimit reached_by(const prover::Proof& proof) const;
+};
+
+/// Adds the limit to the reasons of a method that is inconclusive.
+void name_limit(ProofLimit limit, CheckedMethod& m);
+
+}  // namespace heapsum::check
