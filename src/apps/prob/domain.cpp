@@ -100,6 +100,15 @@ class Inputs {
     return seen_;
   }
 
+  /// Returns the classes that the types of the input's references admit, whatever their scope is.
+  std::set<ClassId> admitted() {
+    find();
+    std::set<ClassId> all;
+    for (const ClassId type : types_)
+      all.insert(program_[type].concrete.begin(), program_[type].concrete.end());
+    return all;
+  }
+
  private:
   [[nodiscard]] std::string string_name() const { return program_[*program_.string].name; }
 
@@ -247,6 +256,22 @@ Result<explore::PartDomain, std::string> domain_of(const task::Task& task,
     return all[slot.index() - 1];
   };
   return made;
+}
+
+std::vector<std::string> unnamed_stubs(const task::Task& task, const Settings& settings) {
+  std::vector<std::string> all;
+  const auto& java = task.target.java;
+  if (!java) return all;
+  const explore::Domain shapes = shapes_of(task, settings);
+  for (const ClassId c : Inputs(task, settings, shapes).admitted()) {
+    const std::string& name = task.program()[c].name;
+    const auto of = java->classes.find(name);
+    if (of != java->classes.end() && !settings.how.limits.scope.contains(name) &&
+        c != task.program().entry_owner &&
+        std::ranges::any_of(java->stubs, [&](const auto& stub) { return stub.name == of->second; }))
+      all.push_back(name);
+  }
+  return all;
 }
 
 std::vector<std::string> uncounted_fields(const task::Task& task, const Settings& settings) {

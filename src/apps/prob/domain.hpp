@@ -16,6 +16,9 @@ namespace heapsum::prob {
 Result<explore::PartDomain, std::string> domain_of(const task::Task& task,
                                                    const Settings& settings);
 
+/// Returns the stubs that a reference of the input may have, and that the scope does not name.
+std::vector<std::string> unnamed_stubs(const task::Task& task, const Settings& settings);
+
 /// Returns the Java fields that an input would have, but that the lowered program lacks.
 std::vector<std::string> uncounted_fields(const task::Task& task, const Settings& settings);
 

@@ -52,6 +52,17 @@ std::uint64_t steps_within(const task::Budget& budget) {
   return std::max(budget.work().value_or(~task::Work{0}), kLeast);
 }
 
+/// The user has not written the stubs, so a command need not bound them or their results. It then counts the inputs without them.
+Result<Inquiry, std::string> without_stubs(const programs::Target& target, Settings how,
+                                           std::vector<std::string> stubs) {
+  for (const std::string& stub : stubs) how.how.limits.scope.emplace(stub, 0);
+  auto asked = Inquiry::of(target, how);
+  if (!asked) return asked;
+  Inquiry made = std::move(asked).value();
+  made.uncounted_stubs = std::move(stubs);
+  return made;
+}
+
 }  // namespace
 
 Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const Settings& settings) {
@@ -68,7 +79,11 @@ Result<Inquiry, std::string> Inquiry::of(const programs::Target& target, const S
   made.settings.effort.steps =
       std::min(settings.effort.steps, steps_within(made.task.settings.budget));
   auto domain = domain_of(made.task, made.settings);
-  if (!domain) return Failure{domain.error()};
+  if (!domain) {
+    std::vector<std::string> stubs = unnamed_stubs(made.task, made.settings);
+    if (stubs.empty()) return Failure{domain.error()};
+    return without_stubs(target, settings, std::move(stubs));
+  }
   made.domain = std::move(domain).value();
   made.sized = sized.value();
   return made;
@@ -137,6 +152,9 @@ std::vector<std::string> Inquiry::remarks(const Sums& sums) const {
   if (sums.in_error != 0)
     all.push_back(fmt::format("an assumption ends in an error on {}, which are left out",
                               inputs_text(sums.in_error)));
+  for (const std::string& stub : uncounted_stubs)
+    all.push_back(fmt::format(
+        "inputs have no object of the generated class {0}; --scope {0}=1 admits one", stub));
   if (const auto fields = uncounted_fields(task, settings); !fields.empty())
     all.push_back(fmt::format(
         "inputs do not include these fields, because the reached code never mentions them: {}",

@@ -27,6 +27,7 @@ class Inquiry {
   task::Task task;
   explore::PartDomain domain{};
   std::optional<syntax::ClassId> sized{};  // the class whose objects have probabilities by number
+  std::vector<std::string> uncounted_stubs{};  // they have the default scope of 0
 
   [[nodiscard]] const syntax::Program& program() const { return task.program(); }
   [[nodiscard]] report::LikelyInputs described() const;
