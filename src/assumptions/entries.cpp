@@ -4,6 +4,7 @@
 
 #include <heapsum/classfile/overriding.hpp>
 
+#include "escape/confinement.hpp"
 #include "parts.hpp"
 
 namespace heapsum::assumptions {
@@ -69,7 +70,8 @@ std::set<std::string> Facts::open_obligations(const classfile::Method& entry) {
   if (entry.type->returns && entry.type->returns->class_name == classfile::kString) return all;
   for (const SiteId id : results_of(code, parts_->escape, *m))
     if (const OwnLambda* lambda = parts_->lambda(id);
-        lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty())
+        lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty() &&
+        !is_confined(code, parts_->escape.site(id)))
       all.insert(fmt::format("not checked: calls of the returned method reference {}::{}",
                              classfile::java_name(lambda->target->owner.type),
                              lambda->target->name == "<init>" ? "new" : lambda->target->name));
@@ -89,6 +91,7 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
   };
   for (SiteId id = 0; id < parts_->escape.size(); ++id) {
     if (!parts_->escape.is_own(id) || !parts_->escape.is_returned(id)) continue;
+    if (is_confined(code, parts_->escape.site(id))) continue;
     if (const OwnLambda* lambda = parts_->lambda(id)) {
       const std::size_t receivers = lambda->call == classfile::Opcode::invokestatic ? 0 : 1;
       for (const OwnMethod* body : code.callees(*lambda->target, lambda->call).own)

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "confinement.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "code/library.hpp"
+
+namespace heapsum::assumptions {
+
+namespace {
+
+using classfile::Opcode;
+
+/// The method keeps a function argument at most in its result.
+bool runs_or_wraps(const classfile::MethodRef& ref) {
+  const std::string_view owner = ref.owner.name;
+  if (owner.starts_with("java/util/stream/")) return ref.name != "onClose";
+  return calls_at_once(ref) ||
+         is_among(ref.name, "toArray forEachRemaining addAll putAll transform") ||
+         owner.starts_with("java/util/function/") || owner.starts_with("java/util/Optional") ||
+         is_in(owner, "java/util/", "Comparator Map$Entry Collections Arrays Objects");
+}
+
+/// A result of a type variable is an element, and so is the content of an array or an Optional.
+bool result_may_wrap(const classfile::MethodRef& ref) {
+  const std::string type = ref.type->returns ? name_of(*ref.type->returns) : "";
+  if (type == kObject) return ref.name == "clone";
+  return !type.empty() && !type.starts_with('[') && !is_value_class(type) &&
+         !type.starts_with("java/util/Optional") && !is_among(ref.name, "toList summaryStatistics");
+}
+
+/// Returns an empty string for the receiver.
+std::string parameter_type_at(const At& call, std::size_t word) {
+  const classfile::MethodDescriptor& type = *call.called().type;
+  std::size_t first = call.operands().size() - type.parameter_slots();
+  for (const classfile::FieldType& p : type.parameters) {
+    if (first == word) return name_of(p);
+    first += p.slots();
+  }
+  return {};
+}
+
+/// Each function that returns a bool says whether the use keeps the function from callers, provided that the values which it
+/// follows do.
+class Confinement {
+ public:
+  explicit Confinement(OwnCode& code) : code_(code) {}
+
+  bool of(const Site& site) {
+    if (site.kind != Site::Kind::lambda && !follow_receivers(site)) return false;
+    follow(site.at, Holds::itself);
+    while (!waiting_.empty()) {
+      const auto [in, def, holds] = waiting_.back();
+      waiting_.pop_back();
+      if (!in->flow.is_understood()) return false;
+      for (At at{in, 0}; at.index < in->code().size(); ++at.index)
+        for (std::size_t word = 0; word < at.operands().size(); ++word)
+          if (at.operands()[word].defs.contains(def) && !use(at, word, holds)) return false;
+    }
+    return true;
+  }
+
+ private:
+  /// How a value has the function. in_result: it is a lambda that returns a value which has it.
+  enum class Holds : std::uint8_t { itself, wrapped, in_result };
+  using Holder = std::tuple<const OwnMethod*, Def, Holds>;
+
+  void follow(const OwnMethod* in, Def def, Holds holds) {
+    if (seen_.emplace(in, def, holds).second) waiting_.emplace_back(in, def, holds);
+  }
+  void follow(const At& at, Holds holds) { follow(at.in, static_cast<Def>(at.index), holds); }
+
+  /// Whoever runs a function object gives it to its methods.
+  bool follow_receivers(const Site& site) {
+    const Klass& k = code_.hierarchy().find(site.type);
+    if (site.at.op() != Opcode::new_ || k.super != kObject ||
+        !std::ranges::all_of(k.interfaces, [](const std::string& name) {
+          return name == "java/util/Comparator" || name.starts_with("java/util/function/");
+        }))
+      return false;
+    for (const classfile::Method& declared : k.file->methods)
+      if (const OwnMethod* m = code_.method(&declared); m != nullptr && !declared.flags.is_static())
+        follow(m, parameter(0), Holds::itself);
+    return !k.interfaces.empty();
+  }
+
+  bool use(const At& at, std::size_t word, Holds holds) {
+    if (is_call(at.op())) return call(at, word, holds);
+    if (holds == Holds::in_result) return false;
+    switch (at.op()) {
+      case Opcode::ifnull:
+      case Opcode::ifnonnull:
+      case Opcode::getfield: return true;
+      case Opcode::putfield: return word == 0 || store(at, holds);
+      case Opcode::putstatic: return store(at, holds);
+      case Opcode::invokedynamic: return capture(at, word, holds);
+      case Opcode::areturn: return give_back(*at.in, holds);
+      default: return false;
+    }
+  }
+
+  /// An input has no wrappers of the JDK, so only a constant's wrapper is run by the methods that read the field.
+  bool store(const At& at, Holds holds) {
+    const auto place = code_.field(at);
+    if (!place || !place->field->flags.is_private()) return false;
+    for (const At& load : code_.loads(place->field)) follow(load, holds);
+    return holds == Holds::itself ||
+           (place->field->flags.is_static() && place->field->flags.is_final());
+  }
+
+  bool capture(const At& at, std::size_t word, Holds holds) {
+    const OwnLambda* lambda = code_.lambda(at);
+    if (lambda == nullptr || lambda->target->name == "<init>") return false;
+    const Callees& callees = code_.callees(*lambda->target, lambda->call);
+    for (const OwnMethod* body : callees.own) follow(body, parameter(word), holds);
+    follow(at, Holds::wrapped);
+    return !callees.is_unknown && (callees.library.empty() || !result_may_wrap(*lambda->target));
+  }
+
+  bool give_back(const OwnMethod& from, Holds holds) {
+    for (const At& caller : code_.calls(from))
+      follow(caller, caller.op() == Opcode::invokedynamic ? Holds::in_result : holds);
+    return !from.is_root;
+  }
+
+  bool call(const At& at, std::size_t word, Holds holds) {
+    const classfile::MethodRef& ref = at.called();
+    if (is_null_check(ref)) return true;
+    if (holds == Holds::in_result) {
+      follow(at, Holds::wrapped);
+      return ref.owner.name.starts_with("java/util/stream/") && ref.name.starts_with("flatMap");
+    }
+    const Callees& callees = code_.callees(at);
+    for (const OwnMethod* callee : callees.own) follow(callee, parameter(word), holds);
+    const std::string type = parameter_type_at(at, word);
+    // A lambda that implements the method would get the argument too.
+    if (callees.library.empty())
+      return type.empty() || (!callees.is_unknown && at.op() != Opcode::invokeinterface);
+    if (!classfile::is_of_the_runtime(callees.library) || type == kObject) return false;
+    if (result_may_wrap(ref)) follow(at, Holds::wrapped);
+    return type.empty() || (ref.name == "<init>" ? construct(at) : runs_or_wraps(ref));
+  }
+
+  /// A sorted collection keeps its comparator. The others copy the elements of their argument.
+  bool construct(const At& at) {
+    const std::string_view of = at.called().owner.name;
+    if (is_in(of, "java/util/",
+              "ArrayList LinkedList ArrayDeque HashSet LinkedHashSet HashMap LinkedHashMap"))
+      return true;
+    for (const Def made : at.operands()[0].defs) follow(at.in, made, Holds::wrapped);
+    return !at.is_on_this() && is_in(of, "java/util/", "TreeMap TreeSet PriorityQueue");
+  }
+
+  OwnCode& code_;
+  std::set<Holder> seen_;
+  std::vector<Holder> waiting_;
+};
+
+}  // namespace
+
+bool is_confined(OwnCode& code, const Site& site) { return Confinement(code).of(site); }
+
+}  // namespace heapsum::assumptions

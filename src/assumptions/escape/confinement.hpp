@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the lambdas and function objects that no caller can get, so that they are not entries.
+//
+// In the points-to graph, the JDK may return whatever it was ever given. This analysis follows one function forwards instead,
+// with the streams, comparators and sorted collections that wrap it. Each use that it does not know may hand the function out.
+#pragma once
+
+#include "points_to.hpp"
+
+namespace heapsum::assumptions {
+
+/// Takes the site of a lambda or of an object of an own class.
+bool is_confined(OwnCode& code, const Site& site);
+
+}  // namespace heapsum::assumptions
