@@ -52,11 +52,12 @@ std::string floating(std::int64_t bits, FloatFormat format, Style style) {
 }  // namespace
 
 std::string escaped(const CodeUnits& units, Style style) {
+  const char* space = style == Style::report ? "\\s" : "\\040";  // the first needs Java 15
   std::string text;
   for (std::size_t i = 0; i < units.size(); ++i) {
     // Reports are wrapped at spaces, which would turn several into one.
     const bool is_repeated_space = i > 0 && units[i] == ' ' && units[i - 1] == ' ';
-    text += is_repeated_space && style != Style::test ? "\\s" : escaped_unit(units[i], '"', style);
+    text += is_repeated_space && style != Style::test ? space : escaped_unit(units[i], '"', style);
   }
   return text;
 }
