@@ -103,8 +103,7 @@ class Log {
     std::vector<SarifLog::Step> steps;
     const auto add = [&](const PlaceInSource& where, const std::string& text) {
       const std::string path = path_of(where);
-      steps.push_back({{}, text});
-      if (!path.empty()) steps.back().at = {path, where.line, where.column};
+      steps.push_back({{path.empty() ? where.file : path, where.line, where.column}, text});
     };
     for (const Decision& step : d.decisions)
       if (!path_of(step.where).empty()) add(step.where, sentence(step));

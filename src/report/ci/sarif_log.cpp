@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/cut_short.hpp>
+
 #include "grounds/grounds.hpp"
 #include "json/json_parts.hpp"
 
@@ -40,10 +42,20 @@ Json sarif_location(const SarifLog::Location& at) {
       {"physicalLocation", {{"artifactLocation", {{"uri", uri(at.path)}}}, {"region", region}}}};
 }
 
+/// GitHub shows 1000 steps of a flow, and refuses a file that has one of over 10 000.
+std::vector<SarifLog::Step> without_middle(std::vector<SarifLog::Step> flow) {
+  constexpr std::ptrdiff_t kMostSteps = 1000, kAtEachEnd = 100;
+  if (std::ssize(flow) <= kMostSteps) return flow;
+  flow[kAtEachEnd].message =
+      fmt::format("{} steps are left out", std::ssize(flow) - 2 * kAtEachEnd);
+  flow.erase(flow.begin() + kAtEachEnd + 1, flow.end() - kAtEachEnd);
+  return flow;
+}
+
 Json sarif_flows(const std::vector<SarifLog::Step>& flow) {
   Json steps = Json::array();
   for (const SarifLog::Step& step : flow) {
-    Json at = step.at ? sarif_location(*step.at) : Json::object();
+    Json at = sarif_location(step.at);
     at["message"] = message(step.message);
     steps.push_back({{"location", std::move(at)}});
   }
@@ -57,7 +69,7 @@ Json sarif_result(const SarifLog::Finding& one) {
               {"partialFingerprints", one.fingerprints}};
   if (!one.kind.empty()) all["kind"] = one.kind;
   if (one.at) all["locations"] = Json::array({sarif_location(*one.at)});
-  if (!one.flow.empty()) all["codeFlows"] = sarif_flows(one.flow);
+  if (!one.flow.empty()) all["codeFlows"] = sarif_flows(without_middle(one.flow));
   if (!one.label.empty()) all["properties"] = {{"label", one.label}};
   return all;
 }
@@ -73,7 +85,8 @@ void write_sarif(const SarifLog& log, std::ostream& out) {
     notes.push_back({{"level", note.is_warning ? "warning" : "note"},
                      {"message", message(note.entry + ": " + note.reason)}});
   const Json driver = {{"name", "heapsum"}, {"version", log.tool_version}, {"rules", rules}};
-  const Json invocation = {{"executionSuccessful", true}, {"toolExecutionNotifications", notes}};
+  const Json invocation = {{"executionSuccessful", !is_cut_short(out)},
+                           {"toolExecutionNotifications", notes}};
   Json run = {{"tool", {{"driver", driver}}},
               {"results", std::move(results)},
               {"properties", {{"assumptions", to_json(log.grounds)}}},

@@ -19,7 +19,7 @@ struct SarifLog {
     std::uint32_t line = 0, column = 0;
   };
   struct Step {
-    std::optional<Location> at;
+    Location at;
     std::string message;
   };
   struct Rule {
