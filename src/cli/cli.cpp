@@ -16,6 +16,7 @@
 #include <heapsum/lower/counts.hpp>
 #include <heapsum/options/options.hpp>
 #include "allocator.hpp"
+#include "budget/overshoot.hpp"
 #include "commands/check.hpp"
 #include "commands/compare.hpp"
 #include "commands/diff.hpp"
@@ -145,6 +146,21 @@ LastReports last_reports_of(const options::Command& command, const AbruptEnd& en
   return {};
 }
 
+/// Returns the time limit in the options or settings of a command; 0: none.
+Overshoot::Seconds time_limit_in(const auto& given) {
+  if constexpr (requires { given.how; }) {
+    return time_limit_in(given.how);
+  } else if constexpr (requires { given.inputs.how; }) {
+    return time_limit_in(given.inputs);
+  } else if constexpr (requires { given.budget.max_work; }) {
+    const task::Budget& budget = given.budget;
+    if (budget.timeout_seconds <= 0 && budget.max_work)
+      return Overshoot::time_for_work(*budget.max_work);
+    return Overshoot::Seconds(budget.timeout_seconds);
+  }
+  return {};
+}
+
 int run_supervised(const options::Invocation& invocation) {
   const EarlierFiles earlier(invocation.command);
   return supervised([&] { return guarded([&] { return run_invocation(invocation, nullptr); }); },
@@ -152,7 +168,8 @@ int run_supervised(const options::Invocation& invocation) {
                       color_diagnostics(invocation.color);
                       return concluded_abruptly(end, last_reports_of(invocation.command, end),
                                                 earlier);
-                    });
+                    },
+                    std::visit([](const auto& o) { return time_limit_in(o); }, invocation.command));
 }
 
 }  // namespace

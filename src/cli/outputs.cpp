@@ -10,9 +10,11 @@
 #include <unistd.h>
 
 #include <heapsum/base/read_files.hpp>
+#include <heapsum/report/cut_short.hpp>
 
 #include "colours.hpp"
 #include "exit_codes.hpp"
+#include "interrupt.hpp"
 
 namespace heapsum::cli {
 
@@ -44,6 +46,10 @@ std::unique_ptr<report::Writer> path_writer(const options::Run& options,
                                    .show_stats = options.stats,
                                    .verbose = options.verbose},
                                   out);
+}
+
+std::ostream& noting_signal(std::ostream& out) {
+  return interrupting_signal() != 0 ? report::cut_short(out) : out;
 }
 
 bool try_writing(const std::function<std::string()>& write) {

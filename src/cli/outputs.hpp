@@ -69,6 +69,9 @@ std::unique_ptr<report::Writer> path_writer(const options::Run& options,
                                             const options::Report<options::Format>& to,
                                             std::ostream& out);
 
+/// Returns the stream, with report::cut_short if a signal has come.
+std::ostream& noting_signal(std::ostream& out);
+
 /// Runs a step whose failure must not hide a finding. Prints its WriteFailure or the error that it returns, and then returns false.
 bool try_writing(const std::function<std::string()>& write);
 

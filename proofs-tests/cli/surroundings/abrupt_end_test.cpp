@@ -190,5 +190,14 @@ TEST_F(AbruptEnd, AfterASignalToTheCommandKeepsTheExitCodeOfTheSignal) {
   EXPECT_EQ(valid("check.schema.json")["verdict"], "violation");
 }
 
+TEST_F(AbruptEnd, OfASuspendedWorkerFollowsASignalToTheCommand) {
+  expect(
+      started("check tangle.javalite" + kEndless + kReports, "found: ") +
+          "kill -STOP $worker; await '^State:.T' /proc/${worker% }/status; kill -TERM $!; wait $!",
+      143);
+  expect("cat err", 0, "the search was suspended after the interrupt");
+  EXPECT_EQ(valid("check.schema.json")["verdict"], "violation");
+}
+
 }  // namespace
 }  // namespace heapsum::testing::abrupt_end_test

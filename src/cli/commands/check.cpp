@@ -45,7 +45,7 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
                                  .verbose = options.verbose},
                                 out);
     case options::ReportKind::json: return report::write_json(f, out);
-    case options::ReportKind::sarif: return report::write_sarif(f, out);
+    case options::ReportKind::sarif: return report::write_sarif(f, noting_signal(out));
     case options::ReportKind::junit_xml: return report::write_junit_xml(f, out);
     case options::ReportKind::html: {
       const auto tests = testgen::tests_of_counterexamples(targets, f.defects);

@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/report/cut_short.hpp>
+
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
 #include "../outputs.hpp"
@@ -43,7 +45,7 @@ bool can_be_written_again(const std::string& file, const AbruptEnd& end) {
 bool write_last(const LastReports::One& report) {
   const auto output = open_output(report.file, {});
   if (!output) return complain(output.error(), 0) != 0;
-  report.write(output.value()->stream());
+  report.write(output.value()->stream() << heapsum::report::cut_short);
   return output.value()->finish();
 }
 

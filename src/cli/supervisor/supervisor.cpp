@@ -12,6 +12,7 @@
 #include <optional>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +21,7 @@
 
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
+#include "stall.hpp"
 
 namespace heapsum::cli {
 
@@ -52,10 +54,37 @@ void send_message(MessageHead::Kind kind, std::string_view bytes = {}) {
   send_bytes(bytes);
 }
 
+struct WatchedWorker {
+  pid_t process;
+  int pipe;
+  std::chrono::duration<double> limit;
+  std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
+  Stall stall{};
+  std::string why_killed{};
+};
+
+/// Returns false if it has killed the worker instead.
+bool await_bytes(WatchedWorker& worker) {
+  for (pollfd end{worker.pipe, POLLIN, 0}; poll(&end, 1, Stall::kBetweenLooks.count()) <= 0;) {
+    const bool is_late =
+        worker.limit.count() > 0 && std::chrono::steady_clock::now() - worker.start > worker.limit;
+    if (!is_late && interrupting_signal() == 0) continue;
+    const Activity now = activity_of(worker.process);
+    if (!worker.stall.is_lasting_after(now)) continue;
+    worker.why_killed =
+        fmt::format("the search was {} after {}", now == Activity::stopped ? "suspended" : "idle",
+                    is_late ? "its time limit" : "the interrupt");
+    kill(worker.process, SIGKILL);
+    return false;
+  }
+  return true;
+}
+
 /// Returns false if the pipe ends first.
-bool receive_bytes(int from, char* into, std::size_t size) {
+bool receive_bytes(WatchedWorker& from, char* into, std::size_t size) {
   while (size > 0) {
-    const ssize_t count = ::read(from, into, size);
+    if (!await_bytes(from)) return false;
+    const ssize_t count = ::read(from.pipe, into, size);
     if (count == 0 || (count < 0 && errno != EINTR)) return false;
     if (count < 0) continue;
     into += count;
@@ -65,7 +94,7 @@ bool receive_bytes(int from, char* into, std::size_t size) {
 }
 
 /// Reads until the worker has ended. Returns nothing if it has finished its command. A message that was cut off is dropped.
-std::optional<AbruptEnd> listen_to_worker(int from) {
+std::optional<AbruptEnd> listen_to_worker(WatchedWorker& from) {
   using enum MessageHead::Kind;
   AbruptEnd end;
   bool is_done = false;
@@ -82,6 +111,10 @@ std::optional<AbruptEnd> listen_to_worker(int from) {
         end.fault = head.kind == limit ? Fault::limit : Fault::bug;
         end.reason = std::move(bytes);
     }
+  }
+  if (!from.why_killed.empty()) {
+    end.fault = Fault::limit;
+    end.reason = from.why_killed;
   }
   return is_done ? std::nullopt : std::optional(std::move(end));
 }
@@ -101,12 +134,12 @@ void explain_status(int status, AbruptEnd& end) {
                            signal == SIGKILL ? ", perhaps at a limit of the system" : "");
 }
 
-int supervise(pid_t worker, int from, const std::function<int(const AbruptEnd&)>& conclude) {
-  std::optional<AbruptEnd> end = listen_to_worker(from);
-  close(from);
+int supervise(WatchedWorker worker, const std::function<int(const AbruptEnd&)>& conclude) {
+  std::optional<AbruptEnd> end = listen_to_worker(worker);
+  close(worker.pipe);
   forward_interrupts(0);
   int status = 0;
-  while (waitpid(worker, &status, 0) < 0 && errno == EINTR) {
+  while (waitpid(worker.process, &status, 0) < 0 && errno == EINTR) {
   }
   if (!end) return WIFEXITED(status) ? WEXITSTATUS(status) : kSignal + WTERMSIG(status);
   // The reader of the output has gone away, and the command ends as every filter does.
@@ -147,7 +180,8 @@ std::optional<std::array<int, 2>> pipe_above_streams() {
 }  // namespace
 
 int supervised(const std::function<int()>& work,
-               const std::function<int(const AbruptEnd&)>& conclude) {
+               const std::function<int(const AbruptEnd&)>& conclude,
+               std::chrono::duration<double> limit) {
   catch_interrupts();
   const auto ends = is_traced() ? std::nullopt : pipe_above_streams();
   if (!ends) return work();
@@ -158,7 +192,7 @@ int supervised(const std::function<int()>& work,
   if (worker > 0) {
     close(to);
     forward_interrupts(worker);
-    return supervise(worker, from, conclude);
+    return supervise({worker, from, limit}, conclude);
   }
   close(from);
   if (worker == 0) {

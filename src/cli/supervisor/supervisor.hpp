@@ -5,6 +5,7 @@
 // supervisor only collects these bytes, and acts if the worker ends before its command has. The worker never outlives it.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -25,8 +26,10 @@ struct AbruptEnd {
 
 /// Returns in both processes, each with its exit code. The supervisor's is that of `work`, or that of `conclude` after an abrupt
 /// end. Under a debugger, or if no process can be created, `work` runs in this process.
+/// A worker that stays stopped or idle after a signal, or after `limit` unless that is 0, is killed.
 int supervised(const std::function<int()>& work,
-               const std::function<int(const AbruptEnd&)>& conclude);
+               const std::function<int(const AbruptEnd&)>& conclude,
+               std::chrono::duration<double> limit);
 
 // The worker's side. Any thread may call these. Without a supervisor they do nothing.
 

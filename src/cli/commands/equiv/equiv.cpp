@@ -126,7 +126,7 @@ void write_findings(const report::EquivFindings& f, const options::Equiv& option
       return write_text(f, {.color = in_color(options.color, to.file), .verbose = options.verbose},
                         out);
     case EquivFormat::json: return write_json(f, out);
-    case EquivFormat::sarif: return write_sarif(with_repository_paths(f), out);
+    case EquivFormat::sarif: return write_sarif(with_repository_paths(f), noting_signal(out));
     case EquivFormat::junit_xml: return write_junit_xml(f, out);
     case EquivFormat::dot: return write_dot(f, out);
     case EquivFormat::html: return write_html(f, out);

@@ -48,7 +48,7 @@ void write_scan_report(const report::ScanFindings& found, const options::Scan& o
   switch (to.kind) {
     case ScanFormat::text: return report::write_text(found, style, out);
     case ScanFormat::json: return report::write_json(found, style, out);
-    case ScanFormat::sarif: return report::write_sarif(found, style, out);
+    case ScanFormat::sarif: return report::write_sarif(found, style, noting_signal(out));
   }
 }
 
