@@ -208,7 +208,8 @@ TEST(ProverAlone, FollowsAnExceptionOutOfARecursiveCall) {
     })");
   EXPECT_EQ(all.size(), 4U);
   expect_all_proved_but_the_wrong(all);
-  EXPECT_EQ(count_open(all.at("otherWrong"), "ArrayIndexOutOfBoundsException"), 1U);
+  EXPECT_EQ(count_open(all.at("otherWrong"), "ArrayIndexOutOfBoundsException"), 2U)
+      << "javac copies the finally";
   EXPECT_EQ(count_open(all.at("writtenWrong"), "AssertionError"), 1U);
 }
 

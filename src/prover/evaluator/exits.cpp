@@ -29,7 +29,7 @@ void Evaluator::take_exits(State& s, const std::vector<Value>& values) {
     State side = split_off(throwing, is_taken);
     m_.paths.assume(side, m_.objects.is_among(exception, exit.thrown));
     pass_on(
-        {{}, std::move(side), {exception, exit.thrown}, {failure.first, kFalse, failure.second}});
+        {{}, std::move(side), {exception, exit.thrown}, {failure.obligation, kFalse, failure.at}});
   }
 }
 
@@ -54,12 +54,14 @@ bool Evaluator::check_exits(const State& start, const Mark& before, ExprId at) {
   Value exception;
   bool has_grown = false;
   for (const Flight& flight : std::views::reverse(flights)) {
-    const auto [exit, is_new] =
-        exits.all.try_emplace({flight.failure.obligation, flight.failure.at});
-    const Kinds thrown = m_.objects.joined(exit->second.thrown, flight.value.kinds);
-    has_grown |= std::exchange(exit->second.thrown, thrown) != thrown || is_new;
-    Term& when = taken.try_emplace(exit->second.is_never_taken, kFalse).first->second;
-    when = t_.either(when, m_.paths.reached(flight.state));
+    for (const Kind kind : m_.objects[flight.value.kinds]) {
+      Exits::One& exit = exits.all[{flight.failure.obligation, flight.failure.at, kind.of}];
+      const Kinds thrown = m_.objects.joined(exit.thrown, m_.objects.kinds({kind}));
+      has_grown |= std::exchange(exit.thrown, thrown) != thrown;
+      const Term is_it = m_.objects.is_among(flight.value, thrown);
+      Term& when = taken.try_emplace(exit.is_never_taken, kFalse).first->second;
+      when = t_.either(when, t_.both(m_.paths.reached(flight.state), is_it));
+    }
     m_.paths.join(end, exception, flight.state, flight.value);
   }
   const Iteration activation{start, start, end, before.effects};

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <map>
-#include <utility>
 
 #include "loops/summary.hpp"
 
@@ -17,13 +16,20 @@ inline constexpr const char* kRefusedExit =
     "an exception that leaves a recursive call inside a try";
 
 struct Exits {
+  /// A handler throws several classes again at one expression, and some of them may never come.
+  struct Key {
+    Obligation obligation;
+    syntax::ExprId at;  // the innermost expression
+    syntax::ClassId thrown;
+    auto operator<=>(const Key&) const = default;
+  };
   struct One {
     Kinds thrown{};
     Term is_never_taken = kNoTerm;  // a guess
   };
 
   Summary summary;  // of all exits together; its result is the exception
-  std::map<std::pair<Obligation, syntax::ExprId>, One> all{};  // with the innermost expression
+  std::map<Key, One> all{};
 };
 
 }  // namespace heapsum::prover
