@@ -14,8 +14,11 @@ TEST_F(PlainCommand, ProvesWithLittleWorkOrSaysThatTheProofRanOut) {
   write("t.javalite", R"((((class N ([N left] [N right] [int key]) ((N add [N n] [int key]
     (if (n = null) (new N) else (begin
       (if (key < (n $ key)) (n $ left := (this @ add (n $ left) key)) else (n $ right := (this @ add (n $ right) key))) n)))))) (N add)))");
-  expect("heapsum check t.javalite --max-work 20000", 0, "by induction on 1 recursion");
-  expect("heapsum check t.javalite --max-work 100", 5,
+  expect("heapsum check t.javalite --max-work 2000", 0, "by induction on 1 recursion");
+  write("T.java",
+        "class T { static void m(java.util.List<String> all) {\n"
+        "if (all != null) for (String s : all) if (s != null) s.trim(); } }");
+  expect("heapsum check T.java --entry m --max-work 1000", 5,
          "a proof ran out of work; a higher --max-work");
 }
 

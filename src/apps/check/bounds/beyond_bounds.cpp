@@ -24,7 +24,7 @@ BeyondBounds nothing(std::string why_not) {
   return result;
 }
 
-/// A proof decides what no search can, so it may use many times the work of a small task.
+/// A proof decides what no search can, so a small limit on work lowers only the extra work for written invariants.
 ProofWork work_of_induction(const task::Task& task) {
   constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kTimesWork = 32;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
@@ -37,7 +37,7 @@ ProofWork work_of_induction(const task::Task& task) {
   limits.budget.account = nullptr;
   const auto work = task.settings.budget.work();
   if (!work || *work >= limits.solver_work) return {limits};
-  return {limits, kTimesWork * *work};
+  return {limits, std::max(kSolverWork, kTimesWork * *work)};
 }
 
 }  // namespace
