@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
@@ -8,6 +9,7 @@
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/lower/doubts.hpp>
 #include <heapsum/models/models.hpp>
+#include <heapsum/programs/proof_gaps.hpp>
 #include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
@@ -29,9 +31,11 @@ bool has_cells(const lower::JavaNames& names, const syntax::Class& c) {
   return name != names.classes.end() && name->second.starts_with(models::kAbstractPackage);
 }
 
+enum class Cells : std::uint8_t { followed, skipped };
+
 /// The classes that types lead to from the arguments, the program's own static fields, and answers of unknown methods.
 std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
-                                                const lower::JavaNames& names) {
+                                                const lower::JavaNames& names, Cells cells) {
   std::set<const syntax::Class*> all;
   std::vector<const syntax::Class*> waiting;
   const auto add_below = [&](const syntax::Class& of) {
@@ -56,7 +60,8 @@ std::set<const syntax::Class*> classes_of_input(const syntax::Program& program,
   for (std::size_t i = 0; i < waiting.size(); ++i) {
     for (const syntax::Field& f : waiting[i]->fields)
       if (!f.is_ghost) add(f.type);
-    if (program.object && has_cells(names, *waiting[i])) add_below(program[*program.object]);
+    if (cells == Cells::followed && program.object && has_cells(names, *waiting[i]))
+      add_below(program[*program.object]);
   }
   return all;
 }
@@ -74,9 +79,10 @@ struct CalledStubs {
   std::set<std::string> alone{}, beside_others{}, by_contract{};
 };
 
+/// Cells lead to each stub, also to the comparator of a TreeMap that no input is. The prover refuses the calls of such stubs instead.
 CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames& names) {
   CalledStubs types;
-  for (const syntax::Class* of : classes_of_input(program, names)) {
+  for (const syntax::Class* of : classes_of_input(program, names, Cells::skipped)) {
     const syntax::Class& c = *of;
     const auto name = names.classes.find(c.name);
     if (c.methods.empty() || name == names.classes.end()) continue;
@@ -91,12 +97,9 @@ CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames&
   return types;
 }
 
-}  // namespace
-
-std::vector<std::string> unknown_classes(const Target& target) {
-  if (!target.java) return {};
-  const syntax::Program& program = target.program;
-  const lower::JavaNames& names = *target.java;
+std::vector<std::string> doubts_about_classes(const syntax::Program& program,
+                                              const lower::JavaNames& names,
+                                              const CalledStubs& stubs) {
   std::set<std::string> types;
   const auto look = [&](syntax::Type type) {
     if (type.kind != syntax::Type::Kind::object) return;
@@ -108,7 +111,7 @@ std::vector<std::string> unknown_classes(const Target& target) {
   };
   for (const syntax::Parameter& p : program[program.entry].parameters) look(p.type.resolved);
   const std::set<const syntax::Class*> inputs =
-      with_superclasses(program, classes_of_input(program, names));
+      with_superclasses(program, classes_of_input(program, names, Cells::followed));
   std::set<std::string> void_doubts;  // about fields that no input has
   for (const syntax::Class& c : program.classes)
     for (const syntax::Field& f : c.fields) {
@@ -124,7 +127,6 @@ std::vector<std::string> unknown_classes(const Target& target) {
   if (!types.empty())
     list.push_back(fmt::format("no subtype of {} is known: references of that type were null",
                                fmt::join(types, ", ")));
-  const CalledStubs stubs = called_stubs(program, names);
   if (!stubs.alone.empty())
     list.push_back(
         fmt::format("no subtype of {} is known: its methods returned any value, changed nothing "
@@ -143,6 +145,22 @@ std::vector<std::string> unknown_classes(const Target& target) {
   for (const std::string& doubt : names.assumed)
     if (!void_doubts.contains(doubt)) list.push_back(doubt);
   return list;
+}
+
+}  // namespace
+
+std::vector<std::string> unknown_classes(const Target& target) {
+  if (!target.java) return {};
+  return doubts_about_classes(target.program, *target.java,
+                              called_stubs(target.program, *target.java));
+}
+
+std::vector<std::string> gaps_beside_stubs(const Target& target) {
+  std::vector<std::string> all = target.not_checked;
+  if (target.java)
+    std::ranges::move(doubts_about_classes(target.program, *target.java, {}),
+                      std::back_inserter(all));
+  return all;
 }
 
 }  // namespace heapsum::programs

@@ -84,9 +84,10 @@ TEST(ProverAlone, ProvesNothingOfObjectsThatItDoesNotModel) {
   all.erase("main");
   EXPECT_EQ(all.size(), 10U);
   for (const auto& [name, proof] : all) {
-    const std::string why = proof.why_not.value_or(proof.open.empty() ? "" : proof.open[0].what);
+    std::string why = proof.why_not.value_or("");
+    for (const prover::Obligation& o : proof.open) why += o.what + "; ";
     const char* reason = name.ends_with("class") ? "superclass" : "AssertionError";
-    if (name.starts_with("callback")) reason = "threw nothing";
+    if (name.starts_with("callback")) reason = "a call of an unknown";
     if (name.starts_with("immutable")) reason = "tags";
     EXPECT_NE(why.find(reason), std::string::npos) << name << ": " << why;
   }

@@ -10,6 +10,7 @@
 
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/java/capacity.hpp>
+#include <heapsum/programs/proof_gaps.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -49,7 +50,7 @@ class MethodRun {
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
-    checked_.gaps_of_program = task::reasons_of_program(task_);
+    checked_.gaps_of_program = programs::gaps_beside_stubs(task_.target);
     confirm();
     if (java_.on_confirmed) java_.on_confirmed(checked_.defects);
     // Otherwise a program with more code follows, and replaces this result.
@@ -202,7 +203,7 @@ class MethodRun {
   /// What is shown for all inputs is no longer a matter of bounds; what the program leaves out stays left out.
   void prove() {
     const report::MethodCheck& m = checked_.method;
-    std::vector<std::string> lasting = checked_.gaps_of_program;
+    std::vector<std::string> lasting = task::reasons_of_program(task_);
     if (!beyond_.rounds || m.vacuous || m.reasons == lasting || !checked_.unconfirmed.empty())
       return;
     reporter_.doing(fmt::format("induction on {}", checked_.method.entry));
@@ -293,7 +294,7 @@ class MethodRun {
 
   Standing standing(const Site& site, bool is_settled) const {
     // A proof covers only the inputs that the program has.
-    if (shown_.shows(site) && checked_.gaps_of_program.empty()) return Standing::pass;
+    if (shown_.shows(site) && task::reasons_of_program(task_).empty()) return Standing::pass;
     if (!is_settled) return Standing::open;
     return ledger_.looked_at().contains(site) ? Standing::pass : Standing::not_reached;
   }

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/lower/generated_names.hpp>
 #include <heapsum/models/models.hpp>
@@ -132,10 +133,13 @@ void Library::make_owned(FieldId field, Column& column) {
   };
 }
 
-/// A model takes a parameter of the type Object only as an element.
+/// The method of a stub never throws or writes, unlike the code that it stands for. A model takes a parameter of the type Object only as an element.
 Refusal Library::refusal_of_call(syntax::MethodId method, std::span<const Value> values) {
-  if (overriding_ == Kinds{}) return {};
   const syntax::Method& callee = m_.program[method];
+  for (const lower::JavaNames::Stub& stub : names_.stubs)
+    if (!stub.is_opaque && stub.name == java_name(callee.owner))
+      return {kTrue, "a call of an unknown " + classfile::java_name(stub.of)};
+  if (overriding_ == Kinds{}) return {};
   if (!models::has_abstract_model(java_name(callee.owner))) return {};
   Term some = m_.objects.is_among(values[0], overriding_);
   for (std::size_t i = 0; i < callee.parameters.size(); ++i)
