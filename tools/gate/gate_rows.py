@@ -1,0 +1,158 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The rule that makes the gate's rows: each program, with each command that takes it, alone and with pairs of options.
+
+Each choice is a hash of the program's name, so a new program changes no other row.
+"""
+import hashlib
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from itertools import combinations
+from pathlib import Path
+
+# A folder of Java classes, and the percentage of them that get rows. A Java row costs as much as 20 of Javalite.
+JAVA_CORPORA = {
+    "examples": 100, "proofs-tests/java/sound": 40, "proofs-tests/java/prover/correct": 25,
+    "proofs-tests/java/prover/faulty": 25, "proofs-tests/java/loops": 50, "proofs-tests/java/kinds": 20,
+    "proofs-tests/java/tasks": 20, "proofs-tests/java/collection": 10, "proofs-tests/java/scan/cases": 30,
+}
+JAVALITE_CORPORA = ["examples", "proofs-tests/bench"]
+PROJECTS = ["examples/java/artemis", "examples/versions/new", "examples/shelf/new", "proofs-tests/java/scan/raised"]
+VERSIONS = ["examples/versions", "examples/shelf", "proofs-tests/java/equivalence/cases", "proofs-tests/java/equivalence/pairs"]
+JAVALITE_WORK, JAVA_WORK, SMALL_WORK = 125_000, 500_000, 20_000
+
+# An axis is a list of alternatives, of which a row has at most one.
+LARGE = ["--k 30", "--unwind 40", "--max-array-length 30"]
+LARGE_INPUTS = ["--k 30 --unwind 3", "--max-array-length 30"]  # for the commands that describe each path
+LITTLE_WORK = [f"--max-work {SMALL_WORK}"]
+SCOPE = ["--scope *=2", "--scope *=4"]
+ACCEPT = ["--accept k,unwind,arrays"]
+SEARCH = ["--mode lazy", "--mode lazier#", "--sets listed"]
+MERGE = ["--merge all", "--merge calls"]
+
+
+def reports(*kinds: str) -> list[str]:
+    return [f"--report {kind}=report.{kind}" for kind in kinds]
+
+
+AXES = {
+    "check": [LARGE, LITTLE_WORK, SCOPE, ACCEPT, SEARCH + MERGE, reports("sarif", "junit-xml", "html")],
+    "view": [LARGE_INPUTS, LITTLE_WORK, SCOPE, ACCEPT],
+    "run": [LARGE, LITTLE_WORK, SCOPE, SEARCH + MERGE, reports("dot", "html") + ["--witness"]],
+    "diff": [LARGE, LITTLE_WORK, SCOPE + ["--k 1"], ["--accept unwind"], ["--sets listed", "--right lazier#"]],
+    "compare": [["--unwind 40"], LITTLE_WORK, SCOPE, reports("csv", "latex", "html")],
+    "effects": [LARGE_INPUTS, LITTLE_WORK, SCOPE, SEARCH, reports("dot")],
+    "testgen": [LARGE, LITTLE_WORK, SCOPE, SEARCH, ["--cover paths"]],
+    "contract": [LARGE_INPUTS, LITTLE_WORK, SCOPE],
+    "prob": [["--range *=0..30"], LITTLE_WORK, ["--scope *=1"], ["--places branches"], reports("html")],
+    "sample": [["--range *=0..30"], LITTLE_WORK, ["--scope *=1"], ["--count 100"]],
+    "enumerate": [["--range 0..30"], LITTLE_WORK, SCOPE, ["--unread any"]],
+    "scan": [LITTLE_WORK, ["--show all"], ["--fail-on all"], reports("sarif", "junit-xml")],
+    "equiv": [LARGE, LITTLE_WORK, SCOPE, ACCEPT, reports("sarif", "junit-xml")],
+}
+# A row has these options unless its pair gives them another value.
+USUAL = {"run": ["--paths first 5"], "compare": ["--k 2"], "effects": ["--k 1"],
+         "prob": ["--scope *=2", "--range *=0..3"], "sample": ["--scope *=2", "--range *=0..3"]}
+METHOD = re.compile(r"^  (?:(?:public|static|final) )*(?!private|public|record)[\w<>\[\]]+ (\w+)\([^;]*?\) \{", re.MULTILINE)
+
+
+@dataclass(frozen=True, order=True)
+class Row:
+    line: str  # the arguments of heapsum; the last two are --max-work and its value
+    inputs: str  # the commit that has the programs
+
+    @property
+    def command(self) -> str:
+        return self.line.split()[0]
+
+    @property
+    def programs(self) -> list[str]:
+        return self.line.partition(" --")[0].split()[1:]
+
+    @property
+    def limit(self) -> int:
+        return int(self.line.split()[-1])
+
+    @property
+    def is_java(self) -> bool:
+        return not self.programs[0].endswith(".javalite")
+
+    @property
+    def is_plain(self) -> bool:
+        return self.line == line_of(self.command, " ".join(self.programs))
+
+
+def number_of(text: str) -> int:
+    return int.from_bytes(hashlib.sha256(text.encode()).digest()[:8])
+
+
+def drawn(choices: Iterable[str], count: int, seed: str) -> list[str]:
+    return sorted(choices, key=lambda choice: number_of(seed + choice))[:count]
+
+
+def line_of(command: str, subject: str, options: Iterable[str] = ()) -> str:
+    work = JAVALITE_WORK if ".javalite" in subject else JAVA_WORK
+    by_name = {option.split()[0]: option for option in [*USUAL.get(command, []), *options]}
+    limit = by_name.pop("--max-work", f"--max-work {work}")
+    return " ".join([command, subject, *by_name.values(), limit])
+
+
+def paired(command: str, subject: str, count: int = 1) -> Iterator[str]:
+    """Yields lines with options from two axes, each line from another pair of axes."""
+    seed = command + subject
+    lines = (line_of(command, subject, drawn(first, 1, seed + second[0]) + drawn(second, 1, seed + first[0]))
+             for first, second in combinations(AXES[command], 2))
+    yield from drawn(lines, count, seed)
+
+
+def javalite_lines(name: str, source: str) -> Iterator[str]:
+    is_example = name.startswith("examples/")
+    for command in ("check", "run", "diff"):
+        yield line_of(command, name)
+        yield from paired(command, name, 2 if is_example else 1)
+    others = ["view", "compare", "effects", "testgen", "prob", "sample"]
+    for command in others if is_example else drawn(others, 2, name):
+        yield from paired(command, name)
+    if "(bool rep-ok" in source:
+        entry_class = source.rpartition("(")[2].split()[0]
+        invariant = f"{entry_class}.rep-ok" if source.count("(bool rep-ok") > 1 else "rep-ok"
+        for command in ("check", "enumerate"):
+            yield from paired(command, f"{name} --assume-method {invariant}")
+
+
+def java_lines(name: str, source: str) -> Iterator[str]:
+    is_one_class = source.count("\n}") == 1
+    has_invariant = is_one_class and "\n  boolean repOK()" in source.replace("public ", "")
+    subject = name + " --assume-method repOK" * has_invariant
+    yield from drawn([line_of("check", subject), *paired("check", subject, 2)], 1, name)
+    if has_invariant:
+        yield from paired("enumerate", subject)
+    if number_of(f"scan {name}") % 8 == 0:
+        yield from paired("scan", name)
+    methods = METHOD.findall(source) if is_one_class and name.startswith("examples/") else []
+    for method in drawn((m for m in methods if methods.count(m) == 1 and m != "repOK"), 1, name):
+        others = ["diff", "compare", "effects", "contract", "prob", "sample", "view", "testgen"]
+        for command in ["run", *drawn(others, 1, name)]:
+            yield from paired(command, f"{subject} --entry {method}")
+
+
+def java_files(tree: Path) -> Iterator[Path]:
+    """Leaves out the patches of the JDK, which do not compile alone."""
+    for folder, share in JAVA_CORPORA.items():
+        files = [str(file.relative_to(tree)) for file in (tree / folder).rglob("*.java") if "patches" not in file.parts]
+        yield from (tree / name for name in files if number_of(name) % 100 < share)
+
+
+def lines_of(tree: Path) -> Iterator[str]:
+    for folder in JAVALITE_CORPORA:
+        for file in (tree / folder).rglob("*.javalite"):
+            yield from javalite_lines(str(file.relative_to(tree)), file.read_text())
+    for file in java_files(tree):
+        yield from java_lines(str(file.relative_to(tree)), file.read_text())
+    for folder in (folder for folder in PROJECTS if (tree / folder).exists()):
+        yield line_of("scan", folder)
+        yield from paired("check", folder, 2)
+    for folder in (folder for folder in VERSIONS if (tree / folder).exists()):
+        yield line_of("equiv", f"{folder}/old {folder}/new")
+        for file in (tree / folder / "old").glob("*.java"):
+            yield from paired("equiv", f"{folder}/old/{file.name} {folder}/new/{file.name}")
