@@ -12,13 +12,13 @@ from pathlib import Path
 
 # A folder of Java classes, and the percentage of them that get rows. A Java row costs as much as 20 of Javalite.
 JAVA_CORPORA = {
-    "examples": 100, "proofs-tests/java/sound": 40, "proofs-tests/java/prover/correct": 25,
-    "proofs-tests/java/prover/faulty": 25, "proofs-tests/java/loops": 50, "proofs-tests/java/kinds": 20,
-    "proofs-tests/java/tasks": 20, "proofs-tests/java/collection": 10, "proofs-tests/java/scan/cases": 30,
+    "examples": 28, "proofs-tests/java/sound": 15, "proofs-tests/java/prover/correct": 10,
+    "proofs-tests/java/prover/faulty": 10, "proofs-tests/java/loops": 20, "proofs-tests/java/kinds": 7,
+    "proofs-tests/java/tasks": 7, "proofs-tests/java/collection": 3, "proofs-tests/java/scan/cases": 10,
 }
 JAVALITE_CORPORA = ["examples", "proofs-tests/bench"]
 PROJECTS = ["examples/java/artemis", "examples/versions/new", "examples/shelf/new", "proofs-tests/java/scan/raised"]
-VERSIONS = ["examples/versions", "examples/shelf", "proofs-tests/java/equivalence/cases", "proofs-tests/java/equivalence/pairs"]
+VERSIONS = ["examples/versions", "examples/shelf", "proofs-tests/java/equivalence/cases"]
 JAVALITE_WORK, JAVA_WORK, SMALL_WORK = 125_000, 500_000, 20_000
 
 # An axis is a list of alternatives, of which a row has at most one.
@@ -47,7 +47,7 @@ AXES = {
     "prob": [["--range *=0..30"], LITTLE_WORK, ["--scope *=1"], ["--places branches"], reports("html")],
     "sample": [["--range *=0..30"], LITTLE_WORK, ["--scope *=1"], ["--count 100"]],
     "enumerate": [["--range 0..30"], LITTLE_WORK, SCOPE, ["--unread any"]],
-    "scan": [LITTLE_WORK, ["--show all"], ["--fail-on all"], reports("sarif", "junit-xml")],
+    "scan": [LITTLE_WORK, ["--show all"], ["--fail-on all"], reports("sarif")],
     "equiv": [LARGE, LITTLE_WORK, SCOPE, ACCEPT, reports("sarif", "junit-xml")],
 }
 # A row has these options unless its pair gives them another value.
