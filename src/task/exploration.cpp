@@ -10,10 +10,12 @@
 #include <sys/resource.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/work_meter.hpp>
 #include <heapsum/cluster/job.hpp>
 #include <heapsum/explore/workers.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/path_spool.hpp>
+#include <heapsum/task/description_work.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 
@@ -43,17 +45,6 @@ constexpr Work kWorkOfAnyOutput = 1'000'000;
 Work work_of_showing(const Config& ended) {
   constexpr Work kWorkOfItem = 4;
   return kWorkOfItem * (ended.roots->size() + ended.heap.input_count());
-}
-
-/// A guarded heap has many cases for each object, and each guard is simplified and printed.
-Work work_of_showing(const report::HeapPicture& heap) {
-  constexpr Work kWorkOfCase = 4, kBytesOfUnit = 8;
-  Work work = 0;
-  for (const report::ObjectPicture& object : heap.objects)
-    for (const report::FieldPicture& field : object.fields)
-      for (const report::Case& one : field.cases)
-        if (!one.guard.empty()) work += kWorkOfCase + one.guard.size() / kBytesOfUnit;
-  return work;
 }
 
 class Exploration {
@@ -111,6 +102,7 @@ class Exploration {
     Desk& desk = *desks_[0];
     explore::Hooks hooks;
     Work shown = 0;
+    meter_work(&shown, shown);
     hooks.on_path = [&](std::uint64_t number, const Config& c) {
       if (hooks_.describes_paths || is_wished(number)) shown += work_of_showing(c);
       const Work before = charged();
@@ -118,11 +110,12 @@ class Exploration {
       if (is_wished(number)) {
         report::PathFinding path = described(desk, c);
         path.number = number;
-        shown += work_of_showing(path.heap);
+        shown += work_of_description(path);
         if (hooks_.on_described) hooks_.on_described(path);
         writer_->path(path);
       }
       shown += charged() - before;
+      meter_work(&shown, shown);
     };
     hooks.on_progress = hooks_.on_progress;
     hooks.keep = desk.keep();

@@ -65,6 +65,8 @@ def aliasing(dice: random.Random) -> Program:
     return Program("aliasing", ["Hard a", "Hard b"], [f"{path()} = {path()};" for _ in range(40)], ("--k", "6"))
 
 
+FAMILIES = [floats, merging, wide, big_numbers, divisions, aliasing]
+
+
 def program(seed: int) -> Program:
-    families = [floats, merging, wide, big_numbers, divisions, aliasing]
-    return families[seed % len(families)](random.Random(seed))
+    return FAMILIES[seed % len(FAMILIES)](random.Random(seed))

@@ -3,22 +3,26 @@
 """Runs each exploring command on hard programs, and fails if one overshoots a limit. It needs an idle machine."""
 import argparse
 import os
+import random
 import re
 import subprocess
 import sys
 import tempfile
 import time
+from collections import Counter
 from collections.abc import Iterator
-from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
 
-from hard_programs import Program, program
+from hard_programs import FAMILIES, Program, program
+from meter import Sample, functions_of, longest_gap, samples_in, seconds_of, uncounted_places
 
 GRACE, PATIENCE = 3, 12  # seconds until a run is too late, and until it is killed
 MEGABYTES = 100
 SLOWEST_MILLION, SETUP_OF_JAR = 30, 150  # seconds; docs/limits.md allows 30 for a million units, and 300 besides
 LONGEST_GAP = 1.0  # seconds of the processor without a look at the budget
+MOST_UNCOUNTED = 3.0  # seconds of the processor that no counted work accounts for
+SAMPLED_EXAMPLES = 8
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples/java"
 ENTRY = ["new/{}.class", "--entry", "of"]
 INVARIANT = ["invariant/{}.class", "--assume-method", "holds", "--scope", "*=6"]
@@ -56,8 +60,7 @@ class Run(NamedTuple):
     seconds: float  # of the processor under a limit on work
     megabytes: int
     is_forced: bool  # the watchdog ended it
-    gap: float  # the longest that the meter has seen, from 0.3 s on
-    stack: list[str]  # addresses at the end of that gap
+    samples: list[Sample]
 
 
 def options_of(limit: str, seconds: float) -> list[str]:
@@ -101,24 +104,15 @@ def measure(words: list[str], folder: Path, limit: str, seconds: float, setup: f
                 child.kill()
             time.sleep(0.01)
     took, said = computed if limit == "work" else time.monotonic() - begin, errors.read_text()
-    gaps = [(int(text.split()[0]) / 1000, re.findall(r"heapsum\(\+(0x\w+)\)", text))
-            for text in said.split("heapsum: meter: ")[1:]]
-    return Run(child.returncode, took, peak, "the run did not stop" in said, *max(gaps, default=(0.0, [])))
-
-
-def functions_at(binary: str, stack: list[str]) -> str:
-    """Returns the names of the functions below the meter's own, the innermost first."""
-    lines = subprocess.check_output(["addr2line", "-f", "-C", "-e", binary, *stack], text=True, input="").splitlines()
-    names = [re.sub(r"\(anonymous namespace\)::|heapsum::", "", line).split("(")[0].split("<")[0] for line in lines[::2]]
-    return " < ".join(name for name in names if "meter" not in name and "print_gap" not in name and "std::" not in name)
+    return Run(child.returncode, took, peak, "the run did not stop" in said, samples_in(said))
 
 
 def fault_of(run: Run, limit: str, seconds: float) -> str:
-    if run.code not in (0, 2, 5, 10, 143):
-        return "killed, crashed or misused"
+    if run.code not in (0, 5, 10) and (limit, run.code) != ("signal", 143):
+        return "killed, crashed, refused or misused"
     if limit != "work" and run.seconds > seconds + GRACE:
         return "too late"
-    if run.gap >= LONGEST_GAP:
+    if seconds_of(longest_gap(run.samples)) >= LONGEST_GAP:
         return "a gap of over a second"
     return "too much memory" if limit == "memory" and run.megabytes > 1.5 * MEGABYTES + 30 else ""
 
@@ -165,6 +159,21 @@ def ordinary_trials(args: argparse.Namespace, scratch: Path) -> Iterator[Trial]:
         yield Trial("beside a jar, testgen", ["testgen", *beside, "--no-run", "-o", f"beside{limit}"], scratch, limit, setup)
 
 
+def trials_of(args: argparse.Namespace, binary: str, scratch: Path) -> list[Trial]:
+    """A sample has a few of the examples, and one of the short runs beside the jar."""
+    ordinary = [] if args.hard_only else list(ordinary_trials(args, scratch))
+    if args.sample is not None:
+        random.Random(args.sample).shuffle(ordinary)
+        beside = [trial for trial in ordinary if "Beside" in trial.words and not trial.setup]
+        ordinary = [trial for trial in ordinary if "Beside" not in trial.words][:SAMPLED_EXAMPLES] + beside[:1]
+    return [*hard_trials(args, binary, scratch), *ordinary]
+
+
+def print_places(places: Counter[str], count: int) -> None:
+    for place, milliseconds in places.most_common(count):
+        print(f"  {milliseconds / 1000:.1f} s without counted work, in {place}", flush=True)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--binary", type=Path, required=True)
@@ -175,19 +184,30 @@ def main() -> int:
     parser.add_argument("--limits", nargs="+", choices=LIMITS, help="default: they take turns, and each example also gets work")
     parser.add_argument("--jar", default="/usr/share/java/guava.jar", help="of Guava")
     parser.add_argument("--hard-only", action="store_true", help="leave out the examples and the class beside a jar")
+    parser.add_argument("--sample", type=int, metavar="SEED", help="one program of each family, and a few of the other runs")
     args = parser.parse_args()
+    if args.sample is not None:
+        args.seed, args.programs = args.sample, len(FAMILIES)
     binary = str(args.binary.resolve())
     faults = forced = runs = 0
+    all_places: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as scratch:
-        ordinary = [] if args.hard_only else ordinary_trials(args, Path(scratch))
-        for name, words, folder, limit, setup in chain(hard_trials(args, binary, Path(scratch)), ordinary):
+        for name, words, folder, limit, setup in trials_of(args, binary, Path(scratch)):
             run = measure([binary, *words, *options_of(limit, args.seconds)], folder, limit, args.seconds, setup)
             fault = fault_of(run, limit, args.seconds)
+            places = uncounted_places(binary, run.samples if limit == "work" else [])
+            all_places += places
+            if not fault and places.total() / 1000 > setup + MOST_UNCOUNTED:
+                fault = f"{places.total() / 1000:.1f} s of uncounted work"
             runs, faults, forced = runs + 1, faults + bool(fault), forced + run.is_forced
             print(f"{name}, {limit}: exit {run.code}, {run.seconds:.1f} s, "
                   f"{run.megabytes} MB{', forced' * run.is_forced}{fault and ': error: ' + fault}", flush=True)
-            if run.gap:
-                print(f"  {run.gap} s without a look at the budget, in {functions_at(binary, run.stack)}", flush=True)
+            if seconds_of(gap := longest_gap(run.samples)) >= LONGEST_GAP / 3:
+                functions = " < ".join(functions_of(binary, gap[-1:])[0])
+                print(f"  {seconds_of(gap):.1f} s without a look at the budget, in {functions}", flush=True)
+            print_places(places, 3 if fault else 0)
+    print("limits: the largest places of uncounted work in all runs:")
+    print_places(all_places, 5)
     print(f"limits: {runs - faults} of {runs} runs kept their limit; the watchdog ended {forced}")
     return 1 if faults else 0
 

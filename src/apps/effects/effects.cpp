@@ -9,6 +9,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/task/description_work.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
 
@@ -42,7 +43,14 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
                               const std::function<void(const explore::Result&)>& on_progress) {
   target.program.watches_writes = true;
   target.program.unwatched_statics.clear();
-  const task::Task task = task::task_of(target, settings.how).value();
+  task::Task task = task::task_of(target, settings.how).value();
+  WorkAccount account;
+  if (task.settings.budget.max_work) task.settings.budget.of_run.account = &account;
+  const auto charged_effects = [&](const report::HeapPicture& start, report::PathFinding path) {
+    task.settings.budget.of_run.charge(task::work_of_description(start) +
+                                       task::work_of_description(path));
+    return report::effects(start, std::move(path));
+  };
   report::EffectsFindings made{.head = task::head_of(task), .paths = {}, .tail = {}};
   std::uint64_t number = 0;
   report::DescribedPlaces places(task.target.front_end());
@@ -57,7 +65,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
       auto [path, start] = report::describe_with_start(
           places, desk.machine(), ended, settings.with_whole_paths ? whole : shortened);
       path.number = number;
-      return made.paths.push_back(report::effects(start, std::move(path)));
+      return made.paths.push_back(charged_effects(start, std::move(path)));
     }
     const Config shown = desk.settled(ended), start = at_start(ended, desk);
     const auto described = [&](const Config& c) {
@@ -67,7 +75,7 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
     const auto effects_of = [&](std::pair<report::PathFinding, report::HeapPicture> both) {
       both.first.number = number;
       mark_unwritten(both.first.heap, unsettled);
-      return report::effects(both.second, std::move(both.first));
+      return charged_effects(both.second, std::move(both.first));
     };
     made.paths.push_back(effects_of({described(shown), described(start).heap}));
     if (settings.with_whole_paths && !task.input)

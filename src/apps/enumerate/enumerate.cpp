@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/work_meter.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/task/fixed.hpp>
@@ -71,8 +72,10 @@ EnumerationHead head(const task::Task& task, const explore::Domain& domain,
 explore::Budget budget(const task::Task& task) {
   explore::Budget all = task.budget();
   if (const auto most = task.settings.budget.work())
-    all.is_out_of_work = [most = *most](std::uint64_t steps) {
-      return task::work_of(steps, {}) >= most;
+    all.is_out_of_work = [counter = &task, most = *most](std::uint64_t steps) {
+      const task::Work work = task::work_of(steps, {});
+      meter_work(counter, work);
+      return work >= most;
     };
   return all;
 }

@@ -13,6 +13,7 @@
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/task/clauses.hpp>
+#include <heapsum/task/description_work.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "cut_paths.hpp"
@@ -38,10 +39,12 @@ class Beside {
       auto [path, start] =
           report::describe_with_start(places_, desk.machine(), ended, report::Formulas::shortened);
       next_ = {.start = std::move(start)};
+      task_.settings.budget.of_run.charge(task::work_of_description(path));
       with_same_names_ = std::move(path);
     } else {
       next_ = {.start = at_start(ended, desk)};
     }
+    task_.settings.budget.of_run.charge(task::work_of_description(next_.start));
     witness_.reset();
     const auto input = desk.input_of(ended);
     if (input) witness_ = report::describe(places_, *input);
@@ -119,7 +122,10 @@ std::vector<report::PageSource> sources(const programs::Target& target) {
 
 report::Tail explored(const task::Task& task, const task::Wish& wish, const task::Hooks& hooks,
                       report::PathsOnPage& paths) {
-  Beside beside(task);
+  WorkAccount account;
+  task::Task counted = task;
+  if (task.settings.budget.max_work) counted.settings.budget.of_run.account = &account;
+  Beside beside(counted);
   task::Hooks with = hooks;
   std::uint64_t number = 0;
   with.on_path = [&](const Config& ended, task::Desk& desk) {
@@ -133,7 +139,7 @@ report::Tail explored(const task::Task& task, const task::Wish& wish, const task
     if (hooks.on_described) hooks.on_described(path);
     beside.put_to(path, paths);
   };
-  return task::explored(task, wish, with, &paths);
+  return task::explored(counted, wish, with, &paths);
 }
 
 }  // namespace heapsum::view
