@@ -80,7 +80,11 @@ TEST(Json, IsTheSameEachTime) {
 TEST(Text, IsTheSameEachTime) {
   const std::vector<std::string> arguments{"run", "examples/lists/reverse.javalite", "-v",
                                            "--witness"};
-  EXPECT_EQ(heapsum(arguments).out, heapsum(arguments).out);
+  const ToolRun first = heapsum(arguments);
+  ASSERT_EQ(first.exit_code, 0) << first.err;
+  for (const char* part : {"path 2", "\"objects\"", "complete paths"})
+    EXPECT_NE(first.out.find(part), std::string::npos) << part << " is not in\n" << first.out;
+  EXPECT_EQ(heapsum(arguments).out, first.out);
 }
 
 TEST(Text, HasColoursOnlyWhereTheyAreWanted) {
