@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/backup.hpp>
 #include <heapsum/base/files.hpp>
 
 namespace heapsum {
@@ -64,19 +65,17 @@ OldFile old_file_at(const GeneratedFile& file) {
                                                     : OldFile::of_other_class;
 }
 
-void keep_beside(const std::string& file) {
+}  // namespace
+
+void keep_beside(const std::string& file, const std::string& why) {
   namespace fs = std::filesystem;
   std::string kept = file + ".old";
   std::error_code failed;
   for (int n = 2; fs::exists(fs::symlink_status(kept, failed)); ++n)
     kept = fmt::format("{}.old{}", file, n);
   if (!fs::copy_file(file, kept, failed)) throw WriteFailure(kept, failed.message());
-  fmt::print(stderr,
-             "heapsum: warning: {} has no checksum and may have been edited; it is kept as {}\n",
-             file, kept);
+  fmt::print(stderr, "heapsum: warning: {} {}; it is kept as {}\n", file, why, kept);
 }
-
-}  // namespace
 
 std::string refusal_to_replace(const GeneratedFile& file) {
   std::string why;
@@ -94,7 +93,8 @@ std::string refusal_to_replace(const GeneratedFile& file) {
 }
 
 void write_generated(const GeneratedFile& file) {
-  if (old_file_at(file) == OldFile::without_checksum) keep_beside(file.path);
+  if (old_file_at(file) == OldFile::without_checksum)
+    keep_beside(file.path, "has no checksum and may have been edited");
   write_file(file.path, with_checksum(file));
 }
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/testgen/earlier_tests.hpp>
 #include <heapsum/base/generated_files.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -118,6 +119,7 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   if (left == 0) return written;
   const GeneratedFile file = file_of(targets, settings, tests.text);
   if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
+  keep_earlier_tests({file});
   write_generated(file);
   written.files.emplace_back(file.path, left);
   return written;

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <fmt/ostream.h>
 
+#include <heapsum/apps/testgen/earlier_tests.hpp>
 #include <heapsum/apps/testgen/testgen.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/cluster/codec.hpp>
@@ -144,6 +145,7 @@ LastReports last_reports(const options::Testgen& options, const AbruptEnd& end) 
         complain(refusal, kUsage);
         throw WriteFailure(file.path, "it is not replaced");
       }
+    testgen::keep_earlier_tests(files);
     for (const GeneratedFile& file : files) {
       write_generated(file);
       if (!is_quiet) fmt::print(out, "{}: the tests so far, which were not run\n", file.path);

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/testgen/earlier_tests.hpp>
 #include <heapsum/base/generated_files.hpp>
 
 #include "calls/call_tests.hpp"
@@ -116,6 +117,10 @@ class JavaWriting {
     const auto generated = [&](const SourceFile& f) { return in_folder(f, settings_); };
     for (const SourceFile& f : files)
       if (std::string wrong = refusal_to_replace(generated(f)); !wrong.empty()) return wrong;
+    std::vector<GeneratedFile> all;
+    std::ranges::transform(files, std::back_inserter(all), generated);
+    // The tests of equiv are those of the differences that are left.
+    if (settings_.oracle != Oracle::state) keep_earlier_tests(all);
     for (const SourceFile& f : files) {
       write_generated(generated(f));
       written_.files.emplace_back(generated(f).path, f.tests.size());
