@@ -17,6 +17,8 @@
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/reasons.hpp>
 
+#include "distinct_input.hpp"
+
 namespace heapsum::testgen {
 
 namespace {
@@ -181,7 +183,21 @@ class MethodTestRun {
     if (is_unseen(task_.target, path.outcome().kind)) return false;
     if (is_over()) return false;
     reporter_.doing(fmt::format("{}, test {}", made_.entry, made_.tests.size() + 1));
-    const auto input = desk_.input_of(path);
+    const std::size_t before = made_.tests.size();
+    // The test of a defect is a counterexample, which is best when it is simple.
+    if (path.outcome().kind != OutcomeKind::returned ||
+        !add(path, distinct_input(task_, desk_, path)))
+      return add(path, desk_.input_of(path));
+    if (cover_ != Cover::paths || made_.tests.size() == before ||
+        task_.settings.mode.policy != semantics::PolicyName::summary)
+      return true;
+    if (const auto simplest = desk_.input_of(path);
+        simplest && deserves_aliased_test(program_, *simplest, made_.tests.back()))
+      add(path, simplest);
+    return true;
+  }
+
+  bool add(const Config& path, const std::optional<semantics::InputHeap>& input) {
     if (!input) return false;
     const auto known = [&](const Test& t) { return t.input == *input; };
     if (std::ranges::any_of(made_.tests, known)) return true;

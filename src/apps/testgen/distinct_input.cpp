@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "distinct_input.hpp"
+
+#include <algorithm>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/guard/trace/oracle.hpp>
+#include <heapsum/semantics/expansion.hpp>
+#include <heapsum/semantics/numbers.hpp>
+#include <heapsum/solver/chain.hpp>
+
+namespace heapsum::testgen {
+
+namespace {
+
+/// Adds conjuncts to a path, each only if the path admits it.
+class Separation {
+ public:
+  Separation(const task::Task& task, task::Desk& desk, semantics::Config path)
+      : task_(task), program_(task.program()), desk_(desk), c_(std::move(path)) {}
+
+  std::optional<semantics::InputHeap> input() && {
+    if (c_.is_deferred()) {
+      separate_terms(*desk_.solver().traces());
+      auto shape = semantics::deferred::first_shape(desk_.machine(), c_);
+      if (!shape) return {};
+      c_ = *std::move(shape);
+    } else if (task_.settings.mode.policy == semantics::PolicyName::summary) {
+      separate_choices();
+    }
+    separate_numbers();
+    return desk_.input_of(c_);
+  }
+
+ private:
+  /// A test can build an object of the class whatever its fields hold.
+  [[nodiscard]] bool is_plain(syntax::ClassId of) const {
+    const syntax::Class& c = program_[of];
+    if (syntax::is_array(program_, of) || c.is_stream || c.built_in || c.is_made()) return false;
+    if (!task_.target.java) return true;
+    const lower::JavaNames& names = *task_.target.java;
+    const auto is_own = [&](syntax::ClassId above) {
+      const auto at = names.classes.find(program_[above].name);
+      if (at == names.classes.end()) return above != of;
+      return above == of ? !classfile::is_of_the_runtime(at->second) &&
+                               !names.lambda_classes.contains(at->second)
+                         : at->second != classfile::kEnum;
+    };
+    return is_own(of) && std::ranges::all_of(c.is_a, is_own);
+  }
+
+  void separate_terms(guard::TraceOracle& oracle) {
+    using Form = guard::Term::Form;
+    guard::TraceView& view = oracle.view();
+    view.follow(c_.trace);
+    oracle.set_reporting(true);
+    for (guard::TermId t = 0; t < view.term_count() && !task_.budget().is_expired(); ++t) {
+      if ((view.terms[t].form != Form::read && view.terms[t].form != Form::parameter) ||
+          oracle.representative(c_.trace, t) != t)
+        continue;
+      const auto kinds = view.signature.kinds[oracle.kinds(c_.trace, t)];
+      const auto first = std::ranges::find_if(kinds, &guard::Kind::is_input);
+      const guard::Fact is_fresh{guard::Fact::Form::is, t, t};
+      if (first != kinds.end() && is_plain(syntax::ClassId(first->of)) &&
+          oracle.admits(c_.trace, {&is_fresh, 1}) == guard::Answer::sat)
+        view.append(c_.trace, is_fresh);
+    }
+    oracle.set_reporting(false);
+  }
+
+  /// The new object of a reference is the youngest of its targets.
+  void separate_choices() {
+    for (std::size_t n = 0; n < c_.inputs.references.size(); ++n) {
+      const semantics::InputReference& r = c_.inputs.references[n];
+      const auto youngest = std::ranges::max_element(
+          *r.targets, {}, [](semantics::Location l) { return l.is_input() ? l.index() + 1 : 0; });
+      if (youngest->is_input() && is_plain(c_.heap.classes(*youngest)[0]))
+        prefer(desk_.terms().picks(r.choice,
+                                   static_cast<std::uint32_t>(youngest - r.targets->begin())));
+    }
+  }
+
+  /// Returns the type of a parameter, an element or a plain object's field.
+  [[nodiscard]] std::optional<guard::NumberType> type_of(const semantics::InputSymbol& s) const {
+    if (s.holder.is_null()) return s.type;
+    if (!s.holder.is_input()) return {};
+    const syntax::ClassId of = c_.heap.classes(s.holder)[0];
+    const bool is_free = syntax::is_array(program_, of)
+                             ? s.field != syntax::kLength
+                             : is_plain(of) && s.field.index() < program_[of].fields.size();
+    if (!is_free) return {};
+    const syntax::Field& field = syntax::field(program_, of, s.field);
+    const syntax::Type type = field.type.resolved;
+    if (field.is_ghost || type.is_reference() || type.kind == syntax::Type::Kind::boolean)
+      return {};
+    return semantics::number_type(type.kind);
+  }
+
+  /// 0 and 1 hide a wrong sum or product.
+  void separate_numbers() {
+    constexpr std::int64_t kLargest = 13;
+    guard::Terms& terms = desk_.terms();
+    std::int64_t next = 2;
+    for (std::size_t n = 0; n < c_.inputs.ints.size() && next <= kLargest; ++n)
+      if (const auto type = type_of(c_.inputs.ints[n]);
+          type == guard::NumberType::int32 || type == guard::NumberType::int64)
+        prefer(terms.equal(terms.symbol(guard::NumberSymbol(n), *type),
+                           guard::literal_of(*type, next++)));
+  }
+
+  /// After a query that was too much work, further ones mostly are too.
+  void prefer(guard::Formula f) {
+    constexpr unsigned kEffort = 20;
+    if (is_hard_) return;
+    const solver::Limits limits{kEffort, task_.settings.budget.until(task_.deadline)};
+    if (!solver_) solver_ = solver::make_chain(desk_.terms(), {.limits = limits});
+    const guard::Verdict verdict = solver_->ask(c_.path, f);
+    if (verdict.answer == guard::Answer::sat) c_.path = c_.path.with(f, verdict.model);
+    is_hard_ = verdict.answer == guard::Answer::unknown;
+  }
+
+  const task::Task& task_;
+  const syntax::Program& program_;
+  task::Desk& desk_;
+  semantics::Config c_;
+  std::unique_ptr<solver::Solver> solver_{};
+  bool is_hard_ = false;
+};
+
+/// Returns a number that grows by one with each further reference to an object.
+std::ptrdiff_t sharing_in(const semantics::InputHeap& heap) {
+  const auto references = [](const std::vector<semantics::InputValue>& values) {
+    return std::ranges::count_if(values, [](const semantics::InputValue& v) {
+      return std::holds_alternative<semantics::ObjectIndex>(v);
+    });
+  };
+  std::ptrdiff_t all = references(heap.arguments);
+  for (const semantics::InputHeap::Object& o : heap.objects) all += references(o.fields) - 1;
+  return all;
+}
+
+}  // namespace
+
+std::optional<semantics::InputHeap> distinct_input(const task::Task& task, task::Desk& desk,
+                                                   semantics::Config path) {
+  // The path condition does not have an invariant that is searched for.
+  if (task.searched_for || task.input || path.is_unsure() || task.budget().is_expired()) return {};
+  return Separation(task, desk, std::move(path)).input();
+}
+
+bool deserves_aliased_test(const syntax::Program& program, const semantics::InputHeap& simplest,
+                           const Test& distinct) {
+  const auto& before = distinct.input.objects;
+  bool writes = false;
+  for (std::size_t n = 0; n < before.size(); ++n)
+    writes |= before[n].of != program.statics && before[n] != distinct.ran.after.objects[n];
+  return writes && sharing_in(simplest) > sharing_in(distinct.input);
+}
+
+}  // namespace heapsum::testgen
