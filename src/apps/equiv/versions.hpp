@@ -29,6 +29,7 @@ using FieldName = std::pair<std::string, std::string>;
 struct ChangedBlock {
   std::string method{};
   std::uint32_t pc = 0, line = 0;  // in the merged method
+  bool fails_assertion = false;
   auto operator<=>(const ChangedBlock&) const = default;
 };
 

@@ -17,6 +17,8 @@ class CallOperands {
 
   /// The receiver and all arguments of the call or the invokedynamic instruction are inert.
   bool are_inert(const classfile::Instruction& call);
+  /// The method is a static initializer that only builds values and collections of the JDK, and gets no object of the program.
+  [[nodiscard]] bool is_closed_initializer() const;
 
  private:
   programs::ValueOrigin operand(const classfile::Instruction& i, std::size_t depth);

@@ -132,6 +132,7 @@ class CallerIndex {
     const ClassFile& file = *files_.after->file(method.owner);
     const classfile::Method& m = *files_.after->declared(method);
     CallOperands operands(file, m);
+    if (operands.is_closed_initializer()) return false;
     return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
       if (i.opcode != Opcode::invokedynamic)
         return is_call(i.opcode) && may_call_back(called(file, i)) && !operands.are_inert(i);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "bytecode/writer.hpp"
+#include "harmless.hpp"
 
 namespace heapsum::equiv {
 
@@ -136,6 +137,7 @@ class ClassMerger {
     if (other == file->fields.end() || field.value != value_of(other_than(side), *other)) {
       if (other != file->fields.end() && !f.flags.is_private())
         changes_.constants.emplace(name_, f.name);
+      if (is_unread(files_, side, name_, f)) changes_.unread.emplace(name_, field.name);
       // Compilers put a constant's value into the code, and a merged class has no place for two.
       if (other == file->fields.end() || !field.value) add_one_sided(side, std::move(field));
       return;
@@ -148,7 +150,8 @@ class ClassMerger {
 
   void add_one_sided(Side side, WrittenField field) {
     changes_.one_sided.emplace(name_, field.name);
-    if ((field.flags & kStatic) == 0) changes_.reshaped.insert(name_);
+    if ((field.flags & kStatic) == 0 && !changes_.unread.contains({name_, field.name}))
+      changes_.reshaped.insert(name_);
     std::set<std::string> heirs = files_.subtypes(name_);
     heirs.insert(name_);
     for (const std::string& heir : heirs) {
@@ -179,11 +182,18 @@ class ClassMerger {
     if (other != nullptr && side == Side::after) return;
     if (other != nullptr) {
       join(method, m, *other);
-    } else {
+    } else if (const auto rest = without_flag(side, m);
+               !is_in_both_ || !rest || rest->instructions.size() > 1) {
       changes_.methods.insert(name);
       if (is_in_both_ && !clashes(name)) complete(side, method);
     }
     class_.methods.push_back(std::move(method));
+  }
+
+  /// Only the version with an `assert` reads its flag, so both may set it.
+  std::optional<classfile::Code> without_flag(Side side, const classfile::Method& m) {
+    const auto rest = after_assertion_flag(*files_[side].file(name_), m);
+    return rest ? std::optional(imported(*rest, origin(side), pool_)) : rest;
   }
 
   void join(WrittenMethod& method, const classfile::Method& was, const classfile::Method& now) {
@@ -204,6 +214,14 @@ class ClassMerger {
     if (after && method.code && was.flags.is_synchronized() == now.flags.is_synchronized() &&
         is_same_code(*method.code, *after, pool_))
       return;
+    if (const auto rest = without_flag(Side::before, was);
+        rest && after && is_same_code(*rest, *after, pool_))
+      return;
+    if (const auto rest = without_flag(Side::after, now);
+        rest && method.code && is_same_code(*method.code, *rest, pool_)) {
+      method.code = std::move(after);
+      return;
+    }
     changes_.methods.insert(name);
     // No call selects an abstract method, so its version needs no body.
     if (after && method.code)

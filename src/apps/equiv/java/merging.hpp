@@ -26,7 +26,8 @@ struct TwoEntries {
 struct Changes {
   std::set<MemberName> methods{};    // whose code differs, or that only one version has
   std::set<FieldName> one_sided{};   // fields, by their names in the merged classes
-  std::set<std::string> reshaped{};  // classes with such instance fields
+  std::set<FieldName> unread{};      // those of them that cannot matter
+  std::set<std::string> reshaped{};  // classes with other such instance fields
   std::set<FieldName> constants{};   // non-private ones whose value differs
   std::map<std::string, std::string> obstacles{};  // why, by class
 };

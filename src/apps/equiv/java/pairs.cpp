@@ -301,7 +301,8 @@ class PairBuilder {
       if (is_variable(name)) java.variables.insert(name);
       if (!java.uncompared.contains(name)) {
         if (is_compared_static(name)) java.statics.insert(name);
-      } else if (!is_compared_static(name) && !is_among(merged_.ignored, name)) {
+      } else if (!is_compared_static(name) && !is_among(merged_.ignored, name) &&
+                 !merged_.changes.unread.contains(name)) {
         java.reshaped.insert(field.owner);
         for (const auto& [above, below] : merged_.subtypes)
           if (above == field.owner) java.reshaped.insert(below.begin(), below.end());

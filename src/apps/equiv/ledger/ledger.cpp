@@ -31,8 +31,11 @@ report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows) {
     const char* limit = row.method.verdict == EquivVerdict::within_bounds
                             ? "within the bounds"
                             : "under the models and inferred facts";
+    // An assertion is meant never to fail, but only a search that left nothing out shows that.
+    const bool is_exhaustive = row.method.verdict == EquivVerdict::equivalent;
     for (const ChangedBlock& block : row.reachable)
-      if (!compared.contains(block) && !judged.contains(block.method))
+      if (!compared.contains(block) && !judged.contains(block.method) &&
+          !(is_exhaustive && block.fails_assertion))
         row.add_reason(fmt::format("no path {} runs through the changed code of {}{}", limit,
                                    block.method,
                                    block.line == 0 ? "" : fmt::format(" at line {}", block.line)));

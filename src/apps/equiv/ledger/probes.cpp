@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origins.hpp>
@@ -94,6 +95,22 @@ std::set<Pc> changed_instructions(const classfile::ClassFile& file, const classf
   return changed;
 }
 
+/// Returns the first instructions of the code that throws for an `assert`.
+std::set<Pc> assertion_failures(const classfile::ClassFile& file, const classfile::Code& code) {
+  std::set<Pc> all;
+  bool is_in_assertion = false;
+  for (const Instruction& i : code.instructions) {
+    if (i.opcode == classfile::Opcode::getstatic && field_of(file, i).name == "$assertionsDisabled")
+      is_in_assertion = true;
+    if (i.opcode == classfile::Opcode::new_ &&
+        classfile::constant_of<classfile::ClassConstant>(file, i).name ==
+            "java/lang/AssertionError" &&
+        std::exchange(is_in_assertion, false))
+      all.insert(i.pc);
+  }
+  return all;
+}
+
 void make_probe(syntax::Program& program, syntax::ExprId at) {
   const syntax::ExprId moved(program.exprs.size()), yes(program.exprs.size() + 1);
   program.exprs.push_back(program[at]);
@@ -107,8 +124,9 @@ void make_probe(syntax::Program& program, syntax::ExprId at) {
 std::map<syntax::ExprId, ChangedBlock> add_probes(syntax::Program& program,
                                                   const ChangedMethod& changed) {
   const classfile::Code& code = *changed.method.code;
+  const std::set<Pc> failures = assertion_failures(changed.file, code);
   const auto block_at = [&](Pc pc) {
-    return ChangedBlock{changed.name, pc, code.line_of(pc).value_or(0)};
+    return ChangedBlock{changed.name, pc, code.line_of(pc).value_or(0), failures.contains(pc)};
   };
   const syntax::ExprId body = program[changed.lowered].body, entry(program.exprs.size());
   std::map<std::string, std::vector<syntax::ExprId>> jumps;
