@@ -66,7 +66,7 @@ TEST(Scenario, ADifferenceOfACallSequenceGetsATestWithoutTheOldFields) {
       R"(private int small;
          public void pay(String s, long n) { if (s != null) small += n; }
          public long sum() { return small; })",
-      "SubjectTest.java");
+      "SubjectEquivTest.java");
   EXPECT_NE(test.find("new Subject()"), std::string::npos) << test;
   EXPECT_NE(test.find(".pay("), std::string::npos) << test;
   EXPECT_EQ(test.find("cents"), std::string::npos) << test;
@@ -76,7 +76,7 @@ TEST(Scenario, ASequenceThatThrowsOnlyInTheOldVersionGetsATest) {
   HS_NEEDS_JUNIT();
   const std::string test = test_of_sequence(
       "private int a; public int part() { return 6 / a; }",
-      "private int b = 1; public int part() { return 6 / b; }", "SubjectDefectTest.java");
+      "private int b = 1; public int part() { return 6 / b; }", "SubjectEquivDefectTest.java");
   EXPECT_NE(test.find("assertThrows(ArithmeticException.class"), std::string::npos) << test;
 }
 

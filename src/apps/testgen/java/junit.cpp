@@ -161,8 +161,10 @@ class ClassWriter {
   }
 
   /// The defects of Part and the tests of a class PartDefect would have one name, so the former get an underscore.
+  /// The tests of equiv join a project that may have a PartTest.
   std::string test_name(Kind kind) {
-    const std::string stem = folder() + simple_name(subject_);
+    const std::string stem =
+        folder() + simple_name(subject_) + (settings_.oracle == Oracle::state ? "Equiv" : "");
     if (kind == Kind::returning) return stem + "Test";
     const std::string part = kind == Kind::forged ? "Reflection" : "Defect";
     return fmt::format("{}{}{}Test", stem, view_.file(stem + part) == nullptr ? "" : "_", part);
