@@ -20,7 +20,10 @@ namespace {
 
 void write_labelled(std::string_view label, const std::string& text, std::ostream& out) {
   constexpr std::size_t kLabelWidth = 8;
-  for (const std::string& line : wrapped(text, kLineWidth - kLabelWidth - 2)) {
+  // Wrapping would turn the spaces of a string into one.
+  const bool is_kept_whole = text.find("  ") != std::string::npos;
+  for (const std::string& line :
+       is_kept_whole ? std::vector{text} : wrapped(text, kLineWidth - kLabelWidth - 2)) {
     fmt::print(out, "  {}{}\n", padded(label, kLabelWidth), line);
     label = "";
   }
