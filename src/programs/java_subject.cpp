@@ -10,6 +10,7 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/read.hpp>
+#include <heapsum/programs/api.hpp>
 #include <heapsum/programs/java_home.hpp>
 #include <heapsum/programs/target.hpp>
 
@@ -34,6 +35,22 @@ bool declares(classfile::ClassPath& classes, const std::string& in, const std::s
   });
 }
 
+/// Returns "p.C$D" for "D", "C.D" and "p.C.D", if just one class inside C fits and no other class has that name.
+std::string binary_name(const std::string& name, const std::string& in,
+                        classfile::ClassPath& classes) {
+  std::string internal = name;
+  std::ranges::replace(internal, '.', '/');
+  if (const auto found = classes.find(internal); !found || found.value() != nullptr) return name;
+  std::vector<std::string> fitting;
+  for (const classfile::ClassFile* c :
+       Api(classes, {}, Access::package).nest(classfile::top_level(in))) {
+    std::string source = "." + classfile::java_name(c->name);
+    std::ranges::replace(source, '$', '.');
+    if (source.ends_with("." + name)) fitting.push_back(classfile::java_name(c->name));
+  }
+  return fitting.size() == 1 ? fitting[0] : name;
+}
+
 /// "p.C.m" for "m" and for "C.m" where the class is in a package.
 std::string whole_entry(const std::string& entry, const std::string& in,
                         classfile::ClassPath& classes) {
@@ -43,8 +60,8 @@ std::string whole_entry(const std::string& entry, const std::string& in,
     return java + ".<init>" + entry.substr(method.size());
   if (method.find('.') == std::string::npos) return java + "." + entry;
   const std::string simple = java.substr(java.rfind('.') + 1);
-  const bool is_short = method.substr(0, method.rfind('.')) == simple;
-  return is_short ? java + entry.substr(simple.size()) : entry;
+  const std::string of = method.substr(0, method.rfind('.'));
+  return (of == simple ? java : binary_name(of, in, classes)) + entry.substr(of.size());
 }
 
 constexpr std::string_view kMain = "main([Ljava/lang/String;)V";
