@@ -7,11 +7,13 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include <heapsum/calls/pool.hpp>
+#include <heapsum/calls/readings.hpp>
 
 namespace heapsum::calls {
 
 namespace {
 
+using jvm::Reading;
 using jvm::Seen;
 using programs::Role;
 
@@ -75,6 +77,50 @@ std::vector<std::string> asserted_lines(const programs::JavaStatement& s, const 
   return lines;
 }
 
+/// Returns an empty string if the next readings say all that this one does.
+std::string line_of(const Reading& r, const Sequence& sequence) {
+  const std::string actual = in_java(r.expression, sequence);
+  const std::string other = in_java(text_of(r.seen), sequence);
+  switch (r.seen.kind) {
+    case Reading::kEntered:
+    case Reading::kOrdered:
+    case Reading::kUnordered: return {};
+    case Reading::kDeclared: return actual + ";";
+    case Reading::kSame:
+      return other == actual ? "" : fmt::format("assertSame({}, {});", other, actual);
+    case Reading::kApart: return fmt::format("assertNotSame({}, {});", other, actual);
+    case Reading::kThrown:
+      return fmt::format("assertThrows(RuntimeException.class, () -> {});", actual);
+    default:
+      return assertion_of(r.seen, actual,
+                          r.is_primitive ? std::string{r.seen.kind} : "Ljava/lang/Object;");
+  }
+}
+
+/// Returns the lines of a statement together with those of the objects that its result reaches. They evaluate a call once.
+std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Seen& seen,
+                                             std::span<const Reading> readings,
+                                             const Sequence& sequence) {
+  const bool is_call = s.expression.ends_with(')');
+  // The result itself tells as much as a first reading that enters nothing.
+  if (!readings.empty() && readings[0].seen.kind == Seen::kObject) readings = readings.subspan(1);
+  std::vector<std::string> lines;
+  for (const Reading& r : readings)
+    if (std::string line = line_of(r, sequence); !line.empty()) lines.push_back(std::move(line));
+  if (lines.empty()) return asserted_lines(s, seen);
+  const bool has_variable = readings.size() > 1 && readings[1].seen.kind == Reading::kDeclared;
+  if ((is_call && !has_variable) || (seen.kind != Seen::kText && seen.kind != Seen::kArray) ||
+      (readings[0].seen.kind == Reading::kUnordered && readings.back().seen.kind != 'I'))
+    return lines;
+  if (is_call) s.expression = text_of(readings[1].seen);
+  // A sorted copy has another string.
+  if (is_call && !readings[1].expression.ends_with('@')) return lines;
+  const std::string whole = assertion_of(seen, s.expression, s.descriptor);
+  if (lines.size() > 1 || readings.back().seen.value != seen.value)
+    lines.insert(lines.begin() + (is_call ? 1 : 0), whole);
+  return lines;
+}
+
 }  // namespace
 
 java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, programs::Api& api,
@@ -86,12 +132,17 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
   std::vector<std::string>& lines = test.statements;
   auto seen = run.seen.begin();
   std::set<std::string> drained;  // observers that have thrown or returned null
+  std::set<std::string> read;  // getters among the readings, which need not come again as observers
   for (const programs::JavaStatement& s : sequence.statements) {
     if (s.role == Role::setup) {
       lines.push_back(s.text + ";");
     } else if (seen != run.seen.end()) {
-      if (!drained.contains(s.text))
-        std::ranges::move(asserted_lines(s, *seen), std::back_inserter(lines));
+      const auto readings = readings_of(run, static_cast<std::size_t>(seen - run.seen.begin()));
+      if (!drained.contains(s.text) && (s.role == Role::tested || !read.contains(s.text)))
+        std::ranges::move(lines_with_readings(s, *seen, readings, sequence),
+                          std::back_inserter(lines));
+      for (const Reading& r : readings)
+        if (!r.expression.ends_with('@')) read.insert(in_java(r.expression, sequence));
       if (s.role == Role::observer && (seen->kind == Seen::kNothing || seen->kind == Seen::kNull))
         drained.insert(s.text);
       ++seen;

@@ -2,6 +2,7 @@
 #include <heapsum/calls/pool.hpp>
 
 #include <algorithm>
+#include <tuple>
 
 #include <heapsum/cage/temporary_folder.hpp>
 
@@ -58,6 +59,11 @@ bool Pool::is_open(const Entry& entry) const {
       programs::declared_method(*api_.find(entry.owner), entry.method) == nullptr;
   return (!is_inherited && !goals_.contains("called returns " + goal_of(entry))) ||
          !branches_.are_all_met(roots, goals_);
+}
+
+Divergence Pool::divergence(const Entry& entry) const {
+  const auto at = methods_.find(entry);
+  return at == methods_.end() ? Divergence{} : at->second.divergence;
 }
 
 task::Work Pool::extend(const Entry& entry, const Round& round, const Sampling& sampling,
@@ -135,15 +141,25 @@ std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
       {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
 }
 
-/// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other.
+/// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other. So do the runs that only leave other
+/// objects, which their observers may show.
 void Pool::add_differing(DriverWish wish, const std::vector<jvm::TestRun>& own,
                          const std::vector<jvm::TestRun>& others) {
   constexpr int kMostAlike = 3;
-  std::map<std::pair<std::string, std::string>, int> added;
+  enum class In : std::uint8_t { results, state, earlier_state };
+  std::map<std::tuple<std::string, std::string, In>, int> added;
+  Divergence& so_far = methods_[{wish.owner, wish.method}].divergence;
   wish.values = Values::given;
   for (std::size_t n = 0; n < std::min(own.size(), others.size()); ++n) {
-    if ((own[n].exception == others[n].exception && own[n].seen == others[n].seen) ||
-        ++added[{own[n].exception, others[n].exception}] > kMostAlike)
+    const jvm::TestRun &a = own[n], &b = others[n];
+    const bool starts_alike = a.state_before == b.state_before;
+    const bool returns_alike = a.exception == b.exception && a.seen == b.seen;
+    so_far.has_equal_start |= starts_alike;
+    if (returns_alike && a.state_after == b.state_after) continue;
+    so_far.is_own |= starts_alike;
+    so_far.is_in_state |= returns_alike;
+    const In state = starts_alike ? In::state : In::earlier_state;
+    if (++added[{a.exception, b.exception, returns_alike ? state : In::results}] > kMostAlike)
       continue;
     wish.given = own[n].draws;
     if (auto sequence = sequence_of(wish)) sequences_.push_back(*std::move(sequence));

@@ -5,6 +5,7 @@
 #include <random>
 
 #include <heapsum/calls/pool.hpp>
+#include <heapsum/calls/readings.hpp>
 #include <heapsum/java/literal.hpp>
 
 namespace heapsum::calls {
@@ -21,14 +22,28 @@ bool is_object(const Seen& seen) {
          seen.kind == Seen::kArray;
 }
 
+Seen common_part(const Seen& a, const Seen& b) {
+  if (a == b) return a;
+  return {is_object(a) && is_object(b) ? Seen::kObject : Seen::kNothing};
+}
+
+/// A test skips a value that varies. It cannot skip a step of an iterator, so the readings end there.
+std::vector<jvm::Reading> common_readings(const jvm::TestRun& run, const jvm::TestRun& other) {
+  std::vector<jvm::Reading> all;
+  for (const auto& [a, b] : paired_readings(run, other)) {
+    if (a->seen != b->seen && (prepares(*a) || prepares(*b))) break;
+    all.emplace_back(*a).seen = a->seen == b->seen ? a->seen : Seen{};
+  }
+  return all;
+}
+
 std::optional<jvm::TestRun> in_common(jvm::TestRun run, const std::optional<jvm::TestRun>& other) {
   if (!other || other->exception != run.exception || other->seen.size() != run.seen.size())
     return {};
   std::erase_if(run.goals, [&](const std::string& goal) { return !other->goals.contains(goal); });
   for (std::size_t n = 0; n < run.seen.size(); ++n)
-    if (run.seen[n] != other->seen[n])
-      run.seen[n] = {is_object(run.seen[n]) && is_object(other->seen[n]) ? Seen::kObject
-                                                                         : Seen::kNothing};
+    run.seen[n] = common_part(run.seen[n], other->seen[n]);
+  run.readings = common_readings(run, *other);
   return run;
 }
 

@@ -52,6 +52,13 @@ TestRun read_test(std::istream& words) {
   for (words >> count; count > 0 && words >> word; --count) run.goals.insert(url_decoded(word));
   for (words >> count; count > 0 && words >> word; --count)
     run.seen.push_back({word[0], read_draw(words)});
+  words >> run.state_before >> run.state_after >> count;
+  for (Reading r; count > 0 && words >> r.result >> word >> r.is_primitive >> r.seen.kind;
+       --count) {
+    r.expression = url_decoded(word);
+    r.seen.value = read_draw(words);
+    run.readings.push_back(r);
+  }
   return run;
 }
 

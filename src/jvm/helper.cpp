@@ -68,6 +68,22 @@ constexpr std::string_view kBranchingByClassfile =
     ;
 constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
     {
+        "Accessors.java",
+#include <embedded/jvm/helper/fuzzing/Accessors.java.inc>
+    },
+    {
+        "Contents.java",
+#include <embedded/jvm/helper/fuzzing/Contents.java.inc>
+    },
+    {
+        "Fingerprint.java",
+#include <embedded/jvm/helper/fuzzing/Fingerprint.java.inc>
+    },
+    {
+        "Graph.java",
+#include <embedded/jvm/helper/fuzzing/Graph.java.inc>
+    },
+    {
         "Campaign.java",
 #include <embedded/jvm/helper/fuzzing/Campaign.java.inc>
     },

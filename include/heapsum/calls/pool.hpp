@@ -47,6 +47,13 @@ struct Sampling {
   Hints hints{};
 };
 
+/// What the samples of a method showed on the rival, private state included.
+struct Divergence {
+  bool has_equal_start = false;  // in some sample, the earlier calls built the same objects
+  bool is_own = false;           // such a sample ended differently
+  bool is_in_state = false;      // some sample left other objects
+};
+
 /// By sequence. One that cannot run, or that ends differently from run to run, has none.
 using Runs = std::vector<std::optional<jvm::TestRun>>;
 
@@ -68,6 +75,7 @@ class Pool {
   [[nodiscard]] const Branches& branches() const { return branches_; }
   /// The method has not returned yet, or may lead to a branch or a handler that no sequence takes.
   [[nodiscard]] bool is_open(const programs::Entry& entry) const;
+  [[nodiscard]] Divergence divergence(const programs::Entry& entry) const;
   /// Says why no JVM can run; empty if one can.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 
@@ -84,6 +92,7 @@ class Pool {
   struct Method {
     Samples samples{};
     Goals goals{};
+    Divergence divergence{};
   };
 
   task::Work draw(const programs::Entry& entry, const Round& round, const Sampling& sampling,

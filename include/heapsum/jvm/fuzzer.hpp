@@ -14,6 +14,7 @@
 
 #include <heapsum/cage/run.hpp>
 #include <heapsum/jvm/draws.hpp>
+#include <heapsum/jvm/reading.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 namespace heapsum::jvm {
@@ -41,6 +42,9 @@ struct TestRun {
   std::set<std::string> goals{};
   /// One for each call and observer that ended. Unless the values are given, no observer runs and objects show nothing.
   std::vector<Seen> seen{};
+  std::vector<Reading> readings{};  // if the values are given
+  /// Of a sample: hashes of its objects with their private state, before and after the tested calls.
+  std::int64_t state_before = 0, state_after = 0;
 };
 
 struct Campaign {

@@ -47,6 +47,13 @@ public final class Branches {
     runner = Thread.currentThread();
   }
 
+  /** Measures this thread from now on, or none if it is null. Returns the previous one. */
+  static Thread replaceRunner(Thread next) {
+    Thread previous = runner;
+    runner = next;
+    return previous;
+  }
+
   /** Returns the names since begin(). The set is valid until the next run. */
   static Set<String> end() {
     runner = null;

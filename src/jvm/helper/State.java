@@ -25,7 +25,7 @@ import java.util.Set;
  * the first path that leads to it, so that isomorphic heaps have one description. Objects of the JDK show only their content.
  */
 final class State {
-  private static final int MOST_CHARACTERS = 500_000;
+  private static final int MOST_CHARACTERS = 500_000, DEEPEST_OPTIONAL = 8;
 
   private final ClassLoader loader;
   private final boolean isResultOnly;
@@ -53,7 +53,7 @@ final class State {
   }
 
   void input(String name, Object o, boolean isRoot) {
-    if (o == null || (isValue(o) && !areInputsByIdentity) || names.putIfAbsent(o, name) != null) return;
+    if (o == null || o instanceof Optional || (isValue(o) && !areInputsByIdentity) || names.putIfAbsent(o, name) != null) return;
     boolean isNode = o.getClass().getClassLoader() == null && !Modifier.isPublic(o.getClass().getModifiers());
     if (isRoot && !isResultOnly && !isValue(o) && (o.getClass().isArray() || !isNode)) waiting.add(o);
   }
@@ -101,7 +101,11 @@ final class State {
     }
   }
 
-  private static boolean isValue(Object o) {
+  /** The object is immutable, and its string has all of its state. */
+  static boolean isValue(Object o) {
+    if (o instanceof java.util.OptionalInt || o instanceof java.util.OptionalLong || o instanceof java.util.OptionalDouble) return true;
+    if (o.getClass().getPackageName().equals("java.time") && !o.getClass().isArray())
+      return !(o instanceof Enum || o instanceof Throwable || o instanceof java.time.Clock);
     boolean isNumber = o instanceof Number && o instanceof Comparable && o.getClass().getClassLoader() == null;
     return isNumber || o instanceof String || o instanceof Character || o instanceof Boolean || o instanceof Class;
   }
@@ -111,10 +115,20 @@ final class State {
     if (o instanceof Enum<?> constant) return constant.name();
     if (o == null || names.containsKey(o)) return o == null ? "null" : names.get(o);
     if (o instanceof String) return "\"" + o + "\"";
-    return isValue(o) ? o.getClass().getSimpleName() + " " + o : null;
+    try {
+      return isValue(o) ? o.getClass().getSimpleName() + " " + o : null;
+    } catch (RuntimeException incomplete) {
+      return o.getClass().getSimpleName();  // an input has only the fields that a version reads
+    }
   }
 
   private void value(String path, Object o) {
+    // The identity of an Optional has no meaning. One of the input may contain itself.
+    if (o instanceof Optional<?> optional) {
+      fact(path, "Optional");
+      if (!path.endsWith(".get()".repeat(DEEPEST_OPTIONAL))) value(path + ".get()", optional.orElse(null));
+      return;
+    }
     String text = known(o);
     boolean isOwnConstant = o instanceof Enum && o.getClass().getClassLoader() != null;
     if ((text == null || isOwnConstant) && names.putIfAbsent(o, path) == null) waiting.add(o);
@@ -165,8 +179,6 @@ final class State {
       fact(path + ".size()", collection.size());
       List<Object> all = inOrder(new ArrayList<>(collection), isUnordered, element -> element);
       for (int i = 0; i < all.size(); ++i) value(path + "[" + i + "]", all.get(i));
-    } else if (o instanceof Optional<?> optional) {
-      value(path + ".get()", optional.orElse(null));
     } else if (o instanceof java.util.concurrent.atomic.AtomicReference<?> reference) {
       value(path + ".get()", reference.get());
     } else if (o instanceof Map.Entry<?, ?> entry) {

@@ -143,6 +143,10 @@ class DriverAssembler {
   }
 
   void add_body() {
+    if (reads_objects()) {
+      push(script_.accessors);
+      main_.call(Opcode::invokestatic, kDrawing, "useAccessors", "(Ljava/lang/String;)V");
+    }
     const classfile::Pc begin = main_.next_pc();
     add(script_.setup);
     const classfile::Pc end = main_.next_pc();
@@ -198,6 +202,10 @@ class DriverAssembler {
           if (s.role == Role::tested && is_reporting()) {
             load(s.slot);
             report(s.value.descriptor);
+          } else if (wish_.is_test && wish_.values == Values::drawn &&
+                     script_.slots[s.slot].kind == Slot::Kind::variable) {
+            load(s.slot);
+            main_.call(Opcode::invokestatic, kDrawing, "hold", "(Ljava/lang/Object;)V");
           }
           break;
         case Statement::Kind::action: act(s); break;
@@ -224,10 +232,24 @@ class DriverAssembler {
            (wish_.values == Values::drawn || is_recording() || wish_.values == Values::given);
   }
 
+  [[nodiscard]] bool reads_objects() const {
+    return wish_.is_test && wish_.values == Values::given;
+  }
+
+  /// Has the JVM read what the value on the stack reaches, and leaves it there.
+  void read_objects(const Expression& e) {
+    if (!reads_objects()) return;
+    main_.op(e.descriptor.size() > 1 ? Opcode::dup : Opcode::aconst_null);
+    push(e.descriptor);
+    push(e.is_slot() ? 0U : 1U);
+    main_.call(Opcode::invokestatic, kDrawing, "read", "(Ljava/lang/Object;Ljava/lang/String;Z)V");
+  }
+
   void act(const Statement& s) {
     if (s.role == Role::observer) return observe(s.value);
     if (s.role == Role::setup || !wish_.is_test) return perform(s.value);
     evaluate(s.value);
+    read_objects(s.value);
     if (is_reporting()) return report(s.value.descriptor);
     if (s.value.descriptor != "Z")
       return main_.drop(classfile::parse_field_descriptor(s.value.descriptor));
@@ -243,6 +265,7 @@ class DriverAssembler {
     const classfile::Pc begin = main_.next_pc();
     evaluate(observer);
     const classfile::Pc end = main_.next_pc();
+    read_objects(observer);
     report(observer.descriptor);
     const std::size_t past_handler = main_.jump(Opcode::goto_);
     main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
@@ -333,9 +356,7 @@ class DriverAssembler {
         case Operation::Kind::slot: load(o.number); break;
         case Operation::Kind::counter: main_.op(Opcode::iload, classfile::Local{counter_}); break;
         case Operation::Kind::integer: push(o.number); break;
-        case Operation::Kind::string:
-          main_.op(Opcode::ldc, pool.add(classfile::StringConstant{pool.text(o.member.name)}));
-          break;
+        case Operation::Kind::string: push(o.member.name); break;
         case Operation::Kind::plain: main_.op(o.opcode); break;
         case Operation::Kind::of_class: main_.op(o.opcode, pool.class_of(o.member.owner)); break;
         case Operation::Kind::new_array: new_array(type_in(o.member.descriptor)); break;
@@ -373,6 +394,10 @@ class DriverAssembler {
     }
     finish(c);
     return at->second;
+  }
+
+  void push(const std::string& text) {
+    main_.op(Opcode::ldc, main_.pool().add(classfile::StringConstant{main_.pool().text(text)}));
   }
 
   void push(std::size_t number) {

@@ -11,6 +11,8 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
 
+#include "accessors.hpp"
+
 namespace heapsum::programs {
 
 using classfile::ClassFile;
@@ -34,6 +36,17 @@ bool has_outer_object(const ClassFile& c) {
   return std::ranges::any_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
     return nested.inner == c.name && !nested.flags.is_static();
   });
+}
+
+/// Each constructor of the class takes another of its objects, so only null can end a chain of them.
+bool is_required_link(const ClassFile& c, const Method& m, std::size_t parameter) {
+  const auto is_link = [&](const classfile::FieldType& type) {
+    return type.class_name == c.name && !type.is_array();
+  };
+  return m.name == "<init>" && is_link(m.type->parameters[parameter]) &&
+         std::ranges::all_of(c.methods, [&](const Method& other) {
+           return other.name != "<init>" || std::ranges::any_of(other.type->parameters, is_link);
+         });
 }
 
 }  // namespace
@@ -92,7 +105,11 @@ Result<Script, std::string> Planner::script() && {
   if (receiver) require_element(on, *entry_.method);
   builder_.end_setup();
   add_last_call(*last, on);
-  return builder_.take(receiver);
+  Script script = builder_.take(receiver);
+  if (reads_objects())
+    script.accessors = accessor_table(api_, read_types_, package_,
+                                      [this](const std::string& name) { return written(name); });
+  return script;
 }
 
 Planner::Value Planner::call(const Member& callee, const Object& on, Effort effort) {
@@ -183,7 +200,7 @@ Planner::Alternatives Planner::other_arguments(const Member& callee, std::size_t
   for (const ValueType& other : types)
     all.emplace_back([this, other, effort] { return value(other, effort); });
   const bool is_tried = wish_.has_null && !is_in_loop_ && effort.depth < 2;
-  if (is_tried || is_nullable(m, n))
+  if (is_tried || is_nullable(m, n) || (wish_.is_test && is_required_link(*callee.owner, m, n)))
     all.emplace_back([type] {
       return Expression{"null", type.descriptor(), {{Operation::Kind::plain, Opcode::aconst_null}}};
     });

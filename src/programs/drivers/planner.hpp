@@ -57,6 +57,10 @@ class Planner {
   [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
   /// The arguments at this depth are those of a tested call.
   [[nodiscard]] bool is_tested(Effort effort) const { return wish_.is_test && effort.depth == 0; }
+  /// The driver has a JVM read the objects that its results reach.
+  [[nodiscard]] bool reads_objects() const {
+    return wish_.is_test && wish_.values == Values::given;
+  }
   /// The first sample keeps the order. Unlike std::shuffle, this is the same with every C++ library.
   template <typename T>
   void shuffle(std::vector<T>& all, std::size_t kept) {
@@ -109,6 +113,8 @@ class Planner {
   bool add_step(const Object& object, const Member& step, Effort effort);
   bool assign_field(const Object& object, const Member& step, Effort effort);
   std::vector<Member> steps_of(const std::string& type);
+  /// A public subclass makes this public method of a package-private class callable, by a bridge of javac.
+  bool is_behind_bridge(const Member& method);
   std::vector<Member> changing_methods(const classfile::ClassFile& c);
   std::vector<Member> collection_methods(const std::string& type);
   std::vector<Member> assignable_fields(const classfile::ClassFile& c);
@@ -142,6 +148,10 @@ class Planner {
   bool follow_by(const Member& method, const ValueType& type, const Expression& result,
                  unsigned depth);
   void require_element(const Object& iterator, const classfile::Method& m);
+  /// Shows the objects first, and then calls their observers, which may change them.
+  void observe_all(const std::optional<Object>& result, const Object& on, bool is_followed);
+  /// The tested method writes a field of the class, of a supertype, or of a class that its fields refer to.
+  bool is_written(const std::string& type);
   /// Gives a variable to an argument that the tested method may change.
   Expression watched(const ValueType& type, Expression argument);
 
@@ -153,6 +163,8 @@ class Planner {
   std::vector<Member> observers_of(const std::string& type);
   /// Returns the method that shows the contents of the object by changing it, if the pure observers do not show them.
   std::optional<Member> revealing_method(const std::string& type, const std::vector<Member>& pure);
+  /// The method looks like a removal by what it does: it changes links or elements that the earlier calls have added.
+  bool unlinks(const Member& method);
   void observe_by(const Member& observer, const Object& object, std::size_t most_keys);
   void observe(const Object& object);
 
@@ -182,8 +194,10 @@ class Planner {
   std::map<std::pair<const classfile::Method*, std::size_t>, ParameterUse> parameter_uses_{};
   std::map<const classfile::ClassFile*, std::vector<const classfile::FieldRef*>> compared_{};
   std::vector<Expression> watched_{};
-  Value key_{};              // the first argument of the tested call
-  std::vector<Key> keys_{};  // of the earlier calls on the receiver
+  std::vector<Object> passed_{};         // the tested call's arguments of the program's classes
+  std::vector<ValueType> read_types_{};  // of the values that a test shows
+  Value key_{};                          // the first argument of the tested call
+  std::vector<Key> keys_{};              // of the earlier calls on the receiver
   ScriptBuilder builder_{};
   Member entry_{};
   std::vector<Object> around_{};  // the objects that are being changed, the outermost first

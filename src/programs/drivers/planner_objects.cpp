@@ -6,6 +6,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "planner.hpp"
+#include "recipes.hpp"
 
 namespace heapsum::programs {
 
@@ -64,12 +65,14 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
     const auto runs =
         api_.hierarchy().method(p.yields, entry_.method->name, entry_.method->descriptor);
     return p.yields != type && runs && runs->method != entry_.method &&
-           entry_.method->name != "<init>";
+           entry_.method->name != "<init>" &&
+           !(wish_.is_test && is_visibility_bridge(*runs->owner->file, *runs->method));
   };
   std::vector<const Producer*> all;
   for (const Producer& p : api_.open_producers(type, package_))
     if (is_receiver ? !overrides(p) : is_repeatable(p)) all.push_back(&p);
   std::erase_if(all, [&](const Producer* p) {
+    if (wish_.is_test && is_newer_than_java_8(*p)) return true;
     const bool is_factory = p->method != nullptr && p->method->type->returns;
     return wanted_.name == type &&
            contradicts(api_,
@@ -180,7 +183,7 @@ Planner::Value Planner::derived(const Object& object, Effort effort) {
   std::vector<Member> methods;
   for (const Producer& p : api_.producers(object.type))
     if (p.needs_receiver() && p.owner->name == object.type &&
-        api_.is_open(*p.owner, *p.method, package_))
+        !(wish_.is_test && is_newer_than_java_8(p)) && api_.is_open(*p.owner, *p.method, package_))
       methods.push_back({p.owner, p.method});
   shuffle(methods, 0);
   methods.resize(std::min(methods.size(), kStepsOfPart));
@@ -356,12 +359,25 @@ std::vector<Planner::Member> Planner::collection_methods(const std::string& type
   return all;
 }
 
+bool Planner::is_behind_bridge(const Member& method) {
+  const Method& m = *method.method;
+  if (!wish_.is_test || !m.flags.is_public() || m.flags.is_synthetic() || is_public(*method.owner))
+    return false;
+  return std::ranges::any_of(
+      api_.producers(std::string(method.owner->name)), [&](const Producer& p) {
+        const auto runs = api_.hierarchy().method(p.yields, m.name, m.descriptor);
+        return runs && runs->owner->file != nullptr &&
+               is_visibility_bridge(*runs->owner->file, *runs->method);
+      });
+}
+
 std::vector<Planner::Member> Planner::changing_methods(const ClassFile& c) {
   std::vector<Member> all;
   std::set<std::pair<std::string_view, std::string_view>> seen;
   for (const auto& [owner, m] : api_.methods(c))
-    if (seen.emplace(m->name, m->descriptor).second && m->name != "<init>" &&
-        api_.is_open(*owner, *m, package_) &&
+    if (!(wish_.is_test && is_visibility_bridge(*owner, *m)) &&
+        seen.emplace(m->name, m->descriptor).second && m->name != "<init>" &&
+        (api_.is_open(*owner, *m, package_) || is_behind_bridge({owner, m})) &&
         (!uses_.of(*owner, *m).writes.empty() || (is_sampled() && may_change(*m))))
       all.push_back({owner, m});
   return all;

@@ -92,7 +92,8 @@ std::vector<Planner::Member> Planner::observers_of(const std::string& type) {
     const bool takes_key = type == wish_.owner && m != entry_.method && owner == entry_.owner &&
                            parameters.size() == 1 && !keys_of(parameters[0]).empty();
     if (returns_jdk_value(*m) && (parameters.empty() || takes_key) &&
-        api_.is_open(*owner, *m, package_) && names.insert(m->name).second)
+        (api_.is_open(*owner, *m, package_) || is_behind_bridge({owner, m})) &&
+        names.insert(m->name).second)
       (uses_.of(*owner, *m).writes.empty() && m->code ? pure : others).push_back({owner, m});
   }
   const auto& written = uses_.of(*entry_.owner, *entry_.method).writes;
@@ -114,9 +115,10 @@ std::optional<Planner::Member> Planner::revealing_method(const std::string& type
   if (type != wish_.owner) return {};
   const bool has_lookup = std::ranges::any_of(
       pure, [](const Member& m) { return !m.method->type->parameters.empty(); });
-  std::optional<Member> lookup;
+  std::optional<Member> lookup, removal;
   for (const auto& [owner, m] : api_.methods(*api_.find(type))) {
-    if (!returns_jdk_value(*m) || !m->code || !api_.is_open(*owner, *m, package_) ||
+    if (!returns_jdk_value(*m) || !m->code ||
+        !(api_.is_open(*owner, *m, package_) || is_behind_bridge({owner, m})) ||
         uses_.of(*owner, *m).writes.empty() ||
         std::ranges::count(m->exceptions, "java/lang/InterruptedException") > 0)
       continue;
@@ -125,12 +127,29 @@ std::optional<Planner::Member> Planner::revealing_method(const std::string& type
     if (!lookup && !has_lookup && parameters.size() == 1 && has_prefix_among(*m, kLookups) &&
         !keys_of(parameters[0]).empty())
       lookup = {owner, m};
+    if (!removal && parameters.empty() && unlinks({owner, m})) removal = {owner, m};
   }
-  return lookup;
+  return lookup ? lookup : removal;
+}
+
+bool Planner::unlinks(const Member& method) {
+  const auto& writes = uses_.of(*method.owner, *method.method).writes;
+  const FieldUse& tested = uses_.of(*entry_.owner, *entry_.method);
+  const classfile::FieldType& result = *method.method->type->returns;
+  const bool is_element =
+      !result.is_array() && result.kind != classfile::TypeKind::boolean &&
+      method.method->name != "toString" && method.method->name != "clone" &&
+      (result.class_name.empty() || package_of(result.class_name) == "java/lang");
+  return is_element && !keys_.empty() &&
+         std::ranges::any_of(method.owner->fields, [&](const classfile::Field& f) {
+           return f.type.is_reference() && !f.flags.is_static() && writes.contains(f.name) &&
+                  tested.writes.contains(f.name);
+         });
 }
 
 void Planner::observe_by(const Member& observer, const Object& object, std::size_t most_keys) {
   const Method& m = *observer.method;
+  read_types_.push_back(result_type(*observer.owner, m, {}));
   const auto add = [&](const std::vector<Expression>& arguments) {
     builder_.add(Statement::Kind::action,
                  invocation({object.type, std::string(m.name), std::string(m.descriptor)},
@@ -143,9 +162,7 @@ void Planner::observe_by(const Member& observer, const Object& object, std::size
   for (const Expression& key : keys) add({unambiguous(observer, key)});
 }
 
-/// The object itself shows its string.
 void Planner::observe(const Object& object) {
-  builder_.add(Statement::Kind::action, object.value, 0, Role::observer);
   const std::vector<Member> observers = observers_of(object.type);
   std::size_t lookups = 0;
   for (const Member& observer : observers) {

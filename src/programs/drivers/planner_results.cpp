@@ -6,6 +6,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "planner.hpp"
+#include "recipes.hpp"
 
 namespace heapsum::programs {
 
@@ -39,6 +40,7 @@ void Planner::add_last_call(const Expression& call, const Object& on) {
   const bool is_iterated =
       !wish_.is_test && call.descriptor == iterator.descriptor() &&
       (is_sampled() || (api_.access() == Access::outermost && m.name == "iterator"));
+  std::optional<Object> observed;
   if (is_followed || is_observed || is_iterated) {
     const Expression result = add_result(type, call);
     std::vector<ScriptBuilder::Option> options;
@@ -53,19 +55,45 @@ void Planner::add_last_call(const Expression& call, const Object& on) {
         return true;
       });
     builder_.choose(options, options.size());
-    if (is_observed)
-      observe({type.name, result});
-    else if (wish_.is_test)
-      builder_.add(Statement::Kind::action, result, 0, Role::observer);
+    if (wish_.is_test) builder_.add(Statement::Kind::action, result, 0, Role::observer);
+    if (is_observed) observed = {type.name, result};
   } else {
     builder_.add(Statement::Kind::action, call, 0, Role::tested);
   }
-  if (!wish_.is_test) return;
+  read_types_.insert(read_types_.begin(), {type, {wish_.owner}});
+  if (wish_.is_test) observe_all(observed, on, is_followed);
+}
+
+/// An object of the result's class is shown although it stays as it is, since the two may share their parts.
+void Planner::observe_all(const std::optional<Object>& result, const Object& on, bool is_followed) {
+  const Method& m = *entry_.method;
+  std::vector<Object> changed;
+  if (result) changed.push_back(*result);
+  const auto show = [&](const Object& object, bool is_changed) {
+    if (is_changed || (reads_objects() && result && result->type == object.type))
+      builder_.add(Statement::Kind::action, object.value, 0, Role::observer);
+    if (is_changed) changed.push_back(object);
+  };
   for (const Expression& argument : watched_)
     builder_.add(Statement::Kind::action, argument, 0, Role::observer);
-  const bool may_change =
-      !m.type->returns || is_followed || !uses_.of(*entry_.owner, m).writes.empty();
-  if (!on.value.code.empty() && may_change && m.name != "toString") observe(on);
+  if (!on.value.code.empty() && m.name != "toString")
+    show(on, !m.type->returns || is_followed || !uses_.of(*entry_.owner, m).writes.empty());
+  for (const Object& argument : passed_) show(argument, is_written(argument.type));
+  for (const Object& object : changed) observe(object);
+}
+
+bool Planner::is_written(const std::string& type) {
+  const auto& writes = uses_.of(*entry_.owner, *entry_.method).writes;
+  const auto is_target = [&](const classfile::Field& f) { return writes.contains(f.name); };
+  const auto leads_to_target = [&](const classfile::Field& f) {
+    const bool is_own =
+        !f.type.class_name.empty() && !classfile::is_of_the_runtime(f.type.class_name);
+    const ClassFile* part = is_own ? api_.find(f.type.class_name) : nullptr;
+    return is_target(f) || (part != nullptr && std::ranges::any_of(part->fields, is_target));
+  };
+  return std::ranges::any_of(api_.hierarchy().above_of(type), [&](const classfile::Klass* k) {
+    return k->file != nullptr && std::ranges::any_of(k->file->fields, leads_to_target);
+  });
 }
 
 Expression Planner::add_result(const ValueType& type, Expression call) {
@@ -95,7 +123,8 @@ std::vector<Planner::Member> Planner::hidden_methods(const ValueType& type) {
     for (const Method& m : k->file->methods)
       if (names.contains(m.name) && m.name != "<init>" &&
           seen.emplace(m.name, m.descriptor.substr(0, m.descriptor.find(')'))).second &&
-          !m.flags.is_static() && api_.is_open(*k->file, m, package_) && takes_only_jdk_types(m))
+          !m.flags.is_static() && api_.is_open(*k->file, m, package_) && takes_only_jdk_types(m) &&
+          !(wish_.is_test && is_newer_than_java_8(k->name, m.name, m.descriptor)))
         all.push_back({k->file, &m});
   }
   return all;
@@ -154,6 +183,10 @@ void Planner::require_element(const Object& iterator, const Method& m) {
 Expression Planner::watched(const ValueType& type, Expression argument) {
   const bool is_container = type.dimensions > 0 || is_collection(type) ||
                             api_.hierarchy().is_below(type.name, "java/lang/Appendable");
+  read_types_.push_back(type);
+  if (!is_container && reads_objects() && argument.is_slot() &&
+      !classfile::is_of_the_runtime(type.name) && !api_.find(type.name)->flags.is_enum())
+    passed_.push_back({type.name, argument});
   if (!is_container ||
       (entry_.method->type->returns && !uses_.of(*entry_.owner, *entry_.method).changes_container))
     return argument;

@@ -6,6 +6,7 @@
 #include <span>
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include <heapsum/programs/api.hpp>
 
@@ -97,6 +98,26 @@ constexpr auto kDataPackages = std::to_array<std::string_view>(
     {"java/util", "java/util/regex", "java/util/concurrent/atomic", "java/util/concurrent/locks",
      "java/math", "java/text", "java/time", "java/time/format", "java/nio"});
 
+/// Patterns of fnmatch. They are the differences between the releases in the JDK's lib/ct.sym.
+constexpr auto kNewerThanJava8 = std::to_array<const char*>({
+    "java/lang/IndexOutOfBoundsException.<init>([IJ])V",
+    "java/nio/*Buffer.slice(II)*",
+    "java/nio/*Buffer.[gp][eu]t(I[[L]*",
+    "java/text/NumberFormat.getCompactNumberInstance(*",
+    "java/text/NumberFormat$Field.*FIXL*",
+    "java/time/Clock.tickMillis(*",
+    "java/time/Duration.truncatedTo(*",
+    "java/time/LocalTime.ofInstant(*",
+    "java/time/format/DateTimeFormatter.localizedBy(*",
+    "java/time/format/DateTimeFormatterBuilder.appendDayPeriodText(*",
+    "java/time/format/DateTimeFormatterBuilder.appendGenericZoneText(*",
+    "java/util/*SummaryStatistics.<init>(J*",
+    "java/util/Collection.toArray(Ljava/util/function/*",
+    "java/util/Enumeration.asIterator(*",
+    "java/util/NoSuchElementException.<init>(*Throwable;)V",
+    "java/util/regex/Matcher.appendReplacement(Ljava/lang/StringBuilder;*",
+});
+
 using Recipes = std::map<std::string, classfile::MemberName>;
 
 Recipes by_type(std::span<const Recipe> table) {
@@ -135,6 +156,27 @@ std::optional<classfile::MemberName> recipe(const std::string& type) {
 std::string collection_class(const std::string& type) {
   static const Recipes all = by_type(kCollections);
   return recipe_in(all, type).value_or(classfile::MemberName{}).owner;
+}
+
+bool is_newer_than_java_8(std::string_view owner, std::string_view name,
+                          std::string_view descriptor) {
+  if (!owner.starts_with("java/")) return false;
+  // Java 8 declares these in Buffer alone, so they yield no buffer of a subclass.
+  constexpr auto kOfBuffer = std::to_array<std::string_view>(
+      {"position", "limit", "mark", "reset", "clear", "flip", "rewind"});
+  if (package_of(owner) == "java/nio" && std::ranges::count(kOfBuffer, name) > 0) return true;
+  const std::string member = fmt::format("{}.{}{}", owner, name, descriptor);
+  return std::ranges::any_of(kNewerThanJava8, [&](const char* pattern) {
+    return fnmatch(pattern, member.c_str(), 0) == 0;
+  });
+}
+
+bool is_newer_than_java_8(const Producer& producer) {
+  return producer.method != nullptr
+             ? is_newer_than_java_8(producer.owner->name, producer.method->name,
+                                    producer.method->descriptor)
+             : is_newer_than_java_8(producer.owner->name, producer.field->name,
+                                    producer.field->descriptor);
 }
 
 bool is_plain_data(std::string_view type) {

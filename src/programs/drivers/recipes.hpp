@@ -19,4 +19,11 @@ std::string collection_class(const std::string& type);
 /// The type's own constructors, factories and constants may be tried.
 bool is_plain_data(std::string_view type);
 
+struct Producer;
+
+/// A test with this member does not compile for Java 8. It knows the members that a driver may choose, up to Java 17.
+bool is_newer_than_java_8(std::string_view owner, std::string_view name,
+                          std::string_view descriptor);
+bool is_newer_than_java_8(const Producer& producer);
+
 }  // namespace heapsum::programs

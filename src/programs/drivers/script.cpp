@@ -52,9 +52,7 @@ class ChosenJava {
   void add(const Block& block) {
     for (const Statement& s : block) switch (s.kind) {
         case Statement::Kind::assignment: assign(s); break;
-        case Statement::Kind::action:
-          lines_.push_back({call(s.value.text), s.role, filled(s.value.text), s.value.descriptor});
-          break;
+        case Statement::Kind::action: act(s); break;
         case Statement::Kind::condition:
           if (s.role == Role::tested) line(filled(s.value.text));
           break;
@@ -77,6 +75,14 @@ class ChosenJava {
     if (!type.is_reference()) return java::literal(java::Primitive{type.kind, draw.bits}, style_);
     const std::string text = java::literal(draw.units, style_);
     return draw.is_new_string ? "new String(" + text + ")" : text;
+  }
+
+  /// An observed argument may have a cast, which only its call needs.
+  void act(const Statement& s) {
+    std::string text = call(s.value.text), expression = filled(s.value.text);
+    if (s.role == Role::observer && expression.starts_with('('))
+      text = expression.erase(0, expression.find(") ") + 2);
+    lines_.push_back({text, s.role, expression, s.value.descriptor});
   }
 
   void assign(const Statement& s) {

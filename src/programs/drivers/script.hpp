@@ -59,6 +59,9 @@ struct Expression {
   std::string descriptor{};  // "V" if it has no value
   std::vector<Operation> code{};
 
+  [[nodiscard]] bool is_slot() const {
+    return code.size() == 1 && code[0].kind == Operation::Kind::slot;
+  }
   void append(const Expression& operand) {
     code.insert(code.end(), operand.code.begin(), operand.code.end());
   }
@@ -89,6 +92,7 @@ struct Script {
   Block setup{};
   Block last{};  // the call of the method
   std::optional<std::size_t> receiver{};
+  std::string accessors{};  // the table of accessors.hpp, for a test whose values are given
 
   /// Returns the text that stands for a slot.
   static std::string use(std::size_t slot);

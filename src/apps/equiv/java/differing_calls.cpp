@@ -2,17 +2,18 @@
 #include "differing_calls.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/calls/readings.hpp>
 #include <heapsum/programs/simpler_draws.hpp>
 
 namespace heapsum::equiv {
 
 namespace {
 
+using jvm::Reading;
 using jvm::Seen;
 using programs::JavaStatement;
 using programs::Role;
@@ -20,17 +21,20 @@ using programs::Role;
 constexpr int kMostShortenings = 5;
 constexpr std::size_t kMostRedraws = 80;
 
-/// The string of another object may show what is not compared, such as a message or the order of a hash table.
-constexpr auto kShownByString = std::to_array<std::string_view>(
-    {"Ljava/util/List;", "Ljava/util/ArrayList;", "Ljava/util/LinkedList;", "Ljava/util/Optional;",
-     "Ljava/util/SortedSet;", "Ljava/util/SortedMap;", "Ljava/lang/StringBuilder;",
-     "Ljava/math/BigInteger;", "Ljava/math/BigDecimal;"});
-
-/// The end of one statement. A result that varies or is void has no value.
+/// The end of one statement or reading. A result that varies or is void has no value.
 struct CallEnd {
-  enum class Kind : std::uint8_t { without_value, object, value, thrown };
+  enum class Kind : std::uint8_t {
+    without_value,
+    object,
+    shared,
+    value,
+    ordered,
+    unordered,
+    thrown
+  };
   Kind kind = Kind::without_value;
   std::string text{};
+  std::int64_t elements = 0;  // of a container: their hash
 
   [[nodiscard]] std::string outcome() const {
     if (kind == Kind::without_value) return "returns";
@@ -38,26 +42,44 @@ struct CallEnd {
   }
 };
 
-CallEnd end_of_call(const jvm::TestRun& run, std::size_t n, const JavaStatement& s) {
+CallEnd end_of_reading(const Seen& seen, const calls::Sequence& sequence) {
   using enum CallEnd::Kind;
+  const std::string text = calls::text_of(seen);
+  switch (seen.kind) {
+    case Seen::kNothing:
+    case Reading::kDeclared:
+    case Reading::kApart: return {};
+    case Seen::kObject:
+    case Reading::kEntered: return {object, "an object"};
+    case Reading::kSame: return {shared, "the object at " + calls::in_java(text, sequence)};
+    case Reading::kThrown: return {thrown, text};
+    case Reading::kOrdered: return {ordered, text, seen.value.bits};
+    case Reading::kUnordered: return {unordered, text, seen.value.bits};
+    case Seen::kText:
+    case Seen::kArray: return {value, text};
+    default: return {value, calls::literal_of(seen).value_or("")};
+  }
+}
+
+/// The string of an object may show what is not compared, such as a message or the order of a hash table. Its readings count.
+CallEnd end_of_call(const jvm::TestRun& run, std::size_t n, const calls::Sequence& sequence) {
   if (n >= run.seen.size())
-    return {thrown, run.exception.substr(run.exception.find_last_of(".$") + 1)};
-  const Seen& seen = run.seen[n];
-  if (seen.kind == Seen::kNothing) return {};
-  const auto literal = calls::literal_of(seen);
-  if (!literal ||
-      (seen.kind == Seen::kText && std::ranges::count(kShownByString, s.descriptor) == 0))
-    return {object, "an object"};
-  const bool is_quoted = seen.kind == Seen::kText || seen.kind == Seen::kArray;
-  return {value, is_quoted ? literal->substr(1, literal->size() - 2) : *literal};
+    return {CallEnd::Kind::thrown, run.exception.substr(run.exception.find_last_of(".$") + 1)};
+  const auto readings = calls::readings_of(run, n);
+  if (!readings.empty() && readings[0].seen.kind != Seen::kNothing &&
+      readings[0].seen.kind != Reading::kSame)
+    return end_of_reading(readings[0].seen, sequence);
+  return end_of_reading(run.seen[n].kind == Seen::kText ? Seen{Seen::kObject} : run.seen[n],
+                        sequence);
 }
 
 bool are_different(const CallEnd& a, const CallEnd& b) {
   using enum CallEnd::Kind;
-  if (a.kind == thrown || b.kind == thrown) return a.outcome() != b.outcome();
-  if (a.kind == without_value || b.kind == without_value) return false;
-  if (a.kind == object || b.kind == object) return a.text == "null" || b.text == "null";
-  return a.text != b.text;
+  const auto either_is = [&](CallEnd::Kind kind) { return a.kind == kind || b.kind == kind; };
+  if (either_is(thrown)) return a.outcome() != b.outcome();
+  if (either_is(without_value)) return false;
+  if (either_is(object)) return either_is(shared) || a.text == "null" || b.text == "null";
+  return either_is(unordered) ? a.elements != b.elements : a.text != b.text;
 }
 
 std::string callee_of(const JavaStatement& s) { return s.text.substr(0, s.text.find('(')); }
@@ -72,10 +94,75 @@ std::vector<std::string> calls_up_to(const std::vector<const JavaStatement*>& ea
   return all;
 }
 
+report::VersionDifference shown_difference(const std::vector<std::string>& lines,
+                                           const CallEnd& before, CallEnd after) {
+  using enum CallEnd::Kind;
+  if (before.kind == shared && after.kind == object) after.text = "another object";
+  const bool throws = before.kind == thrown || after.kind == thrown;
+  return {.call = fmt::format("{}", fmt::join(lines, "; ")),
+          .condition = {"the input is this counterexample"},
+          .place = throws ? "outcome" : "result",
+          .before = {before.outcome(), throws ? before.outcome() : before.text},
+          .after = {after.outcome(), throws ? after.outcome() : after.text},
+          .is_likely_fix = throws && after.kind != thrown,
+          .replayed_on = "a Java virtual machine",
+          .scenario = {.statements = lines}};
+}
+
+/// Returns the reading, after the declarations and the steps of iterators that it and the text `also` need.
+std::vector<std::string> steps_to(const Reading& last, const std::string& also,
+                                  const DifferingCalls& found) {
+  std::vector<std::string> steps{last.expression};
+  std::string needed = last.expression + " " + also + " ";
+  for (const Reading* r = &last; r != found.before.readings.data();) {
+    if (!calls::prepares(*--r)) continue;
+    const std::string& text = r->expression;
+    const auto is_needed = [&](const std::string& name) {
+      return std::ranges::any_of(std::string_view(".[) "), [&](char next) {
+        return needed.find(name + next) != std::string::npos;
+      });
+    };
+    const std::size_t at = text.find("iterator_");
+    if (!(r->seen.kind == Reading::kDeclared && is_needed(calls::text_of(r->seen))) &&
+        (at == std::string::npos || !is_needed(text.substr(at, text.find('.', at) - at))))
+      continue;
+    steps.insert(steps.begin(), text);
+    needed += text + " ";
+  }
+  for (std::string& step : steps) step = calls::in_java(step, found.sequence);
+  return steps;
+}
+
+/// Looks for a difference in the objects that the n-th result reaches, after these lines.
+bool differ_inside(DifferingCalls& found, std::size_t n, std::vector<std::string> lines) {
+  for (const auto& [was, now] : calls::paired_readings(found.before, found.after)) {
+    if (was->result != n || was->seen == now->seen || was->seen.kind == Seen::kNothing ||
+        now->seen.kind == Seen::kNothing)
+      continue;
+    const CallEnd before = end_of_reading(was->seen, found.sequence),
+                  after = end_of_reading(now->seen, found.sequence);
+    if (!are_different(before, after)) continue;
+    found.accessors = steps_to(*was, before.text + " " + after.text, found);
+    lines.insert(lines.end(), found.accessors.begin(), found.accessors.end());
+    found.difference = shown_difference(lines, before, after);
+    // No reading of the old version says that an object is not shared, but its test has to.
+    if (before.kind == CallEnd::Kind::object && after.kind == CallEnd::Kind::shared) {
+      std::vector<Reading>& all = found.before.readings;
+      all.resize(static_cast<std::size_t>(was - all.data()) + 1);
+      all.back().seen = {Reading::kApart, now->seen.value};
+    }
+    return true;
+  }
+  return false;
+}
+
+/// The result of a call is easier to read than a path through objects, so all results come first.
 std::optional<DifferingCalls> first_difference(const calls::Sequence& sequence,
                                                const std::optional<jvm::TestRun>& was,
                                                const std::optional<jvm::TestRun>& now) {
   if (!was || !now) return {};
+  DifferingCalls found{sequence, *was, *now};
+  std::optional<DifferingCalls> inside;
   std::vector<const JavaStatement*> earlier;
   std::size_t n = 0;
   for (const JavaStatement& s : sequence.statements) {
@@ -83,29 +170,22 @@ std::optional<DifferingCalls> first_difference(const calls::Sequence& sequence,
       earlier.push_back(&s);
       continue;
     }
-    const CallEnd before = end_of_call(*was, n, s), after = end_of_call(*now, n, s);
-    const bool throws = n++ >= std::min(was->seen.size(), now->seen.size());
+    const CallEnd before = end_of_call(*was, n, sequence), after = end_of_call(*now, n, sequence);
+    std::vector<std::string> lines = calls_up_to(earlier, s);
+    const std::string callee = s.role == Role::observer ? callee_of(s) : "";
+    found.observer = callee.substr(callee.rfind('.') + 1);
     if (are_different(before, after)) {
-      const std::vector<std::string> lines = calls_up_to(earlier, s);
-      const std::string callee = s.role == Role::observer ? callee_of(s) : "";
-      return DifferingCalls{sequence,
-                            *was,
-                            *now,
-                            {.call = fmt::format("{}", fmt::join(lines, "; ")),
-                             .condition = {"the input is this counterexample"},
-                             .place = throws ? "outcome" : "result",
-                             .before = {before.outcome(), throws ? before.outcome() : before.text},
-                             .after = {after.outcome(), throws ? after.outcome() : after.text},
-                             .is_likely_fix = throws && after.kind != CallEnd::Kind::thrown,
-                             .replayed_on = "a Java virtual machine",
-                             .scenario = {.statements = lines}},
-                            callee.substr(callee.rfind('.') + 1)};
+      return DifferingCalls{sequence, *was, *now, shown_difference(lines, before, after),
+                            found.observer};
     }
-    if (throws) break;
-    if (s.role == Role::tested || before.kind != CallEnd::Kind::without_value)
+    lines.pop_back();
+    if (!inside && differ_inside(found, n, std::move(lines))) inside = found;
+    if (n++ >= std::min(was->seen.size(), now->seen.size())) break;
+    if (s.role == Role::tested ||
+        (before.kind != CallEnd::Kind::without_value && s.text.ends_with(')')))
       earlier.push_back(&s);
   }
-  return {};
+  return inside;
 }
 
 /// Returns which versions throw.

@@ -15,6 +15,8 @@ struct DifferingCalls {
   jvm::TestRun before{}, after{};
   report::VersionDifference difference{};  // has the calls up to the first result that differs
   std::string observer{};  // the name of the method with that result, unless it is a tested call
+  std::vector<std::string>
+      accessors{};  // the last lines of the difference, if it lies inside that result
 };
 
 /// Both pools measure the same class, and must outlive it.

@@ -2,6 +2,7 @@
 #include "pooled.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/store.hpp>
@@ -16,8 +17,15 @@ namespace {
 constexpr std::size_t kSpareOfBrief = 12, kSpareOfThorough = 30;
 constexpr task::Work kLongestRoundOfAll = 30'000;
 constexpr task::Work kWorkOfPool = 10'000'000;
-constexpr int kPartForPool = 3;   // of the limits
-constexpr int kMostSuspects = 3;  // of one method and search
+constexpr int kPartForPool = 3;                                       // of the limits
+constexpr int kMostSuspects = 3;                                      // of one method and search
+constexpr task::Work kLeastOfReader = 2'000, kMostOfReader = 15'000;  // in one round
+constexpr auto kReadingRounds = std::to_array<calls::Round>({
+    {calls::Input::concrete, calls::Takes::unsettled, 0, 2},
+    {calls::Input::concrete, calls::Takes::unsettled, 0, 4},
+    {calls::Input::concrete, calls::Takes::unsettled, 0, 2, true},
+    {calls::Input::concrete, calls::Takes::unsettled, 0, 8},
+});
 
 /// One version, whose constants and branches guide the values.
 struct VersionPool {
@@ -81,6 +89,33 @@ std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, pr
   return all;
 }
 
+bool has_call_of(const std::string& line, const programs::Entry& entry) {
+  const std::string name = entry.method.substr(0, entry.method.find('('));
+  if (name != "<init>") return line.find("." + name + "(") != std::string::npos;
+  const std::string simple = entry.owner.substr(entry.owner.find_last_of("/$") + 1);
+  return line.find("new " + simple + "(") != std::string::npos ||
+         line.find("." + simple + "(") != std::string::npos;
+}
+
+bool is_in_setup(const programs::Entry& entry, const calls::Sequence& sequence) {
+  return std::ranges::any_of(sequence.statements, [&](const programs::JavaStatement& s) {
+    return s.role == programs::Role::setup && has_call_of(s.text, entry);
+  });
+}
+
+/// Returns the methods that take an object of the class or of a nested one. Those with a result come first.
+std::vector<programs::Entry> readers_in(programs::Api& api, const std::string& of_class) {
+  std::vector<programs::Entry> all = calls::entries_of(api, of_class);
+  std::erase_if(all, [&](const programs::Entry& e) {
+    const classfile::Method* m = programs::declared_method(*api.find(e.owner), e.method);
+    return m != nullptr && (m->flags.is_static() || m->name == "<init>") &&
+           e.method.find("L" + of_class) > e.method.find(')');
+  });
+  std::ranges::stable_partition(all,
+                                [](const programs::Entry& e) { return !e.method.ends_with(")V"); });
+  return all;
+}
+
 class PooledComparison {
  public:
   PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
@@ -112,10 +147,13 @@ class PooledComparison {
     std::ranges::stable_partition(classes, [](const ClassToCall& one) {
       return !one.second.empty() && one.second[0].role == Subject::Role::edited;
     });
+    const task::Work for_readers = left_ / 2;
     for (const Pass pass : {Pass::brief, Pass::thorough})
       for (const ClassToCall& one : classes)
         for (VersionPool* guide : {&before_, &after_})
           if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
+    left_ = std::max(left_, for_readers);
+    for (const ClassToCall& one : classes) search_readers(one);
     return std::move(found_);
   }
 
@@ -138,14 +176,49 @@ class PooledComparison {
 
   [[nodiscard]] std::optional<std::size_t> observer_in(const DifferingCalls& calls,
                                                        const CalledSubject& method) const {
-    if (calls.observer.empty()) return {};
     for (std::size_t n = 0; n < subjects_.size(); ++n)
-      if (const auto& m = subjects_[n].method;
-          m && n != method.subject && m->name == calls.observer &&
-          subjects_[n].role != Subject::Role::lemma &&
-          before_.api.hierarchy().is_below(method.entry.owner, m->owner))
+      if (const auto& m = subjects_[n].method; m && n != method.subject &&
+                                               subjects_[n].role != Subject::Role::lemma &&
+                                               may_cause(*m, calls, method))
         return n;
     return {};
+  }
+
+  /// The other method shows the difference, or builds its input while the samples clear the tested one.
+  [[nodiscard]] bool may_cause(const classfile::MemberName& other, const DifferingCalls& calls,
+                               const CalledSubject& method) const {
+    const programs::Entry entry{other.owner, other.name + other.descriptor};
+    if (entry == method.entry) return false;
+    const calls::Divergence own = divergence(method.entry);
+    return (other.name == calls.observer &&
+            before_.api.hierarchy().is_below(method.entry.owner, other.owner)) ||
+           std::ranges::any_of(calls.accessors,
+                               [&](const std::string& line) { return has_call_of(line, entry); }) ||
+           (own.has_equal_start && !own.is_own && divergence(entry).is_own &&
+            is_caused_in_setup(calls, entry));
+  }
+
+  [[nodiscard]] calls::Divergence divergence(const programs::Entry& entry) const {
+    const auto at = divergences_.find(entry);
+    return at == divergences_.end() ? calls::Divergence{} : at->second;
+  }
+
+  /// The method leaves other objects, and is not known to get them only from earlier calls.
+  [[nodiscard]] bool changes_state(const programs::Entry& entry) const {
+    const calls::Divergence d = divergence(entry);
+    return d.is_in_state && (d.is_own || !d.has_equal_start);
+  }
+
+  /// If no sample starts alike, an edited last call may be the cause as well.
+  [[nodiscard]] bool is_caused_in_setup(const DifferingCalls& calls,
+                                        const programs::Entry& by) const {
+    const programs::Entry& last = calls.sequence.entry;
+    const bool is_subject = std::ranges::any_of(subjects_, [&](const Subject& s) {
+      return s.method && s.method->name + s.method->descriptor == last.method;
+    });
+    const calls::Divergence d = divergence(last);
+    return changes_state(by) && !d.is_own && (d.has_equal_start || !is_subject) &&
+           is_in_setup(by, calls.sequence);
   }
 
   [[nodiscard]] bool is_over(const cage::Patience& patience) const {
@@ -166,7 +239,42 @@ class PooledComparison {
     for (const CalledSubject& m : methods)
       if (std::ranges::count(entries, m.entry) == 0) entries.push_back(m.entry);
     fill(guide, entries, pass, half);
-    TwoPools both(before_.pool, after_.pool, all);
+    examine_pool(guide, entries, methods);
+  }
+
+  /// Where a method leaves other objects and no observer shows it, the other methods of its class are called after it.
+  void search_readers(const ClassToCall& of_class) {
+    const Budget all = settings_.how.budget.until(end_);
+    const Budget half = end_ ? all.within((*end_ - task::Clock::now()) / 2) : all;
+    std::vector<CalledSubject> methods = of_class.second;
+    std::erase_if(methods, [&](const CalledSubject& m) {
+      return found_.contains(m.subject) || !m.goal.empty() || !changes_state(m.entry);
+    });
+    if (methods.empty() || is_over(all)) return;
+    before_.pool.turn_to(of_class.first);
+    after_.pool.turn_to(of_class.first);
+    const std::vector<programs::Entry> readers = readers_in(before_.api, of_class.first);
+    const task::Work work = std::clamp<task::Work>(
+        left_ / (kReadingRounds.size() * readers.size() + 1), kLeastOfReader, kMostOfReader);
+    for (calls::Round round : kReadingRounds) {
+      round.work = work;
+      for (const programs::Entry& reader : readers)
+        if (!is_over(half))
+          left_ -= std::min(
+              left_,
+              before_.pool.extend(reader, round, {.rival = &after_.pool, .hints = hints_}, half));
+    }
+    examine_pool(before_.pool, readers, methods);
+  }
+
+  void examine_pool(const calls::Pool& guide, const std::vector<programs::Entry>& entries,
+                    const std::vector<CalledSubject>& methods) {
+    for (const programs::Entry& entry : entries) {
+      const calls::Divergence a = divergence(entry), b = guide.divergence(entry);
+      divergences_[entry] = {a.has_equal_start || b.has_equal_start, a.is_own || b.is_own,
+                             a.is_in_state || b.is_in_state};
+    }
+    TwoPools both(before_.pool, after_.pool, settings_.how.budget.until(end_));
     const std::vector<DifferingCalls> suspects = both.suspects(guide.sequences());
     for (const CalledSubject& m : methods) examine(m, suspects, both, guide);
   }
@@ -191,7 +299,7 @@ class PooledComparison {
 
   /// With --fail-on bug, another exception in place of the old one is not a difference that counts.
   [[nodiscard]] bool shows(const DifferingCalls& calls, const CalledSubject& method) const {
-    return calls.sequence.entry == method.entry &&
+    return (calls.sequence.entry == method.entry || is_caused_in_setup(calls, method.entry)) &&
            (method.goal.empty() || calls.before.goals.contains(method.goal)) &&
            (!settings_.needs_calls || calls.before.exception.empty() ||
             calls.after.exception.empty());
@@ -205,12 +313,15 @@ class PooledComparison {
       const Weakness weakness(observer_in(suspect, method).has_value(),
                               suspect.difference.is_likely_fix);
       if (!would_improve(method, weakness) || ++tried[weakness] > kMostSuspects) continue;
-      if (const auto least = both.confirmed(suspect, guide))
+      if (const auto least = both.confirmed(suspect, guide);
+          least &&
+          (least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
         found_[method.subject] = {
             least->difference,
             {method.entry.owner, calls::asserting(least->sequence, least->before, before_.api,
                                                   calls::Thrown::is_expected)},
-            observer_in(*least, method)};
+            observer_in(*least, method),
+            least->sequence.entry == method.entry && divergence(method.entry).is_own};
     }
   }
 
@@ -219,6 +330,7 @@ class PooledComparison {
   const Settings& settings_;
   calls::Hints hints_;
   std::map<std::size_t, ShownByCalls> found_;
+  std::map<programs::Entry, calls::Divergence> divergences_{};
   task::Deadline end_{};
   task::Work left_ = 0;
 };

@@ -15,8 +15,10 @@ namespace heapsum::equiv {
 struct ShownByCalls {
   report::VersionDifference difference{};
   TestByCalls test{};
-  /// Another subject that is the observer with the differing result, and so may be the cause.
+  /// Another subject that may be the cause: the observer with the differing result, or a call that builds the input.
   std::optional<std::size_t> observer{};
+  bool is_own =
+      false;  // the subject is the last call, and has differed on an input that both versions built alike
 };
 
 struct Pooled {

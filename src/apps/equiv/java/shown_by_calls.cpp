@@ -40,6 +40,13 @@ class RowsWithCalls {
           row.method.verdict == EquivVerdict::different && !is_of_observer(calls))
         replace_forged(row, calls);
     if (pooled_.are_all_counted) add_to(EquivVerdict::inconclusive);
+    // A bound may hide a difference that is known to be the method's own.
+    for (const auto& [n, calls] : pooled_.by_subject)
+      if (Row& row = by_subject_.at(n); pooled_.are_all_counted && calls.is_own &&
+                                        !calls.observer &&
+                                        row.method.verdict == EquivVerdict::within_bounds &&
+                                        !shown_.contains(calls.difference.call))
+        add(row, calls);
     if (settings.needs_calls) reopen_forged();
     for (const EquivVerdict verdict :
          {EquivVerdict::inconclusive, EquivVerdict::within_bounds, EquivVerdict::equivalent})

@@ -153,9 +153,15 @@ class CallSearch {
   /// The solver runs in this process and may end it, so the tests so far are handed over before each of its rounds.
   void pass_on_pool() {
     if (!settings_.on_interim || brief_runs_.size() == pool_.sequences().size()) return;
-    std::ranges::move(pool_.brief_runs(brief_runs_.size(), until(kEndOfSearch)),
-                      std::back_inserter(brief_runs_));
+    add_brief_runs(until(kEndOfSearch));
     pass_on(tests_of(brief_runs_));
+  }
+
+  /// The sequences that an earlier call had no time for get their runs too.
+  void add_brief_runs(const cage::Patience& patience) {
+    while (!brief_runs_.empty() && !brief_runs_.back()) brief_runs_.pop_back();
+    std::ranges::move(pool_.brief_runs(brief_runs_.size(), patience),
+                      std::back_inserter(brief_runs_));
   }
 
   void pass_on(std::vector<CallTest> tests) const {
@@ -195,8 +201,11 @@ class CallSearch {
         pool_.extend(entry, kDisturbingRound, {.spare = kDisturbingRuns}, patience);
   }
 
-  [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence,
-                                           const jvm::TestRun& run) {
+  [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence, jvm::TestRun run) {
+    run.readings.resize(std::min(run.readings.size(), jvm::Reading::kAsserted));
+    // A broken iterator gets tests of its own, and repairing it must not break the others.
+    std::erase_if(run.readings,
+                  [](const jvm::Reading& r) { return r.seen.kind == jvm::Reading::kThrown; });
     return asserting(
         sequence, run, api_,
         settings_.defects == Expected::success ? calls::Thrown::fails : calls::Thrown::is_expected);
@@ -233,12 +242,26 @@ class CallSearch {
     }
   }
 
-  void write_tests() {
+  /// Stable runs yield nothing until the whole pool has run once, so brief runs stand in if the pool is too large for that.
+  void run_after_interrupt() {
     constexpr std::chrono::seconds kAfterInterrupt{2};
-    runs_ = pool_.stable_runs(pool_.sequences(),
-                              found_.stop == explore::Stop::interrupted
-                                  ? cage::Patience{task::Clock::now() + kAfterInterrupt}
-                                  : until(kEndOfRuns));
+    found_.stop = explore::Stop::interrupted;
+    const auto has_few_runs = [&] {
+      return 2 * std::ranges::count_if(runs_, [](const auto& run) { return run.has_value(); }) <=
+             std::ssize(runs_);
+    };
+    if (!has_few_runs()) return;
+    const cage::Patience patience{task::Clock::now() + kAfterInterrupt};
+    runs_ = pool_.stable_runs(pool_.sequences(), patience);
+    if (!has_few_runs() || !patience.extended(-std::chrono::seconds(1)).is_expired()) return;
+    add_brief_runs({task::Clock::now() + 2 * kAfterInterrupt});
+    for (std::size_t n = 0; n < runs_.size(); ++n)
+      if (!runs_[n]) runs_[n] = brief_runs_[n];
+  }
+
+  void write_tests() {
+    runs_ = pool_.stable_runs(pool_.sequences(), until(kEndOfRuns));
+    if (until(kEndOfRuns).is_cancelled()) run_after_interrupt();
     found_.tests = tests_of(runs_);
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();

@@ -77,7 +77,9 @@ final class Campaign {
     for (long n = 0, latest = 0, repairs = 0; work < most && !isStopped && !isSaturated; n++) {
       generator.isTame = isTame || n < TAME_RUNS;
       repairs = last != null && !last.isBuilt && repairs < REPAIRS ? repairs + 1 : 0;
+      Trial.isCompared = samples > 0;
       last = run(repairs > 0 ? repaired(last, generator) : mutated(generator), generator, Trial.FUEL);
+      Trial.isCompared = false;
       boolean isCostly = Probes.isExhausted() || last.isWithoutEnd() || OutOfMemoryError.class.getName().equals(last.failure);
       isTame |= isCostly && last.hasLargeValue();
       for (Probes.Body body : Probes.ENTERED)
@@ -133,8 +135,10 @@ final class Campaign {
 
   /** Runs the samples of another version. */
   void resample(List<Map<Integer, Value>> all) throws IllegalAccessException {
+    Trial.isCompared = true;
     for (Map<Integer, Value> given : all)
       if (!isStopped) sample(run(given, null, Trial.FUEL));
+    Trial.isCompared = false;
   }
 
   void offer(String method, Map<Integer, Value> given) throws IllegalAccessException {

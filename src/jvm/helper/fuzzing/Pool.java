@@ -60,6 +60,10 @@ final class Pool {
     for (String goal : new TreeSet<>(goals)) all.append(' ').append(URLEncoder.encode(goal, StandardCharsets.UTF_8));
     all.append(' ').append(trial.seen.size());
     for (Value v : trial.seen) all.append(' ').append(v.kind).append(' ').append(v);
+    all.append(' ').append(trial.stateBefore).append(' ').append(trial.stateAfter).append(' ').append(trial.readings().size());
+    for (Graph.Reading r : trial.readings())
+      all.append(' ').append(r.result()).append(' ').append(URLEncoder.encode(r.expression(), StandardCharsets.UTF_8))
+          .append(r.isPrimitive() ? " 1 " : " 0 ").append(r.value().kind).append(' ').append(r.value());
     return all.toString();
   }
 }

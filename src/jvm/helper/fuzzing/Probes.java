@@ -97,6 +97,24 @@ final class Probes {
     fuel += STACKS.size() * STACKS.size();
   }
 
+  /** Runs code that only looks at objects. It has fuel of its own and takes no branch, and the run goes on however it ends. */
+  static void runAside(Runnable looking) {
+    if (!STACKS.isEmpty()) return;
+    long spentBefore = spent, fuelBefore = fuel;
+    boolean hadExited = hasExited;
+    Thread measured = Branches.replaceRunner(null);
+    fuel = spent + Trial.FUEL;
+    try {
+      looking.run();
+    } catch (Throwable failed) {
+      hasExited = hadExited;
+    }
+    Branches.replaceRunner(measured);
+    STACKS.clear();
+    spent = spentBefore;
+    fuel = fuelBefore;
+  }
+
   static boolean isExit(String owner, String name) {
     return (owner.equals("java/lang/System") || owner.equals("java/lang/Runtime")) && (name.equals("exit") || name.equals("halt"));
   }

@@ -1,3 +1,4 @@
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -16,9 +17,12 @@ final class Trial {
   private static final String OVERFLOW = StackOverflowError.class.getName();
   private static final int FRAMES = 48, DEEP = 1000;
   private static Trial current;
+  /** The runs are compared with those of another version, so they need fingerprints. */
+  static boolean isCompared;
 
   private final Map<Integer, Value> given;
   private final Generator generator;
+  private final ClassLoader loader;
   private final List<Value> data = new ArrayList<>();
   /** By parameter, in the order in which they were drawn. */
   final Map<Integer, Value> drawn = new LinkedHashMap<>();
@@ -28,6 +32,12 @@ final class Trial {
   String failure;
   /** The results of the tested calls and of the observers, if the driver has these. */
   final List<Value> seen = new ArrayList<>();
+  /** The objects that the driver has built or got. */
+  private final List<Object> held = new ArrayList<>();
+  /** The fingerprint of these objects before the tested calls, and after them. */
+  long stateBefore, stateAfter;
+  private Graph graph;
+  private Object returned;
   /** The first tested call has a result that is not the default of its type. */
   boolean isTelling;
   private boolean isFatal;
@@ -72,7 +82,22 @@ final class Trial {
       current.begin = all.size();
     }
 
-    public static void begin() { Branches.begin(); }
+    public static void begin() {
+      if (isCompared) current.stateBefore = Fingerprint.of(current.held);
+      Branches.begin();
+    }
+
+    public static void hold(Object built) { current.held.add(built); }
+    public static void useAccessors(String table) { current.graph = new Graph(table); }
+
+    /** Reads what the next result reaches. It is that of a call, or else the value of a variable. */
+    public static void read(Object result, String descriptor, boolean isCall) {
+      if (isCall) current.graph.forgetNames();
+      if (result == null) return;
+      Class<?> declared = MethodType.fromMethodDescriptorString("()" + descriptor, current.loader).returnType();
+      current.graph.read(current.seen.size(), result, declared, isCall, current.seen.isEmpty() || result == current.returned);
+    }
+
     public static void end() { Branches.end(); }
     public static void note(Object result) { current.add(result, Observation.plain(result)); }
     public static void seeNothing() { current.seen.add(Observation.NOTHING); }
@@ -83,6 +108,7 @@ final class Trial {
   Trial(Method main, Map<Integer, Value> given, Generator generator, long fuel) throws IllegalAccessException {
     this.given = given;
     this.generator = generator;
+    loader = main.getDeclaringClass().getClassLoader();
     current = this;
     WorkFolder.makeRoom();
     Probes.beginRun(fuel);
@@ -94,10 +120,21 @@ final class Trial {
     isBuilt &= !Probes.hasExited;
     if (isBuilt && Probes.isExhausted()) findLoop();
     if (brokenLaw != null) explain();
+    if (isCompared && isRepeatable()) stateAfter = Fingerprint.of(held);
+    // A campaign keeps its trials, which must not keep the program's objects.
+    held.clear();
+    returned = null;
+    if (graph != null) graph.forgetNames();
+  }
+
+  List<Graph.Reading> readings() {
+    return graph == null ? List.of() : graph.readings;
   }
 
   private void add(Object result, Value shown) {
     isTelling |= results++ == 0 && Observation.isTelling(result);
+    if (seen.isEmpty()) returned = result;
+    held.add(result);
     seen.add(shown);
   }
 
@@ -205,8 +242,10 @@ final class Trial {
     if (!isBuilt || !java.util.Objects.equals(failure, other.failure) || seen.size() != other.seen.size()) return false;
     for (int i = 0; i < seen.size(); i++) {
       Value a = seen.get(i), b = other.seen.get(i);
-      if (b != Observation.NOTHING && (a.kind != b.kind || a.bits != b.bits || !a.text.equals(b.text))) return false;
+      if (b != Observation.NOTHING && !a.isLike(b)) return false;
     }
+    for (int i = 0; i < Math.min(other.readings().size(), Graph.ASSERTED); i++)
+      if (i == readings().size() || !readings().get(i).value().isLike(other.readings().get(i).value())) return false;
     return true;
   }
 

@@ -35,6 +35,10 @@ final class Value {
     return new Value(kind, bits, "");
   }
 
+  boolean isLike(Value other) {
+    return kind == other.kind && bits == other.bits && text.equals(other.text);
+  }
+
   boolean isFloating() {
     return kind == 'F' || kind == 'D';
   }
