@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/explore/witness.hpp>
+#include <heapsum/java/capacity.hpp>
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/task/reasons.hpp>
 
@@ -44,6 +45,11 @@ class Exploration {
       doubts_.clear();
       Runs runs(programs_, before_, after_, desk_.budget());
       runs.on_progress = context_.reporter.exploring(places_.entry());
+      if (context_.settings.accepted.arrays && places_.java() != nullptr)
+        runs.on_cut = [this](const semantics::Config& cut) {
+          if (java::is_cut_at_capacity(*places_.java(), cut))
+            doubts_.insert(java::kCapacityIsNoInput);
+        };
       left = runs.symbolic([this](const RunEnd& a, const RunEnd& b) { return compare(a, b); },
                            context_.settings.accepted);
     } while (starts_over_);
@@ -273,11 +279,6 @@ class Exploration {
     all.cuts.insert(after.cuts.begin(), after.cuts.end());
     found_.left_out_by = task::left_out_by(all);
     doubts_.merge(left.others);
-    if (context_.settings.accepted.arrays && places_.java() != nullptr &&
-        std::ranges::any_of(all.cuts, [&](const auto& cut) {
-          return places_.java()->is_capacity(cut.first.where);
-        }))
-      doubts_.insert(java::kCapacityIsNoInput);
     for (const Initialiser& one : programs_.forced())
       if (!is_self_contained(pair_, one))
         doubts_.insert(

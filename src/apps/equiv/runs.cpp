@@ -239,6 +239,7 @@ void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
     left_.deferred.insert(outcome.where);
   if (!left_.deferred.empty() && ++ends_since_deferred_ > kEndsBeforeLowering) is_enough_ = true;
   if (outcome.kind == OutcomeKind::unsupported) return record_call(c, std::move(so_far), on_end);
+  if (outcome.kind == OutcomeKind::cut && on_cut) on_cut(c);
   if (is_accepted(outcome.bound) && on_end.cut && !has_open_cut_) return on_end.cut(c);
   if (outcome.kind == OutcomeKind::excluded && so_far.side == Side::after &&
       programs_.is_users_assumption(c))

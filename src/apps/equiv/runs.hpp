@@ -82,6 +82,7 @@ class Runs {
       : programs_(programs), before_(before), after_(after), budget_(std::move(budget)) {}
 
   std::function<void(const explore::Result&)> on_progress{};
+  std::function<void(const semantics::Config&)> on_cut{};
 
   /// Explores all inputs within the bounds of the machines. Where an accepted bound cuts only one version, both are run again
   /// with larger bounds. A cut that remains then is among `others`.
