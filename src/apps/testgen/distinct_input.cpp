@@ -5,6 +5,7 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/guard/trace/oracle.hpp>
+#include <heapsum/java/view.hpp>
 #include <heapsum/semantics/expansion.hpp>
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/solver/chain.hpp>
@@ -17,7 +18,9 @@ namespace {
 class Separation {
  public:
   Separation(const task::Task& task, task::Desk& desk, semantics::Config path)
-      : task_(task), program_(task.program()), desk_(desk), c_(std::move(path)) {}
+      : task_(task), program_(task.program()), desk_(desk), c_(std::move(path)) {
+    if (task.target.java) java_.emplace(program_, *task.target.java);
+  }
 
   std::optional<semantics::InputHeap> input() && {
     if (c_.is_deferred()) {
@@ -37,14 +40,15 @@ class Separation {
   [[nodiscard]] bool is_plain(syntax::ClassId of) const {
     const syntax::Class& c = program_[of];
     if (syntax::is_array(program_, of) || c.is_stream || c.built_in || c.is_made()) return false;
-    if (!task_.target.java) return true;
+    if (!java_) return true;
+    if (java_->is_result_list(of)) return false;
     const lower::JavaNames& names = *task_.target.java;
     const auto is_own = [&](syntax::ClassId above) {
       const auto at = names.classes.find(program_[above].name);
       if (at == names.classes.end()) return above != of;
       return above == of ? !classfile::is_of_the_runtime(at->second) &&
                                !names.lambda_classes.contains(at->second)
-                         : at->second != classfile::kEnum;
+                         : at->second != java::kEnum;
     };
     return is_own(of) && std::ranges::all_of(c.is_a, is_own);
   }
@@ -123,6 +127,7 @@ class Separation {
   const syntax::Program& program_;
   task::Desk& desk_;
   semantics::Config c_;
+  std::optional<java::JavaView> java_{};
   std::unique_ptr<solver::Solver> solver_{};
   bool is_hard_ = false;
 };
