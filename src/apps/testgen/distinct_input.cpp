@@ -48,7 +48,7 @@ class Separation {
       if (at == names.classes.end()) return above != of;
       return above == of ? !classfile::is_of_the_runtime(at->second) &&
                                !names.lambda_classes.contains(at->second)
-                         : at->second != classfile::kEnum;
+                         : at->second != java::kEnum;
     };
     return is_own(of) && std::ranges::all_of(c.is_a, is_own);
   }
