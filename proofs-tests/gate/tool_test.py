@@ -109,7 +109,7 @@ class Rules(unittest.TestCase):
 
 # It stands for a heapsum that proves A.m from a given --max-work on, and whose scan makes A.m fail.
 MOCK = """#!/bin/sh
-test -s "$2" -o "$1" = scan || exit 2
+test -s "$2" -o -d "$2" -o "$1" = scan || exit 2
 while [ "$1" != --max-work ]; do shift; done
 if [ "$2" -ge NEEDED ]; then verdict=safe code=0; else verdict=inconclusive code=5; fi
 echo '{"defects": [], "methods": [{"entry": "A.m", "verdict": "'$verdict'"}],
@@ -124,7 +124,7 @@ class Command(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(ROOT / "tools/gate", self.root / "tools/gate")
-        self.shell("git init -q && mkdir -p examples proofs-tests/gate && echo a | tee examples/a.javalite > examples/A.java"
+        self.shell("git init -q && mkdir -p examples/java/artemis proofs-tests/gate && echo a > examples/a.javalite"
                    " && cd proofs-tests/gate && touch answers.tsv intended.txt open.txt")
         self.open = self.root / "proofs-tests/gate/open.txt"
         self.release(5_000)
@@ -167,7 +167,7 @@ class Command(unittest.TestCase):
         self.assertIn("open.txt:1: error: expected a comment", self.gate(5_000, 1))
 
     def test_a_new_proof_of_java_fails_if_a_jvm_refutes_it(self):
-        self.assertIn("a JVM refutes: A.m safe (null at 3)", self.gate(1, 1, "--only", "^check examples/A.java"))
+        self.assertIn("a JVM refutes: A.m safe (null at 3)", self.gate(1, 1, "--only", "^check examples/java"))
 
 
 if __name__ == "__main__":
