@@ -133,6 +133,10 @@ class Check(Project):
             self.write(TABLE, f"method\t{case}\t01234567\n")
             self.assertIn("is gone", self.mutants("--check", 1))
 
+    def test_a_mutant_needs_a_row(self):
+        self.seed("method")
+        self.assertIn("no test is known to catch 'method'", self.mutants("--check", 1))
+
     def test_a_row_needs_a_commit_and_exactly_one_mutant(self):
         self.seed("method", "method")
         self.assertIn("2 mutants are named 'method'", self.mutants("--check", 1))

@@ -43,18 +43,22 @@ def defines(source: str, case: str) -> bool:
 
 
 def stale(mutants: Sequence[Mutant]) -> Iterator[str]:
-    """Yields a diagnostic for each mutant that does not fit the code, and each row whose mutant or case is gone."""
+    """Yields an error for each mutant that does not fit the code or has no row, and each row whose mutant or case is gone."""
     faults, table = FAULTS.relative_to(ROOT), CATCHERS.relative_to(ROOT)
     names = Counter(mutant.name for mutant in mutants)
     yield from (f"{faults}: error: {count} mutants are named '{name}'" for name, count in names.items() if count > 1)
+    rows = read_rows()
     for mutant in mutants:
+        if mutant.name not in rows:
+            yield (f"{table}: error: no test is known to catch '{mutant.name}'\n"
+                   "  hint: ./dev mutants --new --write looks for one")
         file = ROOT / mutant.file
         if not file.exists() or mutant.applied_to(file.read_text()) is None:
             yield f"{faults}: error: '{mutant.name}' does not fit {mutant.file}"
     sources: dict[str, str] = {}
     for file in (ROOT / "proofs-tests").rglob("*_test.cpp"):
         sources[file.stem] = sources.get(file.stem, "") + file.read_text()
-    for name, row in read_rows().items():
+    for name, row in rows.items():
         stem, _, case = row.case.partition(":")
         if name not in names:
             yield f"{table}: error: no mutant is named '{name}'"

@@ -152,7 +152,7 @@ def parse_options() -> argparse.Namespace:
     tree = parser.add_mutually_exclusive_group()
     tree.add_argument("--at", metavar="COMMIT", help="take the code and the tests from this commit, not the working tree")
     tree.add_argument("--in-place", action="store_true", help="no copy and no switches: change, build and restore this tree")
-    parser.add_argument("--check", action="store_true", help="build nothing: check that mutants fit and their cases exist")
+    parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits and has a case")
     parser.add_argument("--jobs", type=int, default=1)
     options = parser.parse_args()
     if options.in_place and options.switched:
@@ -190,8 +190,7 @@ def main() -> int:
     mutants = list(read_mutants())
     if options.check:
         diagnostics = list(stale(mutants))
-        caught = len(read_rows())
-        print("\n".join(diagnostics) or f"mutants: all {len(mutants)} fit the code; a test is known to catch {caught} of them")
+        print("\n".join(diagnostics) or f"mutants: all {len(mutants)} fit the code, and a test is known to catch each")
         return 1 if diagnostics else 0
     try:
         return measure(mutants, options)

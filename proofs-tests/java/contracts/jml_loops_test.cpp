@@ -134,7 +134,7 @@ TEST(JmlLoops, AFrameOfElementsIsProvedOnlyIfNoIterationWritesAnother) {
 TEST(JmlLoops, EachRuleProvesAMethodAndNotItsFaultyTwin) {
   HS_NEEDS_JDK();
   const std::string source = content((root() / "proofs-tests/java/prover/Clauses.java").string());
-  expect_named_verdicts(checked_java(source, {"--bounds", "fixed"}), 25);
+  expect_named_verdicts(checked_java(source, {"--bounds", "fixed"}), 26);
 }
 
 }  // namespace

@@ -6,6 +6,8 @@ class Clauses {
   static void instance(int[] a) { for (int i = 0; i < a.length; i++) assert a[i] > 0; }
   //@ requires \forall int k; 0 <= k < a.length - 1; a[k] > 0;
   static void outsideOpen(int[] a) { for (int i = 70; i < a.length; i++) assert a[i] > 0; }
+  //@ requires n <= a.length && (\forall int k; 0 <= k < n; a[k] > 0);
+  static void otherRangeOpen(int[] a, int n) { if (a.length <= 70) return; if (n > 70) assert a[70] > 0; else assert a[70] >= 0; }
   //@ requires b || (\forall int k; 0 <= k < a.length; a[k] > 0);
   static void otherPathOpen(int[] a, boolean b) { if (a.length > 70) assert a[70] > 0; }
   //@ requires \forall int k; 0 <= k < a.length; a[k] > 0;
