@@ -12,7 +12,7 @@ from pathlib import Path
 
 # A folder of Java classes, and the percentage of them that get rows. A Java row costs as much as 20 of Javalite.
 JAVA_CORPORA = {
-    "examples": 69, "proofs-tests/java/sound": 15, "proofs-tests/java/prover/correct": 10,
+    "examples": 100, "proofs-tests/java/sound": 15, "proofs-tests/java/prover/correct": 10,
     "proofs-tests/java/prover/faulty": 10, "proofs-tests/java/loops": 20, "proofs-tests/java/kinds": 7,
     "proofs-tests/java/tasks": 7, "proofs-tests/java/collection": 3, "proofs-tests/java/scan/cases": 10,
 }
