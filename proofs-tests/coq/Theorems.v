@@ -1,8 +1,9 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
-(** The theorems. They hold for every program, well-typed or not, all bounds, and any number of steps.
+(** The theorems. They hold for every program, well-typed or not, every theory of numbers, all bounds, and any number of steps.
     Every term in a statement is defined in model/; the relations are in Representation.v and DeferredRepresentation.v. *)
-From Heapsum Require Import Representation DeferredRepresentation Replacement Solver Programs.
+From Heapsum Require Import Representation DeferredRepresentation Replacement Solver Programs Interpreter.
 From Heapsum Require Solving Bisimulation Exactness Coverage Replacing Examples Witnesses DeferredSteps DeferredRuns DeferredExactness.
+From Heapsum Require Interpreting Wrapping.
 
 Section Theorems.
   Context (sat : guard -> bool) (sat_is_right : decides sat) (p : program) (limits : bounds).
@@ -78,6 +79,13 @@ Section Theorems.
     (forall b, In b paths -> left_out limits (initialised (store b)) = false /\ returns b = true) ->
     well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
   Proof. exact (Coverage.input_returns sat sat_is_right p limits). Qed.
+
+  (** The same if assumptions exclude some paths: each well-typed input returns or violates an assumption. *)
+  Theorem safe_under_assumptions : forall fuel paths input wider,
+    explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false /\ returns b || is_excluded b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c || is_excluded c = true.
+  Proof. exact (Coverage.input_passes sat sat_is_right p limits). Qed.
 
   (** Replacing guards by ones that are equivalent under the path keeps representation. That is all that
       [bisimulation_forward] and [bisimulation_backward] require of the summary state, so they apply to the result. *)
@@ -196,7 +204,24 @@ Section DeferredSets.
     (forall b, In b paths -> heaps_left_out (store b) = false /\ returns b = true) ->
     well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
   Proof. exact (DeferredExactness.all_return Solving.solve_decides may_is_right). Qed.
+
+  (** The same if assumptions exclude some paths: each well-typed input returns or violates an assumption. *)
+  Theorem deferred_safe_under_assumptions : forall fuel paths input wider,
+    explore deferred p limits fuel [start deferred p] [] = Some paths ->
+    (forall b, In b paths -> heaps_left_out (store b) = false /\ returns b || is_excluded b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c || is_excluded c = true.
+  Proof. exact (DeferredExactness.all_pass Solving.solve_decides may_is_right). Qed.
 End DeferredSets.
+
+(** The rules that all policies share: if the interpreter ends, the concrete run ends with its outcome, value and heap. *)
+Theorem machine_follows_the_interpreter : forall p limits input fuel outcome h,
+  ending (interpret_program p limits fuel input) = Some (outcome, h) ->
+  exists c, final (concrete input) p limits c /\ control (regs c) = outcome /\ store c = h.
+Proof. exact Interpreting.machine_interprets. Qed.
+
+(** An operation on ints gives the one int that is congruent to its unbounded result. *)
+Theorem integers_wrap : forall o a b c, int32 o a b = c <-> is_int c /\ exists n, (c = unbounded o a b + n * 2 ^ 32)%Z.
+Proof. exact Wrapping.wraps. Qed.
 
 (** The procedure [solve] meets the specification of a solver. *)
 Theorem solver_is_right : decides solve.

@@ -1,179 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
-// The engine and the rules that are extracted from Coq agree on random core programs: in the decisions and the outcome of
-// every lazy, listed and deferred path, and in whether k left heaps out of it. For a sample of input heaps they also agree in the
-// concrete run and the paths that admit each heap, with the returned value and the final heap.
-#include <algorithm>
-#include <cstdio>
+// The engine and the rules that are extracted from Coq agree on random programs, the paper's programs and the examples.
 #include <cstdlib>
-#include <filesystem>
 #include <fstream>
-#include <iterator>
-#include <random>
-#include <set>
+#include <sstream>
+#include <string>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
-#include <heapsum/explore/witness.hpp>
-
-#include "exactness.hpp"
-#include "judge/represents.hpp"
-#include "model_text.hpp"
-#include "result_text.hpp"
+#include "comparison.hpp"
+#include "family_programs.hpp"
+#include "javalite_text.hpp"
+#include "programs.hpp"
+#include "tool_run.hpp"
 
 namespace heapsum::testing::coq_tie_test {
 namespace {
 
-using semantics::Config;
-using semantics::InputHeap;
-using semantics::PolicyName;
-using Lines = std::multiset<std::string>;
-
-constexpr Effort kEffort{.most_paths = 300, .most_steps = 20'000, .most_work = 10'000'000};
 constexpr Effort kProbeEffort{.most_paths = 40, .most_steps = 4000, .most_work = 10'000'000};
-constexpr int kRandomHeaps = 8;
 constexpr std::uint32_t kDefaultK = 3;
 
+Vocabulary proved_vocabulary() {
+  Vocabulary proved = heap_vocabulary();
+  proved.numbers = proved.floats = proved.jumps = proved.exceptions = false;
+  proved.arrays = proved.objects = proved.strings = false;
+  return proved;
+}
+
 Vocabulary core_vocabulary() {
-  Vocabulary core = heap_vocabulary();
-  core.integers = core.numbers = core.floats = core.connectives = core.loops = false;
-  core.assertions = core.hierarchy = core.jumps = core.exceptions = false;
-  core.arrays = core.objects = core.strings = false;
+  Vocabulary core = proved_vocabulary();
+  core.integers = core.connectives = core.loops = core.assertions = core.hierarchy = false;
   return core;
-}
-
-char letter(semantics::Event::Kind kind) {
-  using Kind = semantics::Event::Kind;
-  if (kind == Kind::equality) return 'e';
-  if (kind == Kind::branch) return 'b';
-  return kind == Kind::null_check ? 'n' : '?';
-}
-
-std::string path_text(const Config& c) {
-  std::string text;
-  for (const semantics::Event& e : c.history.events())
-    if (semantics::is_decision(e)) text += {letter(e.kind), e.result ? '1' : '0'};
-  return fmt::format("{}/{}", text, semantics::word(c.outcome().kind));
-}
-
-/// A heap with `this` and two more objects of each class. It may be beyond the bound k.
-InputHeap random_heap(const syntax::Program& program, std::mt19937& random) {
-  InputHeap heap = semantics::default_input_heap(program);
-  for (std::size_t i = 0; i < 2 * program.classes.size(); ++i)
-    heap.objects.push_back(semantics::default_object(program, syntax::ClassId(i / 2)));
-  const auto fill = [&](const auto& declared, std::vector<semantics::InputValue>& values) {
-    for (std::size_t f = 0; f < values.size(); ++f) {
-      const syntax::Type type = declared[f].type.resolved;
-      std::vector<semantics::InputValue> possible{semantics::default_input(type)};
-      if (!type.is_reference()) possible.emplace_back(true);
-      for (std::size_t i = 0; type.is_reference() && i < heap.objects.size(); ++i)
-        if (heap.objects[i].of == type.of) possible.emplace_back(semantics::ObjectIndex(i));
-      values[f] = possible[random() % possible.size()];
-    }
-  };
-  fill(program[program.entry].parameters, heap.arguments);
-  for (InputHeap::Object& object : heap.objects) fill(program[object.of].fields, object.fields);
-  return heap;
-}
-
-/// A witness of each path of both policies, and some random heaps.
-std::vector<InputHeap> sample(const syntax::Program& program, const Explored& lazy,
-                              const Explored& summary) {
-  std::vector<InputHeap> heaps;
-  for (const Explored* e : {&lazy, &summary})
-    for (const Config& c : e->ended)
-      heaps.push_back(explore::witness(program, *e->terms, c, c.path.model()));
-  std::mt19937 random(heaps.size());
-  std::generate_n(std::back_inserter(heaps), kRandomHeaps,
-                  [&] { return random_heap(program, random); });
-  return heaps;
-}
-
-std::string heap_line(std::size_t heap, const char* policy, const Config& c,
-                      const std::string& result) {
-  return fmt::format("heap {} {} {}: {}", heap, policy, path_text(c), result);
-}
-
-Lines policy_lines(const syntax::Program& program, const char* policy, const Explored& e,
-                   const std::vector<InputHeap>& heaps) {
-  Lines lines;
-  for (const Config& c : e.ended) {
-    lines.insert(fmt::format("{} {}{}", policy, path_text(c),
-                             c.heaps_left_out.is_false() ? "" : ", heaps left out"));
-    for (std::size_t i = 0; i < heaps.size(); ++i)
-      if (const auto on = instance_of(program, e, c, heaps[i]))
-        lines.insert(heap_line(i, policy, c, ResultText(*e.terms, *on, heaps[i]).text(program)));
-  }
-  return lines;
-}
-
-Lines engine_lines(const syntax::Program& program, const semantics::Bounds& bounds,
-                   const Explored& lazy, const Explored& summary,
-                   const std::vector<InputHeap>& heaps) {
-  Lines lines = policy_lines(program, "lazy", lazy, heaps);
-  lines.merge(policy_lines(program, "summary", summary, heaps));
-  semantics::Machine concrete(program, PolicyName::concrete, bounds, *lazy.terms, *lazy.solver);
-  for (std::size_t i = 0; i < heaps.size(); ++i) {
-    const auto ran = [&](std::uint64_t, const Config& c) {
-      Instance on{c, std::make_shared<const guard::Model>(), {}};
-      for (std::size_t n = 0; n < c.heap.input_count(); ++n)
-        on.objects.emplace(semantics::Location::input(n), semantics::ObjectIndex(n));
-      lines.insert(
-          heap_line(i, "concrete", c, ResultText(*lazy.terms, on, heaps[i]).text(program)));
-    };
-    explore::explore(concrete, {concrete.start(heaps[i])}, {}, {ran, {}});
-  }
-  return lines;
-}
-
-/// The output of the model on a case, or nothing if the model fails.
-std::optional<Lines> model_lines(const std::string& text) {
-  const auto file =
-      std::filesystem::temp_directory_path() / fmt::format("heapsum-coq-tie-{}", getpid());
-  FILE* model =
-      popen(fmt::format(R"(exec "$HEAPSUM_COQ_MODEL" > '{}')", file.string()).c_str(), "w");
-  if (model == nullptr) return std::nullopt;
-  std::fputs(text.c_str(), model);
-  const bool succeeded = pclose(model) == 0;
-  Lines lines;
-  std::ifstream output(file);
-  for (std::string line; std::getline(output, line);) lines.insert(line);
-  std::filesystem::remove(file);
-  if (!succeeded) return std::nullopt;
-  return lines;
-}
-
-std::string only_in(const char* side, const Lines& these, const Lines& others) {
-  std::vector<std::string> extra;
-  std::ranges::set_difference(these, others, std::back_inserter(extra));
-  return extra.empty() ? "" : fmt::format("only in {}: {}\n", side, extra[0]);
-}
-
-std::optional<std::string> difference(const syntax::Program& program,
-                                      const semantics::Bounds& bounds, Tally& tally) {
-  const auto skipped = [&] {
-    ++tally[kSkipped];
-    return std::nullopt;
-  };
-  const Explored lazy = explored(program, PolicyName::lazy, bounds, kEffort);
-  if (lazy.result.stop != explore::Stop::finished) return skipped();
-  const Explored summary = explored(program, PolicyName::summary, bounds, kEffort);
-  if (summary.result.stop != explore::Stop::finished) return skipped();
-  const std::vector<InputHeap> heaps = sample(program, lazy, summary);
-  const std::optional<Lines> model = model_lines(case_text(program, bounds, heaps));
-  if (!model) return "the model failed";
-  if (model->contains("too large")) return skipped();
-  const Explored deferred = explored(program, kDeferred, bounds, kEffort);
-  for (const auto& [sets, e] :
-       {std::pair("listed sets", &summary), std::pair("deferred sets", &deferred)}) {
-    const Lines engine = engine_lines(program, bounds, lazy, *e, heaps);
-    if (engine != *model) return only_in(sets, engine, *model) + only_in("Coq", *model, engine);
-  }
-  tally["lazy paths"] += lazy.ended.size();
-  tally["summary paths"] += summary.ended.size();
-  tally["heaps"] += heaps.size();
-  return std::nullopt;
 }
 
 /// Compares a small program at k = 3 if k = 2 leaves heaps out. Otherwise both bounds give the same paths.
@@ -184,27 +41,132 @@ std::optional<std::string> difference_at_default_k(const syntax::Program& progra
   if (probe.stop != explore::Stop::finished || !probe.heaps_left_out) return std::nullopt;
   bounds.k = kDefaultK;
   ++tally["programs at k = 3"];
-  const std::optional<std::string> found = difference(program, bounds, tally);
+  const std::optional<std::string> found = difference(program, bounds, {}, tally);
   return found ? *found + "with --k 3 in place of the k below" : found;
 }
 
-TEST(CoqTie, TheEngineAndTheExtractedRulesHaveTheSamePathsAndHeaps) {
-  const char* model = std::getenv("HEAPSUM_COQ_MODEL");
-  ASSERT_TRUE(model != nullptr && std::filesystem::exists(model))
-      << "HEAPSUM_COQ_MODEL must name the program that the target coq_model builds";
+int program_count() {
   const char* wanted = std::getenv("HEAPSUM_TIE_PROGRAMS");
-  const int count = wanted == nullptr ? 1000 : std::stoi(wanted);
+  return wanted == nullptr ? 1000 : std::stoi(wanted);
+}
+
+Tally expect_agreement_on(const Vocabulary& vocabulary) {
   Tally deep;
   const auto check = [&](const syntax::Program& program, const semantics::Bounds& bounds,
                          Tally& tally) {
-    const std::optional<std::string> found = difference(program, bounds, tally);
+    const std::optional<std::string> found = difference(program, bounds, {}, tally);
     return found ? found : difference_at_default_k(program, bounds, deep);
   };
-  const Tally tally =
-      expect_of_random_programs({.count = count, .vocabulary = core_vocabulary()}, check);
+  Tally tally =
+      expect_of_random_programs({.count = program_count(), .vocabulary = vocabulary}, check);
   report(deep);
   EXPECT_GT(deep["heaps"], 0U) << "no program was compared at k = 3";
-  EXPECT_GT(tally.at("lazy paths"), tally.at("summary paths"));
+  EXPECT_GT(tally.at("lazy paths"), tally.at("listed paths"));
+  return tally;
+}
+
+std::string contents(const std::string& file) {
+  std::ostringstream text;
+  text << std::ifstream(root() / file).rdbuf();
+  return text.str();
+}
+
+Plan unlimited() { return {.effort = {}, .model_work = 1'000'000'000, .most_witnesses = 20}; }
+
+Tally expect_agreement(const syntax::Program& program, std::uint32_t k,
+                       const Plan& plan = unlimited()) {
+  Tally tally;
+  EXPECT_EQ(difference(program, {.k = k, .unwind = k + 1, .scope = {}}, plan, tally).value_or(""),
+            "");
+  EXPECT_FALSE(tally.contains(kSkipped));
+  return tally;
+}
+
+Tally expect_agreement_on_paper(const std::string& name, std::uint32_t k,
+                                const Plan& plan = unlimited()) {
+  SCOPED_TRACE(name);
+  return expect_agreement(loaded(contents("examples/papers/" + name + ".javalite")), k, plan);
+}
+
+TEST(CoqTie, TheEngineAndTheExtractedRulesHaveTheSamePathsAndHeaps) {
+  expect_agreement_on(core_vocabulary());
+}
+
+TEST(CoqTie, RandomProgramsWithLoopsIntegersAndSubclassesHaveTheSamePathsAndHeaps) {
+  const Tally tally = expect_agreement_on(proved_vocabulary());
+  for (const std::string_view rule : kCountedRules)
+    EXPECT_TRUE(tally.contains(std::string(rule))) << "no program uses " << rule;
+}
+
+TEST(CoqTie, RandomProgramsThatDispatchOnInputsHaveTheSamePathsAndHeaps) {
+  const auto count = static_cast<std::uint32_t>(program_count() / 10);
+  const Plan plan{.effort = {.most_paths = 2000, .most_steps = 200'000, .most_work = 100'000'000},
+                  .model_work = 2'000'000,
+                  .most_witnesses = 10};
+  Tally tally;
+  for (std::uint32_t seed = 0; seed < count; ++seed) {
+    const std::string text = family_program(seed);
+    const semantics::Bounds bounds{.k = 1 + seed % 2, .unwind = 2, .scope = {}};
+    ASSERT_EQ(difference(loaded(text), bounds, plan, tally).value_or(""), "")
+        << "--unwind 2 --k " << bounds.k << text;
+  }
+  report(tally);
+  EXPECT_LE(tally[kSkipped] * 10, count);
+  EXPECT_GT(tally["ceks/dispatch"] * 2, count);
+}
+
+TEST(CoqTie, ThePapersProgramsHaveTheSamePathsUnderEveryPolicyAtK2) {
+  EXPECT_EQ(expect_agreement_on_paper("floyd-list", 2)["complete listed paths"], 14U);
+  EXPECT_EQ(expect_agreement_on_paper("bst-invariant", 2)["complete listed paths"], 33U);
+  EXPECT_EQ(expect_agreement_on_paper("treemap-invariant", 2)["complete listed paths"], 73U);
+}
+
+TEST(CoqTie, ThePapersProgramsHaveTheSamePathsAndThePublishedCountsAtK3) {
+  Plan plan = unlimited();
+  plan.most_witnesses = 4;
+  EXPECT_EQ(expect_agreement_on_paper("floyd-list", 3, plan)["complete deferred paths"], 25U);
+  EXPECT_EQ(expect_agreement_on_paper("bst-invariant", 3, plan)["complete deferred paths"], 328U);
+  EXPECT_EQ(expect_agreement_on_paper("treemap-invariant", 3, plan)["complete deferred paths"],
+            887U);
+}
+
+TEST(CoqTie, TheExamplesInTheProvedLanguageAgreeAndTheManualHasTheirNumber) {
+  std::size_t proved = 0;
+  for (const auto& file : example_programs()) {
+    SCOPED_TRACE(file);
+    const syntax::Program program = loaded(contents(file));
+    if (!is_in_proved_language(program)) continue;
+    ++proved;
+    expect_agreement(program, 1);
+  }
+  const std::string claim =
+      fmt::format("{} of the {} Javalite examples", proved, example_programs().size());
+  EXPECT_NE(contents("docs/proofs.md").find(claim), std::string::npos) << claim;
+}
+
+TEST(CoqTie, EachOperatorHasTheSameValueAtTheLimitsOfInt) {
+  std::vector<std::string> terms{"(- a)", "(~ a)", "(abs a)"};
+  for (const syntax::NumberOperator& op : syntax::kArithmeticOperators)
+    terms.push_back(fmt::format("(a {} b)", op.word));
+  for (const std::string_view word : syntax::kComparisonWords)
+    terms.push_back(fmt::format("(if (a {} b) -1 else 1)", word));
+  for (const std::string& term : terms) {
+    SCOPED_TRACE(term);
+    const syntax::Program program = loaded(fmt::format(
+        "(((class C () ((int m [int a] [int b] (if ({0} < 0) {0} else {0}))))) (C m))", term));
+    Plan plan = unlimited();
+    for (const std::int64_t a : kIntegers)
+      for (const std::int64_t b : kIntegers)
+        plan.heaps.emplace_back(semantics::default_input_heap(program)).arguments = {a, b};
+    expect_agreement(program, 0, plan);
+  }
+}
+
+TEST(CoqTie, InterfacesStaticFieldsAndIntsBehindAliasesHaveTheSamePathsAndHeaps) {
+  for (const char* text : {kVirtual, kInterfaces, kStatics, kIntsThroughAliases}) {
+    SCOPED_TRACE(text);
+    expect_agreement(loaded(text), 2);
+  }
 }
 
 }  // namespace

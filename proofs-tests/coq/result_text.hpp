@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The result and the final heap of a path on one input, as extraction/driver.ml prints them:
 //
-//   new0 in0{ 1=new0 } in2{ } new0{ 0=true }
+//   new0 in0{ 1=new0 } in2{ } new0{ 0=1 }
 //
 // The returned value, or "-", comes first. Each object that the state has follows, reachable or not, with the fields that
 // differ from the input, or from their defaults in an allocated object. An input object has its number in the input heap.
+// A boolean is 0 or 1.
 #pragma once
 
 #include <cstddef>
@@ -39,10 +40,10 @@ class ResultText {
     std::multiset<std::string> objects;
     for (std::size_t i = 0; i < heap.input_count(); ++i)
       if (const Location l = Location::input(i); evaluator_.holds(heap.input(l).exists, model_))
-        objects.insert(object(l, input_->objects.at(number(l))));
+        objects.insert(object(program, l, input_->objects.at(number(l))));
     for (std::size_t i = 0; i < heap.made_count(); ++i) {
       const Location l = Location::made(i);
-      objects.insert(object(l, semantics::default_object(program, heap[l].of)));
+      objects.insert(object(program, l, semantics::default_object(program, heap[l].of)));
     }
     const semantics::Outcome& outcome = ended_->outcome();
     const bool returned = outcome.kind == semantics::OutcomeKind::returned;
@@ -63,7 +64,9 @@ class ResultText {
   std::string value(const semantics::Value& v) {
     if (std::holds_alternative<semantics::Unread>(v)) return kUninitialised;
     if (const auto* f = std::get_if<guard::Formula>(&v))
-      return fmt::to_string(evaluator_.holds(*f, model_));
+      return evaluator_.holds(*f, model_) ? "1" : "0";
+    if (const auto* n = std::get_if<guard::NumberTerm>(&v))
+      return fmt::to_string(evaluator_.value(*n, model_));
     std::vector<std::string> targets;
     for (const auto& [guard, l] : std::get<semantics::Reference>(v).set())
       if (evaluator_.holds(guard, model_)) targets.push_back(name(l));
@@ -71,14 +74,17 @@ class ResultText {
   }
 
   static std::string input_value(const semantics::InputValue& v) {
-    if (const auto* b = std::get_if<bool>(&v)) return fmt::to_string(*b);
+    if (const auto* b = std::get_if<bool>(&v)) return *b ? "1" : "0";
+    if (const auto* n = std::get_if<std::int64_t>(&v)) return fmt::to_string(*n);
     const auto* target = std::get_if<semantics::ObjectIndex>(&v);
     return target == nullptr ? "null" : fmt::format("in{}", target->index());
   }
 
-  std::string object(Location l, const semantics::InputHeap::Object& before) {
+  std::string object(const syntax::Program& program, Location l,
+                     const semantics::InputHeap::Object& before) {
     std::string words = name(l) + "{";
     for (std::size_t f = 0; f < before.fields.size(); ++f) {
+      if (program[before.of].fields[f].is_gap()) continue;
       const std::string now = value(ended_->heap[l].fields[f]);
       const bool untouched = l.is_input() && now == kUninitialised;
       if (!untouched && now != input_value(before.fields[f]))

@@ -10,6 +10,7 @@ import sys
 from collections.abc import Iterator
 
 README = "semantics/README.md"
+MUTANTS = "proofs-tests/coq/mutants.txt"
 ROW = re.compile(r"^\| `([a-z-]+/[a-z-]+)` \| `(\S+)` \| `(\w+)` \| `(\w+)` in `(\w+\.v)` \|$", re.M)
 CARD = re.compile(r"^// RULE +(\S+) *(.*)\n(?=(?://.*\n)*(?:[^(\n/]*?(\w+)\()?)", re.M)
 # The definitions whose names begin like this are rules.
@@ -43,7 +44,10 @@ def problems(root: pathlib.Path) -> Iterator[str]:
         if definitions.get(name) != module:
             yield f"proofs-tests/coq/model/{module} does not define {name}"
     listed = {row[0] for row in rows}
+    seeded = re.findall(r"^(\S+) .*\n@ ", (root / MUTANTS).read_text(encoding="utf-8"), re.M)
     for rule, (_, _, source) in cards.items():
+        if rule in listed and rule.startswith("ceks/") and not source.startswith("[ehs") and rule not in seeded:
+            yield f"{rule} has no seeded change in {MUTANTS}"
         if rule not in listed and (source.startswith("[ehs") or re.sub("[/-]", "_", rule) in definitions):
             yield f"the core rule {rule} has no row"
     for name in sorted(definitions.keys() - {row[3] for row in rows} - WITHOUT_CARD):

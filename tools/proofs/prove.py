@@ -11,6 +11,8 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SOURCES = ROOT / "proofs-tests/coq"
 LOAD_PATH = ["-R", ".", "Heapsum"]
+# The modules of extraction/, each after those that it uses.
+DRIVER = ["work", "case", "smt", "guard_queries", "trace_queries", "driver"]
 # Print Assumptions sees only what a theorem uses; these words are refused everywhere.
 FORBIDDEN = re.compile(r"\b(Admitted|admit|give_up|Axioms?|Parameters?|Conjectures?|bypass_check|Unset\s+\w+\s+Checking)\b")
 STATEMENT = re.compile(r"^\s*(?:Theorem|Lemma|Corollary|Example) (\w+)", re.M)
@@ -72,7 +74,8 @@ def prove(folder: pathlib.Path) -> None:
 def build_model(program: pathlib.Path) -> None:
     folder = program.parent / "extracted"
     make(folder, read_sources(), "extraction/Extract.vo")
-    run(folder, "ocamlopt", "-w", "-a", "rules.mli", "rules.ml", "extraction/driver.ml", "-o", str(program))
+    run(folder, "ocamlopt", "-w", "-a", "-I", "extraction", "-I", "+unix", "unix.cmxa", "rules.mli", "rules.ml",
+        *(f"extraction/{module}.ml" for module in DRIVER), "-o", str(program))
 
 
 def read_uses(folder: pathlib.Path) -> dict[str, set[str]]:
@@ -100,7 +103,7 @@ def lemma_at(sources: dict[str, str], file: str, line: int) -> str:
     return ".".join([pathlib.Path(file).stem, *STATEMENT.findall(before)[-1:]])
 
 
-def check_mutants(folder: pathlib.Path) -> None:
+def check_mutants(folder: pathlib.Path, only: str) -> None:
     """A seeded change counts only if the changed definitions compile and a proof then fails."""
     sources = read_sources()
     text = (SOURCES / "mutants.txt").read_text(encoding="utf-8")
@@ -113,13 +116,17 @@ def check_mutants(folder: pathlib.Path) -> None:
             raise Failure(f"proofs-tests/coq/mutants.txt: error: no block names {theorem}")
     make(folder, sources, "Theorems.vo")
     uses = read_uses(folder)
+    checked = 0
     for name, file, old, new, expected, theorems in mutants:
         if sources.get(file, "").count(old) != 1:
             raise Failure(f"proofs-tests/coq/mutants.txt: error: the text of '{name}' is not in {file} exactly once")
+        if not re.search(only, name):
+            continue
+        checked += 1
         changed = {**sources, file: sources[file].replace(old, new)}
-        make(folder, changed, *(source + "o" for source in sources if source.startswith("model/")))
+        make(folder, changed, file + "o")
         try:
-            make(folder, changed, "Theorems.vo")
+            make(folder, changed, (expected or "Theorems.v") + "o")
         except Failure as failure:
             where = re.search(r'File "\./(proofs/\S+)", line (\d+)[^\n]*\nError', str(failure))
             if where is None:
@@ -133,20 +140,23 @@ def check_mutants(folder: pathlib.Path) -> None:
             print(f"{name}: breaks {lemma} at {where[1]}:{where[2]}", flush=True)
         else:
             raise Failure(f"error: all proofs still hold with the change '{name}'")
-    print(f"proofs: each of {len(mutants)} seeded changes breaks a proof")
+    if checked == 0:
+        raise Failure(f"error: no seeded change matches '{only}'")
+    print(f"proofs: each of {checked} seeded changes breaks a proof")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--mutants", action="store_true", help="check that each seeded change to the rules breaks a proof")
+    mode.add_argument("--mutants", nargs="?", const=".", metavar="REGEX",
+                      help="check that each seeded change to the rules, or each with a matching name, breaks a proof")
     mode.add_argument("--model", type=pathlib.Path, metavar="FILE", help="build only the extracted rules, as this program")
     options = parser.parse_args()
     try:
         if options.model:
             build_model(options.model.resolve())
         elif options.mutants:
-            check_mutants(ROOT / "build/proofs-mutants")
+            check_mutants(ROOT / "build/proofs-mutants", options.mutants)
         else:
             prove(ROOT / "build/proofs")
     except Failure as failure:

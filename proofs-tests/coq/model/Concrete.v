@@ -2,25 +2,26 @@
 (** The concrete policy: semantics/policies/concrete/. *)
 From Heapsum Require Export Machine.
 
-Record heap := Heap { references : place -> location; booleans : place -> bool }.
+Record heap := Heap { references : place -> location; scalars : place -> Z }.
 
-Definition concrete_read (h : heap) (l : location) (f : field) : value location bool :=
-  match field_class f with Some _ => Ref (references h (l, f)) | None => Boolean (booleans h (l, f)) end.
+Definition concrete_read (h : heap) (l : location) (f : field) : value location Z :=
+  match field_class f with Some _ => Ref (references h (l, f)) | None => Scalar (scalars h (l, f)) end.
 
-Definition concrete_write (h : heap) (l : location) (f : field) (v : value location bool) : heap :=
+Definition concrete_write (h : heap) (l : location) (f : field) (v : value location Z) : heap :=
   match v with
-  | Ref t => Heap (put (references h) (l, f) t) (booleans h)
-  | Boolean b => Heap (references h) (put (booleans h) (l, f) b)
+  | Ref t => Heap (put (references h) (l, f) t) (scalars h)
+  | Scalar b => Heap (references h) (put (scalars h) (l, f) b)
   end.
 
-Definition concrete (input : heap) : policy location bool heap := {|
+Definition concrete (input : heap) : policy location Z heap := {|
   certain l := l;
   constant b := b;
-  same_reference := same_location;
-  same_boolean := eqb;
+  same_reference a b := Z.b2z (same_location a b);
+  operate := meaning;
+  passes l t := Z.b2z (admits t l);
   initial := Heap (fun u => if is_allocated (fst u) then Null else references input u)
-                  (fun u => if is_allocated (fst u) then false else booleans input u);
-  decide h b := [(h, b)];
+                  (fun u => in_range (snd u) (if is_allocated (fst u) then 0%Z else scalars input u));
+  decide h b := [(h, Z.odd b)];
   read h l f := [(h, concrete_read h l f)];
   write := concrete_write
 |}.

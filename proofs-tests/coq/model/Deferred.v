@@ -14,7 +14,7 @@ Section Deferred.
   Definition deferred_read (s : deferred_store) (base : term) (f : field) : deferred_store * deferred_value :=
     let n := length (write_log f (events s)) in
     match field_class f with
-    | None => (s, Boolean (Atom (Bit f base n)))
+    | None => (s, Scalar (Atom (Content f base n)))
     | Some _ => (DeferredStore (Loaded f base n :: events s) (heaps_left_out s || may (events s) (Edge base f)), Ref (Load f base n))
     end.
 
@@ -28,9 +28,10 @@ Section Deferred.
 
   Definition deferred : policy term (formula test) deferred_store := {|
     certain := Known;
-    constant := truth_value;
+    constant := numeral;
     same_reference a b := Atom (Same a b);
-    same_boolean := equivalent;
+    operate := applied;
+    passes r t := Atom (Passes r t);
     initial := DeferredStore [] false;
     decide := deferred_sides;
     read s base f := [deferred_read s base f];

@@ -8,7 +8,7 @@ Definition input_of (a : lazy_store) (input : heap) : Prop := well_typed input /
 Definition term_agrees (a : lazy_store) (t : trace) (l : location) (r : term) : Prop :=
   there a l /\ forall input later, input_of a input -> object_of (versions input (later ++ t)) r = object_at input l.
 Definition test_agrees (a : lazy_store) (t : trace) (x : formula place) (c : formula test) : Prop :=
-  forall input later, input_of a input -> eval (passes (versions input (later ++ t))) c = eval (bit_at input) x.
+  forall input later, input_of a input -> compute (test_value (versions input (later ++ t))) c = compute (scalar_at input) x.
 
 Section Agreement.
   Context (p : program) (limits : bounds).
@@ -43,9 +43,9 @@ Section Agreement.
 End Agreement.
 
 (** Exactness: on this input, the deferred state has the decisions, the outcome, the value and the heap of the concrete state. *)
-Definition evaluates_to (input : heap) (b : deferred_state) (c : state location bool heap) : Prop :=
+Definition evaluates_to (input : heap) (b : deferred_state) (c : state location Z heap) : Prop :=
   let t := events (store b) in
   decisions b = decisions c /\
-  controls_match (fun r o => object_of (versions input t) r = o) (fun x y => eval (passes (versions input t)) x = y)
+  controls_match (fun r o => object_of (versions input t) r = o) (fun x y => compute (test_value (versions input t)) x = y)
                  (control (regs b)) (control (regs c)) /\
-  forall u, references (heap_after input t) u = references (store c) u /\ booleans (heap_after input t) u = booleans (store c) u.
+  forall u, references (heap_after input t) u = references (store c) u /\ scalars (heap_after input t) u = scalars (store c) u.

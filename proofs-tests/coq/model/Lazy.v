@@ -1,5 +1,5 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
-(** Lazy initialisation: semantics/policies/lazy/. A reference is one location; a boolean is a formula over symbols. *)
+(** Lazy initialisation: semantics/policies/lazy/. A reference is one location; a scalar is a formula over symbols. *)
 From Heapsum Require Export Formula Machine.
 
 Record lazy_store := LazyStore {
@@ -7,13 +7,13 @@ Record lazy_store := LazyStore {
   terms : place -> formula place;
   discovered : list location; (* the input objects *)
   choices : list (place * location); (* φ: its conjuncts "rf picks l" *)
-  condition : formula place (* φ: its conjuncts on booleans *)
+  condition : formula place (* φ: its conjuncts on scalars *)
 }.
 Definition lazy_value := value location (formula place).
 Definition lazy_state := state location (formula place) lazy_store.
 
 Definition lazy_holds (v : valuation) (s : lazy_store) : Prop :=
-  eval (bit v) (condition s) = true /\ forall u l, In (u, l) (choices s) -> pick v u = l.
+  eval (symbol v) (condition s) = true /\ forall u l, In (u, l) (choices s) -> pick v u = l.
 
 Section Lazy.
   Context (sat : guard -> bool) (p : program) (limits : bounds).
@@ -24,13 +24,12 @@ Section Lazy.
 
   Definition lazy_initialise_null s l f := [choose s (l, f) Null []].
   Definition lazy_initialise_alias s l f := map (fun la => choose s (l, f) la []) (filter (has_type f) (discovered s)).
-  Definition lazy_initialise_new s l f :=
-    if chain (Input l f) <=? bound_k limits then [choose s (l, f) (Input l f) [Input l f]] else [].
+  Definition lazy_initialise_new s l f := map (fun lf => choose s (l, f) lf [lf]) (new_objects limits l f).
   Definition lazy_initialise s l f := lazy_initialise_null s l f ++ lazy_initialise_alias s l f ++ lazy_initialise_new s l f.
 
   Definition lazy_read (s : lazy_store) (l : location) (f : field) : list (lazy_store * lazy_value) :=
     match field_class f, fields s (l, f) with
-    | None, _ => [(s, Boolean (terms s (l, f)))]
+    | None, _ => [(s, Scalar (terms s (l, f)))]
     | Some _, Some t => [(s, Ref t)]
     | Some _, None => map (fun side => (fst side, Ref (snd side))) (lazy_initialise s l f)
     end.
@@ -39,7 +38,7 @@ Section Lazy.
   Definition lazy_write (s : lazy_store) (l : location) (f : field) (v : lazy_value) : lazy_store :=
     match v with
     | Ref t => LazyStore (put (fields s) (l, f) (Some t)) (terms s) (discovered s) (choices s) (condition s)
-    | Boolean b => LazyStore (fields s) (put (terms s) (l, f) b) (discovered s) (choices s) (condition s)
+    | Scalar b => LazyStore (fields s) (put (terms s) (l, f) b) (discovered s) (choices s) (condition s)
     end.
 
   Definition sat_symbols (f : formula place) : bool := sat (substitute (fun u => Atom (Symbol u)) f).
@@ -47,9 +46,10 @@ Section Lazy.
 
   Definition lazy : policy location (formula place) lazy_store := {|
     certain l := l;
-    constant := truth_value;
+    constant := numeral;
     same_reference a b := truth_value (same_location a b);
-    same_boolean := equivalent;
+    operate := applied;
+    passes l t := truth_value (admits t l);
     initial := LazyStore (fun u => if is_allocated (fst u) then Some Null else None)
                          (fun u => if is_allocated (fst u) then No else Atom u) [this_of p] [] Yes;
     decide s b := map (fun side => (with_condition s (fst side), snd side)) (sides sat_symbols (condition s) b);

@@ -2,32 +2,37 @@
 (** The CEKS machine, for any policy: semantics/ceks/, semantics/common/ and semantics/machine.cpp.
 
     A rule is named after its card. It maps the registers (η, e, k) to an effect, which says what the policy has to
-    decide, read or write. The policy owns the store (L, R, φ) and the representation of references and booleans. *)
+    decide, read or write. The policy owns the store (L, R, φ) and the representation of references and scalars. *)
 From Heapsum Require Export Syntax.
 
-Inductive value (R B : Type) := Ref (r : R) | Boolean (b : B).
-Arguments Ref {R B}. Arguments Boolean {R B}.
+Inductive value (R B : Type) := Ref (r : R) | Scalar (b : B).
+Arguments Ref {R B}. Arguments Scalar {R B}.
+
+(** A cast admits null, and instanceof does not. *)
+Record class_test := ClassTest { admits_null : bool; admitted_classes : list class }.
+Definition admits (t : class_test) (l : location) : bool := admits_null t && same_location l Null || is_instance l (admitted_classes t).
 
 Record policy (R B S : Type) := Policy {
   certain : location -> R;
-  constant : bool -> B;
+  constant : Z -> B;
   same_reference : R -> R -> B;
-  same_boolean : B -> B -> B;
+  operate : operator -> B -> B -> B;
+  passes : R -> class_test -> B;
   initial : S;
   decide : S -> B -> list (S * bool);
   read : S -> R -> field -> list (S * value R B);
   write : S -> R -> field -> value R B -> S
 }.
 Arguments certain {R B S}. Arguments constant {R B S}. Arguments same_reference {R B S}.
-Arguments same_boolean {R B S}. Arguments initial {R B S}. Arguments decide {R B S}.
+Arguments operate {R B S}. Arguments passes {R B S}. Arguments initial {R B S}. Arguments decide {R B S}.
 Arguments read {R B S}. Arguments write {R B S}.
 
-Inductive decision_kind := Equality | Branch | NullCheck.
+Inductive decision_kind := Equality | Branch | NullCheck | ZeroCheck | ClassCheck | Dispatch (m : method).
 (** A control flow is a list of decisions, newest first. *)
 Definition flow := list (decision_kind * bool).
 
-(** [Cut] is the bound --unwind. [Stuck] is a type error or an unbound name. *)
-Inductive failure := NullDereference | Cut | Stuck.
+(** [Cut] is the bound --unwind. [Excluded] is a false assumption. [Stuck] is a type error or an unbound name. *)
+Inductive failure := NullDereference | AssertionFailure | DivisionByZero | ClassCast | Excluded | Cut | Stuck.
 
 Section Registers.
   Context {R B : Type}.
@@ -37,15 +42,21 @@ Section Registers.
 
   Inductive frame :=
   | ReadOf (f : field)
-  | WriteOf (x : slot) (f : field)
+  | WriteOf (x : option slot) (f : field)
   | AssignTo (x : slot)
-  | LeftOf (e1 : expr)
-  | RightOf (v0 : value)
+  | LeftOf (op : binary) (e1 : expr)
+  | RightOf (op : binary) (v0 : value)
   | ConditionOf (e1 e2 : expr)
   | BindIn (x : slot) (e1 : expr)
-  | ArgumentOf (m : method) (done : list value) (rest : list expr) (* the receiver is the first value *)
+  | ArgumentOf (m : callee) (done : list value) (rest : list expr) (* the receiver is the first value *)
   | NextIn (rest : list expr)
-  | PopTo (caller : environment).
+  | PopTo (caller : environment)
+  | OperandOf (op : unary)
+  | CheckOf (why : failure)
+  | LoopTest (e0 e1 : expr) (iterations : nat)
+  | LoopBody (e0 e1 : expr) (iterations : nat)
+  | InstanceTestOf (cs : list class)
+  | CastOf (cs : list class).
 
   Inductive command := Eval (e : expr) | Return (v : value) | Returned (v : value) | Failed (why : failure).
 
@@ -83,6 +94,9 @@ Section Rules.
   Implicit Types (c : registers R B) (v : value R B).
 
   Definition null : value R B := Ref (certain P Null).
+  Definition boolean (b : bool) : value R B := Scalar (constant P (Z.b2z b)).
+  Definition on_scalar v c (next : B -> effect R B) := match v with Scalar b => next b | Ref _ => fails Stuck c end.
+  Definition on_reference v c (next : R -> effect R B) := match v with Ref r => next r | Scalar _ => fails Stuck c end.
 
   (** * Variables and objects *)
   Definition ceks_variable x c := match env c x with Some v => Go (yields v c) | None => fails Stuck c end.
@@ -92,9 +106,9 @@ Section Rules.
   Definition ceks_let_eval x e0 e1 c := Go (evals e0 (push (BindIn x e1) c)).
   Definition ceks_let x e1 v c := Go (evals e1 (bind x v c)).
 
-  (** Every [Allocated n] has default fields in the initial store; nothing refers to it before this rule. *)
-  Definition ceks_new c :=
-    Go (Registers (Return (Ref (certain P (Allocated (allocations c))))) (env c) (kont c) (active c) (1 + allocations c)).
+  (** Every [Allocated] location has default fields in the initial store; nothing refers to it before this rule. *)
+  Definition ceks_new (cl : class) c :=
+    Go (Registers (Return (Ref (certain P (Allocated cl (allocations c))))) (env c) (kont c) (active c) (1 + allocations c)).
 
   (** * Fields *)
   Definition dereference r c otherwise :=
@@ -102,32 +116,76 @@ Section Rules.
 
   Definition ceks_read_eval e f c := Go (evals e (push (ReadOf f) c)).
   Definition ceks_write_eval x f e c := Go (evals e (push (WriteOf x f) c)).
-  Definition common_read_null f v c :=
-    match v with Ref r => dereference r c (Read r f c) | Boolean _ => fails Stuck c end.
-  Definition common_write_null x f v c :=
-    match env c x with Some (Ref r) => dereference r c (Write r f v (yields v c)) | _ => fails Stuck c end.
-
-  (** * Equality and branches *)
-  Definition ceks_left_eval e0 e1 c := Go (evals e0 (push (LeftOf e1) c)).
-  Definition ceks_right_eval e1 v c := Go (evals e1 (push (RightOf v) c)).
-  Definition ceks_equal_primitive b0 b1 c := Go (yields (Boolean (same_boolean P b0 b1)) c).
-  Definition common_equal_true c := Go (yields (Boolean (constant P true)) c).
-  Definition common_equal_false c := Go (yields (Boolean (constant P false)) c).
-  Definition equal (v0 v1 : value R B) c :=
-    match v0, v1 with
-    | Ref r0, Ref r1 => Decide Equality (same_reference P r0 r1) (common_equal_true c) (common_equal_false c)
-    | Boolean b0, Boolean b1 => ceks_equal_primitive b0 b1 c
-    | _, _ => fails Stuck c
+  Definition ceks_read_static f c := Go (yields (Ref (certain P Roots)) (push (ReadOf f) c)).
+  Definition common_read_null f v c := on_reference v c (fun r => dereference r c (Read r f c)).
+  Definition common_write_null (x : option slot) f v c :=
+    match (match x with Some x => env c x | None => Some (Ref (certain P Roots)) end) with
+    | Some (Ref r) => dereference r c (Write r f v (yields v c))
+    | _ => fails Stuck c
     end.
+
+  (** * Operators *)
+  Definition is_zero b := operate P SameScalar b (constant P 0).
+  Definition ceks_arithmetic o b0 b1 c := Go (yields (Scalar (operate P (InTheory (numbers p) o) b0 b1)) c).
+
+  Definition ceks_operand_eval op e c := Go (evals e (push (OperandOf op) c)).
+  Definition ceks_not b c := Go (yields (Scalar (is_zero b)) c).
+  Definition ceks_negate b := ceks_arithmetic Minus (constant P 0) b.
+  Definition ceks_complement b := ceks_arithmetic BitXor b (constant P (-1)).
+  Definition apply_unary (op : unary) b :=
+    match op with
+    | LogicalNot => ceks_not b
+    | Negate => ceks_negate b
+    | Complement => ceks_complement b
+    | Absolute => ceks_arithmetic Distance b (constant P 0)
+    end.
+
+  Definition ceks_left_eval op e0 e1 c := Go (evals e0 (push (LeftOf op e1) c)).
+  Definition ceks_right_eval op e1 v c := Go (evals e1 (push (RightOf op v) c)).
+  Definition ceks_equal_primitive b0 b1 c := Go (yields (Scalar (operate P SameScalar b0 b1)) c).
+  Definition common_equal_true c := Go (yields (boolean true) c).
+  Definition common_equal_false c := Go (yields (boolean false) c).
+  Definition ceks_compare (o : order) b0 b1 :=
+    match o with
+    | Less => ceks_arithmetic Below b0 b1
+    | LessEqual => ceks_arithmetic AtMost b0 b1
+    | Greater => ceks_arithmetic Below b1 b0
+    | GreaterEqual => ceks_arithmetic AtMost b1 b0
+    end.
+  Definition ceks_divide_zero c := fails DivisionByZero c.
+  Definition ceks_divide o b0 b1 c := Decide ZeroCheck (is_zero b1) (ceks_divide_zero c) (ceks_arithmetic o b0 b1 c).
+  Definition apply_binary (op : binary) (v0 v1 : value R B) c :=
+    match v0, v1, op with
+    | Ref r0, Ref r1, Equals => Decide Equality (same_reference P r0 r1) (common_equal_true c) (common_equal_false c)
+    | Scalar b0, Scalar b1, Equals => ceks_equal_primitive b0 b1 c
+    | Scalar b0, Scalar b1, Arithmetic o => if divides o then ceks_divide o b0 b1 c else ceks_arithmetic o b0 b1 c
+    | Scalar b0, Scalar b1, Compare o => ceks_compare o b0 b1 c
+    | _, _, _ => fails Stuck c
+    end.
+
+  (** * Branches, checks and loops *)
+  Definition branch v c if_true if_false := on_scalar v c (fun b => Decide Branch b if_true if_false).
 
   Definition ceks_branch_eval e0 e1 e2 c := Go (evals e0 (push (ConditionOf e1 e2) c)).
   Definition ceks_branch_true e1 c := Go (evals e1 c).
   Definition ceks_branch_false e2 c := Go (evals e2 c).
-  Definition branch e1 e2 v c :=
-    match v with
-    | Boolean b => Decide Branch b (ceks_branch_true e1 c) (ceks_branch_false e2 c)
-    | Ref _ => fails Stuck c
-    end.
+
+  Definition ceks_check_eval why e c := Go (evals e (push (CheckOf why) c)).
+  Definition ceks_check_holds c := Go (yields (boolean true) c).
+  Definition ceks_check_fails (why : failure) c := fails why c.
+
+  Definition ceks_loop_eval e0 e1 c := Go (evals e0 (push (LoopTest e0 e1 0) c)).
+  Definition ceks_loop_enter e0 e1 n c := Go (evals e1 (push (LoopBody e0 e1 (1 + n)) c)).
+  Definition ceks_loop_cut n c otherwise := if unwind limits <=? n then fails Cut c else otherwise.
+  Definition ceks_loop_exit c := Go (yields (boolean false) c).
+  Definition ceks_loop_again e0 e1 n c := Go (evals e0 (push (LoopTest e0 e1 n) c)).
+
+  (** * Class tests *)
+  Definition ceks_class_test_eval test e c := Go (evals e (push test c)).
+  Definition ceks_instance cs c r :=
+    Decide ClassCheck (passes P r (ClassTest false cs)) (Go (yields (boolean true) c)) (Go (yields (boolean false) c)).
+  Definition ceks_cast_fails c := fails ClassCast c.
+  Definition ceks_cast cs c r := Decide ClassCheck (passes P r (ClassTest true cs)) (Go (yields (Ref r) c)) (ceks_cast_fails c).
 
   (** * Sequences *)
   Definition ceks_begin_empty c := Go (yields null c).
@@ -144,10 +202,21 @@ Section Rules.
     end.
   Definition ceks_invoke_cut m c otherwise :=
     if unwind limits <=? count_occ Nat.eq_dec (active c) m then fails Cut c else otherwise.
-  Definition ceks_invoke_null m values c :=
-    match values with
-    | Ref r :: _ => dereference r c (ceks_invoke_cut m c (ceks_invoke m values c))
-    | _ => fails Stuck c
+  Definition activate m values c := ceks_invoke_cut m c (ceks_invoke m values c).
+  Definition ceks_invoke_static m values c := activate m values c.
+  (** The card's decision has a side for each method. Here it is a sequence of tests, of which the last holds. *)
+  Fixpoint ceks_dispatch (table : list (method * list class)) values c r :=
+    match table with
+    | (m, cs) :: rest => Decide (Dispatch m) (passes P r (ClassTest false cs)) (activate m values c) (ceks_dispatch rest values c r)
+    | [] => fails Stuck c
+    end.
+  Definition ceks_invoke_null (values : list (value R B)) c otherwise :=
+    match values with Ref r :: _ => dereference r c (otherwise r) | _ => fails Stuck c end.
+  Definition invoke (target : callee) values c :=
+    match target with
+    | Static m => ceks_invoke_static m values c
+    | Direct m => ceks_invoke_null values c (fun _ => activate m values c)
+    | Virtual table => ceks_invoke_null values c (ceks_dispatch table values c)
     end.
   Definition ceks_pop caller v c := Go (Registers (Return v) caller (kont c) (tl (active c)) (allocations c)).
 
@@ -156,18 +225,27 @@ Section Rules.
     match e with
     | Var x => ceks_variable x c
     | NullLiteral => ceks_literal null c
-    | BoolLiteral b => ceks_literal (Boolean (constant P b)) c
-    | New _ => ceks_new c
+    | ScalarLiteral a => ceks_literal (Scalar (constant P a)) c
+    | New cl => ceks_new cl c
     | ReadField e f => ceks_read_eval e f c
+    | ReadStatic f => ceks_read_static f c
     | WriteField x f e => ceks_write_eval x f e c
     | Assign x e => ceks_assign_eval x e c
-    | Equal e0 e1 => ceks_left_eval e0 e1 c
+    | Unary op e => ceks_operand_eval op e c
+    | Binary op e0 e1 => ceks_left_eval op e0 e1 c
     | If e0 e1 e2 => ceks_branch_eval e0 e1 e2 c
+    | AndAlso e0 e1 => ceks_branch_eval e0 e1 (BoolLiteral false) c
+    | OrElse e0 e1 => ceks_branch_eval e0 (BoolLiteral true) e1 c
+    | While e0 e1 => ceks_loop_eval e0 e1 c
+    | Assert e => ceks_check_eval AssertionFailure e c
+    | Assume e => ceks_check_eval Excluded e c
+    | InstanceOf e cs => ceks_class_test_eval (InstanceTestOf cs) e c
+    | Cast e cs => ceks_class_test_eval (CastOf cs) e c
     | LetIn x e0 e1 => ceks_let_eval x e0 e1 c
     | Invoke e m arguments => ceks_receiver_eval e m arguments c
     | Begin [] => ceks_begin_empty c
     | Begin (e :: rest) => ceks_begin_eval e rest c
-    | Argument f => Read (certain P Arguments) f c
+    | Argument f => Read (certain P Roots) f c
     end.
 
   Definition resume (k : frame R B) v c : effect R B :=
@@ -175,14 +253,20 @@ Section Rules.
     | ReadOf f => common_read_null f v c
     | WriteOf x f => common_write_null x f v c
     | AssignTo x => ceks_assign x v c
-    | LeftOf e1 => ceks_right_eval e1 v c
-    | RightOf v0 => equal v0 v c
-    | ConditionOf e1 e2 => branch e1 e2 v c
+    | LeftOf op e1 => ceks_right_eval op e1 v c
+    | RightOf op v0 => apply_binary op v0 v c
+    | ConditionOf e1 e2 => branch v c (ceks_branch_true e1 c) (ceks_branch_false e2 c)
     | BindIn x e1 => ceks_let x e1 v c
     | ArgumentOf m done (e :: rest) => ceks_argument_eval m (done ++ [v]) e rest c
-    | ArgumentOf m done [] => ceks_invoke_null m (done ++ [v]) c
+    | ArgumentOf m done [] => invoke m (done ++ [v]) c
     | NextIn rest => ceks_begin_next rest c
     | PopTo caller => ceks_pop caller v c
+    | OperandOf op => on_scalar v c (fun b => apply_unary op b c)
+    | CheckOf why => branch v c (ceks_check_holds c) (ceks_check_fails why c)
+    | LoopTest e0 e1 n => branch v c (ceks_loop_cut n c (ceks_loop_enter e0 e1 n c)) (ceks_loop_exit c)
+    | LoopBody e0 e1 n => ceks_loop_again e0 e1 n c
+    | InstanceTestOf cs => on_reference v c (ceks_instance cs c)
+    | CastOf cs => on_reference v c (ceks_cast cs c)
     end.
 
   Definition rule c : option (effect R B) :=
@@ -222,6 +306,7 @@ Section Rules.
   Definition ended (s : state R B S) : bool :=
     match control (regs s) with Returned _ | Failed _ => true | _ => false end.
   Definition returns (s : state R B S) : bool := match control (regs s) with Returned _ => true | _ => false end.
+  Definition is_excluded (s : state R B S) : bool := match control (regs s) with Failed Excluded => true | _ => false end.
 
   Inductive leads (s : state R B S) : state R B S -> Prop :=
   | leads_here : leads s s

@@ -4,11 +4,11 @@ From Heapsum Require Export Inputs.
 
 (** * Registers that are equal but for their values, which are related *)
 Section Correspondence.
-  Context {R1 B1 R2 B2 : Type} (refs : R1 -> R2 -> Prop) (bools : B1 -> B2 -> Prop).
+  Context {R1 B1 R2 B2 : Type} (refs : R1 -> R2 -> Prop) (nums : B1 -> B2 -> Prop).
 
   Inductive values_match : value R1 B1 -> value R2 B2 -> Prop :=
   | match_ref a b : refs a b -> values_match (Ref a) (Ref b)
-  | match_boolean a b : bools a b -> values_match (Boolean a) (Boolean b).
+  | match_scalar a b : nums a b -> values_match (Scalar a) (Scalar b).
 
   Inductive slots_match : option (value R1 B1) -> option (value R2 B2) -> Prop :=
   | match_unbound : slots_match None None
@@ -19,13 +19,19 @@ Section Correspondence.
   | match_read f : frames_match (ReadOf f) (ReadOf f)
   | match_write x f : frames_match (WriteOf x f) (WriteOf x f)
   | match_assign x : frames_match (AssignTo x) (AssignTo x)
-  | match_left e : frames_match (LeftOf e) (LeftOf e)
-  | match_right a b : values_match a b -> frames_match (RightOf a) (RightOf b)
+  | match_left op e : frames_match (LeftOf op e) (LeftOf op e)
+  | match_right op a b : values_match a b -> frames_match (RightOf op a) (RightOf op b)
   | match_condition e1 e2 : frames_match (ConditionOf e1 e2) (ConditionOf e1 e2)
   | match_bind x e : frames_match (BindIn x e) (BindIn x e)
   | match_argument m a b rest : Forall2 values_match a b -> frames_match (ArgumentOf m a rest) (ArgumentOf m b rest)
   | match_next rest : frames_match (NextIn rest) (NextIn rest)
-  | match_pop a b : envs_match a b -> frames_match (PopTo a) (PopTo b).
+  | match_pop a b : envs_match a b -> frames_match (PopTo a) (PopTo b)
+  | match_operand op : frames_match (OperandOf op) (OperandOf op)
+  | match_check why : frames_match (CheckOf why) (CheckOf why)
+  | match_loop_test e0 e1 n : frames_match (LoopTest e0 e1 n) (LoopTest e0 e1 n)
+  | match_loop_body e0 e1 n : frames_match (LoopBody e0 e1 n) (LoopBody e0 e1 n)
+  | match_instance cs : frames_match (InstanceTestOf cs) (InstanceTestOf cs)
+  | match_cast cs : frames_match (CastOf cs) (CastOf cs).
 
   Inductive controls_match : command R1 B1 -> command R2 B2 -> Prop :=
   | match_eval e : controls_match (Eval e) (Eval e)
@@ -48,7 +54,7 @@ Definition points (v : valuation) (r : reference) (l : location) := forall t, ma
 
 Definition in_frame (r : reference) (k : frame reference guard) : Prop :=
   match k with
-  | RightOf v => v = Ref r
+  | RightOf _ v => v = Ref r
   | ArgumentOf _ done _ => In (Ref r) done
   | PopTo caller => exists x, caller x = Some (Ref r)
   | _ => False
@@ -69,7 +75,7 @@ Definition content (o : option location) : location := match o with Some l => l 
 Record closed (s : lazy_store) : Prop := {
   closed_targets : forall u l, fields s u = Some l -> there s l;
   closed_holders : forall l f, fields s (l, f) <> None -> there s l;
-  closed_origins : forall l f, In (Input l f) (discovered s) -> fields s (l, f) <> None;
+  closed_origins : forall l f c, In (Input l f c) (discovered s) -> fields s (l, f) <> None;
   closed_proper : ~ In Uninitialised (discovered s)
 }.
 
@@ -81,13 +87,13 @@ Record stores_match (v : valuation) (a : lazy_store) (b : summary_store) : Prop 
   same_objects : forall l, holds v (exists_under b l) = true <-> there a l;
   all_listed : incl (discovered a) (inputs b);
   same_fields : forall l f, there a l -> points v (cells b (l, f)) (content (fields a (l, f)));
-  same_bits : forall u, eval (bit v) (terms a u) = holds v (bits b u);
+  same_contents : forall u, compute (symbol v) (terms a u) = value_under v (contents b u);
   all_initialised : incl (map fst (choices a)) (initialised b)
 }.
 
 Definition states_match (v : valuation) (a : lazy_state) (b : summary_state) : Prop :=
   stores_match v (store a) (store b) /\ decisions a = decisions b /\
-  registers_match (fun l r => there (store a) l /\ points v r l) (fun x y => eval (bit v) x = holds v y) (regs a) (regs b).
+  registers_match (fun l r => there (store a) l /\ points v r l) (fun x y => compute (symbol v) x = value_under v y) (regs a) (regs b).
 
 (** a ⊏ b: the lazy path has a model, and each of its models makes the summary state that lazy state. *)
 Definition represented (a : lazy_state) (b : summary_state) : Prop :=
@@ -99,20 +105,20 @@ Section Fitting.
   Notation at_ := (object_at input).
   Notation h0 := (initial (concrete input)).
 
-  (** The input satisfies the lazy path, and the locations of the store are distinct objects. *)
+  (** The input satisfies the lazy path, and the locations of the store are its objects. *)
   Definition fits (s : lazy_store) :=
-    eval (bit_at input) (condition s) = true /\ (forall l f t, In ((l, f), t) (choices s) -> at_ t = at_ (Input l f)) /\
-    forall a b, there s a -> there s b -> at_ a = at_ b -> a = b.
+    eval (scalar_at input) (condition s) = true /\ (forall l f t, In ((l, f), t) (choices s) -> at_ t = target_at input l f) /\
+    embeds input (there s).
 
   (** On the input, the lazy store is the heap h. *)
   Record heaps_match (s : lazy_store) (h : heap) : Prop := {
     h_closed : closed s;
     h_fits : fits s;
     h_routes : forall l, there s l -> l <> Null -> NoDup (Null :: map at_ (route l)) /\ forall x, In x (route l) -> there s x;
-    h_fields : forall l f, there s l -> references h (at_ l, f) = at_ (match fields s (l, f) with Some t => t | None => Input l f end);
-    h_terms : forall l f, there s l -> eval (bit_at input) (terms s (l, f)) = booleans h (at_ l, f);
+    h_fields : forall l f, there s l -> references h (at_ l, f) = match fields s (l, f) with Some t => at_ t | None => target_at input l f end;
+    h_terms : forall l f, there s l -> compute (scalar_at input) (terms s (l, f)) = scalars h (at_ l, f);
     h_absent : forall l f, ~ there s l -> terms s (l, f) = Atom (l, f);
-    h_rest : forall o f, (forall l, there s l -> at_ l <> o) -> references h (o, f) = references h0 (o, f) /\ booleans h (o, f) = booleans h0 (o, f)
+    h_rest : forall o f, (forall l, there s l -> at_ l <> o) -> references h (o, f) = references h0 (o, f) /\ scalars h (o, f) = scalars h0 (o, f)
   }.
 End Fitting.
 Arguments h_closed {input}. Arguments h_fits {input}. Arguments h_routes {input}. Arguments h_fields {input}.
@@ -123,16 +129,16 @@ Section Exactness.
   Context (input : heap) (v : valuation).
   Definition stands_for (r : reference) (o : location) := exists l, points v r l /\ object_at input l = o.
 
-  Record same_result (b : summary_state) (c : state location bool heap) : Prop := {
+  Record same_result (b : summary_state) (c : state location Z heap) : Prop := {
     same_decisions : decisions b = decisions c;
-    same_outcome : controls_match stands_for (fun g x => holds v g = x) (control (regs b)) (control (regs c));
+    same_outcome : controls_match stands_for (fun g x => value_under v g = x) (control (regs b)) (control (regs c));
     (* A field of an object that exists has the concrete content. If it is uninitialised, that is the input's. *)
     same_heap : forall l f, holds v (exists_under (store b) l) = true ->
-      holds v (bits (store b) (l, f)) = booleans (store c) (object_at input l, f) /\
+      value_under v (contents (store b) (l, f)) = scalars (store c) (object_at input l, f) /\
       exists t, points v (cells (store b) (l, f)) t /\
-        references (store c) (object_at input l, f) = object_at input (if location_eq t Uninitialised then Input l f else t);
+        references (store c) (object_at input l, f) = if location_eq t Uninitialised then target_at input l f else object_at input t;
     (* All other objects are unchanged. *)
     same_rest : forall o f, (forall l, holds v (exists_under (store b) l) = true -> object_at input l <> o) ->
-      references (store c) (o, f) = references input (o, f) /\ booleans (store c) (o, f) = booleans input (o, f)
+      references (store c) (o, f) = references input (o, f) /\ scalars (store c) (o, f) = in_range f (scalars input (o, f))
   }.
 End Exactness.

@@ -7,7 +7,7 @@ Definition reference := list (guard * location).
 
 Record summary_store := SummaryStore {
   cells : place -> reference; (* L(R(l, f)) *)
-  bits : place -> guard; (* the bool fields *)
+  contents : place -> guard; (* the scalar fields *)
   inputs : list location; (* the input objects, which may exclude each other *)
   exists_under : location -> guard; (* φa *)
   initialised : list place; (* the fields that have an rf *)
@@ -16,10 +16,10 @@ Record summary_store := SummaryStore {
 Definition summary_value := value reference guard.
 Definition summary_state := state reference guard summary_store.
 
-Definition set_cell s u r := SummaryStore (put (cells s) u r) (bits s) (inputs s) (exists_under s) (initialised s) (path s).
-Definition set_bits s u b := SummaryStore (cells s) (put (bits s) u b) (inputs s) (exists_under s) (initialised s) (path s).
-Definition set_path s g := SummaryStore (cells s) (bits s) (inputs s) (exists_under s) (initialised s) g.
-Definition add_initialised s u := SummaryStore (cells s) (bits s) (inputs s) (exists_under s) (u :: initialised s) (path s).
+Definition set_cell s u r := SummaryStore (put (cells s) u r) (contents s) (inputs s) (exists_under s) (initialised s) (path s).
+Definition set_contents s u b := SummaryStore (cells s) (put (contents s) u b) (inputs s) (exists_under s) (initialised s) (path s).
+Definition set_path s g := SummaryStore (cells s) (contents s) (inputs s) (exists_under s) (initialised s) g.
+Definition add_initialised s u := SummaryStore (cells s) (contents s) (inputs s) (exists_under s) (u :: initialised s) (path s).
 
 Definition only (l : location) : reference := [(Yes, l)].
 Definition guard_of (r : reference) (l : location) : guard := any (fun c => if location_eq (snd c) l then fst c else No) r.
@@ -32,6 +32,9 @@ Definition joined (r : reference) : reference := map (fun l => (guard_of r l, l)
 Definition settled (r : reference) : reference := match r with [(_, l)] => only l | _ => r end.
 (** eq = ∨ (φ0 ∧ φ1) over common locations (D5). *)
 Definition same_target (r0 r1 : reference) : guard := any (fun c => both (fst c) (guard_of r1 (snd c))) r0.
+(** is = ∨ φ0 over the cells whose location passes the test. *)
+Definition class_guard (r : reference) (t : class_test) : guard := any (fun c => both (fst c) (truth_value (admits t (snd c)))) r.
+Definition among (ls : list location) (l : location) : bool := existsb (same_location l) ls.
 
 Section Summary.
   Context (sat : guard -> bool) (p : program) (limits : bounds).
@@ -43,16 +46,14 @@ Section Summary.
 
   (** * summary/initialise *)
 
-  (** ρ. The new object of this field is not an alias, even if an earlier initialisation has discovered it. *)
-  Definition rho s l f := filter (fun la => has_type f la && negb (same_location la (Input l f))) (inputs s).
-  Definition has_room l f : bool := chain (Input l f) <=? bound_k limits.
-  (** Config::heaps_left_out: the bound k kept the new object out of one of these initialisations. *)
-  Definition left_out (us : list place) : bool := existsb (fun u => negb (has_room (fst u) (snd u))) us.
+  (** ρ. A new object of this field is not an alias, even if an earlier initialisation has discovered it. *)
+  Definition rho s l f := filter (fun la => has_type f la && negb (among (new_objects limits l f) la)) (inputs s).
+  (** Config::heaps_left_out: the bound k kept a new object out of one of these initialisations. *)
+  Definition left_out (us : list place) : bool := existsb (fun u => negb (has_room limits (fst u)) && has_classes (snd u)) us.
 
   Definition theta_null l f kept : reference := [(both kept (picks (l, f) Null), Null)].
   Definition theta_alias s l f kept : reference := map (fun la => (both kept (picks (l, f) la), la)) (rho s l f).
-  Definition theta_new l f kept : reference :=
-    if has_room l f then [(both kept (picks (l, f) (Input l f)), Input l f)] else [].
+  Definition theta_new l f kept : reference := map (fun lf => (both kept (picks (l, f) lf), lf)) (new_objects limits l f).
   Definition theta_orig (old : reference) (when : guard) (whole : bool) : reference :=
     if whole then without Uninitialised old else strengthen old (neg when).
 
@@ -60,17 +61,17 @@ Section Summary.
   Definition covered s l f : guard :=
     either (picks (l, f) Null)
       (either (any (fun la => both (picks (l, f) la) (exists_under s la)) (rho s l f))
-              (if has_room l f then picks (l, f) (Input l f) else No)).
+              (any (picks (l, f)) (new_objects limits l f))).
 
-  (** The object lf exists under [more] too. Its fields are uninitialised where it did not exist before. *)
-  Definition exists_also s (lf : location) (more : guard) : summary_store :=
-    let before := exists_under s lf in
-    let now := either before more in
+  (** Each new object lf exists under [more lf] too. Its fields are uninitialised where it did not exist before. *)
+  Definition exists_also s (new : list location) (more : location -> guard) : summary_store :=
     SummaryStore
-      (fun u => if location_eq (fst u) lf then strengthen (cells s u) before ++ [(neg before, Uninitialised)] else cells s u)
-      (bits s)
-      (if in_dec location_eq lf (inputs s) then inputs s else inputs s ++ [lf])
-      (fun l => if location_eq l lf then now else exists_under s l)
+      (fun u => if among new (fst u)
+                then let before := exists_under s (fst u) in strengthen (cells s u) before ++ [(neg before, Uninitialised)]
+                else cells s u)
+      (contents s)
+      (inputs s ++ filter (fun lf => negb (among (inputs s) lf)) new)
+      (fun l => if among new l then either (exists_under s l) (more l) else exists_under s l)
       (initialised s) (path s).
 
   (** Initialises (l, f) under φx, which is [when]. If [whole], the guards repeat only ψ (D3). *)
@@ -78,7 +79,7 @@ Section Summary.
     let old := cells s (l, f) in
     let kept := if whole then guard_of old Uninitialised else when in
     let theta := theta_null l f kept ++ theta_alias s l f kept ++ theta_new l f kept ++ theta_orig old when whole in
-    let grown := if has_room l f then exists_also s (Input l f) (both when (picks (l, f) (Input l f))) else s in
+    let grown := exists_also s (new_objects limits l f) (fun lf => both when (picks (l, f) lf)) in
     set_path (set_cell (add_initialised grown (l, f)) (l, f) theta) (both (path s) (implies when (covered s l f))).
 
   (** 𝕌ℕ at one cell (φ0, l) of r: φx = φ0 ∧ ψ (D1). *)
@@ -98,12 +99,12 @@ Section Summary.
   (** 𝕍𝕊(L, R, φ, r, f) *)
   Definition value_set s (r : reference) f : reference :=
     live s (flat_map (fun c => strengthen (without Uninitialised (cells s (snd c, f))) (fst c)) r).
-  Definition primitive_value s (r : reference) f : guard := any (fun c => both (fst c) (bits s (snd c, f))) r.
+  Definition primitive_value s (r : reference) f : guard := fold_right (fun c => if_then_else (fst c) (contents s (snd c, f))) No r.
 
   Definition read_with initialise s (r : reference) f : list (summary_store * summary_value) :=
     let r := objects s r in
     match field_class f with
-    | None => [(s, Boolean (primitive_value s r f))]
+    | None => [(s, Scalar (primitive_value s r f))]
     | Some _ => let s' := fold_left (initialise f) r s in if sat (path s') then [(s', Ref (value_set s' r f))] else []
     end.
   Definition summary_read := read_with summary_initialise.
@@ -113,15 +114,16 @@ Section Summary.
     let u := (snd c, f) in
     match v with
     | Ref r => set_cell s u (live s (strengthen r (fst c) ++ strengthen (cells s u) (neg (fst c))))
-    | Boolean b => set_bits s u (if_then_else (fst c) b (bits s u))
+    | Scalar b => set_contents s u (if_then_else (fst c) b (contents s u))
     end.
   Definition summary_write s (r : reference) f (v : summary_value) := fold_left (written f v) (objects s r) s.
 
   Definition summary_with read : policy reference guard summary_store := {|
     certain := only;
-    constant := truth_value;
+    constant := numeral;
     same_reference := same_target;
-    same_boolean := equivalent;
+    operate := applied;
+    passes := class_guard;
     initial := SummaryStore (fun u => only (if is_allocated (fst u) then Null else Uninitialised))
                             (fun u => if is_allocated (fst u) then No else Atom (Symbol u))
                             [this_of p] (fun l => truth_value (is_fixed l || same_location l (this_of p))) [] Yes;

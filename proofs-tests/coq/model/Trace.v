@@ -5,9 +5,9 @@
     size, and two terms are in one class if they have the same object on it. *)
 From Heapsum Require Export Inputs.
 
-(** [Load f base n] is base.f after the first n entries of the write log of f. [Bit] is the same for a bool field. *)
+(** [Load f base n] is base.f after the first n entries of the write log of f. [Content] is the same for a scalar field. *)
 Inductive term := Known (l : location) | Load (f : field) (base : term) (n : nat).
-Inductive test := Same (a b : term) | Bit (f : field) (base : term) (n : nat).
+Inductive test := Same (a b : term) | Passes (r : term) (t : class_test) | Content (f : field) (base : term) (n : nat).
 Definition deferred_value := value term (formula test).
 
 (** A trace has the reads of references, the writes and the literals of a path, newest first. *)
@@ -30,13 +30,14 @@ Section Values.
 
   Fixpoint object_of (r : term) : location :=
     match r with Known l => l | Load f base n => references (version f n) (object_of base, f) end.
-  Definition passes (x : test) : bool :=
+  Definition test_value (x : test) : Z :=
     match x with
-    | Same a b => same_location (object_of a) (object_of b)
-    | Bit f base n => booleans (version f n) (object_of base, f)
+    | Same a b => Z.b2z (same_location (object_of a) (object_of b))
+    | Passes r t => Z.b2z (admits t (object_of r))
+    | Content f base n => scalars (version f n) (object_of base, f)
     end.
-  Definition value_of (v : deferred_value) : value location bool :=
-    match v with Ref r => Ref (object_of r) | Boolean c => Boolean (eval passes c) end.
+  Definition value_of (v : deferred_value) : value location Z :=
+    match v with Ref r => Ref (object_of r) | Scalar c => Scalar (compute test_value c) end.
 End Values.
 
 (** A query asks for a model on which a test holds, or on which reading base.f is at the edge of k. *)
@@ -69,7 +70,7 @@ Section Models.
   Fixpoint literals_hold (t : trace) : Prop :=
     match t with
     | [] => True
-    | Literal c :: older => eval (passes (versions older)) c = true /\ literals_hold older
+    | Literal c :: older => eval (test_value (versions older)) c = true /\ literals_hold older
     | _ :: older => literals_hold older
     end.
 
@@ -101,12 +102,12 @@ Section Models.
   (** The base has depth k and its field is untouched, so the bound excludes a new object there. *)
   Definition at_edge (t : trace) (base : term) (f : field) : bool :=
     match depth t (object t base) with
-    | Some d => (bound_k limits <=? d) && negb (touched t (object t base, f))
+    | Some d => (bound_k limits <=? d) && has_classes f && negb (touched t (object t base, f))
     | None => false
     end.
 
   Definition meets (t : trace) (g : goal) : bool :=
-    match g with Holds c => eval (passes (versions t)) c | Edge base f => at_edge t base f end.
+    match g with Holds c => eval (test_value (versions t)) c | Edge base f => at_edge t base f end.
 End Models.
 
 (** The rules take the solver as a parameter. The theorems require this of it. *)

@@ -82,15 +82,15 @@ Section Bisimulation.
     exists l, points v r l /\ (l = Uninitialised \/ holds v (exists_under (store b) l) = true).
   Proof.
     intros Rb H Has; destruct (summary_represents b v Rb H) as (a & _ & [_ Rep] & Ha); destruct (Rep v Ha) as (M & _ & Regs).
-    set (refs := fun l r => there (store a) l /\ points v r l) in *; set (bools := fun x y => _ = holds v y) in *.
+    set (refs := fun l r => there (store a) l /\ points v r l) in *; set (nums := fun x y => _ = value_under v y) in *.
     set (goal := exists l, _).
-    assert (Val : forall x, values_match refs bools x (Ref r) -> goal).
+    assert (Val : forall x, values_match refs nums x (Ref r) -> goal).
     { inversion 1 as [l ? [T P] |]; exists l; split; auto. right; now apply M. }
-    assert (Env : forall e1 e2 x, envs_match refs bools e1 e2 -> e2 x = Some (Ref r) -> goal).
+    assert (Env : forall e1 e2 x, envs_match refs nums e1 e2 -> e2 x = Some (Ref r) -> goal).
     { intros e1 e2 x E X; specialize (E x); rewrite X in E; inversion E; eauto. }
     unfold has_reference in Has; destruct Regs as [c1 c2 e1 e2 k1 k2 calls n C E K]; simpl in Has.
     destruct Has as [-> | [-> | [[x X] | [(k & I & F) | (l & f & X & <-)]]]]; try (inversion C; now eauto); eauto.
-    - destruct (Forall2_in _ _ _ _ K I) as [j J]; destruct J as [| | | | | | |? ? ? ? A| |]; simpl in F; try easy.
+    - destruct (Forall2_in _ _ _ _ K I) as [j J]; destruct J as [| | | | | | |? ? ? ? A| | | | | | | |]; simpl in F; try easy.
       + subst; eauto.
       + destruct (Forall2_in _ _ _ _ A F); eauto.
       + destruct F; eauto.

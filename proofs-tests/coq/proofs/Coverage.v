@@ -6,19 +6,43 @@ Section Unwind.
   Context (p : program) (limits wider : bounds) (Hwider : unwind limits <= unwind wider) (input : heap).
   Notation concrete := (concrete input).
 
-  Lemma step_wider a b : control (regs b) <> Failed Cut -> In b (step concrete p limits a) -> In b (step concrete p wider a).
+  Definition survives (e e' : effect location Z) :=
+    forall h d b, control (regs b) <> Failed Cut -> In b (perform concrete e h d) -> In b (perform concrete e' h d).
+
+  Lemma cut_survives n c e : survives (if unwind limits <=? n then fails Cut c else e) (if unwind wider <=? n then fails Cut c else e).
   Proof.
-    intros N; unfold step, rule; destruct (control (regs a)) as [|v| |]; auto.
-    destruct (kont (regs a)) as [|[| | | | | | |m vs []| |] k]; auto; cbn [resume]; unfold ceks_invoke_null.
-    destruct (vs ++ [v]) as [|[r|] ?]; auto; simpl; destruct (same_location r Null); auto; unfold ceks_invoke_cut.
-    destruct (unwind limits <=? _) eqn:E; [now intros [<- | []]|].
+    intros h d b N; destruct (unwind limits <=? _) eqn:E; [now intros [<- | []]|].
     apply Nat.leb_gt in E; now rewrite leb_correct_conv by lia.
   Qed.
+
+  Lemma decision_survives kind x y n y' n' : survives y y' -> survives n n' -> survives (Decide kind x y n) (Decide kind x y' n').
+  Proof. intros Y N h d b; simpl; rewrite !app_nil_r; destruct (Z.odd x); auto. Qed.
+
+  Lemma resume_survives k v c : survives (resume concrete p limits k v c) (resume concrete p wider k v c).
+  Proof.
+    assert (Same : forall e, survives e e) by now intros e h d b.
+    destruct k as [| | | | | | |m vs []| | | | | | | |]; try apply Same; cbn [resume].
+    - destruct m as [| |table]; [apply cut_survives | ..]; destruct (vs ++ [v]) as [|[r|] ?]; try apply Same;
+        apply decision_survives; auto; [apply cut_survives|].
+      induction table as [|[]]; [apply Same | apply decision_survives; [apply cut_survives | auto]].
+    - destruct v; [apply Same | apply decision_survives; [apply cut_survives | auto]].
+  Qed.
+
+  Lemma step_wider a b : control (regs b) <> Failed Cut -> In b (step concrete p limits a) -> In b (step concrete p wider a).
+  Proof. unfold step, rule; destruct (control (regs a)), (kont (regs a)); auto. apply resume_survives. Qed.
 
   Lemma reachable_wider c : reachable concrete p limits c -> control (regs c) <> Failed Cut -> reachable concrete p wider c.
   Proof.
     induction 1 as [|a b _ IH I]; intros N; [constructor|]. apply leads_step with a; [apply IH | now apply step_wider].
     intros E; unfold step, rule in I; now rewrite E in I.
+  Qed.
+
+  (** A concrete run that matches a path without a failure is not cut. *)
+  Lemma ends_well {R B S} refs nums (b : state R B S) c : final concrete p limits c ->
+    controls_match refs nums (control (regs b)) (control (regs c)) -> returns b || is_excluded b = true ->
+    final concrete p wider c /\ returns c = returns b /\ is_excluded c = is_excluded b.
+  Proof.
+    unfold returns, is_excluded; intros [Rc Ec] O Well; repeat split; auto; [apply reachable_wider; auto | ..]; destruct O as [| | |[]]; easy.
   Qed.
 End Unwind.
 
@@ -38,7 +62,7 @@ Section Coverage.
     Lemma decide_follows s b : follows s -> exists x, In x (decide lazy s b) /\ follows (fst x).
     Proof.
       intros [[A B] | L].
-      - destruct (sides_complete _ bit (sat_symbols_decides sat Hsat) _ b (valuation_of input s) A) as (g & I & G).
+      - destruct (sides_complete _ symbol (sat_symbols_decides sat Hsat) _ b (valuation_of input s) A) as (g & I & G).
         eexists; split; [apply in_map, I | left; now split].
       - simpl; destruct (sides_cases (sat_symbols sat) (condition s) b) as [[_ ->] | [[_ ->] | ->]];
           repeat destruct (sat_symbols _ _); (eexists; split; [now left | now right]).
@@ -46,9 +70,10 @@ Section Coverage.
 
     Lemma offer_follows s l f : follows s -> exists t new, offers limits s l f t new /\ follows (fst (choose s (l, f) t new)).
     Proof.
-      intros [F | L]; [destruct (has_room limits l f) eqn:Room|].
-      - destruct (fitting_offer limits input s l f Htyped F (fun _ => Room)) as (t & new & ? & ?); exists t, new; split; [easy | now left].
+      intros [F | L]; [destruct (negb (has_room limits l) && has_classes f) eqn:Room|].
       - exists Null, []; split; [now left | right]. simpl; now rewrite Room.
+      - destruct (fitting_offer limits input s l f Htyped F) as (t & new & ? & ?); [|exists t, new; split; [easy | now left]].
+        intros _ H; now rewrite H, andb_true_r, negb_false_iff in Room.
       - exists Null, []; split; [now left | right]. revert L; apply left_out_more, incl_tl, incl_refl.
     Qed.
 
@@ -107,8 +132,16 @@ Section Coverage.
     well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c = true.
   Proof.
     intros E Safe Ty W; destruct (input_covered _ _ input E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & v & V).
-    destruct (exact_sound sat Hsat p limits input b v F V) as (c & [Rc Ec] & [_ O _ _]), (Safe b I) as [_ Rb].
-    assert (Ret : returns c = true) by (unfold returns in *; now destruct O).
-    exists c; repeat split; auto. apply (reachable_wider p limits); auto. intros C; unfold returns in Ret; now rewrite C in Ret.
+    destruct (exact_sound sat Hsat p limits input b v F V) as (c & C & [_ O _ _]), (Safe b I) as [_ Well].
+    destruct (ends_well p limits wider W input _ _ b c C O) as (? & ? & ?); [now rewrite Well | exists c; split; congruence].
+  Qed.
+
+  Lemma input_passes fuel paths input wider : explore summary p limits fuel [start summary p] [] = Some paths ->
+    (forall b, In b paths -> left_out limits (initialised (store b)) = false /\ returns b || is_excluded b = true) ->
+    well_typed input -> unwind limits <= unwind wider -> exists c, final (concrete input) p wider c /\ returns c || is_excluded c = true.
+  Proof.
+    intros E Safe Ty W; destruct (input_covered _ _ input E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & v & V).
+    destruct (exact_sound sat Hsat p limits input b v F V) as (c & C & [_ O _ _]), (Safe b I) as [_ Well].
+    destruct (ends_well p limits wider W input _ _ b c C O) as (? & ? & ?); auto. exists c; split; congruence.
   Qed.
 End Coverage.

@@ -79,8 +79,16 @@ Section DeferredExactness.
     well_typed h -> unwind limits <= unwind wider -> exists c, final (concrete h) p wider c /\ returns c = true.
   Proof.
     intros E Safe Ty W; destruct (all_covered _ _ h E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & H).
-    destruct (path_evaluates h b F H) as (c & [Rc Ec] & _ & O & _), (Safe b I) as [_ Rb].
-    assert (Ret : returns c = true) by (unfold returns in *; now destruct O).
-    exists c; repeat split; auto. apply (reachable_wider p limits); auto. intros C; unfold returns in Ret; now rewrite C in Ret.
+    destruct (path_evaluates h b F H) as (c & C & _ & O & _), (Safe b I) as [_ Well].
+    destruct (ends_well p limits wider W h _ _ b c C O) as (? & ? & ?); [now rewrite Well | exists c; split; congruence].
+  Qed.
+
+  Lemma all_pass fuel paths h wider : explore deferred p limits fuel [start deferred p] [] = Some paths ->
+    (forall b, In b paths -> heaps_left_out (store b) = false /\ returns b || is_excluded b = true) ->
+    well_typed h -> unwind limits <= unwind wider -> exists c, final (concrete h) p wider c /\ returns c || is_excluded c = true.
+  Proof.
+    intros E Safe Ty W; destruct (all_covered _ _ h E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & H).
+    destruct (path_evaluates h b F H) as (c & C & _ & O & _), (Safe b I) as [_ Well].
+    destruct (ends_well p limits wider W h _ _ b c C O) as (? & ? & ?); auto. exists c; split; congruence.
   Qed.
 End DeferredExactness.

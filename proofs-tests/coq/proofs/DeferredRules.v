@@ -7,7 +7,8 @@ Section DeferredRules.
   Notation at_ := (object_at h).
   Notation agree := (stores_agree p limits h).
   Notation object t := (object_of (versions h (events t))).
-  Notation truth t := (eval (passes (versions h (events t)))).
+  Notation truth t := (eval (test_value (versions h (events t)))).
+  Notation scalar t := (compute (test_value (versions h (events t)))).
   Notation logged f t := (length (write_log f (events t))).
 
   Lemma initial_agrees sat : well_typed h -> agree (initial (lazy sat p limits)) (initial (deferred may)).
@@ -36,20 +37,20 @@ Section DeferredRules.
   Let Touched := agree_touched _ _ _ _ _ A.
   Notation loaded := (Loaded f r (logged f t) :: events t).
 
-  Lemma load_value : object t (Load f r (logged f t)) = at_ (match fields s (l, f) with Some x => x | None => Input l f end).
+  Lemma load_value : object t (Load f r (logged f t)) = match fields s (l, f) with Some x => at_ x | None => target_at h l f end.
   Proof. rewrite <- (h_fields _ _ M), <- Base by auto; now apply version_is_present. Qed.
 
-  Lemma bit_value : truth t (Atom (Bit f r (logged f t))) = eval (bit_at h) (terms s (l, f)).
+  Lemma content_value : scalar t (Atom (Content f r (logged f t))) = compute (scalar_at h) (terms s (l, f)).
   Proof. rewrite (h_terms _ _ M), <- Base by auto; now apply version_is_present. Qed.
 
   Lemma depth_is_chain x : there s x -> depth p h (events t) (at_ x) = Some (chain x).
   Proof. intros X; apply Depth; eauto. Qed.
 
-  Lemma edge_is_no_room : at_edge p limits h (events t) r f = if fields s (l, f) then false else negb (has_room limits l f).
+  Lemma edge_is_no_room : at_edge p limits h (events t) r f = if fields s (l, f) then false else negb (has_room limits l) && has_classes f.
   Proof.
     unfold at_edge; rewrite Base, depth_is_chain by auto.
     replace (touched h (events t) (at_ l, f)) with (if fields s (l, f) then true else false).
-    - destruct (fields s (l, f)); [apply andb_false_r | rewrite andb_true_r; apply Nat.leb_antisym].
+    - destruct (fields s (l, f)); [apply andb_false_r | rewrite andb_true_r; f_equal; apply Nat.leb_antisym].
     - apply eq_true_iff_eq; rewrite Touched; split; [exists l; now destruct (fields s (l, f))|].
       intros (x & F & E); apply (h_fits _ _ M) in E as ->; auto; [now destruct (fields s (l, f))|].
       exact (closed_holders _ (h_closed _ _ M) _ _ F).
@@ -64,7 +65,7 @@ Section DeferredRules.
   Qed.
 
   (** The read yields x, which has an older term or is the new object of the field. *)
-  Definition yielded x := object t (Load f r (logged f t)) = at_ x /\ (there s x \/ x = Input l f /\ forall y, there s y -> at_ y <> at_ x).
+  Definition yielded x := object t (Load f r (logged f t)) = at_ x /\ (there s x \/ chain x = S (chain l) /\ forall y, there s y -> at_ y <> at_ x).
 
   Lemma depth_after_read x : yielded x ->
     forall o d, depth p h loaded o = Some d <-> exists y, (there s y \/ y = x) /\ at_ y = o /\ chain y = d.
@@ -72,7 +73,7 @@ Section DeferredRules.
     intros [V X] o d; cbn [depth]; rewrite V, Base, depth_is_chain by auto; split.
     - destruct (depth p h (events t) o) eqn:D; [intros [= <-]; apply Depth in D as (y & ? & ?); eauto|].
       destruct (location_eq _ _) as [-> |]; [intros [= <-] | easy].
-      destruct X as [| [-> _]]; [now rewrite depth_is_chain in D | eauto].
+      destruct X as [| [? _]]; [now rewrite depth_is_chain in D | eauto].
     - intros (y & [Y | ->] & <- & <-); [|destruct X as [| [-> New]]]; try now rewrite depth_is_chain.
       destruct (depth p h (events t) _) eqn:D; [|now destruct (location_eq _ _)].
       apply Depth in D as (y & Y & E & _); now destruct (New y).
@@ -80,9 +81,9 @@ Section DeferredRules.
 
   (** The constraint on depths admits a new object only where the lazy policy offers one. *)
   Lemma bounded_has_room : fields s (l, f) = None -> bounded p limits h loaded ->
-    (forall y, there s y -> at_ y <> at_ (Input l f)) -> has_room limits l f = true.
+    (forall y, there s y -> at_ y <> target_at h l f) -> has_room limits l = true.
   Proof.
-    intros F B New; apply Nat.leb_le, (B (at_ (Input l f))), (depth_after_read (Input l f)); eauto.
+    intros F B New; apply Nat.leb_le, (B (target_at h l f)), (depth_after_read (Input l f 0)); [|exists (Input l f 0); auto].
     split; auto. now rewrite load_value, F.
   Qed.
 
@@ -110,23 +111,23 @@ Section DeferredRules.
 
   Lemma read_agrees x : l <> Null -> In x (lazy_read limits s l f) -> fits h (fst x) ->
     agree (fst x) (fst (deferred_read may t r f)) /\
-    values_match (fun y q => object t q = at_ y) (fun y c => truth t c = eval (bit_at h) y) (snd x) (snd (deferred_read may t r f)).
+    values_match (fun y q => object t q = at_ y) (fun y c => scalar t c = compute (scalar_at h) y) (snd x) (snd (deferred_read may t r f)).
   Proof.
     intros N I; assert (Out := fun Cl => read_left_out x Cl I); assert (V := load_value); revert I.
-    unfold lazy_read, deferred_read; destruct (field_class f); [|intros [<- | []]; split; [auto | constructor; apply bit_value]].
+    unfold lazy_read, deferred_read; destruct (field_class f); [|intros [<- | []]; split; [auto | constructor; apply content_value]].
     specialize (Out ltac:(discriminate)); destruct (fields s (l, f)) as [y|] eqn:F.
     - intros [<- | []] _; assert (Y := closed_targets _ (h_closed _ _ M) _ _ F); split; [|now constructor].
       apply (loaded_agrees s y); unfold yielded; auto; clear - Y F; intuition congruence.
     - intros (z & <- & (y & new & O & ->)%in_initialise)%in_map_iff Fit; cbn [fst snd] in *.
       rewrite <- (proj1 (proj2 Fit) l f y) in V by now left. split; [|now constructor].
-      assert (Cases : there s y /\ new = [] \/ y = Input l f /\ has_room limits l f = true /\ new = [y])
+      assert (Cases : there s y /\ new = [] \/ In y (new_objects limits l f) /\ new = [y])
         by (unfold there; destruct O as [[-> ?] | [(? & _ & ?) |]]; auto).
       apply (loaded_agrees _ y); auto.
-      + split; auto. destruct Cases as [[] | (-> & _ & ->)]; auto. right; split; auto. intros z Z E.
-        apply Fit in E as ->; rewrite ?there_choose; simpl; auto. exact (undiscovered _ _ _ (h_closed _ _ M) F Z).
-      + destruct Cases as [[] | (-> & ?%Nat.leb_le & _)]; auto.
+      + split; auto. destruct Cases as [[] | [I ->]]; auto. right; split; [now apply in_new in I as (? & -> & _)|]. intros z Z E.
+        apply Fit in E as ->; rewrite ?there_choose; simpl; auto. exact (undiscovered _ _ _ _ _ (h_closed _ _ M) F I Z).
+      + destruct Cases as [[] | [(? & -> & _ & ?%Nat.leb_le)%in_new _]]; auto.
       + now apply (choose_matches limits).
-      + intros z; rewrite there_choose; clear - Cases; destruct Cases as [[? ->] | (_ & _ & ->)]; simpl; intuition (subst; auto).
+      + intros z; rewrite there_choose; clear - Cases; destruct Cases as [[? ->] | [_ ->]]; simpl; intuition (subst; auto).
       + apply put_defined.
   Qed.
 
@@ -136,18 +137,18 @@ Section DeferredRules.
   Proof.
     assert (Fit := h_fits _ _ M); assert (Room := bounded_has_room).
     unfold lazy_read, deferred_read; destruct (field_class f); [destruct (fields s (l, f))|]; try (eexists; split; [now left | now auto]).
-    assert (Cases : ((forall y, there s y -> at_ y <> at_ (Input l f)) -> has_room limits l f = true) \/ ~ bounded p limits h loaded).
-    { destruct (depth p h (events t) (at_ (Input l f))) eqn:D.
+    assert (Cases : ((forall y, there s y -> at_ y <> target_at h l f) -> has_room limits l = true) \/ ~ bounded p limits h loaded).
+    { destruct (depth p h (events t) (target_at h l f)) eqn:D.
       - left; intros New; apply Depth in D as (y & Y & E & _); now destruct (New y).
-      - destruct (has_room limits l f); auto. right; intros B; apply Room in B; try easy.
+      - destruct (has_room limits l); auto. right; intros B; apply Room in B; try easy.
         intros y Y E; now rewrite <- E, depth_is_chain in D. }
     destruct Cases as [C | C]; [|eexists; split; [now left | easy]].
-    destruct (fitting_offer limits h s l f (proj1 (agree_model _ _ _ _ _ A)) Fit C) as (y & new & O & G).
+    destruct (fitting_offer limits h s l f (proj1 (agree_model _ _ _ _ _ A)) Fit (fun New _ => C New)) as (y & new & O & G).
     eexists; split; [apply in_map, in_initialise; eauto | auto].
   Qed.
 
   Lemma write_agrees sat x y : decides sat -> l <> Null ->
-    values_match (fun z q => there s z /\ object t q = at_ z) (fun z c => truth t c = eval (bit_at h) z) x y ->
+    values_match (fun z q => there s z /\ object t q = at_ z) (fun z c => scalar t c = compute (scalar_at h) z) x y ->
     agree (lazy_write s l f x) (deferred_write t r f y).
   Proof.
     intros Hsat N V; split; try (destruct A, V; assumption).

@@ -13,36 +13,36 @@ Section DeferredSteps.
   Notation lazy := (lazy sat p limits).
   Notation deferred := (deferred may).
   Notation refs s t := (term_agrees s (events t)).
-  Notation bools s t := (test_agrees s (events t)).
+  Notation nums s t := (test_agrees s (events t)).
   Notation instance_of := (instance_of p limits).
 
   Definition all_agree s t := forall h, input_of s h -> stores_agree p limits h s t.
 
   Lemma term_later s t s' t' l r : refines s s' -> continues t t' -> refs s t l r -> refs s' t' l r.
   Proof. intros L [[more ->] _] [T V]; split; [eauto using refines_there|]. intros; rewrite app_assoc; eauto using input_earlier. Qed.
-  Lemma test_later s t s' t' x c : refines s s' -> continues t t' -> bools s t x c -> bools s' t' x c.
+  Lemma test_later s t s' t' x c : refines s s' -> continues t t' -> nums s t x c -> nums s' t' x c.
   Proof. intros L [[more ->] _] V h later I; rewrite app_assoc; eauto using input_earlier. Qed.
   Lemma registers_later s t s' t' c d : refines s s' -> continues t t' ->
-    registers_match (refs s t) (bools s t) c d -> registers_match (refs s' t') (bools s' t') c d.
+    registers_match (refs s t) (nums s t) c d -> registers_match (refs s' t') (nums s' t') c d.
   Proof. intros L C; apply registers_weaken; eauto using term_later, test_later. Qed.
 
-  Lemma lazy_side_is_right s b x h : In x (decide lazy s b) -> input_of (fst x) h -> snd x = eval (bit_at h) b.
+  Lemma lazy_side_is_right s b x h : In x (decide lazy s b) -> input_of (fst x) h -> snd x = eval (scalar_at h) b.
   Proof.
     intros ([g side] & <- & I)%in_map_iff (_ & G & _).
-    exact (sides_sound _ bit (sat_symbols_decides sat Hsat) _ _ _ _ (valuation_of h s) I G).
+    exact (sides_sound _ symbol (sat_symbols_decides sat Hsat) _ _ _ _ (valuation_of h s) I G).
   Qed.
 
-  Lemma sides_agree s t b c x y : all_agree s t -> bools s t b c ->
+  Lemma sides_agree s t b c x y : all_agree s t -> nums s t b c ->
     In x (decide lazy s b) -> In y (decide deferred t c) -> snd x = snd y -> all_agree (fst x) (fst y).
   Proof.
     intros A B X Y E h H; rewrite (lazy_side_is_right _ _ _ _ X H) in E.
     assert (H0 := input_earlier _ _ _ (proj1 (keeps_refines sat p limits s) _ _ _ (refines_refl s) X) H).
-    apply in_map_iff in X as (z & <- & _); apply condition_agrees, H. rewrite <- (B h [] H0) in E; simpl in E.
+    apply in_map_iff in X as (z & <- & _); apply condition_agrees, H. rewrite <- (same_truth _ _ _ _ (B h [] H0)) in E; simpl in E.
     destruct (side_stores _ _ _ _ Y) as [-> | ->]; auto. apply literal_agrees; auto. destruct (snd y); simpl; now rewrite E.
   Qed.
 
   Lemma reads_agree s t l r f c d x w h0 : all_agree s t -> input_of s h0 -> refs s t l r -> l <> Null ->
-    registers_match (refs s t) (bools s t) c d -> In x (read lazy s l f) -> let y := deferred_read may t r f in
+    registers_match (refs s t) (nums s t) c d -> In x (read lazy s l f) -> let y := deferred_read may t r f in
     instance_of (State (yields (snd x) c) (fst x) w) (State (yields (snd y) d) (fst y) w).
   Proof.
     intros A H0 [T Base] N M X y.
@@ -52,7 +52,7 @@ Section DeferredSteps.
     assert (R := fun h H => read_agrees p limits may Hmay h s t l r f (A h (Old h H)) T (Base h [] (Old h H)) x N X (proj2 H)).
     split; [intros h H; now apply R | split; auto]. apply (registers_later (fst x) t); auto using refines_refl.
     destruct (registers_later _ _ _ _ _ _ L (continues_refl t) M); constructor; auto; constructor.
-    assert (Kind : match snd x, field_class f with Ref z, Some _ => there (fst x) z | Boolean _, None => True | _, _ => False end).
+    assert (Kind : match snd x, field_class f with Ref z, Some _ => there (fst x) z | Scalar _, None => True | _, _ => False end).
     { revert X; simpl; unfold lazy_read; destruct (field_class f); [destruct (fields s (l, f)) eqn:F | now intros [<- | []]].
       - intros [<- | []]; exact (closed_targets _ (h_closed _ _ (agree_heap _ _ _ _ _ (A _ H0))) _ _ F).
       - intros (z & <- & (? & ? & O & ->)%in_initialise)%in_map_iff; exact (offered_there _ _ _ _ _ _ O). }
@@ -61,7 +61,7 @@ Section DeferredSteps.
   Qed.
 
   Lemma writes_agree s t l r f x y c d w : all_agree s t -> refs s t l r -> l <> Null ->
-    values_match (refs s t) (bools s t) x y -> registers_match (refs s t) (bools s t) c d ->
+    values_match (refs s t) (nums s t) x y -> registers_match (refs s t) (nums s t) c d ->
     instance_of (State c (write lazy s l f x) w) (State d (write deferred t r f y) w).
   Proof.
     intros A [T Base] N V M; assert (L := proj2 (proj2 (keeps_refines sat p limits s)) s l f x (refines_refl s)).
@@ -85,14 +85,14 @@ Section DeferredSteps.
     intros H I; split; intros ? [<- | []] _; (eexists; split; [now left | auto]). split; [|split]; auto. now apply agree_edge, I.
   Qed.
 
-  Lemma perform_agrees h s0 t0 e1 e2 : effects_match (refs s0 t0) (bools s0 t0) e1 e2 ->
+  Lemma perform_agrees h s0 t0 e1 e2 : effects_match (refs s0 t0) (nums s0 t0) (nums s0 t0) e1 e2 ->
     forall s t w, refines s0 s -> continues t0 t -> all_agree s t -> input_of s h ->
     successors_agree h (perform lazy e1 s w) (perform deferred e2 t w).
   Proof.
     induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T N M | l r f x y c d T N V M];
       intros s t w L C A H; cbn [perform]; try apply (registers_later _ _ _ _ _ _ L C) in M; try apply (term_later _ _ _ _ _ _ L C) in T.
     - now apply one_successor.
-    - apply (test_later _ _ _ _ _ _ L C) in B; assert (Model := agree_model _ _ _ _ _ (A h H)); assert (E := B h [] H); simpl in E.
+    - apply (test_later _ _ _ _ _ _ L C) in B; assert (Model := agree_model _ _ _ _ _ (A h H)); assert (E := same_truth _ _ _ _ (B h [] H)); simpl in E.
       assert (IH : forall s' t' side w, In (s', side) (decide lazy s b) -> In (t', side) (decide deferred t c) -> input_of s' h ->
                 successors_agree h (perform lazy (if side then y1 else n1) s' w) (perform deferred (if side then y2 else n2) t' w)).
       { intros s' t' side w' X Y; generalize (proj1 (keeps_refines sat p limits s0) _ _ _ L X),
@@ -104,7 +104,7 @@ Section DeferredSteps.
         destruct (proj1 (IH _ _ _ _ I Y U) _ J O) as (z' & ? & ?); exists z'; split; auto. apply in_flat_map; now exists (t', side).
       + rewrite <- (side_is_right p limits may Hmay h t c _ Model I) in E by eauto using literals_earlier, perform_continues.
         destruct H as (Ty & G & Fit); simpl in E.
-        destruct (sides_complete _ bit (sat_symbols_decides sat Hsat) _ b (valuation_of h s) G) as (g & K & G').
+        destruct (sides_complete _ symbol (sat_symbols_decides sat Hsat) _ b (valuation_of h s) G) as (g & K & G').
         assert (X : In (with_condition s g, side) (decide lazy s b)) by (rewrite E; exact (in_map _ _ _ K)).
         destruct (proj2 (IH _ _ _ _ X I (conj Ty (conj G' Fit))) _ J O) as (z' & ? & ?).
         exists z'; split; auto. apply in_flat_map; now exists (with_condition s g, side).
@@ -120,14 +120,15 @@ Section DeferredSteps.
   Theorem steps_agree h a b : instance_of a b -> input_of (store a) h ->
     successors_agree h (step lazy p limits a) (step deferred p limits b).
   Proof.
-    intros (A & D & M) H; apply (rule_matches sat p limits deferred) in M.
+    intros (A & D & M) H; apply (rule_matches sat p limits deferred _ _ (nums (store a) (store b))) in M.
     - unfold step; rewrite D; destruct (rule lazy p limits (regs a)), (rule deferred p limits (regs b)); try easy.
       eapply perform_agrees; eauto using refines_refl, continues_refl.
     - intros l F; split; [now left | now destruct l].
-    - now intros [].
-    - intros ? ? ? ? X Y g later G; simpl; now rewrite !eval_equivalent, X, Y.
-    - intros ? ? ? ? [T X] [U Y] g later G; simpl; rewrite eval_truth, X, Y by auto.
-      apply eq_true_iff_eq; rewrite !same_location_true; split; [now apply G | congruence].
+    - intros x g later G; simpl; now rewrite !compute_numeral.
+    - intros ? ? ? ? ? X Y g later G; simpl; now rewrite !compute_applied, X, Y.
+    - intros ? ? ? ? [T X] [U Y] g later G; simpl; now rewrite compute_truth, X, Y, (same_objects_at _ _ _ _ (proj2 G)).
+    - intros ? ? ? [T X] g later G; simpl; now rewrite compute_truth, X, (admits_at _ _ _ _ (proj2 G)).
+    - auto.
   Qed.
 
   Lemma start_is_instance : instance_of (start lazy p) (start deferred p).

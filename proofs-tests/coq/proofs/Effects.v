@@ -3,14 +3,14 @@
 From Heapsum Require Export LazyStores.
 
 Section Weakening.
-  Context {R1 B1 R2 B2 : Type} (refs refs' : R1 -> R2 -> Prop) (bools bools' : B1 -> B2 -> Prop).
-  Context (weaker : forall a b, refs a b -> refs' a b) (weaker_bools : forall a b, bools a b -> bools' a b).
+  Context {R1 B1 R2 B2 : Type} (refs refs' : R1 -> R2 -> Prop) (nums nums' : B1 -> B2 -> Prop).
+  Context (weaker : forall a b, refs a b -> refs' a b) (weaker_nums : forall a b, nums a b -> nums' a b).
 
-  Lemma values_weaken a b : values_match refs bools a b -> values_match refs' bools' a b.
+  Lemma values_weaken a b : values_match refs nums a b -> values_match refs' nums' a b.
   Proof. destruct 1; constructor; auto. Qed.
-  Lemma envs_weaken a b : envs_match refs bools a b -> envs_match refs' bools' a b.
+  Lemma envs_weaken a b : envs_match refs nums a b -> envs_match refs' nums' a b.
   Proof. intros H x; destruct (H x); constructor; auto using values_weaken. Qed.
-  Lemma registers_weaken a b : registers_match refs bools a b -> registers_match refs' bools' a b.
+  Lemma registers_weaken a b : registers_match refs nums a b -> registers_match refs' nums' a b.
   Proof.
     destruct 1 as [? ? ? ? ? ? ? ? C E K]; constructor; auto using envs_weaken.
     - destruct C; constructor; auto using values_weaken.
@@ -19,54 +19,61 @@ Section Weakening.
   Qed.
 End Weakening.
 
-Lemma match_ended {R1 B1 S1 R2 B2 S2} refs bools (a : state R1 B1 S1) (b : state R2 B2 S2) :
-  registers_match refs bools (regs a) (regs b) -> ended a = ended b.
+Lemma match_ended {R1 B1 S1 R2 B2 S2} refs nums (a : state R1 B1 S1) (b : state R2 B2 S2) :
+  registers_match refs nums (regs a) (regs b) -> ended a = ended b.
 Proof. unfold ended; destruct 1 as [? ? ? ? ? ? ? ? []]; reflexivity. Qed.
 
 Section Effects.
   Context (sat : guard -> bool) (p : program) (limits : bounds) {R B S : Type} (Q : policy R B S).
-  Context (refs : location -> R -> Prop) (bools : formula place -> B -> Prop).
+  Context (refs : location -> R -> Prop) (nums tests : formula place -> B -> Prop).
   Notation lazy := (lazy sat p limits).
 
+  (** [nums] relates the values of scalars, and [tests] only their truth. *)
   Inductive effects_match : effect location (formula place) -> effect R B -> Prop :=
-  | match_go c d : registers_match refs bools c d -> effects_match (Go c) (Go d)
-  | match_decide kind b c y1 n1 y2 n2 : bools b c -> effects_match y1 y2 -> (b <> Yes -> effects_match n1 n2) ->
+  | match_go c d : registers_match refs nums c d -> effects_match (Go c) (Go d)
+  | match_decide kind b c y1 n1 y2 n2 : tests b c -> effects_match y1 y2 -> (b <> Yes -> effects_match n1 n2) ->
       effects_match (Decide kind b y1 n1) (Decide kind c y2 n2)
-  | match_reads l r f c d : refs l r -> l <> Null -> registers_match refs bools c d -> effects_match (Read l f c) (Read r f d)
-  | match_writes l r f x y c d : refs l r -> l <> Null -> values_match refs bools x y -> registers_match refs bools c d ->
+  | match_reads l r f c d : refs l r -> l <> Null -> registers_match refs nums c d -> effects_match (Read l f c) (Read r f d)
+  | match_writes l r f x y c d : refs l r -> l <> Null -> values_match refs nums x y -> registers_match refs nums c d ->
       effects_match (Write l f x c) (Write r f y d).
 
   Context (fixed_matches : forall l, is_fixed l = true -> refs l (certain Q l)).
-  Context (constant_matches : forall b, bools (truth_value b) (constant Q b)).
-  Context (booleans_match : forall a b x y, bools a x -> bools b y -> bools (equivalent a b) (same_boolean Q x y)).
-  Context (references_match : forall a b r q, refs a r -> refs b q -> bools (truth_value (same_location a b)) (same_reference Q r q)).
+  Context (constant_matches : forall b, nums (numeral b) (constant Q b)).
+  Context (operators_match : forall op a b x y, nums a x -> nums b y -> nums (applied op a b) (operate Q op x y)).
+  Context (references_match : forall a b r q, refs a r -> refs b q -> tests (truth_value (same_location a b)) (same_reference Q r q)).
+  Context (classes_match : forall l r t, refs l r -> tests (truth_value (admits t l)) (passes Q r t)).
+  Context (truths_match : forall a x, nums a x -> tests a x).
 
   Lemma bind_matches x v w (e1 : environment _ _) (e2 : environment R B) :
-    values_match refs bools v w -> envs_match refs bools e1 e2 ->
-    envs_match refs bools (fun y => if y =? x then Some v else e1 y) (fun y => if y =? x then Some w else e2 y).
+    values_match refs nums v w -> envs_match refs nums e1 e2 ->
+    envs_match refs nums (fun y => if y =? x then Some v else e1 y) (fun y => if y =? x then Some w else e2 y).
   Proof. intros V E y; destruct (y =? x); [now constructor | apply E]. Qed.
 
-  Lemma arguments_match vs ws : Forall2 (values_match refs bools) vs ws -> envs_match refs bools (nth_error vs) (nth_error ws).
+  Lemma arguments_match vs ws : Forall2 (values_match refs nums) vs ws -> envs_match refs nums (nth_error vs) (nth_error ws).
   Proof. induction 1; intros [|n]; simpl; auto; now constructor. Qed.
 
   Local Ltac go :=
-    repeat first [ assumption | now apply fixed_matches | apply (constant_matches true) | apply (constant_matches false)
-                 | apply constant_matches | apply bind_matches | apply arguments_match | apply Forall2_app
-                 | apply match_go | apply match_registers | apply Forall2_cons | apply Forall2_nil
+    repeat first [ assumption
                  | lazymatch goal with
-                   | |- controls_match _ _ _ _ => constructor
-                   | |- frames_match _ _ _ _ => constructor
-                   | |- values_match _ _ _ _ => constructor
+                   | |- _ <> _ -> _ => intro
+                   | |- refs _ _ => now apply fixed_matches
+                   | |- nums _ (constant _ ?a) => apply (constant_matches a)
+                   | |- nums _ _ => apply operators_match
+                   | |- tests _ _ => first [apply references_match | apply classes_match | apply truths_match]
+                   | |- envs_match _ _ _ _ => first [apply bind_matches | apply arguments_match]
+                   | |- Forall2 _ (_ ++ _) _ => apply Forall2_app
+                   | |- effects_match (dereference _ _ _ _) _ => fail
+                   | |- _ => constructor
                    end ].
 
-  Lemma dereference_matches l r c d e1 e2 : refs l r -> registers_match refs bools c d ->
+  Lemma dereference_matches l r c d e1 e2 : refs l r -> registers_match refs nums c d ->
     (l <> Null -> effects_match e1 e2) -> effects_match (dereference lazy l c e1) (dereference Q r d e2).
   Proof.
     intros P [] E; constructor; [apply references_match; go | go |].
     intros N; apply E; now intros ->.
   Qed.
 
-  Lemma evaluate_matches e c d : registers_match refs bools c d -> effects_match (evaluate lazy e c) (evaluate Q e d).
+  Lemma evaluate_matches e c d : registers_match refs nums c d -> effects_match (evaluate lazy e c) (evaluate Q e d).
   Proof.
     intros [c1 c2 e1 e2 k1 k2 calls n C E K]; destruct e; simpl; try solve [go].
     - unfold ceks_variable; simpl; destruct (E x); go.
@@ -74,28 +81,37 @@ Section Effects.
     - constructor; go; easy.
   Qed.
 
-  Lemma resume_matches k j v w c d :
-    frames_match refs bools k j -> values_match refs bools v w -> registers_match refs bools c d ->
-    effects_match (resume lazy p limits k v c) (resume Q p limits j w d).
+  Lemma activate_matches m vs ws c d : Forall2 (values_match refs nums) vs ws -> registers_match refs nums c d ->
+    effects_match (activate p limits m vs c) (activate p limits m ws d).
   Proof.
-    intros F V [c1 c2 e1 e2 k1 k2 calls n C E K]; destruct F as [| | | |v0 w0 V0| | |m vs ws rest A|rest|]; simpl; try solve [go].
-    - destruct V as [l r P | ]; simpl; [|go]. apply dereference_matches; go. constructor; go.
-    - unfold common_write_null; simpl; destruct (E x) as [|? ? [l r P |]]; try solve [go].
-      apply dereference_matches; go. constructor; go.
-    - destruct V0 as [l r P | x y X], V as [l' r' P' | x' y' X']; simpl; try solve [go].
-      + constructor; [now apply references_match | intros; go ..].
-      + go. now apply booleans_match.
-    - destruct V; simpl; [go|]. constructor; [assumption | intros; go ..].
-    - destruct rest; [|go].
-      assert (All : Forall2 (values_match refs bools) (vs ++ [v]) (ws ++ [w])) by go.
-      revert All; generalize (vs ++ [v]), (ws ++ [w]); intros xs ys All; assert (Env := arguments_match _ _ All).
-      destruct All as [|? ? ? ? [l r P |]]; simpl; try solve [go].
-      apply dereference_matches; go. intros _; unfold ceks_invoke_cut, ceks_invoke; simpl.
-      destruct (unwind limits <=? _); [go|]. destruct (nth_error (bodies p) m); go.
-    - destruct rest as [|? []]; go.
+    intros A []; unfold activate, ceks_invoke_cut, ceks_invoke; simpl.
+    destruct (unwind limits <=? _); [|destruct (nth_error (bodies p) m)]; go.
   Qed.
 
-  Lemma rule_matches c d : registers_match refs bools c d ->
+  Lemma invoke_matches m vs ws c d : Forall2 (values_match refs nums) vs ws -> registers_match refs nums c d ->
+    effects_match (invoke lazy p limits m vs c) (invoke Q p limits m ws d).
+  Proof.
+    intros A M; assert (Act := fun m => activate_matches m _ _ _ _ A M); destruct m as [| |table]; [apply Act | ..].
+    all: destruct M, A as [|? ? ? ? []]; simpl; try solve [go]; apply dereference_matches; auto; go.
+    induction table as [|[]]; constructor; auto; go.
+  Qed.
+
+  Lemma resume_matches k j v w c d :
+    frames_match refs nums k j -> values_match refs nums v w -> registers_match refs nums c d ->
+    effects_match (resume lazy p limits k v c) (resume Q p limits j w d).
+  Proof.
+    intros F V [c1 c2 e1 e2 k1 k2 calls n C E K].
+    destruct F as [| | | |op v0 w0 V0| | |m vs ws rest A|rest| | | | | | |]; simpl; try solve [go | destruct V; go].
+    - destruct V; simpl; [apply dereference_matches|]; go.
+    - unfold common_write_null; simpl; destruct x as [x|]; [destruct (E x) as [|? ? []]|]; try apply dereference_matches; go.
+    - destruct V0, V, op as [|o|[]]; simpl; try destruct (divides o); go.
+    - destruct rest; [apply invoke_matches|]; go.
+    - destruct rest as [|? []]; go.
+    - destruct V, op; go.
+    - unfold ceks_loop_cut; destruct V, (unwind limits <=? _); go.
+  Qed.
+
+  Lemma rule_matches c d : registers_match refs nums c d ->
     match rule lazy p limits c, rule Q p limits d with
     | Some e1, Some e2 => effects_match e1 e2
     | None, None => True
@@ -107,7 +123,7 @@ Section Effects.
     - destruct K; [go | apply resume_matches; go].
   Qed.
 
-  Lemma start_matches : refs (this_of p) (certain Q (this_of p)) -> registers_match refs bools (regs (start lazy p)) (regs (start Q p)).
+  Lemma start_matches : refs (this_of p) (certain Q (this_of p)) -> registers_match refs nums (regs (start lazy p)) (regs (start Q p)).
   Proof.
     constructor; [destruct (nth_error _ _); constructor | | constructor]. apply arguments_match; now repeat constructor.
   Qed.

@@ -14,7 +14,16 @@ Section Exactness.
   Definition admitted := well_typed input /\ within input (bound_k limits).
 
   Lemma fits_earlier s t : refines s t -> fits t -> fits s.
-  Proof. intros L (A & B & C); pose proof L as (_ & ? & ?); split; [|split]; auto. intros; apply C; auto; now apply (refines_there s). Qed.
+  Proof. intros L (A & B & C & D); pose proof L as (_ & ? & ?); repeat split; eauto using refines_there. Qed.
+
+  Lemma same_objects_at s a b : fits s -> there s a -> there s b -> same_location (at_ a) (at_ b) = same_location a b.
+  Proof. intros F A B; apply eq_true_iff_eq; rewrite !same_location_true; split; [now apply F | congruence]. Qed.
+
+  Lemma admits_at s l t : fits s -> there s l -> admits t (at_ l) = admits t l.
+  Proof.
+    intros F T; unfold admits, is_instance; rewrite <- (same_objects_at s l Null F T) by now left.
+    destruct F as (_ & _ & _ & Class); now rewrite Class.
+  Qed.
 
   Lemma choose_refines s u t new : refines s (fst (choose s u t new)).
   Proof. repeat split; simpl; auto using incl_appl, incl_tl, incl_refl. Qed.
@@ -24,15 +33,15 @@ Section Exactness.
   Proof.
     intros M T N E O F; assert (C := h_closed _ _ M); assert (Up := fun x => refines_there _ _ x (choose_refines s (l, f) t new)).
     assert (Cases : forall x, there (fst (choose s (l, f) t new)) x ->
-              there s x \/ (x = Input l f /\ ~ there s x /\ forall y, there s y -> at_ y <> at_ x)).
+              there s x \/ (In x (new_objects limits l f) /\ ~ there s x /\ forall y, there s y -> at_ y <> at_ x)).
     { intros x X; destruct (proj1 (there_choose _ _ _ _ _) X) as [| I]; auto; right.
-      destruct (offered_new _ _ _ _ _ _ _ O I) as [-> _]; assert (U := undiscovered s l f C E); repeat split; auto.
+      destruct (offered_new _ _ _ _ _ _ _ O I) as [Fresh _]; assert (U := undiscovered limits s l f x C E Fresh); repeat split; auto.
       intros y Y Eq; apply F in Eq; auto. now subst. }
     split; auto.
     - now apply (closed_choose limits).
-    - intros x X Nx; destruct (Cases x X) as [Old | (-> & _ & New)]; [destruct (h_routes _ _ M x Old Nx); auto|].
+    - intros x X Nx; destruct (Cases x X) as [Old | ((c & -> & _)%in_new & _ & New)]; [destruct (h_routes _ _ M x Old Nx); auto|].
       destruct (h_routes _ _ M l T N) as [D All]; split; [|intros y [<- | Y]; auto].
-      change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
+      change (NoDup (Null :: target_at input l f :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
       + intros [Z | Z]; auto. apply (New Null); auto. now left.
       + intros Z; apply in_map_iff in Z as (y & Y & I); apply (New y); auto.
     - intros x g X; cbn [choose fst fields]; unfold put; destruct (place_eq (x, g) (l, f)) as [[= -> ->] | _].
@@ -45,39 +54,39 @@ Section Exactness.
   Qed.
 
   Lemma typed_content l f : well_typed input ->
-    at_ (Input l f) = Null \/ exists c n, field_class f = Some c /\ at_ (Input l f) = Given c n.
-  Proof. intros W; simpl; destruct (is_allocated _); auto. Qed.
+    target_at input l f = Null \/ exists c n, In c (classes_of f) /\ target_at input l f = Given c n.
+  Proof. intros W; unfold target_at; simpl; destruct (is_allocated _); auto. Qed.
 
   (** The input's content of a field is on offer, if there is room for it in case it is a new object. *)
   Lemma fitting_offer s l f : well_typed input -> fits s ->
-    ((forall y, there s y -> at_ y <> at_ (Input l f)) -> has_room limits l f = true) ->
+    ((forall y, there s y -> at_ y <> target_at input l f) -> has_classes f = true -> has_room limits l = true) ->
     exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
   Proof.
-    intros W (A & B & C) Room.
-    assert (Fit : forall t new, at_ t = at_ (Input l f) ->
+    intros W (A & B & C & D) Room.
+    assert (Fit : forall t new, at_ t = target_at input l f -> class_of (at_ t) = class_of t ->
               (forall x, In x new -> x = t /\ forall y, there s y -> at_ y <> at_ t) -> fits (fst (choose s (l, f) t new))).
-    { intros t new E New; split; [|split]; auto; [intros m g x [[= <- <- <-] | ?]; auto|].
+    { intros t new E Class New; repeat split; auto; [intros m g x [[= <- <- <-] | ?]; auto | | intros a [| [-> _]%New]%there_choose; auto].
       intros a b X Y Eq; apply there_choose in X as [X | X], Y as [Y | Y]; auto;
         try apply New in X as [-> X]; try apply New in Y as [-> Y]; auto; [now destruct (Y a) | now destruct (X b)]. }
     destruct (typed_content l f W) as [E | (c & n & Cl & E)].
-    { exists Null, []; split; [now left | apply Fit; [auto | easy]]. }
+    { exists Null, []; split; [now left | now apply Fit]. }
     destruct (in_dec location_eq (Given c n) (map at_ (discovered s))) as [I | I].
-    - apply in_map_iff in I as (a & Ea & I); exists a, []; split; [|apply Fit; [congruence | easy]].
-      right; left; repeat split; auto; unfold has_type; destruct (class_eq _ _) as [| []]; auto. rewrite Cl.
-      destruct a as [| | | | |m g]; try (simpl in *; congruence).
-      destruct (typed_content m g W) as [| (? & ? & ? & ?)]; cbn [input_class]; congruence.
-    - assert (New : forall y, there s y -> at_ y <> at_ (Input l f)).
+    - apply in_map_iff in I as (a & Ea & I); assert (Class := D a (or_intror I)).
+      exists a, []; split; [|apply Fit; [congruence | easy ..]].
+      right; left; repeat split; auto. apply has_type_true; split; [now destruct a | exists c; now rewrite <- Class, Ea].
+    - assert (New : forall y, there s y -> at_ y <> target_at input l f).
       { rewrite E; intros y [Y | Y] Eq; [now destruct y | apply I; rewrite <- Eq; now apply in_map]. }
-      exists (Input l f), [Input l f]; split; [|apply Fit; [auto | intros x [<- | []]; auto]].
-      right; right; auto.
+      exists (Input l f c), [Input l f c]; split; [|apply Fit; [auto | exact (f_equal class_of E) | intros x [<- | []]; auto]].
+      right; right; split; auto. apply in_new; exists c; repeat split; auto.
+      apply (Room New); unfold has_classes; now destruct (classes_of f).
   Qed.
 
   Lemma some_offer s h l f : admitted -> heaps_match s h -> there s l -> l <> Null ->
     exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
   Proof.
-    intros [W K] M T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New.
-    apply Nat.leb_le, K; destruct (h_routes _ _ M l T N) as [D All].
-    change (NoDup (Null :: at_ (Input l f) :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
+    intros [W K] M T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New _.
+    apply Nat.leb_le, (K (Input l f 0)); destruct (h_routes _ _ M l T N) as [D All].
+    change (NoDup (Null :: target_at input l f :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
     - intros [Z | Z]; auto. apply (New Null); auto. now left.
     - intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.
   Qed.
@@ -90,20 +99,20 @@ Section Exactness.
   Qed.
 
   Lemma concrete_operations :
-    operations_match sat p limits (concrete input) (bit_at input) (fun l o => at_ l = o) (fun b => b) heaps_match fits (fun _ => admitted).
+    operations_match sat p limits (concrete input) (scalar_at input) (fun l o => at_ l = o) (fun b => b) heaps_match fits (fun _ => admitted).
   Proof.
-    assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (bit_at input)).
+    assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (number_at input)).
     split; auto.
     - now intros [].
-    - intros s h a b r q M A B <- <-; apply eq_true_iff_eq; simpl; rewrite !same_location_true.
-      split; [now apply (h_fits _ _ M) | congruence].
-    - intros s h b c M <-.
-      assert (Both : forall g, eval (bit_at input) g = true -> heaps_match (with_condition s g) h).
+    - intros s h a b r q M A B <- <-; simpl; rewrite odd_b2z; apply (same_objects_at s); auto; apply M.
+    - intros s h l r t M T <-; simpl; rewrite odd_b2z; apply (admits_at s); auto; apply M.
+    - intros s h b c M E; cbn [decide concrete]; rewrite <- E.
+      assert (Both : forall g, eval (scalar_at input) g = true -> heaps_match (with_condition s g) h).
       { intros g G; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
       split.
       + intros z I O; apply in_map_iff in I as ([g side] & <- & I); destruct O as [O _].
-        apply (sides_sound _ bit SS _ _ _ _ v) in I; auto. eexists; split; [now left | simpl; auto].
-      + intros z [<- | []] _; destruct (sides_complete _ bit SS (condition s) b v) as (g & J & G); [apply M|].
+        apply (sides_sound _ symbol SS _ _ _ _ v) in I; auto. eexists; split; [now left | simpl; auto].
+      + intros z [<- | []] _; destruct (sides_complete _ symbol SS (condition s) b v) as (g & J & G); [apply M|].
         eexists; split; [apply in_map, J | simpl; auto].
     - intros s h l r f M T <- N; cbn [read Lazy.lazy concrete]; unfold lazy_read, concrete_read.
       destruct (field_class f); [|apply paired_one; split; auto; constructor; now apply (h_terms _ _ M)].
@@ -117,7 +126,7 @@ Section Exactness.
         eexists; split; [apply in_map, in_initialise; eauto|]; split; [now apply choose_matches|].
         constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
     - intros s h l r f x y M T <- N [t o [Tt <-] | b c <-]; split; try (destruct M; assumption);
-        cbn [write Lazy.lazy concrete lazy_write concrete_write references booleans fields terms].
+        cbn [write Lazy.lazy concrete lazy_write concrete_write references scalars fields terms].
       + apply closed_write; auto; apply M.
       + intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
       + intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
@@ -133,20 +142,23 @@ Section Exactness.
   Proof.
     assert (Root : forall l, there (initial lazy) l -> at_ l = l /\ route l = [l]) by (intros l [H | [<- | []]]; [now destruct l | easy]).
     split; auto using closed_initial.
-    - split; [|split]; try easy. intros a b A B; now rewrite (proj1 (Root a A)), (proj1 (Root b B)).
+    - repeat split; try easy; [intros a b [-> _]%Root [-> _]%Root | intros a [-> _]%Root]; auto.
     - intros l T N; destruct (Root l T) as [E ->]; cbn [map]; rewrite E; split; [|now intros x [<- | []]].
       repeat constructor; simpl; tauto.
-    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; simpl; now rewrite E, A.
-    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; unfold bit_at; simpl; now rewrite E, A.
+    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; unfold target_at; simpl; now rewrite E, A.
+    - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; unfold scalar_at, number_at; simpl; now rewrite E, A, ?in_range_zero.
     - intros l f T; destruct l; auto. destruct T; now left.
   Qed.
+
+  Lemma embeds_fewer (P Q : location -> Prop) : (forall l, Q l -> P l) -> embeds input P -> embeds input Q.
+  Proof. intros H []; split; auto. Qed.
 
   Lemma satisfying_fits v a b : stores_match v a b -> satisfies_by input v b -> fits a.
   Proof.
     intros M (D & _ & Inj); destruct (lazy_path _ _ _ M) as [A B]; split; [|split].
-    - rewrite <- A; symmetry; apply eval_ext; intros []; apply D.
+    - rewrite <- A; symmetry; apply same_truth, compute_ext; intros []; apply D.
     - intros l f t I; rewrite <- (B _ _ I); apply D.
-    - intros x y X Y; apply Inj; now apply M.
+    - revert Inj; apply embeds_fewer, M.
   Qed.
 
   Lemma exact_sound b v : final summary p limits b -> satisfies_by input v (store b) ->
@@ -154,7 +166,7 @@ Section Exactness.
   Proof.
     intros [Rb Eb] (D & H & Inj); destruct (summary_represents sat Hsat p limits b v Rb H) as (a & Ra & [_ Rep] & Ha).
     destruct (Rep v Ha) as (M & Db & Regs); assert (Obj := same_objects _ _ _ M).
-    assert (Bits : forall g, eval (bit v) g = eval (bit_at input) g) by (intros g; apply eval_ext; intros []; apply D).
+    assert (Bits : forall g, compute (symbol v) g = compute (scalar_at input) g) by (intros g; apply compute_ext; intros []; apply D).
     destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl a Ra) as (c & Rc & W & Dc & Regc).
     { apply (satisfying_fits v _ _ M); now split. }
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
@@ -162,18 +174,18 @@ Section Exactness.
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.
       destruct C as [| ? ? V | ? ? V |]; inversion C' as [| ? ? V' | ? ? V' |]; constructor;
         (destruct V as [l ? [_ ?] |]; inversion V' as [? ? [_ ?] |]; constructor; [now exists l | congruence]).
-    - intros l f T; apply Obj in T; split; [rewrite <- (same_bits _ _ _ M), Bits; now apply (h_terms _ _ W)|].
-      exists (content (fields (store a) (l, f))); split; [now apply M|]. rewrite (h_fields _ _ W l f T); f_equal.
+    - intros l f T; apply Obj in T; split; [rewrite <- (same_contents _ _ _ M), Bits; now apply (h_terms _ _ W)|].
+      exists (content (fields (store a) (l, f))); split; [now apply M|]. rewrite (h_fields _ _ W l f T).
       destruct (fields (store a) (l, f)) eqn:F; auto; cbn [content]. destruct (location_eq _ _) as [E |]; auto.
       now destruct (there_proper _ _ (h_closed _ _ W) (closed_targets _ (h_closed _ _ W) _ _ F)).
     - intros o f X; destruct (h_rest _ _ W o f) as [-> ->]; [intros l T; now apply X, Obj|].
-      destruct o; auto. destruct (X (Allocated n)); auto. apply Obj; now left.
+      destruct o as [| | |cl n| |]; auto. destruct (X (Allocated cl n)); auto. apply Obj; now left.
   Qed.
 
   Lemma concrete_step a x y : In x (step (concrete input) p limits a) -> In y (step (concrete input) p limits a) -> x = y.
   Proof.
     unfold step; destruct (rule _ _ _ _) as [e|]; [|easy]. generalize (store a), (decisions a).
-    induction e; intros s d; simpl; try (intros [<- | []] [<- | []]; reflexivity). rewrite app_nil_r; destruct b; eauto.
+    induction e; intros s d; simpl; try (intros [<- | []] [<- | []]; reflexivity). rewrite app_nil_r; destruct (Z.odd b); eauto.
   Qed.
 
   Lemma concrete_final x y : final (concrete input) p limits x -> final (concrete input) p limits y -> x = y.
@@ -198,7 +210,7 @@ Section Exactness.
     { split; auto; intros u t I; simpl; destruct (find _ _) as [[x y] |] eqn:F.
       - apply find_some in F as [J F]; simpl in *; destruct (place_eq x u) as [-> |]; [|easy]. now rewrite <- (Once _ _ I), (Once _ _ J).
       - apply (find_none _ _ F) in I; simpl in I; now destruct (place_eq u u). }
-    exists (valuation_of input (store a)); split; [|split; [apply M | intros x y X Y; apply Inj; now apply M]].
+    exists (valuation_of input (store a)); split; [|split; [apply M | revert Inj; apply embeds_fewer, M]].
     intros l f; split; auto; cbn [pick valuation_of]; destruct (find _ _) as [[x y] |] eqn:F; auto.
     apply find_some in F as [J F]; cbn [fst snd] in *; destruct (place_eq x (l, f)) as [-> |]; [auto | easy].
   Qed.

@@ -9,7 +9,7 @@ Proof. split; vm_compute; reflexivity. Qed.
 Lemma published_has_another_flow : let p := partly_written in let limits := Bounds 1 1 in
   exists d, has_flow (published solve p limits) p limits d /\ ~ has_flow (lazy solve p limits) p limits d.
 Proof.
-  intros p limits.
+  cbv zeta.
   exists [(Equality, true); (Branch, false); (Equality, false); (NullCheck, false); (NullCheck, false); (NullCheck, false)].
   split; (erewrite <- (flows_are_flows _ _ _ 500); [|vm_compute; reflexivity]); simpl; [tauto | intuition discriminate].
 Qed.
@@ -18,13 +18,13 @@ Lemma one_node_is_admitted :
   well_typed one_node /\ within one_node 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
 Proof.
   split; [|split].
-  - intros l f; cbn [references one_node]; unfold put; destruct (place_eq _ _) as [[= _ ->] |]; auto. right; now exists 1, 1.
-  - assert (Two : forall l f, object_at one_node (Input l f) = Null \/ object_at one_node (Input l f) = Given 1 1).
-    { intros l f; cbn [object_at references initial concrete one_node]; unfold put.
+  - intros l f; cbn [references one_node]; unfold put; destruct (place_eq _ _) as [[= _ ->] |]; auto. right; exists 1, 1; simpl; auto.
+  - assert (Two : forall l f c, object_at one_node (Input l f c) = Null \/ object_at one_node (Input l f c) = Given 1 1).
+    { intros l f c; cbn [object_at references initial concrete one_node]; unfold put.
       destruct (is_allocated _); auto. destruct (place_eq _ _); auto. }
-    intros [| | | | |[| | | | |l f] g] D; try (simpl; auto; fail). exfalso; cbn [route map] in D.
+    intros [| | | | |[| | | | |l f c] g d] D; try (simpl; auto; fail). exfalso; cbn [route map] in D.
     apply NoDup_cons_iff in D as [A E]; apply NoDup_cons_iff in E as [B _].
-    cbn [In] in A, B; destruct (Two l f), (Two (Input l f) g); intuition congruence.
+    cbn [In] in A, B; destruct (Two l f c), (Two (Input l f c) g d); intuition congruence.
   - assert (F : exists d, flows (concrete one_node) figure_1 (Bounds 1 1) 500 = Some [d]) by (eexists; vm_compute; reflexivity).
     destruct F as [d F]; destruct (proj1 (flows_are_flows _ _ _ _ _ F d) (or_introl eq_refl)) as (c & C & _); now exists c.
 Qed.

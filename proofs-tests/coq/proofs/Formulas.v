@@ -11,9 +11,13 @@ Lemma put_same {A} (m : place -> A) u x : put m u x u = x.
 Proof. unfold put; destruct (place_eq u u); congruence. Qed.
 Lemma put_other {A} (m : place -> A) u w x : w <> u -> put m u x w = m w.
 Proof. unfold put; destruct (place_eq w u); congruence. Qed.
+Lemma odd_b2z b : Z.odd (Z.b2z b) = b.
+Proof. now destruct b. Qed.
+Lemma in_range_zero f : in_range f 0 = 0%Z.
+Proof. unfold in_range; now destruct (_ && _). Qed.
 
 Section Eval.
-  Context {A : Type} (t : A -> bool).
+  Context {A : Type} (t : A -> Z).
   Lemma eval_truth b : eval t (truth_value b) = b.
   Proof. now destruct b. Qed.
   Lemma eval_neg f : eval t (neg f) = negb (eval t f).
@@ -22,28 +26,53 @@ Section Eval.
   Proof. destruct f, g; simpl; rewrite ?andb_true_r, ?andb_false_r; reflexivity. Qed.
   Lemma eval_either f g : eval t (either f g) = eval t f || eval t g.
   Proof. destruct f, g; simpl; rewrite ?orb_true_r, ?orb_false_r; reflexivity. Qed.
-  Lemma eval_if c f g : eval t (if_then_else c f g) = if eval t c then eval t f else eval t g.
-  Proof. unfold if_then_else; rewrite eval_either, !eval_both, eval_neg; destruct (eval t c), (eval t f); reflexivity. Qed.
-  Lemma eval_equivalent f g : eval t (equivalent f g) = eqb (eval t f) (eval t g).
-  Proof. unfold equivalent; rewrite eval_if, eval_neg; destruct (eval t f), (eval t g); reflexivity. Qed.
   Lemma eval_any {X} (each : X -> formula A) xs : eval t (any each xs) = true <-> exists x, In x xs /\ eval t (each x) = true.
   Proof.
     rewrite <- (existsb_exists (fun x => eval t (each x))).
     induction xs; simpl; [tauto|]. rewrite eval_either, !orb_true_iff; tauto.
   Qed.
+
+  Lemma eval_compute f : eval t f = Z.odd (compute t f).
+  Proof.
+    induction f; auto; cbn [eval compute]; rewrite ?Z.odd_sub, ?Z.odd_mul, ?Z.odd_sub, <- ?IHf, <- ?IHf1, <- ?IHf2;
+      now repeat destruct (eval t _).
+  Qed.
+  Lemma compute_truth b : compute t (truth_value b) = Z.b2z b.
+  Proof. now destruct b. Qed.
+  Lemma compute_numeral a : compute t (numeral a) = a.
+  Proof. now destruct a as [|[]|]. Qed.
+  Lemma compute_neg f : compute t (neg f) = compute t (Not f).
+  Proof. now destruct f. Qed.
+  Lemma compute_both f g : compute t (both f g) = compute t (And f g).
+  Proof. destruct f, g; trivial; cbn [both compute]; lia. Qed.
+  Lemma compute_either f g : compute t (either f g) = compute t (Or f g).
+  Proof. destruct f, g; trivial; cbn [either compute]; lia. Qed.
+  Lemma compute_if c f g : compute t (if_then_else c f g) = if eval t c then compute t f else compute t g.
+  Proof. rewrite eval_compute; now destruct c. Qed.
+  Lemma compute_applied op f g : compute t (applied op f g) = meaning op (compute t f) (compute t g).
+  Proof. destruct f, g; trivial; apply compute_numeral. Qed.
 End Eval.
 
-Lemma eval_substitute {A B} (t : B -> bool) (s : A -> formula B) t' f :
-  (forall a, eval t (s a) = t' a) -> eval t (substitute s f) = eval t' f.
-Proof. intros H; induction f; simpl; rewrite ?eval_neg, ?eval_both, ?eval_either; congruence. Qed.
-Lemma eval_ext {A} (t t' : A -> bool) f : (forall a, t a = t' a) -> eval t f = eval t' f.
-Proof. intros H; induction f; simpl; congruence. Qed.
+Lemma compute_substitute {A B} (t : B -> Z) (s : A -> formula B) t' f :
+  (forall a, compute t (s a) = t' a) -> compute t (substitute s f) = compute t' f.
+Proof.
+  intros H; induction f; cbn [substitute]; rewrite ?compute_neg, ?compute_both, ?compute_either, ?compute_applied, ?compute_if, ?eval_compute;
+    cbn [compute]; now rewrite ?IHf, ?IHf1, ?IHf2, ?IHf3.
+Qed.
+Lemma same_truth {A B} (t : A -> Z) (t' : B -> Z) f g : compute t f = compute t' g -> eval t f = eval t' g.
+Proof. rewrite !eval_compute; congruence. Qed.
+Lemma eval_substitute {A B} (t : B -> Z) (s : A -> formula B) t' f :
+  (forall a, compute t (s a) = t' a) -> eval t (substitute s f) = eval t' f.
+Proof. auto using same_truth, compute_substitute. Qed.
+Lemma compute_ext {A} (t t' : A -> Z) f : (forall a, t a = t' a) -> compute t f = compute t' f.
+Proof. intros H; induction f; cbn [compute]; now rewrite ?IHf, ?IHf1, ?IHf2, ?IHf3. Qed.
 
 Lemma holds_neg v f : holds v (neg f) = negb (holds v f). Proof. apply eval_neg. Qed.
 Lemma holds_both v f g : holds v (both f g) = holds v f && holds v g. Proof. apply eval_both. Qed.
 Lemma holds_either v f g : holds v (either f g) = holds v f || holds v g. Proof. apply eval_either. Qed.
 Lemma holds_truth v b : holds v (truth_value b) = b. Proof. apply eval_truth. Qed.
-Lemma holds_picks v u l : holds v (picks u l) = true <-> pick v u = l. Proof. apply same_location_true. Qed.
+Lemma holds_picks v u l : holds v (picks u l) = true <-> pick v u = l.
+Proof. unfold holds; simpl; rewrite odd_b2z; apply same_location_true. Qed.
 Lemma holds_any {X} v (each : X -> guard) xs : holds v (any each xs) = true <-> exists x, In x xs /\ holds v (each x) = true.
 Proof. apply eval_any. Qed.
 
@@ -70,7 +99,7 @@ Section Sides.
       match goal with E : (_, _) = _ |- _ => injection E as <- <- end; rewrite ?eval_both, ?andb_true_iff; tauto.
   Qed.
 
-  Context (truth : valuation -> A -> bool) (Hsat : forall f, sat f = true <-> exists v, eval (truth v) f = true).
+  Context (truth : valuation -> A -> Z) (Hsat : forall f, sat f = true <-> exists v, eval (truth v) f = true).
 
   Lemma refuted path b v : sat (both path b) = false -> eval (truth v) path = true -> eval (truth v) b = false.
   Proof.

@@ -11,24 +11,27 @@ Proof. intros H; split; intros ? [<- | []] _; eexists; simpl; eauto. Qed.
 
 Section Lockstep.
   Context (sat : guard -> bool) (p : program) (limits : bounds) {R B S : Type} (Q : policy R B S).
-  Context (truth : place -> bool) (stands : location -> R -> Prop) (is : B -> bool) (W : lazy_store -> S -> Prop).
+  Context (atoms : place -> Z) (stands : location -> R -> Prop) (is : B -> Z) (W : lazy_store -> S -> Prop).
   Context (ok1 : lazy_store -> Prop) (ok2 : S -> Prop).
   Notation lazy := (lazy sat p limits).
   Notation refs s := (fun l r => there s l /\ stands l r).
-  Notation bools := (fun x y => eval truth x = is y).
+  Notation nums := (fun x y => compute atoms x = is y).
+  Notation truth y := (Z.odd (is y)).
+  Notation tests := (fun x y => eval atoms x = truth y).
   Notation results := (paired (fun x => ok1 (fst x)) (fun y => ok2 (fst y))).
 
   Record operations_match : Prop := {
     op_certain : forall l, is_fixed l = true -> stands l (certain Q l);
     op_constant : forall b, is (constant Q b) = b;
-    op_booleans : forall x y, is (same_boolean Q x y) = eqb (is x) (is y);
+    op_operate : forall op x y, is (operate Q op x y) = meaning op (is x) (is y);
     op_references : forall s t a b r q, W s t -> there s a -> there s b -> stands a r -> stands b q ->
-      is (same_reference Q r q) = same_location a b;
-    op_decide : forall s t b c, W s t -> eval truth b = is c ->
-      results (fun x y => W (fst x) (fst y) /\ snd x = is c /\ snd y = is c) (decide lazy s b) (decide Q t c);
+      truth (same_reference Q r q) = same_location a b;
+    op_passes : forall s t l r test, W s t -> there s l -> stands l r -> truth (passes Q r test) = admits test l;
+    op_decide : forall s t b c, W s t -> eval atoms b = truth c ->
+      results (fun x y => W (fst x) (fst y) /\ snd x = truth c /\ snd y = truth c) (decide lazy s b) (decide Q t c);
     op_read : forall s t l r f, W s t -> there s l -> stands l r -> l <> Null ->
-      results (fun x y => W (fst x) (fst y) /\ values_match (refs (fst x)) bools (snd x) (snd y)) (read lazy s l f) (read Q t r f);
-    op_write : forall s t l r f x y, W s t -> there s l -> stands l r -> l <> Null -> values_match (refs s) bools x y ->
+      results (fun x y => W (fst x) (fst y) /\ values_match (refs (fst x)) nums (snd x) (snd y)) (read lazy s l f) (read Q t r f);
+    op_write : forall s t l r f x y, W s t -> there s l -> stands l r -> l <> Null -> values_match (refs s) nums x y ->
       W (write lazy s l f x) (write Q t r f y);
     ok1_earlier : forall s t, refines s t -> ok1 t -> ok1 s;
     ok2_earlier : forall s, keeps Q (fun t => ok2 t -> ok2 s)
@@ -36,13 +39,13 @@ Section Lockstep.
   Context (Hops : operations_match).
 
   Definition in_lockstep (a : lazy_state) (b : state R B S) :=
-    W (store a) (store b) /\ decisions a = decisions b /\ registers_match (refs (store a)) bools (regs a) (regs b).
+    W (store a) (store b) /\ decisions a = decisions b /\ registers_match (refs (store a)) nums (regs a) (regs b).
   Notation successors := (paired (fun a => ok1 (store a)) (fun b => ok2 (store b)) in_lockstep).
 
-  Lemma later s s' c d : refines s s' -> registers_match (refs s) bools c d -> registers_match (refs s') bools c d.
+  Lemma later s s' c d : refines s s' -> registers_match (refs s) nums c d -> registers_match (refs s') nums c d.
   Proof. intros H; apply registers_weaken; auto; intros ? ? []; eauto using refines_there. Qed.
 
-  Lemma perform_matches s0 e1 e2 : effects_match (refs s0) bools e1 e2 ->
+  Lemma perform_matches s0 e1 e2 : effects_match (refs s0) nums tests e1 e2 ->
     forall s t h, refines s0 s -> W s t -> successors (perform lazy e1 s h) (perform Q e2 t h).
   Proof.
     destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw).
@@ -51,8 +54,8 @@ Section Lockstep.
     - apply paired_one; repeat split; simpl; eauto using later.
     - destruct (op_decide Hops _ _ _ _ HW E) as [F G].
       assert (IH : forall s t h, refines s0 s -> W s t ->
-                successors (perform lazy (if is c then y1 else n1) s h) (perform Q (if is c then y2 else n2) t h))
-        by (destruct (is c); auto; apply IHn; now intros ->).
+                successors (perform lazy (if truth c then y1 else n1) s h) (perform Q (if truth c then y2 else n2) t h))
+        by (destruct (truth c); auto; apply IHn; now intros ->).
       split; intros z I O; apply in_flat_map in I as (side & I & J).
       + destruct (F _ I) as (other & I' & W' & E1 & E2).
         { eapply (ok1_earlier Hops); [|exact O]. exact (perform_keeps lazy _ (keeps_refines _ _ _ _) _ _ _ _ (refines_refl _) J). }
@@ -73,13 +76,15 @@ Section Lockstep.
 
   Theorem lockstep a b : in_lockstep a b -> successors (step lazy p limits a) (step Q p limits b).
   Proof.
-    intros (HW & D & M); apply (rule_matches sat p limits Q) in M.
+    intros (HW & D & M); apply (rule_matches sat p limits Q _ _ tests) in M.
     - unfold step; rewrite D; destruct (rule lazy p limits (regs a)), (rule Q p limits (regs b)); try easy.
       eauto using perform_matches, refines_refl.
     - split; [now left | now apply Hops].
-    - intros x; now rewrite eval_truth, (op_constant Hops).
-    - intros ? ? ? ? X Y; now rewrite eval_equivalent, (op_booleans Hops), X, Y.
+    - intros x; now rewrite compute_numeral, (op_constant Hops).
+    - intros ? ? ? ? ? X Y; now rewrite compute_applied, (op_operate Hops), X, Y.
     - intros ? ? ? ? [T P] [T' P']; now rewrite eval_truth, (op_references Hops _ _ _ _ _ _ HW T T' P P').
+    - intros ? ? ? [T P]; now rewrite eval_truth, (op_passes Hops _ _ _ _ _ HW T P).
+    - intros ? ? <-; apply eval_compute.
   Qed.
 
   Context (Hstart : W (initial lazy) (initial Q)) (Hthis : stands (this_of p) (certain Q (this_of p))).

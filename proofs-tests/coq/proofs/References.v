@@ -72,6 +72,16 @@ Section References.
     apply eq_true_iff_eq; now rewrite holds_guard_of, same_location_true, (B a).
   Qed.
 
+  Lemma holds_class_guard r l t : points v r l -> holds v (class_guard r t) = admits t l.
+  Proof. intros P; unfold class_guard; now rewrite (holds_cases _ _ (fun l => truth_value (admits t l)) P), holds_truth. Qed.
+
+  Lemma selected_value s r l f : points v r l -> value_under v (primitive_value s r f) = value_under v (contents s (l, f)).
+  Proof.
+    intros P; generalize (fun g t => points_cell _ _ g t P), (points_some _ _ P); clear P; unfold value_under.
+    induction r as [|[g t] r IH]; intros Only (k & I & K); [easy|]. simpl in *; rewrite compute_if; fold (holds v g).
+    destruct (holds v g) eqn:G; [rewrite (Only g t); auto|]. apply IH; eauto. destruct I; [congruence | now exists k].
+  Qed.
+
   Context (sat : guard -> bool) (Hsat : decides sat) (s : summary_store) (Hpath : holds v (path s) = true).
 
   Lemma holds_may_hold g : holds v g = true -> may_hold sat s g = true.

@@ -7,16 +7,16 @@ Lemma Forall2_compose {X Y} (M : X -> Y -> Prop) (E : Y -> Y -> Prop) : (forall 
 Proof. intros H xs ys zs A; revert zs; induction A; inversion 1; constructor; eauto. Qed.
 
 Section Composition.
-  Context {R1 B1 R2 B2 : Type} (refs : R1 -> R2 -> Prop) (bools : B1 -> B2 -> Prop) (refs' : R2 -> R2 -> Prop) (bools' : B2 -> B2 -> Prop).
-  Context (Hrefs : forall a b c, refs a b -> refs' b c -> refs a c) (Hbools : forall a b c, bools a b -> bools' b c -> bools a c).
+  Context {R1 B1 R2 B2 : Type} (refs : R1 -> R2 -> Prop) (nums : B1 -> B2 -> Prop) (refs' : R2 -> R2 -> Prop) (nums' : B2 -> B2 -> Prop).
+  Context (Hrefs : forall a b c, refs a b -> refs' b c -> refs a c) (Hnums : forall a b c, nums a b -> nums' b c -> nums a c).
 
-  Lemma values_compose a b c : values_match refs bools a b -> values_match refs' bools' b c -> values_match refs bools a c.
+  Lemma values_compose a b c : values_match refs nums a b -> values_match refs' nums' b c -> values_match refs nums a c.
   Proof. destruct 1; inversion 1; constructor; eauto. Qed.
-  Lemma envs_compose a b c : envs_match refs bools a b -> envs_match refs' bools' b c -> envs_match refs bools a c.
+  Lemma envs_compose a b c : envs_match refs nums a b -> envs_match refs' nums' b c -> envs_match refs nums a c.
   Proof. intros A B x; generalize (B x); destruct (A x); inversion 1; constructor; eauto using values_compose. Qed.
-  Lemma frames_compose a b c : frames_match refs bools a b -> frames_match refs' bools' b c -> frames_match refs bools a c.
+  Lemma frames_compose a b c : frames_match refs nums a b -> frames_match refs' nums' b c -> frames_match refs nums a c.
   Proof. destruct 1; inversion 1; constructor; eauto using values_compose, envs_compose, (Forall2_compose _ _ values_compose). Qed.
-  Lemma registers_compose a b c : registers_match refs bools a b -> registers_match refs' bools' b c -> registers_match refs bools a c.
+  Lemma registers_compose a b c : registers_match refs nums a b -> registers_match refs' nums' b c -> registers_match refs nums a c.
   Proof.
     destruct 1 as [? ? ? ? ? ? ? ? C]; inversion 1 as [? ? ? ? ? ? ? ? D]; subst.
     constructor; eauto using envs_compose, (Forall2_compose _ _ frames_compose).
@@ -24,11 +24,11 @@ Section Composition.
   Qed.
 End Composition.
 
-Lemma registers_refl {R B} (refs : R -> R -> Prop) (bools : B -> B -> Prop) c :
-  (forall r, refs r r) -> (forall b, bools b b) -> registers_match refs bools c c.
+Lemma registers_refl {R B} (refs : R -> R -> Prop) (nums : B -> B -> Prop) c :
+  (forall r, refs r r) -> (forall b, nums b b) -> registers_match refs nums c c.
 Proof.
-  intros Hr Hb; assert (V : forall x, values_match refs bools x x) by (intros []; now constructor).
-  assert (E : forall e, envs_match refs bools e e) by (intros e x; destruct (e x); now constructor).
+  intros Hr Hb; assert (V : forall x, values_match refs nums x x) by (intros []; now constructor).
+  assert (E : forall e, envs_match refs nums e e) by (intros e x; destruct (e x); now constructor).
   destruct c as [c e k]; constructor; auto; [destruct c; now constructor|].
   induction k as [|j]; constructor; auto. destruct j; constructor; auto. induction done; auto.
 Qed.

@@ -5,7 +5,7 @@ From Heapsum Require Export References LazyStores.
 Section Summarise.
   Context (limits : bounds) (v : valuation) (a : lazy_store) (b : summary_store) (M : stores_match v a b).
   Context (l : location) (f : field).
-  Notation lf := (Input l f).
+  Notation fresh := (new_objects limits l f).
   Notation picked := (pick v (l, f)).
 
   Lemma holds_psi : there a l -> holds v (guard_of (cells b (l, f)) Uninitialised) = true <-> fields a (l, f) = None.
@@ -15,26 +15,23 @@ Section Summarise.
     now destruct (there_proper _ _ (lazy_closed _ _ _ M) (closed_targets _ (lazy_closed _ _ _ M) _ _ E)).
   Qed.
 
-  Context (Hf : field_class f <> None).
-
   Lemma alias_exists t : fields a (l, f) = None ->
-    In t (rho b l f) /\ holds v (exists_under b t) = true <-> In t (discovered a) /\ has_type f t = true.
+    In t (rho limits b l f) /\ holds v (exists_under b t) = true <-> In t (discovered a) /\ has_type f t = true.
   Proof.
-    intros N; unfold rho; rewrite filter_In, andb_true_iff, negb_true_iff, same_location_false, (same_objects _ _ _ M); split.
-    - intros [(_ & Ty & _) [F | D]]; auto. unfold has_type in Ty.
-      destruct (class_eq (input_class t) (field_class f)); [destruct t; simpl in *; congruence | easy].
+    intros N; unfold rho; rewrite filter_In, andb_true_iff, (same_objects _ _ _ M); split.
+    - intros [(_ & Ty & _) [F | D]]; auto. apply has_type_true in Ty as []; congruence.
     - intros [D Ty]; repeat split; auto; [now apply M | | now right].
-      intros ->; apply (undiscovered a l f); [apply M | auto | now right].
+      destruct (among_spec fresh t); auto. destruct (undiscovered limits a l f t); auto; [apply M | now right].
   Qed.
 
   Lemma covered_offers : fields a (l, f) = None ->
     holds v (covered limits b l f) = true <-> exists new, offers limits a l f picked new.
   Proof.
-    intros N; unfold covered, offers; rewrite !holds_either, !orb_true_iff, holds_any, holds_picks; split.
+    intros N; unfold covered, offers; rewrite !holds_either, !orb_true_iff, !holds_any, holds_picks; split.
     - intros [H | [(t & I & H) | H]]; [exists []; auto | exists [] | exists [picked]].
       + rewrite holds_both, andb_true_iff, holds_picks in H; destruct H as [-> H]. destruct (proj1 (alias_exists t N)); auto.
-      + destruct (has_room limits l f); [apply holds_picks in H; auto | easy].
-    - intros (new & [[H _] | [(D & Ty & _) | (H & -> & _)]]); auto; right; [left | right; now apply holds_picks].
+      + destruct H as (t & I & ->%holds_picks); auto.
+    - intros (new & [[H _] | [(D & Ty & _) | [H _]]]); auto; right; [left | right; exists picked; now rewrite holds_picks].
       destruct (proj2 (alias_exists picked N)); auto. exists picked; now rewrite holds_both, andb_true_iff, holds_picks.
   Qed.
 
@@ -47,38 +44,27 @@ Section Summarise.
   Proof. simpl; unfold implies; now rewrite holds_both, holds_either, holds_neg, (summary_path _ _ _ M). Qed.
 
   Lemma exists_after x : holds v (exists_under b' x) = true <->
-    there a x \/ (x = lf /\ has_room limits l f = true /\ holds v when = true /\ picked = lf).
+    there a x \/ (In x fresh /\ holds v when = true /\ picked = x).
   Proof.
-    rewrite <- (same_objects _ _ _ M); unfold summarise; destruct (has_room limits l f); cbn -[location_eq holds]; [|intuition congruence].
-    destruct (location_eq x lf) as [-> |]; [|tauto].
+    rewrite <- (same_objects _ _ _ M); simpl; destruct (among_spec fresh x); [|tauto].
     rewrite holds_either, holds_both, orb_true_iff, andb_true_iff, holds_picks; tauto.
   Qed.
 
-  Lemma inputs_after x : In x (inputs b) \/ (x = lf /\ has_room limits l f = true) -> In x (inputs b').
-  Proof.
-    unfold summarise; destruct (has_room limits l f); cbn -[location_eq in_dec]; [|intuition congruence].
-    destruct (in_dec location_eq lf (inputs b)); rewrite ?in_app_iff; simpl; intuition (subst; auto).
-  Qed.
-
-  Lemma bits_after : bits b' = bits b.
-  Proof. unfold summarise; now destruct (has_room limits l f). Qed.
-
-  Lemma initialised_after : initialised b' = (l, f) :: initialised b.
-  Proof. unfold summarise; now destruct (has_room limits l f). Qed.
+  Lemma inputs_after x : In x (inputs b) \/ In x fresh -> In x (inputs b').
+  Proof. simpl; rewrite in_app_iff, filter_In; destruct (among_spec (inputs b) x); simpl; tauto. Qed.
 
   Lemma other_cells_after x g : (x, g) <> (l, f) -> holds v (exists_under b' x) = true ->
     points v (cells b' (x, g)) (content (fields a (x, g))).
   Proof.
     intros N E; apply exists_after in E; unfold summarise; cbn [cells set_path set_cell]; rewrite put_other by auto.
-    destruct (has_room limits l f); cbn -[location_eq]; [|apply M; intuition congruence].
-    destruct (location_eq x lf) as [-> |]; [|apply M; tauto].
+    simpl; destruct (among_spec fresh x); [|apply M; tauto].
     intros t; rewrite may_app, may_strengthen, may_one, holds_neg.
-    assert (O := same_objects _ _ _ M lf); destruct (holds v (exists_under b lf)); simpl.
-    - rewrite (same_fields _ _ _ M lf g (proj1 O eq_refl) t); intuition congruence.
-    - rewrite (absent_fields a lf g); [simpl | apply M |]; intuition congruence.
+    assert (O := same_objects _ _ _ M x); destruct (holds v (exists_under b x)); simpl.
+    - rewrite (same_fields _ _ _ M x g (proj1 O eq_refl) t); intuition congruence.
+    - rewrite (absent_fields a x g); [simpl | apply M |]; intuition congruence.
   Qed.
 
-  Definition listed t := t = Null \/ In t (rho b l f) \/ (t = lf /\ has_room limits l f = true).
+  Definition listed t := t = Null \/ In t (rho limits b l f) \/ In t fresh.
 
   Lemma cell_after t : there a l -> may_point v (cells b' (l, f)) t <->
     if holds v when then picked = t /\ listed t else t = content (fields a (l, f)).
@@ -95,9 +81,8 @@ Section Summarise.
       - now rewrite holds_neg, negb_true_iff. }
     assert (Pk : forall x, holds v (both kept (picks (l, f) x)) = true <-> holds v when = true /\ picked = x)
       by (intros x; now rewrite holds_both, andb_true_iff, K, holds_picks).
-    rewrite O; unfold theta_null, theta_alias, theta_new, listed; rewrite may_one, may_map, !Pk.
-    clear - Pk; destruct (has_room limits l f); rewrite ?may_one, ?may_nil, ?Pk; clear Pk;
-      destruct (holds v when); intuition (subst; auto; try congruence).
+    rewrite O; unfold theta_null, theta_alias, theta_new, listed; rewrite may_one, !may_map, !Pk.
+    clear; destruct (holds v when); intuition (subst; auto; try congruence).
   Qed.
 
   (** Where φx is false, nothing changes. *)
@@ -105,13 +90,13 @@ Section Summarise.
   Proof.
     intros F; assert (E : forall x, holds v (exists_under b' x) = true <-> there a x)
       by (intros x; rewrite exists_after, F; clear; intuition congruence).
-    split; rewrite ?bits_after; auto; try apply M.
+    split; auto; try apply M.
     - now rewrite path_after, F.
     - intros x I; apply inputs_after; left; now apply M.
     - intros x g T; destruct (place_eq (x, g) (l, f)) as [[= -> ->] | N].
       + intros t; now rewrite cell_after, F.
       + apply other_cells_after; auto. now apply E.
-    - rewrite initialised_after; apply incl_tl, M.
+    - apply incl_tl, M.
   Qed.
 
   (** Where φx is true, the field is the target that the valuation picks. *)
@@ -121,25 +106,25 @@ Section Summarise.
     intros F O; destruct (Hwhen F) as [T N]; assert (C := lazy_closed _ _ _ M).
     assert (E : forall x, holds v (exists_under b' x) = true <-> there (fst (choose a (l, f) picked new)) x).
     { intros x; rewrite exists_after, there_choose; split; intros [H | H]; auto; right.
-      - destruct H as (-> & _ & _ & P); destruct O as [[? _] | [(D & _) | (_ & _ & ->)]]; [congruence | | now left].
-        destruct (undiscovered a l f C N); right; congruence.
-      - destruct (offered_new _ _ _ _ _ _ _ O H) as (-> & ? & ?); auto. }
-    split; rewrite ?bits_after; auto; try apply M; [now apply (closed_choose limits) | ..].
+      - destruct H as (I & _ & <-); assert (U := undiscovered limits a l f _ C N I).
+        destruct O as [[P _] | [(D & _) | [_ ->]]]; [destruct U; left; now rewrite P | destruct U; now right | now left].
+      - destruct (offered_new _ _ _ _ _ _ _ O H); auto. }
+    split; auto; try apply M; [now apply (closed_choose limits) | ..].
     - destruct (lazy_path _ _ _ M); split; auto. intros u t [[= <- <-] | ?]; auto.
     - rewrite path_after, F; apply covered_offers; eauto.
     - intros x I; apply inputs_after; apply in_app_or in I as [I | I]; [left; now apply M|].
-      destruct (offered_new _ _ _ _ _ _ _ O I) as (? & _ & ?); auto.
+      destruct (offered_new _ _ _ _ _ _ _ O I); auto.
     - intros x g X; cbn [choose fst fields]; destruct (place_eq (x, g) (l, f)) as [[= -> ->] | D].
       + intros t; rewrite put_same, cell_after, F by auto; simpl. split; [now intros [] | intros ->; split; auto].
-        destruct O as [[? _] | [(? & ? & _) | (? & ? & _)]]; unfold listed; auto.
+        destruct O as [[? _] | [(? & ? & _) | [? _]]]; unfold listed; auto.
         destruct (proj2 (alias_exists picked N)); auto.
       + rewrite put_other by auto; apply other_cells_after; auto. now apply E.
-    - rewrite initialised_after; apply incl_cons; [now left | apply incl_tl, M].
+    - apply incl_cons; [now left | apply incl_tl, M].
   Qed.
 End Summarise.
 
 Section Initialise.
-  Context (sat : guard -> bool) (Hsat : decides sat) (limits : bounds) (v : valuation) (f : field) (Hf : field_class f <> None).
+  Context (sat : guard -> bool) (Hsat : decides sat) (limits : bounds) (v : valuation) (f : field).
   Notation initialise := (summary_initialise sat limits f).
 
   Lemma initialise_earlier r : forall b, holds v (path (fold_left initialise r b)) = true -> holds v (path b) = true.

@@ -25,14 +25,14 @@ Section SummaryRules.
   Lemma keeps_satisfiable : keeps summary (fun s => exists v, holds v (path s) = true).
   Proof.
     apply (summary_keeps (fun g => exists v, holds v g = true)).
-    - intros g c d x G I; exact (sides_satisfiable sat atom_holds Hsat _ _ _ _ I G).
+    - intros g c d x G I; exact (sides_satisfiable sat atom_value Hsat _ _ _ _ I G).
     - intros g c _ H _; now apply Hsat.
   Qed.
 
   Lemma summary_satisfiable b : reachable summary p limits b -> exists v, holds v (path (store b)) = true.
   Proof.
     apply (leads_keeps summary p limits _ _ _ keeps_satisfiable).
-    now exists (Valuation (fun _ => Null) (fun _ => false)).
+    now exists (Valuation (fun _ => Null) (fun _ => 0%Z)).
   Qed.
 
   Lemma summary_forks : forks_only_on_decisions summary.
@@ -47,20 +47,20 @@ Section SummaryRules.
   Notation ok1 := (lazy_holds v).
   Notation ok2 := (fun b => holds v (path b) = true).
   Notation results := (paired (fun x => ok1 (fst x)) (fun y => ok2 (fst y))).
-  Notation values a := (values_match (fun l r => there a l /\ points v r l) (fun x y => eval (bit v) x = holds v y)).
+  Notation values a := (values_match (fun l r => there a l /\ points v r l) (fun x y => compute (symbol v) x = value_under v y)).
 
-  Lemma decide_matches a b x y : stores_match v a b -> eval (bit v) x = holds v y ->
+  Lemma decide_matches a b x y : stores_match v a b -> eval (symbol v) x = holds v y ->
     results (fun i j => stores_match v (fst i) (fst j) /\ snd i = holds v y /\ snd j = holds v y) (decide lazy a x) (decide summary b y).
   Proof.
     intros M E; assert (SS := sat_symbols_decides sat Hsat); destruct (lazy_path _ _ _ M) as [La Ch].
-    assert (Both : forall c g, eval (bit v) c = true -> holds v g = true -> stores_match v (with_condition a c) (set_path b g)).
+    assert (Both : forall c g, eval (symbol v) c = true -> holds v g = true -> stores_match v (with_condition a c) (set_path b g)).
     { intros c g ? ?; destruct M as [[] ? ? ? ? ? ?]; split; auto; split; auto. }
     split; intros z I O; apply in_map_iff in I as ([c side] & <- & I); simpl in O.
-    - destruct O as [O _]; apply (sides_sound _ bit SS _ _ _ _ v) in I; auto.
-      destruct (sides_complete sat atom_holds Hsat (path b) y v) as (g & J & G); [apply M|].
+    - destruct O as [O _]; apply (sides_sound _ symbol SS _ _ _ _ v) in I; auto.
+      destruct (sides_complete sat atom_value Hsat (path b) y v) as (g & J & G); [apply M|].
       eexists; split; [apply in_map, J|]; simpl; split; [now apply Both | split; [congruence | auto]].
-    - apply (sides_sound _ atom_holds Hsat _ _ _ _ v) in I; auto.
-      destruct (sides_complete _ bit SS (condition a) x v La) as (g & J & G).
+    - apply (sides_sound _ atom_value Hsat _ _ _ _ v) in I; auto.
+      destruct (sides_complete _ symbol SS (condition a) x v La) as (g & J & G).
       eexists; split; [apply in_map, J|]; simpl; auto.
   Qed.
 
@@ -71,9 +71,7 @@ Section SummaryRules.
     intros M T P N; apply (points_objects v sat Hsat b (summary_path _ _ _ M)) in P; auto.
     unfold lazy_read, summary_read, read_with; revert P; generalize (objects sat b r); clear r; intros r P.
     destruct (field_class f) eqn:Cl.
-    2: { apply paired_one; split; auto; constructor. unfold primitive_value.
-         rewrite (holds_cases v r l (fun t => bits b (t, f)) P); apply M. }
-    assert (Hf : field_class f <> None) by congruence.
+    2: { apply paired_one; split; auto; constructor. rewrite (selected_value v b r l f P); apply M. }
     assert (O : only_at v r l) by (intros g t; now apply points_cell).
     set (b' := fold_left _ r b).
     assert (Done : forall a' t, stores_match v a' b' -> there a' l -> fields a' (l, f) = Some t ->
@@ -85,7 +83,7 @@ Section SummaryRules.
     destruct (fields a (l, f)) as [t|] eqn:F.
     - assert (M' : stores_match v a b') by (apply (initialise_known sat Hsat limits v f) with (l := l); auto; congruence).
       destruct (Done a t M' T F) as [-> V]; now apply paired_one.
-    - destruct (initialise_unknown sat Hsat limits v f Hf a l r T F O (points_some _ _ _ P) b M) as [Offered Matches].
+    - destruct (initialise_unknown sat Hsat limits v f a l r T F O (points_some _ _ _ P) b M) as [Offered Matches].
       fold b' in Offered, Matches.
       assert (Done' := fun new Of => Done _ _ (Matches new Of) (proj2 (there_choose _ _ _ _ _) (or_introl T)) (put_same _ _ _)).
       split; intros z I Ok.
@@ -115,9 +113,9 @@ Section SummaryRules.
     - assert (Wr := fun Tl => points_written v sat Hsat b (summary_path _ _ _ M) _ _ g _ _ P (same_fields _ _ _ M l f Tl)).
       destruct (holds v g); split; auto; try apply M; intros m h Tm; simpl; unfold put;
         (destruct (place_eq (m, h) (l, f)) as [[= -> ->] |]; [now apply Wr | now apply M]).
-    - assert (Wr := eval_if (atom_holds v) g y (bits b (l, f))); fold (holds v g) in Wr.
+    - assert (Wr := compute_if (atom_value v) g y (contents b (l, f))); fold (holds v g) in Wr.
       destruct (holds v g); split; auto; try apply M; intros u; simpl; unfold put;
-        (destruct (place_eq u (l, f)) as [-> |]; [unfold holds; rewrite Wr; auto |]); apply M.
+        (destruct (place_eq u (l, f)) as [-> |]; [unfold value_under; rewrite Wr; auto |]); apply M.
   Qed.
 
   Lemma write_matches a b l r f x y : stores_match v a b -> there a l -> points v r l -> l <> Null -> values a x y ->
@@ -140,14 +138,15 @@ Section SummaryRules.
   Qed.
 
   Lemma summary_operations :
-    operations_match sat p limits summary (bit v) (fun l r => points v r l) (holds v) (stores_match v) ok1 ok2.
+    operations_match sat p limits summary (symbol v) (fun l r => points v r l) (value_under v) (stores_match v) ok1 ok2.
   Proof.
     split.
     - intros l _; apply points_only.
-    - apply holds_truth.
-    - apply eval_equivalent.
-    - intros; now apply holds_same_target.
-    - exact decide_matches.
+    - apply compute_numeral.
+    - apply compute_applied.
+    - intros; unfold value_under; rewrite <- eval_compute; now apply holds_same_target.
+    - intros; unfold value_under; rewrite <- eval_compute; now apply holds_class_guard.
+    - intros s t b c; unfold value_under; rewrite <- eval_compute; apply decide_matches.
     - exact read_matches.
     - exact write_matches.
     - intros s t; apply refines_holds.

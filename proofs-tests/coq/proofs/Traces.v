@@ -14,7 +14,7 @@ Qed.
 (** A term with the whole log reads the present heap. *)
 Lemma version_is_present h f o t n : length (write_log f t) <= n ->
   references (versions h t f n) (o, f) = references (heap_after h t) (o, f) /\
-  booleans (versions h t f n) (o, f) = booleans (heap_after h t) (o, f).
+  scalars (versions h t f n) (o, f) = scalars (heap_after h t) (o, f).
 Proof.
   induction t as [|[| g r v |] t IH]; simpl; auto. destruct (field_eq f g) as [<- |]; simpl; intros L.
   - rewrite leb_correct_conv by lia. destruct IH; [lia|]. destruct v; simpl; unfold put; now destruct (place_eq _ _).
@@ -34,7 +34,7 @@ Section Traces.
   Context (p : program) (limits : bounds) (may : trace -> goal -> bool) (Hmay : decides_goals p limits may).
   Notation deferred := (deferred may).
   Notation model h s := (is_model p limits h (events s)).
-  Notation truth h s := (eval (passes (versions h (events s)))).
+  Notation truth h s := (eval (test_value (versions h (events s)))).
 
   Lemma model_earlier h s t : continues s t -> model h t -> model h s.
   Proof.

@@ -1,22 +1,21 @@
 (* SPDX-License-Identifier: Apache-2.0 *)
-(** Each reachable lazy state has a well-typed input. Its references are set choice by choice, and its booleans last. *)
+(** Each reachable lazy state has a well-typed input. Its references are set choice by choice, and its scalars last. *)
 From Heapsum Require Export Exactness.
 
 (** The formula depends only on the input's fields of the objects that the store has. *)
 Definition supported (s : lazy_store) (x : formula place) :=
-  forall v w, (forall l f, there s l -> is_allocated l = false -> v (l, f) = w (l, f)) -> eval v x = eval w x.
+  forall v w, (forall l f, there s l -> is_allocated l = false -> v (l, f) = w (l, f)) -> compute v x = compute w x.
 
 Lemma supported_later s t x : refines s t -> supported s x -> supported t x.
 Proof. intros L X v w E; apply X; eauto using refines_there. Qed.
 
-(** This is [fits] without the booleans. *)
+(** This is [fits] without the scalars. *)
 Definition has_shape (s : lazy_store) (h : heap) :=
-  well_typed h /\ (forall l f t, In ((l, f), t) (choices s) -> object_at h t = object_at h (Input l f)) /\
-  forall a b, there s a -> there s b -> object_at h a = object_at h b -> a = b.
+  well_typed h /\ (forall l f t, In ((l, f), t) (choices s) -> object_at h t = target_at h l f) /\ embeds h (there s).
 
 Record realisable (s : lazy_store) : Prop := {
   r_closed : closed s;
-  r_allocated : forall n f, fields s (Allocated n, f) <> None;
+  r_allocated : forall c n f, fields s (Allocated c n, f) <> None;
   r_choices : forall u t, In (u, t) (choices s) -> fields s u <> None /\ there s t;
   r_terms : forall u, supported s (terms s u) \/ terms s u = Atom u /\ is_allocated (fst u) = false;
   r_condition : supported s (condition s);
@@ -25,8 +24,8 @@ Record realisable (s : lazy_store) : Prop := {
 
 Lemma not_allocated s h l : has_shape s h -> there s l -> is_allocated l = false -> is_allocated (object_at h l) = false.
 Proof.
-  intros (_ & _ & Inj) T A; destruct (object_at h l) as [| | |n| |] eqn:E; auto.
-  rewrite (Inj l (Allocated n)) in A; auto. now left.
+  intros (_ & _ & Inj & Class) T A; destruct (object_at h l) as [| | |c n| |] eqn:E; auto.
+  rewrite (Inj l (Allocated c n)) in A; auto. now left.
 Qed.
 
 Lemma unused_object s h c : exists n, forall l, there s l -> object_at h l <> Given c n.
@@ -38,60 +37,65 @@ Proof.
 Qed.
 
 (** An uninitialised field can be set to any object of its type, and no other choice notices. *)
-Lemma redirect s h l f c o : realisable s -> has_shape s h -> there s l -> fields s (l, f) = None ->
-  field_class f = Some c -> (o = Null \/ exists n, o = Given c n) ->
-  exists h', has_shape s h' /\ object_at h' (Input l f) = o /\ forall x, there s x -> object_at h' x = object_at h x.
+Lemma redirect s h l f o : realisable s -> has_shape s h -> there s l -> fields s (l, f) = None ->
+  (o = Null \/ exists c n, In c (classes_of f) /\ o = Given c n) ->
+  exists h', has_shape s h' /\ target_at h' l f = o /\ forall x, there s x -> object_at h' x = object_at h x.
 Proof.
-  intros Re Sh T N Cl O; pose proof Sh as (Ty & Ch & Inj); assert (C := r_closed _ Re).
-  set (h' := Heap (put (references h) (object_at h l, f) o) (booleans h)).
+  intros Re Sh T N O; pose proof Sh as (Ty & Ch & Inj & Class); assert (C := r_closed _ Re).
+  set (h' := Heap (put (references h) (object_at h l, f) o) (scalars h)).
   assert (Next : forall m g, fields s (m, g) <> None -> (there s m -> object_at h' m = object_at h m) ->
-            object_at h' (Input m g) = object_at h (Input m g)).
-  { intros m g F E; assert (M := closed_holders _ C _ _ F); simpl; rewrite E, put_other; auto.
+            target_at h' m g = target_at h m g).
+  { intros m g F E; assert (M := closed_holders _ C _ _ F); unfold target_at; simpl; rewrite E, put_other; auto.
     intros [= Eq ->]; apply Inj in Eq; auto; congruence. }
   assert (Old : forall x, there s x -> object_at h' x = object_at h x).
-  { induction x; auto; intros [| I]; [easy|]. apply Next; auto. now apply C. }
+  { induction x; auto; intros [| I]; [easy|]. apply Next; auto. now apply C in I. }
   exists h'; repeat split; auto.
-  - intros m g; simpl; unfold put; destruct (place_eq _ _) as [[= -> ->] |]; auto. destruct O as [| []]; eauto.
+  - intros m g; simpl; unfold put; destruct (place_eq _ _) as [[= -> ->] |]; auto.
   - intros m g t I; destruct (r_choices _ Re _ _ I); rewrite Next, Old; auto.
   - intros a b A B; rewrite !Old; auto.
-  - simpl; rewrite Old, put_same, (not_allocated s); auto. destruct l; auto. now apply (r_allocated _ Re) in N.
+  - intros a A; rewrite Old; auto.
+  - unfold target_at; simpl; rewrite Old, put_same, (not_allocated s); auto. destruct l; auto. now apply (r_allocated _ Re) in N.
 Qed.
 
-Lemma choose_shape limits s l f c t new : realisable s -> there s l -> fields s (l, f) = None -> field_class f = Some c ->
+Lemma choose_shape limits s l f t new : realisable s -> there s l -> fields s (l, f) = None ->
   offers limits s l f t new -> exists h, has_shape (fst (choose s (l, f) t new)) h.
 Proof.
-  intros Re T N Cl O; destruct (r_shape _ Re) as [h Sh]; assert (Set_to := fun o => redirect s h l f c o Re Sh T N Cl).
-  assert (Alias : there s t -> (object_at h t = Null \/ exists n, object_at h t = Given c n) ->
+  intros Re T N O; destruct (r_shape _ Re) as [h Sh]; assert (Set_to := fun o => redirect s h l f o Re Sh T N).
+  assert (Alias : there s t -> (object_at h t = Null \/ exists c n, In c (classes_of f) /\ object_at h t = Given c n) ->
             exists h', has_shape (fst (choose s (l, f) t [])) h').
-  { intros Tt Ty; destruct (Set_to _ Ty) as (h' & (? & ? & ?) & E & Old); exists h'; repeat split; auto.
+  { intros Tt Ty; destruct (Set_to _ Ty) as (h' & (? & ? & ? & ?) & E & Old); exists h'; repeat split; auto.
     - intros m g x [[= <- <- <-] |]; auto. rewrite E; auto.
-    - intros a b; rewrite !there_choose; intros [| []] [| []]; auto. }
-  destruct O as [[-> ->] | [(I & Ty & ->) | (-> & _ & ->)]].
+    - intros a b; rewrite !there_choose; intros [| []] [| []]; auto.
+    - intros a [| []]%there_choose; auto. }
+  destruct O as [[-> ->] | [(I & Ty & ->) | [(c & -> & Cl & _)%in_new ->]]].
   - apply Alias; now left.
-  - apply Alias; [now right|]. unfold has_type in Ty; rewrite Cl in Ty; destruct (class_eq _ _) as [E |]; [|easy].
-    destruct t as [| | | |d n|m g]; try easy; simpl in E; [right; exists n; simpl; congruence|].
-    destruct (typed_content h m g (proj1 Sh)) as [| (d & n & ? & ?)]; auto. right; exists n; congruence.
-  - destruct (unused_object s h c) as [n New], (Set_to (Given c n)) as (h' & (? & ? & ?) & E & Old); eauto.
-    exists h'; repeat split; auto; [intros m g x [[= <- <- <-] |]; auto|].
-    intros a b; rewrite !there_choose; intros [A | [<- | []]] [B | [<- | []]]; auto; rewrite E, Old by auto; intros Eq;
-      [now destruct (New a) | now destruct (New b)].
+  - apply Alias; [now right|]. apply has_type_true in Ty as (F & c & E & Cl).
+    destruct Sh as (Ty & _ & _ & Class); rewrite <- Class in E by now right.
+    destruct t as [| | | |d n|m g d]; try easy; [injection E as ->; right; now exists c, n|].
+    change (object_at h (Input m g d)) with (target_at h m g) in *.
+    destruct (typed_content h m g Ty) as [| (e & n & _ & G)]; auto. rewrite G in E; injection E as ->; eauto.
+  - destruct (unused_object s h c) as [n New], (Set_to (Given c n)) as (h' & (? & ? & ? & ?) & E & Old); eauto.
+    change (object_at h' (Input l f c) = Given c n) in E; exists h'; repeat split; auto.
+    + intros m g x [[= <- <- <-] |]; auto.
+    + intros a b; rewrite !there_choose; intros [A | [<- | []]] [B | [<- | []]]; auto; rewrite E, Old by auto; intros Eq;
+        [now destruct (New a) | now destruct (New b)].
+    + intros a [| [<- | []]]%there_choose; auto. now rewrite E.
 Qed.
 
 Lemma put_defined {A} (m : place -> option A) u x w : put m u (Some x) w <> None <-> w = u \/ m w <> None.
 Proof. unfold put; destruct (place_eq w u); intuition congruence. Qed.
 
-Lemma realisable_input s v : realisable s -> eval v (condition s) = true -> exists h, well_typed h /\ fits h s.
+Lemma realisable_input s v : realisable s -> eval (symbol v) (condition s) = true -> exists h, well_typed h /\ fits h s.
 Proof.
-  intros Re V; destruct (r_shape _ Re) as [h Sh]; pose proof Sh as (Ty & Ch & Inj).
-  set (bits (u : place) := existsb (fun l => same_location (object_at h l) (fst u) && v (l, snd u)) (Null :: Arguments :: discovered s)).
-  assert (Same : forall l, object_at (Heap (references h) bits) l = object_at h l) by (induction l; simpl; now rewrite ?IHl).
-  exists (Heap (references h) bits); repeat split; [exact Ty | | intros *; rewrite !Same; auto ..].
-  rewrite <- V; apply Re; intros l f T A; unfold bit_at; rewrite Same; simpl; rewrite (not_allocated s) by auto.
-  apply eq_true_iff_eq; unfold bits; rewrite existsb_exists; cbn [fst snd]; split.
-  - intros (m & I & [E%same_location_true X]%andb_true_iff); apply Inj in E as <-; auto.
-    destruct I as [<- | [<- |]]; [now left .. | now right].
-  - intros X; exists l; rewrite andb_true_iff, same_location_true; split; auto.
-    destruct T; [destruct l; try easy|]; simpl; auto.
+  intros Re V; destruct (r_shape _ Re) as [h Sh]; pose proof Sh as (Ty & Ch & Inj & Class).
+  set (named o := find (fun l => same_location (object_at h l) o) (Null :: Roots :: discovered s)).
+  set (h' := Heap (references h) (fun u => number v (content (named (fst u)), snd u))).
+  assert (Same : forall l, object_at h' l = object_at h l) by (induction l; simpl; now rewrite ?IHl).
+  exists h'; repeat split; [exact Ty | | intros *; unfold target_at; rewrite !Same; auto; apply Ch ..].
+  rewrite <- V; apply same_truth, Re; intros l f T A; unfold scalar_at, number_at; rewrite Same; simpl; rewrite (not_allocated s) by auto.
+  destruct (named _) as [m|] eqn:F.
+  - apply find_some in F as [I E%same_location_true]; apply Inj in E as <-; auto. destruct I as [<- | [<- |]]; [now left .. | now right].
+  - apply find_none with (x := l) in F; [now apply same_location_false in F|]. destruct T; [destruct l; try easy|]; simpl; auto.
 Qed.
 
 Section Witnesses.
@@ -99,25 +103,25 @@ Section Witnesses.
   Notation lazy := (lazy sat p limits).
   (* A property of the registers is a relation that ignores its second argument. *)
   Notation refs s := (fun l (_ : location) => there s l).
-  Notation bools s := (fun x (_ : formula place) => supported s x).
+  Notation nums s := (fun x (_ : formula place) => supported s x).
 
   Lemma decide_realisable s b x : realisable s -> supported s b -> In x (decide lazy s b) -> realisable (fst x).
   Proof.
     intros [[] ? ? ? C ?] B (y & <- & I)%in_map_iff; split; auto; [now split|].
     intros v w E; specialize (C v w E); specialize (B v w E); revert I.
     destruct (sides_cases (sat_symbols sat) (condition s) b) as [[_ ->] | [[_ ->] | ->]]; repeat destruct (sat_symbols _ _);
-      simpl; intuition (subst; simpl; rewrite ?eval_both, ?eval_neg; congruence).
+      simpl; intuition (subst; simpl; rewrite ?compute_both; cbn [compute]; rewrite ?compute_neg; cbn [compute]; congruence).
   Qed.
 
   Lemma read_realisable s l f x : realisable s -> there s l -> In x (lazy_read limits s l f) ->
-    realisable (fst x) /\ values_match (refs (fst x)) (bools (fst x)) (snd x) (snd x).
+    realisable (fst x) /\ values_match (refs (fst x)) (nums (fst x)) (snd x) (snd x).
   Proof.
     intros Re T; unfold lazy_read; destruct (field_class f) eqn:Cl; [destruct (fields s (l, f)) eqn:F|].
     - intros [<- | []]; split; auto; constructor. exact (closed_targets _ (r_closed _ Re) _ _ F).
     - intros (y & <- & (t & new & O & ->)%in_initialise)%in_map_iff; cbn [fst snd].
       assert (L := choose_refines s (l, f) t new); assert (Tt := offered_there _ _ _ _ _ _ O); split; [split | now constructor].
       + apply (closed_choose limits); auto; apply Re.
-      + intros n g; apply put_defined; right; apply (r_allocated _ Re).
+      + intros cl n g; apply put_defined; right; apply (r_allocated _ Re).
       + intros u m [[= <- <-] | []%(r_choices _ Re)]; (split; [apply put_defined|]); eauto using refines_there.
       + intros u; destruct (r_terms _ Re u); eauto using supported_later.
       + apply (supported_later s), Re; auto.
@@ -125,22 +129,22 @@ Section Witnesses.
     - intros [<- | []]; split; auto; constructor. destruct (r_terms _ Re (l, f)) as [| [-> A]]; auto. intros v w E; now apply E.
   Qed.
 
-  Lemma write_realisable s l f x y : realisable s -> there s l -> values_match (refs s) (bools s) x y -> realisable (lazy_write s l f x).
+  Lemma write_realisable s l f x y : realisable s -> there s l -> values_match (refs s) (nums s) x y -> realisable (lazy_write s l f x).
   Proof.
     intros [C A Ch Te ? ?] T []; split; auto using closed_write.
-    - intros n g; apply put_defined; auto.
+    - intros cl n g; apply put_defined; auto.
     - intros u t []%Ch; split; auto; apply put_defined; auto.
     - destruct C; now split.
     - intros u; simpl; unfold put; destruct (place_eq _ _); [now left | apply Te].
   Qed.
 
-  Definition well_formed (a : lazy_state) := realisable (store a) /\ exists c, registers_match (refs (store a)) (bools (store a)) (regs a) c.
+  Definition well_formed (a : lazy_state) := realisable (store a) /\ exists c, registers_match (refs (store a)) (nums (store a)) (regs a) c.
 
-  Lemma perform_well_formed s0 e1 e2 : effects_match (refs s0) (bools s0) e1 e2 ->
+  Lemma perform_well_formed s0 e1 e2 : effects_match (refs s0) (nums s0) (nums s0) e1 e2 ->
     forall s h a, refines s0 s -> realisable s -> In a (perform lazy e1 s h) -> well_formed a.
   Proof.
     destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw).
-    assert (Later : forall s c d, refines s0 s -> registers_match (refs s0) (bools s0) c d -> registers_match (refs s) (bools s) c d)
+    assert (Later : forall s c d, refines s0 s -> registers_match (refs s0) (nums s0) c d -> registers_match (refs s) (nums s) c d)
       by (intros s c d L; apply registers_weaken; eauto using refines_there, supported_later).
     induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T _ M | l r f x y c d T _ V M]; intros s h a L Re; cbn [perform].
     - intros [<- | []]; split; simpl; eauto.
@@ -155,20 +159,22 @@ Section Witnesses.
   Lemma initial_realisable : realisable (initial lazy).
   Proof.
     split; try easy; [apply closed_initial | intros u; simpl; destruct (is_allocated _); [now left | now right] |].
-    exists (Heap (fun _ => Null) (fun _ => false)); split; [now left | apply (h_fits _ _ (initial_heaps sat p limits _))].
+    exists (Heap (fun _ => Null) (fun _ => 0%Z)); split; [now left | apply (h_fits _ _ (initial_heaps sat p limits _))].
   Qed.
 
   Lemma reachable_well_formed a : reachable lazy p limits a -> well_formed a.
   Proof.
     induction 1 as [|a a' _ (Re & c & M) I].
     { split; [apply initial_realisable | eexists; apply (start_matches sat p limits lazy); right; now left]. }
-    apply (rule_matches sat p limits lazy) in M.
+    apply (rule_matches sat p limits lazy _ _ (nums (store a))) in M.
     - unfold step in I; destruct (rule lazy p limits (regs a)), (rule lazy p limits c); try easy.
       eauto using perform_well_formed, refines_refl.
     - now left.
-    - now intros [].
-    - intros x y _ _ X Y v w E; now rewrite !eval_equivalent, (X v w E), (Y v w E).
+    - intros x v w _; now rewrite !compute_numeral.
+    - intros op x y _ _ X Y v w E; now rewrite !compute_applied, (X v w E), (Y v w E).
     - intros; now destruct (same_location _ _).
+    - intros; now destruct (admits _ _).
+    - auto.
   Qed.
 
   Lemma lazy_has_input a : reachable lazy p limits a -> exists h, well_typed h /\ fits h (store a).
