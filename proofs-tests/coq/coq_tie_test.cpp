@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The engine and the rules that are extracted from Coq agree on random programs, the paper's programs and the examples.
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -94,12 +95,13 @@ TEST(CoqTie, TheEngineAndTheExtractedRulesHaveTheSamePathsAndHeaps) {
 
 TEST(CoqTie, RandomProgramsWithLoopsIntegersAndSubclassesHaveTheSamePathsAndHeaps) {
   const Tally tally = expect_agreement_on(proved_vocabulary());
-  for (const std::string_view rule : kCountedRules)
+  for (const std::string_view rule :
+       {"ceks/check-fails", "ceks/loop-again", "ceks/arithmetic", "ceks/instance"})
     EXPECT_TRUE(tally.contains(std::string(rule))) << "no program uses " << rule;
 }
 
 TEST(CoqTie, RandomProgramsThatDispatchOnInputsHaveTheSamePathsAndHeaps) {
-  const auto count = static_cast<std::uint32_t>(program_count() / 10);
+  const auto count = static_cast<std::uint32_t>(std::max(100, program_count() / 10));
   const Plan plan{.effort = {.most_paths = 2000, .most_steps = 200'000, .most_work = 100'000'000},
                   .model_work = 2'000'000,
                   .most_witnesses = 10};
@@ -113,6 +115,8 @@ TEST(CoqTie, RandomProgramsThatDispatchOnInputsHaveTheSamePathsAndHeaps) {
   report(tally);
   EXPECT_LE(tally[kSkipped] * 10, count);
   EXPECT_GT(tally["ceks/dispatch"] * 2, count);
+  for (const std::string_view rule : kCountedRules)
+    EXPECT_TRUE(tally.contains(std::string(rule))) << "no program uses " << rule;
 }
 
 TEST(CoqTie, ThePapersProgramsHaveTheSamePathsUnderEveryPolicyAtK2) {

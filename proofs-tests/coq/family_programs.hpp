@@ -18,8 +18,8 @@ inline std::string expanded(std::string_view text, int depth, std::mt19937& rand
       {'r',
        {"a", "(this $ next)", "this", "(#r $ next)", "((cast B #r) $ peer)", "(cast A (new C))"}},
       {'i',
-       {"n", "(a $ key)", "1", "(#r $ key)", "(A $ total)", "(#i + #i)", "(#i - 1)", "(#i & 3)",
-        "(2 % #i)", "(#r @ m #r #i)"}},
+       {"n", "(a $ key)", "1", "(#r $ key)", "(A $ total)", "(#i + #i)", "(- #i)", "(A @ flip #i)",
+        "(#i & 3)", "(2 % #i)", "(#r @ m #r #i)"}},
       {'b',
        {"(a != null)", "(n < (this $ key))", "(#i <= #i)", "(#i = #i)", "(#r instanceof B)",
         "(#r instanceof C)", "(a = #r)", "(not #b)", "(and #b #b)", "(or #b #b)",
@@ -44,6 +44,7 @@ inline std::string family_program(std::uint32_t seed) {
 (((abstract class None () ())
   (class A ([A next] [int key] [None none] [static int total])
     ((int m [A a] [int n] (begin #s n))
+     (static int flip [int n] (~ n))
      (bool run [A a] [int n] (begin #s (n := (#r @ m a #i)) (assert #b)))))
   (class B extends A ([B peer]) ((int m [A a] [int n] (begin #s #i))))
   (class C extends B () ()))
