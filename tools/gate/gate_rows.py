@@ -124,7 +124,8 @@ def java_lines(name: str, source: str) -> Iterator[str]:
     is_one_class = source.count("\n}") == 1
     has_invariant = is_one_class and "\n  boolean repOK()" in source.replace("public ", "")
     subject = name + " --assume-method repOK" * has_invariant
-    yield from drawn([line_of("check", subject), *paired("check", subject, 2)], 1, name)
+    checked = subject + f" --class {Path(name).stem}" * has_invariant  # nested classes lack the invariant
+    yield from drawn([line_of("check", checked), *paired("check", checked, 2)], 1, name)
     if has_invariant:
         yield from paired("enumerate", subject)
     if number_of(f"scan {name}") % 8 == 0:
