@@ -6,22 +6,22 @@ let word = "(_ BitVec 32)"
 let literal n = Printf.sprintf "#x%08x" (n land 0xffff_ffff)
 
 type scalar = Truth of string | Word of string
-let as_word = function Word a -> a | Truth c -> Smt.choice word c (literal 1) (literal 0)
+let as_word = function Word a -> a | Truth c -> Smt.choice c (literal 1) (literal 0)
 let as_truth = function Truth c -> c | Word a -> Smt.equal a (literal 1)
 let of_field f make = if f.field_type = bool_type then Truth (make "Bool") else Word (make word)
 let select c a b =
-  match a, b with Truth a, Truth b -> Truth (Smt.choice "Bool" c a b) | _ -> Word (Smt.choice word c (as_word a) (as_word b))
+  match a, b with Truth a, Truth b -> Truth (Smt.choice c a b) | _ -> Word (Smt.choice c (as_word a) (as_word b))
 
 let operation o a b =
-  let plain f = Word (Smt.apply word f [a; b]) in
-  let shift f = Word (Smt.apply word f [a; Smt.apply word "bvand" [b; literal 31]]) in
+  let plain f = Word (Smt.apply f [a; b]) in
+  let shift f = Word (Smt.apply f [a; Smt.apply "bvand" [b; literal 31]]) in
   match o with
   | Plus -> plain "bvadd" | Minus -> plain "bvsub" | Times -> plain "bvmul" | Quotient -> plain "bvsdiv" | Remainder -> plain "bvsrem"
   | BitAnd -> plain "bvand" | BitOr -> plain "bvor" | BitXor -> plain "bvxor"
   | ShiftLeft -> shift "bvshl" | ShiftRight -> shift "bvashr" | ShiftUnsigned -> shift "bvlshr"
-  | Distance -> select (Smt.test "bvslt" [a; b]) (Word (Smt.apply word "bvsub" [b; a])) (plain "bvsub")
-  | Below -> Truth (Smt.test "bvslt" [a; b])
-  | AtMost -> Truth (Smt.test "bvsle" [a; b])
+  | Distance -> select (Smt.apply "bvslt" [a; b]) (Word (Smt.apply "bvsub" [b; a])) (plain "bvsub")
+  | Below -> Truth (Smt.apply "bvslt" [a; b])
+  | AtMost -> Truth (Smt.apply "bvsle" [a; b])
 
 let rec scalar atom f =
   Work.spend ();

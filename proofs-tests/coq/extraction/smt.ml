@@ -27,23 +27,33 @@ let fresh = let count = ref 0 in fun () -> incr count; "t" ^ string_of_int !coun
 let declare domain sort = let name = fresh () in say "(declare-fun %s (%s) %s)\n" name domain sort; name
 
 let names = Hashtbl.create 256
-let apply sort f arguments =
+let definitions = Hashtbl.create 256
+let apply f arguments =
   let text = String.concat " " (f :: arguments) in
-  cached names text (fun () -> let name = fresh () in say "(define-fun %s () %s (%s))\n" name sort text; name)
+  cached names text (fun () -> let name = fresh () in Hashtbl.add definitions name (text, arguments); name)
+
+(* Each assertion binds the names that it uses, because Z3 4.8 is very slow on long chains of define-fun. *)
+let say_assertion fact =
+  let bound = Hashtbl.create 16 in
+  let rec bind name =
+    Hashtbl.find_opt definitions name |> Option.iter (fun (text, arguments) ->
+      cached bound name (fun () -> Work.spend (); List.iter bind arguments; say "(let ((%s (%s))) " name text)) in
+  say "(assert ";
+  bind fact;
+  say "%s%s)\n" fact (String.make (Hashtbl.length bound) ')')
 
 (* These constructors fold constants and double negations. *)
-let test = apply "Bool"
 let negations = Hashtbl.of_seq (List.to_seq ["true", "false"; "false", "true"])
-let negation a = cached negations a (fun () -> let b = test "not" [a] in Hashtbl.add negations b a; b)
+let negation a = cached negations a (fun () -> let b = apply "not" [a] in Hashtbl.add negations b a; b)
 let junction f ~neutral parts =
   match List.sort_uniq compare (List.filter ((<>) neutral) parts) with
   | [] -> neutral
   | [a] -> a
-  | parts -> if List.mem (negation neutral) parts then negation neutral else test f parts
+  | parts -> if List.mem (negation neutral) parts then negation neutral else apply f parts
 let all = junction "and" ~neutral:"true"
 let some = junction "or" ~neutral:"false"
-let equal a b = if a = b then "true" else if a.[0] = '#' && b.[0] = '#' then "false" else test "=" [min a b; max a b]
-let choice sort c a b = if c = "true" || a = b then a else if c = "false" then b else apply sort "ite" [c; a; b]
+let equal a b = if a = b then "true" else if a.[0] = '#' && b.[0] = '#' then "false" else apply "=" [min a b; max a b]
+let choice c a b = if c = "true" || a = b then a else if c = "false" then b else apply "ite" [c; a; b]
 
 (* A conjunction, newest fact first. Conjunctions share their older facts, as the scopes of Z3 do. *)
 module Facts = Set.Make (String)
@@ -64,7 +74,7 @@ let asserted = ref []
 let rec move_to facts =
   if facts == !asserted then ()
   else if List.compare_lengths !asserted facts >= 0 then (say "(pop)"; asserted := List.tl !asserted; move_to facts)
-  else (move_to (List.tl facts); say "(push)(assert %s)\n" (List.hd facts); asserted := facts)
+  else (move_to (List.tl facts); say "(push)"; say_assertion (List.hd facts); asserted := facts)
 
 let may_hold c goal =
   not (Facts.mem (negation goal) c.implied) && begin

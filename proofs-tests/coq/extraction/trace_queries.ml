@@ -6,7 +6,7 @@ module G = Guard_queries
 let sort = Smt.say "(declare-sort Object 0)\n"; "Object"
 let byte = "(_ BitVec 8)"
 let small n = Printf.sprintf "#x%02x" (Case.int_of n)
-let attribute range = let f = Smt.declare sort range in fun o -> Smt.apply range f [o]
+let attribute range = let f = Smt.declare sort range in fun o -> Smt.apply f [o]
 let class_number = attribute byte
 let depth_number = attribute byte
 let is_input = attribute "Bool"
@@ -18,11 +18,11 @@ let constant l = Smt.cached constants l (fun () -> let o = Smt.declare "" sort i
 
 (* A reference is a decision tree. Each leaf is a constant, or the content of a field of the input, which is null or an input object. *)
 let choices = Hashtbl.create 16
-let choice c a b = let o = Smt.choice sort c a b in if o <> a && o <> b then Hashtbl.replace choices o (c, a, b); o
+let choice c a b = let o = Smt.choice c a b in if o <> a && o <> b then Hashtbl.replace choices o (c, a, b); o
 let rec by_leaves test o =
   Work.spend ();
   match Hashtbl.find_opt choices o with
-  | Some (c, a, b) -> Smt.choice "Bool" c (by_leaves test a) (by_leaves test b)
+  | Some (c, a, b) -> Smt.choice c (by_leaves test a) (by_leaves test b)
   | None -> test o (Hashtbl.find_opt locations o)
 
 let same a b =
@@ -39,7 +39,7 @@ let null_or_instance t o =
 let passes t = by_leaves (fun o -> function Some l -> string_of_bool (admits t l) | None -> null_or_instance t o)
 
 let functions = Hashtbl.create 16
-let input_field f o range = Smt.apply range (Smt.cached functions f (fun () -> Smt.declare sort range)) [o]
+let input_field f o range = Smt.apply (Smt.cached functions f (fun () -> Smt.declare sort range)) [o]
 
 (* The encoding of a trace. Its lists have the newest entry first. *)
 type encoded = {
@@ -74,7 +74,7 @@ let start p =
                Smt.equal (depth_number this) (small O); Smt.equal (depth_number (constant Roots)) (small O)] in
   { context = Smt.assume Smt.empty (Smt.all facts); reference_log = []; scalar_log = []; loaded = [constant Null; this]; accessed = [] }
 
-let has_room limits o = Smt.test "bvult" [depth_number o; small limits.bound_k]
+let has_room limits o = Smt.apply "bvult" [depth_number o; small limits.bound_k]
 
 let add limits e = function
   | Literal c -> { e with context = Smt.assume e.context (G.truth (test e) c) }
@@ -86,7 +86,7 @@ let add limits e = function
       let o = term e base and r = term e (Load (f, base, n)) in
       if List.mem r e.loaded && List.mem o (of_field f e.accessed) then e else
       let typed = null_or_instance { admits_null = true; admitted_classes = classes_of f } (input_field f o sort) in
-      let deeper = Smt.equal (depth_number r) (Smt.apply byte "bvadd" [depth_number o; small (S O)]) in
+      let deeper = Smt.equal (depth_number r) (Smt.apply "bvadd" [depth_number o; small (S O)]) in
       let bounded = Smt.some (Smt.all [has_room limits o; deeper] :: allocated r :: List.map (same r) e.loaded) in
       { e with context = Smt.assume e.context (Smt.all [typed; bounded]); loaded = r :: e.loaded; accessed = (f, o) :: e.accessed }
 
