@@ -90,8 +90,9 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
     found.try_emplace(m->id, HiddenEntry{m->place.owner->name, m->place.method, has_captures});
   };
   for (SiteId id = 0; id < parts_->escape.size(); ++id) {
-    if (!parts_->escape.is_own(id) || !parts_->escape.is_returned(id)) continue;
-    if (is_confined(code, parts_->escape.site(id))) continue;
+    if (!parts_->escape.is_own(id) || !parts_->escape.is_returned(id) ||
+        is_confined(code, parts_->escape.site(id)))
+      continue;
     if (const OwnLambda* lambda = parts_->lambda(id)) {
       const std::size_t receivers = lambda->call == classfile::Opcode::invokestatic ? 0 : 1;
       for (const OwnMethod* body : code.callees(*lambda->target, lambda->call).own)

@@ -120,7 +120,7 @@ class Deciding {
 std::optional<std::vector<Config>> completions(const syntax::Program& program, guard::Terms& terms,
                                                const Bounds& bounds, const Config& c) {
   if (c.inputs.symbolic.empty()) return std::vector<Config>{c};
-  if (c.inputs.calls.size() > 0) return std::nullopt;
+  if (!c.inputs.calls.empty()) return std::nullopt;
   const std::vector<Decided> found = Deciding(program, c, bounds).all();
   if (found.size() > kMostCompletions) return std::nullopt;
   std::vector<Config> all;

@@ -121,6 +121,17 @@ std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Se
   return lines;
 }
 
+std::string throwing_line(const programs::JavaStatement& s, const std::string& thrown,
+                          Thrown exception) {
+  // A cast is not a statement.
+  const std::string call = s.expression.starts_with('(')
+                               ? s.expression.substr(s.expression.find(") ") + 2)
+                               : s.expression;
+  return exception == Thrown::fails
+             ? call + ";"
+             : fmt::format("assertThrows({}.class, () -> {});", thrown, call);
+}
+
 }  // namespace
 
 java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, programs::Api& api,
@@ -149,13 +160,7 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
     } else {
       const std::string thrown =
           nameable_exception(run.exception, api, programs::package_of(entry.owner));
-      // A cast is not a statement.
-      const std::string call = s.expression.starts_with('(')
-                                   ? s.expression.substr(s.expression.find(") ") + 2)
-                                   : s.expression;
-      lines.push_back(exception == Thrown::fails
-                          ? call + ";"
-                          : fmt::format("assertThrows({}.class, () -> {});", thrown, call));
+      lines.push_back(throwing_line(s, thrown, exception));
       test.name += "_throws" + thrown.substr(thrown.rfind('.') + 1);
       return test;
     }

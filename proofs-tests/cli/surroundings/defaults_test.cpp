@@ -26,12 +26,12 @@ TEST_F(PlainCommand, CountsInputsWithoutAStubUnlessItIsBounded) {
   write("T.java",
         "class T { interface Dial { int read(); } Dial dial; int n;\n"
         "int m() { return dial == null ? 6 / n : dial.read(); } }");
-  const std::string inputs = " T.java --entry m --range n=0..3 --scope ";
+  const std::string prob = "heapsum prob T.java --entry m --range n=0..3 --scope ";
   for (const std::string scope : {"T=1", "'*=1'"}) {
-    expect("heapsum prob" + inputs + scope, 5, "1/4");
-    expect("heapsum prob" + inputs + scope, 5, "inputs have no object of the generated class");
+    expect(prob + scope, 5, "1/4");
+    expect(prob + scope, 5, "inputs have no object of the generated class");
   }
-  expect("heapsum prob" + inputs + "'*=1' --range '*=0..1' | grep -c 'generated class'", 1, "0");
+  expect(prob + "'*=1' --range '*=0..1' | grep -c 'generated class'", 1, "0");
   expect("heapsum prob T.java --entry m --scope T=1", 1, "T.n is a number without a range");
 }
 

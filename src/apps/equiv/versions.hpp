@@ -30,6 +30,7 @@ struct ChangedBlock {
   std::string method{};
   std::uint32_t pc = 0, line = 0;  // in the merged method
   bool fails_assertion = false;
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the generated comparison
   auto operator<=>(const ChangedBlock&) const = default;
 };
 

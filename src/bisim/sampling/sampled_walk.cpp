@@ -90,7 +90,7 @@ class SampledWalk {
       if (fork.states.empty()) return true;
       Config c = std::move(fork.states[swarm_.pick(fork.states, fork.before)]);
       // An input does not say what calls by contract return, so lazy leads through them.
-      if (c.inputs.calls.size() > 0) return true;
+      if (!c.inputs.calls.empty()) return true;
       if (c.ended()) return find_input(std::move(c));
       fork = step(right_, std::move(c));
     }
@@ -138,15 +138,13 @@ class SampledWalk {
   }
 
   bool follows_lead(const std::vector<Event>& decisions) {
-    if (!lead_) return true;
-    for (const Event& e : decisions) {
-      if (lead_->followed < lead_->decisions.size() &&
-          same_decisions({e}, {lead_->decisions[lead_->followed++]}))
-        continue;
-      report_right_alone(lead_->ended, {"the input of the path", "takes another path", "takes it"});
-      return false;
-    }
-    return true;
+    const auto is_next = [&](const Event& e) {
+      return lead_->followed < lead_->decisions.size() &&
+             same_decisions({e}, {lead_->decisions[lead_->followed++]});
+    };
+    if (!lead_ || std::ranges::all_of(decisions, is_next)) return true;
+    report_right_alone(lead_->ended, {"the input of the path", "takes another path", "takes it"});
+    return false;
   }
 
   std::optional<Config> partner_of(const Config& left, const std::vector<Event>& decisions,
@@ -186,7 +184,7 @@ class SampledWalk {
     }
     sample_.work += 4 + size / 2;
     if (!right_.completions) return represents(right, left);
-    if (right.inputs.calls.size() > 0) return {Relation::Kind::open};
+    if (!right.inputs.calls.empty()) return {Relation::Kind::open};
     const std::optional<Decided> decided = decided_like(program_, right, left);
     if (!decided)
       return {Relation::Kind::parted, {"the references of the input", "these targets", "others"}};

@@ -123,7 +123,7 @@ std::vector<std::string> steps_to(const Reading& last, const std::string& also,
       });
     };
     const std::size_t at = text.find("iterator_");
-    if (!(r->seen.kind == Reading::kDeclared && is_needed(calls::text_of(r->seen))) &&
+    if ((r->seen.kind != Reading::kDeclared || !is_needed(calls::text_of(r->seen))) &&
         (at == std::string::npos || !is_needed(text.substr(at, text.find('.', at) - at))))
       continue;
     steps.insert(steps.begin(), text);
