@@ -57,7 +57,7 @@ function walker(label, count, start, show) {
 /** The definitions of the short names that the texts use, directly or through other definitions. */
 function definitionsFor(texts, { definitions = [] }) {
   const meanings = new Map(definitions.map(({ name, value }) => [name, value]));
-  const namesIn = (text) => text.match(/(?<![\w.])[rnc]\d+\b/g) ?? [];
+  const namesIn = (text) => text.match(/(?<![\w.])[A-Za-z]+\d+\b/g) ?? [];
   const used = new Set(texts.flatMap(namesIn));
   for (const name of used) for (const other of namesIn(meanings.get(name) ?? "")) used.add(other);
   return definitions.filter(({ name }) => used.has(name));
