@@ -122,7 +122,9 @@ TEST(MaxWork, ThatIsNotReachedChangesNothing) {
 TEST(MaxWork, AStoppedMethodIsNeverSafeWhateverIsAccepted) {
   const ScratchFile program(one_big_method_among(0));
   EXPECT_EQ(within("1000000", {"check", program.name()}).exit_code, 0);
-  const ToolRun run = within("100", {"check", program.name(), "--accept", "k,unwind,arrays"});
+  // Induction has work of its own, and would prove the method.
+  const ToolRun run =
+      within("100", {"check", program.name(), "--accept", "k,unwind,arrays", "--induction", "off"});
   EXPECT_EQ(run.exit_code, 5) << run.out;
   EXPECT_TRUE(says(run, "--max-work 100 stopped")) << run.out;
 }
