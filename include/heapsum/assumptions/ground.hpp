@@ -20,6 +20,7 @@ enum class Trust : std::uint8_t {
   first_call,
   jdk_classes,
   jdk_objects,
+  lawful_elements,
   jdk_models,
   type_arguments,
 };

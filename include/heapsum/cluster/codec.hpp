@@ -122,13 +122,13 @@ template <Archive A, typename T>
 requires std::is_aggregate_v<T>
 void serialize([[maybe_unused]] A& archive, [[maybe_unused]] T& value) {
   constexpr std::size_t kFields = count_fields<T>();
-  static_assert(kFields < 28);
+  static_assert(kFields < 32);
 #define HS_WITH_FIELDS(z, n, unused)            \
   if constexpr (kFields == (n)) {               \
     auto& [BOOST_PP_ENUM_PARAMS(n, f)] = value; \
     archive(BOOST_PP_ENUM_PARAMS(n, f));        \
   }
-  BOOST_PP_REPEAT_FROM_TO(1, 28, HS_WITH_FIELDS, ~)
+  BOOST_PP_REPEAT_FROM_TO(1, 32, HS_WITH_FIELDS, ~)
 #undef HS_WITH_FIELDS
 }
 

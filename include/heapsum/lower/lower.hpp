@@ -21,6 +21,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/lower/callee.hpp>
+#include <heapsum/lower/input_use.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/syntax/parse.hpp>
 
@@ -76,6 +77,8 @@ struct JavaNames {
     std::vector<Answer> answers;  // of all methods that have no body above
     bool is_opaque =
         false;  // it stands for the JDK's other classes, and a call on it is unsupported
+    /// A class of --elements lawful has code and no answers: this class file, and its Java source.
+    std::string bytes{}, source{};
   };
   std::map<std::string, std::string> classes;                    // by Javalite name
   std::map<std::pair<std::string, std::string>, Member> fields;  // by class that declares, name
@@ -83,6 +86,8 @@ struct JavaNames {
   std::string entry_owner, entry_method, entry_descriptor;       // of the entry method
   bool entry_is_static = false;
   std::vector<Stub> stubs{};
+  /// The program compares or hashes inputs for which --elements lawful would have fewer cases.
+  bool has_costly_elements = false;
   /// A method of the program that answers anything, and the class of the list of the input that has its answers: `value`, `next`;
   /// without one it is void.
   struct Unknown {
@@ -122,6 +127,8 @@ struct JavaNames {
   std::set<Member> confined{}, self_containing{};
   /// For a field like List<Item>: the program's classes that its type arguments admit, at any depth.
   std::map<Member, std::set<std::string>> declared_contents{};
+  /// With InputUse::counted: the expression that assumes the facts of the whole input, if there are any.
+  std::optional<syntax::ExprId> facts_of_whole_input{};
   /// The instructions that the operations and calls of the program's own methods come from.
   std::map<syntax::ExprId, classfile::Pc> instructions{};
   std::optional<AbstractModels> abstract_models{};  // with Demand::has_abstract_models
@@ -153,6 +160,9 @@ struct Start {
   bool is_library_raw = false;          // nothing is assumed of the runtime's objects in the input
   assumptions::Facts* facts = nullptr;  // shared by several entries; null: derived for this one
   bool serves_contracts = false;        // other programs call by contract, and share the bodies
+  InputUse input_use = InputUse::symbolic;
+  bool has_lawful_elements = false;          // --elements lawful
+  std::vector<std::string> named_classes{};  // as in programs::Wanted
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.

@@ -102,6 +102,7 @@ using ReportWish = Report<ReportKind>;
 struct Labels {
   std::set<report::Label> shown{report::Label::bug}, failing{report::Label::bug};
   std::string baseline{}, new_baseline{};  // files; empty: none
+  bool is_show_given = false;
 };
 
 struct Check {

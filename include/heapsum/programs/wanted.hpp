@@ -10,6 +10,7 @@
 
 #include <heapsum/base/budget.hpp>
 #include <heapsum/jml/options.hpp>
+#include <heapsum/lower/input_use.hpp>
 #include <heapsum/syntax/parse.hpp>
 
 namespace heapsum::programs {
@@ -54,6 +55,10 @@ struct Wanted {
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
   std::string class_path_file{};                  // has more of the class path
   Budget budget{};                                // stops javac and lowering; it has no deadline
+  lower::InputUse input_use = lower::InputUse::symbolic;
+  bool has_lawful_elements = false;  // --elements lawful
+  /// The classes that --scope or a heap file names, as they are written. They stay inputs beside lawful elements.
+  std::vector<std::string> named_classes{};
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.

@@ -204,6 +204,8 @@ struct PathFinding {
   std::optional<PlaceInSource> thrown_at{};  // in a library, to which `where` led
   std::shared_ptr<const PathGraph> graph{};  // with Formulas::whole
   std::optional<PathLog> log{};
+  /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
+  std::vector<std::string> library_fields{};
 };
 
 struct Options {
@@ -226,6 +228,7 @@ struct Options {
   std::optional<std::uint64_t> max_memory_bytes;  // unset: nobody asked for it
   std::optional<double> timeout_seconds;
   std::optional<std::uint64_t> max_work{};
+  bool has_lawful_elements = false;
 };
 
 /// A question to the solver that took long.

@@ -82,6 +82,9 @@ class FrontEnd {
   }
   /// Returns a sentence for each kind of input that the source admits and the program lacks.
   [[nodiscard]] virtual std::vector<std::string> missing_inputs() const { return {}; }
+  [[nodiscard]] virtual bool has_lawful_elements() const { return false; }
+  /// Returns advice on the inputs for a run that a limit has stopped; empty if there is none.
+  [[nodiscard]] virtual std::string advice_on_inputs() const { return {}; }
   /// Returns what a concrete run has printed.
   [[nodiscard]] virtual Output output_of(const semantics::Config&) const { return {}; }
 

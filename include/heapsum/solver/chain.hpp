@@ -118,6 +118,8 @@ std::unique_ptr<Solver> make_bare_z3(const guard::Terms& terms, const Limits& li
 /// other choices, booleans, integers, each in the order of their ids) the least value, where
 /// 0 < 1 < … < greatest < -1 < … < least. It depends on the path's meaning alone, not on how or when
 /// it was found; the ids of choices say what a table met first, so callers list them.
+/// There are two exceptions, in which the model depends on the path's formulas. In a long chain of sums, a value may be only
+/// the least that needs no overflow. After a query that exceeds the effort, small values are only tried.
 guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path, unsigned effort,
                                std::span<const guard::ChoiceId> choices = {});
 

@@ -41,6 +41,8 @@ struct BoundKinds {
   bool heaps = false;   // --k; as a reason of what is left out, --scope too
   bool rounds = false;  // --unwind
   bool arrays = false;  // --max-array-length
+  /// Only in --accept of `check`: the bounds of the search of states. They cut no path, so `any` ignores them.
+  bool calls = false;
 
   [[nodiscard]] bool any() const { return heaps || rounds || arrays; }
 };
