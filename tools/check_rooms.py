@@ -16,6 +16,10 @@ folders = {room: [root / ("semantics" if room == "semantics" else f"src/{room}")
            for room in sees}
 SOLVERS = re.compile(r"z3")
 MAKES_SOLVER = re.compile(r"z3::(solver|optimize)(::simple|[({]| \w+[({][^&]*;)|mk_solver")
+# A value of these types anywhere but in a comparison or a case label, or an assignment to a field that has one.
+GIVES_VERDICT = re.compile(r"(?<![=!<>]= )(?<![<>] )(?<!case )(?<![\w:])(?:\w+::)?(?:Standing|Coverage|Verdict)::|"
+                           r"using enum [\w:]*(?:Standing|Verdict)|[.>](?:verdict|standing|apart_from_excused) = "
+                           r"(?![^;]*Equiv)")
 IMPURE = {"iostream", "thread", "random", "chrono", "fstream", "mutex", "atomic"}
 complaints = []
 used = {room: {room} for room in sees}
@@ -30,8 +34,8 @@ def check(room, file, line, name, quoted):
             complaints.append(f"{place} {room} may not see {other[1]} (docs/rooms.txt)")
     if room not in ("solver", "prover") and SOLVERS.match(name):  # docs/decisions/0027
         complaints.append(f"{place} {name} belongs to the solver room")
-    if room == "semantics" and name in IMPURE:
-        complaints.append(f"{place} <{name}> has no place in semantics")
+    if room in ("semantics", "verdict") and name in IMPURE:
+        complaints.append(f"{place} <{name}> has no place in {room}")
     if quoted:
         target = (file.parent / name).resolve()
         own = any(target.is_relative_to(f.resolve()) for f in folders[room]) and target.exists()
@@ -46,6 +50,9 @@ for room, places in folders.items():
                 check(room, file, number, include[2], include[1] == '"')
             if MAKES_SOLVER.search(text) and file.name != "z3_solvers.hpp":
                 complaints.append(f"{file.relative_to(root)}:{number}: error: ask heapsum/solver/z3_solvers.hpp for a solver")
+        if room.startswith(("apps/check", "apps/scan", "apps/view", "closure", "cli")):
+            if given := GIVES_VERDICT.search(re.sub(r"\s+", " ", file.read_text())):
+                complaints.append(f"{file.relative_to(root)}: error: '{given[0]}': only src/verdict gives a verdict of check")
 for room in sees:
     for unused in sorted(sees[room] - used[room]):
         complaints.append(f"docs/rooms.txt: error: {room} never looks at {unused}")

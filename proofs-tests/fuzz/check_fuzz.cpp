@@ -50,7 +50,7 @@ void judge(const std::string& file) {
   programs::Wanted wanted;
   wanted.program = file;
   wanted.purpose = programs::Purpose::judge;
-  const auto targets = programs::targets_of(wanted, "", kSeconds);
+  const auto targets = programs::list_targets(wanted, "", kSeconds);
   if (!targets)
     return demand(targets.error().find("error: ") != std::string::npos, "refused without words",
                   targets.error());
@@ -60,9 +60,12 @@ void judge(const std::string& file) {
   settings.how.limits.max_array_length = 1;
   settings.how.budget.timeout_seconds = kSeconds;
   settings.how.budget.max_paths = 50;
-  if (!check::complaint(targets.value(), settings).empty()) return;
+  const auto found = check::judged(targets.value(), settings);
+  if (!found)
+    return demand(found.error().find("error: ") != std::string::npos, "refused without words",
+                  found.error());
   std::ostringstream out;
-  report::write_json(check::judged(targets.value(), settings), out);
+  report::write_json(found.value(), out);
   demand(!out.str().empty(), "judged, and nothing said", file);
 }
 

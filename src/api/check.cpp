@@ -8,6 +8,7 @@
 #include <heapsum/programs/text.hpp>
 #include <heapsum/report/check.hpp>
 #include <heapsum/report/writers.hpp>
+#include <heapsum/task/ladder.hpp>
 #include <heapsum/task/task.hpp>
 
 #include "request.hpp"
@@ -73,9 +74,9 @@ std::variant<Judgement, Error> check(const Request& request) try {
   if (!how) return how.error();
   programs::Wanted what = wanted(request, programs::Purpose::judge);
   what.all_classes = true;
-  const auto targets = request.text
-                           ? programs::targets_of_text(*request.text, what, request.of_class)
-                           : programs::targets_of(what, request.of_class, request.timeout_seconds);
+  auto targets = request.text
+                     ? programs::list_targets_of_text(*request.text, what, request.of_class)
+                     : programs::list_targets(what, request.of_class, request.timeout_seconds);
   if (!targets) return Error{Error::Kind::program, targets.error()};
   check::Settings limited;
   limited.how = std::move(how).value();
@@ -83,9 +84,19 @@ std::variant<Judgement, Error> check(const Request& request) try {
   limited.how.budget.of_run.memory = &memory;
   limited.how.shares_choices = true;
   limited.how.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::deferred;
-  if (std::string why = check::complaint(targets.value(), limited); !why.empty())
+  limited.may_merge = limited.how.mode.policy == semantics::PolicyName::summary;
+  limited.is_raising_brief =
+      !request.k && !request.unwind && request.scope.empty() && !request.max_array_length;
+  if (limited.is_raising_brief) limited.raised = task::kAllBounds;
+  programs::TargetList list = std::move(targets).value();
+  const check::Complaints wrong = check::complaints(list, what, limited);
+  if (!wrong.of_program.empty()) return Error{Error::Kind::program, wrong.of_program};
+  // The library prints nothing, so it refuses what the command warns of.
+  if (std::string why = wrong.of_settings + wrong.warnings; !why.empty())
     return Error{Error::Kind::request, std::move(why)};
-  return judgement_of(check::judged(targets.value(), limited));
+  const auto found = check::judged(list, limited);
+  if (!found) return Error{Error::Kind::program, found.error()};
+  return judgement_of(found.value());
 } catch (const WriteFailure& failure) {
   return Error{Error::Kind::program, failure.what()};
 }

@@ -76,7 +76,7 @@ Result<TargetList, std::string> methods_of(const syntax::Program& all, const syn
   if (list.methods.empty() && list.left_out.empty())
     return Failure{fmt::format("heapsum: error: class {} has no method to start in\n", of.name)};
   const auto slices = slices_of(all, of, wanted);
-  if (list.methods.size() > kFewMethods && !wanted.is_ours) print_warnings(all);
+  if (!wanted.is_ours) print_warnings(all);
   list.target = [slices, wanted, source = all.source, methods = list.methods](
                     std::size_t at, const lower::Demand&) -> TargetList::Made {
     const Entry& m = methods[at];
@@ -110,10 +110,21 @@ Result<TargetList, std::string> racket_targets(const Source& source, const Wante
   const syntax::Program& all = parsed.value();
   const auto of = std::ranges::find(all.classes, of_class, &syntax::Class::name);
   if (of == all.classes.end()) return no_class(of_class);
-  return methods_of(all, *of, wanted);
+  auto list = methods_of(all, *of, wanted);
+  // Only a checked program has its warnings.
+  if (list && !list.value().methods.empty() && !wanted.is_ours)
+    if (const auto first = list.value().target(0, {})) print_warnings(first.value()->program);
+  return list;
 }
 
 }  // namespace
+
+TargetList list_of_entry(Target target) {
+  const auto one = std::make_shared<const Target>(std::move(target));
+  return {.file = one->file,
+          .methods = {{{}, syntax::entry_name(one->program)}},
+          .target = [one](std::size_t, const lower::Demand&) { return TargetList::Made(one); }};
+}
 
 Result<TargetList, std::string> javalite_targets(const Result<Source, std::string>& source,
                                                  const Wanted& wanted,
@@ -124,11 +135,8 @@ Result<TargetList, std::string> javalite_targets(const Result<Source, std::strin
   auto read = javalite_target(as_a_whole(wanted), source.value(), wanted.entry, Unfit::wrong);
   if (!read) return Failure{read.error()};
   if (!wanted.entry.empty()) {
-    const auto one = std::make_shared<const Target>(std::move(read).value());
-    return TargetList{
-        .file = wanted.program,
-        .methods = {{{}, wanted.entry}},
-        .target = [one](std::size_t, const lower::Demand&) { return TargetList::Made(one); }};
+    if (!wanted.is_ours) print_warnings(read.value().program);
+    return list_of_entry(std::move(read).value());
   }
   const syntax::Program& all = read.value().program;
   const auto of = std::ranges::find_if(all.classes, [&](const syntax::Class& c) {

@@ -174,19 +174,6 @@ TargetList list_of(const std::shared_ptr<Project>& project, const std::string& f
   return list_of_entries(project, file, project->entries(file));
 }
 
-TargetList list_of(const Targets& targets) {
-  const auto target = [&targets](std::size_t at, const lower::Demand&) {
-    return std::shared_ptr<const Target>(std::shared_ptr<void>(), &targets.methods[at]);
-  };
-  return {.file = targets.file,
-          .methods = std::vector<Entry>(targets.methods.size()),
-          .left_out = targets.left_out,
-          .target = target,
-          .is_ready = true,
-          .java = targets.java,
-          .took = targets.took};
-}
-
 Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,
                                          double timeout_seconds,
                                          std::optional<std::size_t> instructions) {
@@ -199,9 +186,6 @@ Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& w
   if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all);
   if (!wrong.empty()) return Failure{std::move(wrong)};
   if (all.java) all.took = Clock::now() - begin;
-  // Those of a long list were printed when it was made.
-  if (!all.java && !all.methods.empty() && all.methods.size() <= kFewMethods && !wanted.is_ours)
-    print_warnings(all.methods[0].program);
   return all;
 }
 
@@ -212,12 +196,11 @@ Result<Targets, std::string> targets_of(const Wanted& wanted, const std::string&
   return all_of(java_targets(wanted, of_class, timeout_seconds), wanted, timeout_seconds);
 }
 
-Result<Targets, std::string> targets_of_text(std::string text, const Wanted& wanted,
-                                             const std::string& of_class) {
+Result<TargetList, std::string> list_targets_of_text(std::string text, const Wanted& wanted,
+                                                     const std::string& of_class) {
   Wanted quiet = wanted;
   quiet.is_ours = true;
-  return all_of(javalite_targets(source_of_text(std::move(text), quiet), quiet, of_class), quiet,
-                0);
+  return javalite_targets(source_of_text(std::move(text), quiet), quiet, of_class);
 }
 
 }  // namespace heapsum::programs

@@ -89,8 +89,10 @@ BoundKinds kinds_of(semantics::Bound bound) {
           .arrays = bound == Bound::lengths};
 }
 
-bool is_among(const BoundKinds& some, const BoundKinds& all) {
-  return (all.heaps || !some.heaps) && (all.rounds || !some.rounds) && (all.arrays || !some.arrays);
+report::Gap::Kind gap_of(semantics::Bound bound) {
+  using enum report::Gap::Kind;
+  const BoundKinds kinds = kinds_of(bound);
+  return kinds.heaps ? heaps : kinds.rounds ? rounds : kinds.arrays ? arrays : limit;
 }
 
 std::string cut_text(const Task& task, const report::FrontEnd& source, const explore::CutAt& cut,
@@ -124,33 +126,46 @@ bool is_symbolic(const Task& task) {
 
 }  // namespace
 
-std::vector<std::string> reasons(const Task& task, const explore::Result& result) {
-  std::vector<std::string> list;
-  if (result.stop != explore::Stop::finished)
-    list.push_back(stop_text(task.settings.budget, result));
+std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result& result,
+                                        const BoundKinds& accepted) {
+  using enum report::Gap::Kind;
+  std::vector<report::Gap> list;
+  const auto add = [&](report::Gap::Kind kind, std::string sentence) {
+    const bool is_accepted = (kind == heaps && accepted.heaps) ||
+                             (kind == rounds && accepted.rounds) ||
+                             (kind == arrays && accepted.arrays);
+    list.push_back({kind, std::move(sentence), is_accepted});
+  };
+  if (result.stop != explore::Stop::finished) add(limit, stop_text(task.settings.budget, result));
   if (result.heaps_left_out)
-    list.push_back(fmt::format("{} left larger input heaps out", input_bounds(task)));
+    add(heaps, fmt::format("{} left larger input heaps out", input_bounds(task)));
   if (result.arrays_left_out)
-    list.push_back(longest(task.bounds) + " left longer arrays of the input out");
+    add(arrays, longest(task.bounds) + " left longer arrays of the input out");
   const auto source = task.target.front_end();
-  for (const auto& [cut, paths] : result.cuts) list.push_back(cut_text(task, *source, cut, paths));
+  for (const auto& [cut, paths] : result.cuts)
+    add(gap_of(cut.bound), cut_text(task, *source, cut, paths));
   if (result.unsure > 0)
-    list.push_back(fmt::format(
-        "{} on a query that the solver could not decide",
-        result.unsure == 1 ? "1 path rests" : fmt::format("{} paths rest", result.unsure)));
+    add(undecided, fmt::format("{} on a query that the solver could not decide",
+                               result.unsure == 1 ? "1 path rests"
+                                                  : fmt::format("{} paths rest", result.unsure)));
   if (const auto paths = result.count(semantics::OutcomeKind::unsupported); paths > 0)
-    list.push_back(
+    add(unsupported,
         fmt::format("{} at an unsupported construct, and the code after it was not explored",
                     paths == 1 ? "1 path ended" : fmt::format("{} paths ended", paths)));
   if (result.invariant_in_error > 0)
-    list.push_back(fmt::format("the invariant ended in an error on {}, which counted as invalid",
+    add(undecided, fmt::format("the invariant ended in an error on {}, which counted as invalid",
                                counted(result.invariant_in_error, "candidate")));
   const bool symbolic = is_symbolic(task);
   if (symbolic && !task.settings.limits.symbolic_null)
-    list.emplace_back("--no-symbolic-null left out symbolic references that are null");
+    add(limit, "--no-symbolic-null left out symbolic references that are null");
   if (symbolic && !task.settings.limits.symbolic_alias)
-    list.emplace_back(
-        "--no-symbolic-alias left out symbolic references that alias earlier objects");
+    add(limit, "--no-symbolic-alias left out symbolic references that alias earlier objects");
+  return list;
+}
+
+std::vector<std::string> reasons(const Task& task, const explore::Result& result) {
+  std::vector<std::string> list;
+  for (report::Gap& gap : gaps_of_search(task, result)) list.push_back(std::move(gap.sentence));
   std::ranges::move(reasons_of_program(task), std::back_inserter(list));
   return list;
 }
@@ -173,14 +188,9 @@ BoundKinds left_out_by(const explore::Result& result) {
   return all;
 }
 
-bool are_all_reasons(const BoundKinds& bounds, const Task& task, explore::Result result) {
-  result.heaps_left_out &= !bounds.heaps;
-  result.arrays_left_out &= !bounds.arrays;
-  std::erase_if(result.cuts, [&](const auto& cut) {
-    const BoundKinds here = kinds_of(cut.first.bound);
-    return here.any() && is_among(here, bounds);
-  });
-  return reasons(task, result).empty();
+bool are_all_reasons(const BoundKinds& bounds, const Task& task, const explore::Result& result) {
+  return std::ranges::all_of(gaps_of_search(task, result, bounds), &report::Gap::is_accepted) &&
+         reasons_of_program(task).empty();
 }
 
 }  // namespace heapsum::task

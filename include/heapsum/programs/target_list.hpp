@@ -24,8 +24,7 @@ struct TargetList {
   std::vector<LeftOut> left_out{};
   /// Returns the target of one of `methods`, or an error that is ready to print. Several threads may call it at once.
   std::function<Made(std::size_t, const lower::Demand&)> target{};
-  bool is_ready = false;                       // all targets exist already
-  std::shared_ptr<Project> project{};          // null: Javalite, or the targets exist already
+  std::shared_ptr<Project> project{};          // null: Javalite
   std::shared_ptr<JavaSubject> java{};         // of the first class; null: Javalite
   std::chrono::steady_clock::duration took{};  // to compile and list them
 
@@ -47,8 +46,8 @@ Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& w
                                          double timeout_seconds,
                                          std::optional<std::size_t> instructions = {});
 
-/// `targets` must outlive the list.
-TargetList list_of(const Targets& targets);
+/// Lists the one entry of a Javalite program.
+TargetList list_of_entry(Target target);
 
 /// Lists the methods of one of the project's files.
 TargetList list_of(const std::shared_ptr<Project>& project, const std::string& file);

@@ -52,6 +52,8 @@ struct Cause {
   bool is_plain = false;  // the input has no object of the program and no static state
   std::string law{};      // the name of the law that is broken; then the stack has just its method
   std::optional<Rethrow> rethrow{};
+  /// Only for calls that the concrete machine has run: the fields that got an object on the way, as "p/C.next".
+  std::optional<std::vector<std::string>> filled_fields{};
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
@@ -80,12 +82,15 @@ struct Defect {
   std::optional<Label> label{};
   std::string label_reason{};  // "a deliberate throw"
   java::Scenario scenario{};
-  std::string fingerprint{};  // for baselines
+  std::vector<std::string> library_fields{};  // as in PathFinding
+  std::string fingerprint{};                  // for baselines
   // Only if `condition` is shortened: the condition with Formulas::whole, and its graph as JSON text.
   std::vector<std::string> whole_condition{};
   std::string graph{};
   bool is_known = false;    // the baseline has it
   bool is_warning = false;  // its label makes it less than an error
+  /// The search of states ran this line, and did not reach the failure. MethodCheck::states says how far it went.
+  bool is_outside_states = false;
 
   [[nodiscard]] bool is_of_law() const { return cause && !cause->law.empty(); }
   /// Only `scan` reports these.
@@ -136,6 +141,25 @@ struct Proof {
   [[nodiscard]] bool is_complete() const { return why_not.empty() && open.empty(); }
 };
 
+/// The search of the states that the constructors and methods of a class build (docs/linked.md).
+struct StateSearch {
+  /// The conditions under which --accept calls excuses a failure, in the order of the manual.
+  enum class Rule : std::uint8_t {
+    every_writer_runs,
+    arguments_are_symbolic,
+    held_objects_are_state,
+    failures_are_confirmed,
+    only_size_cuts
+  };
+  std::string of{};         // "p.Line"
+  std::uint32_t nodes = 0;  // the search ended for so many objects of each class
+  std::uint64_t states = 0;
+  std::vector<std::string> left_out{};  // "addAll(Collection)", "writes to Node.next"
+  std::optional<Rule> unmet{};          // the first one; none: the states are closed
+  /// Whole sentences: what the closed states show and what was not checked, or which rule is not met and why.
+  std::string sentence{};
+};
+
 /// One entry method.
 /// Lines of the user's Java code that no explored path reached, in ascending order.
 struct UnreachedLines {
@@ -145,7 +169,7 @@ struct UnreachedLines {
 
 struct MethodCheck {
   std::string entry;
-  Verdict verdict = Verdict::safe;
+  Verdict verdict = Verdict::inconclusive;
   std::vector<std::string> reasons;      // why not safe although nothing was found
   bool vacuous = false;                  // no input satisfies what is assumed
   Options options;                       // without a mode: nobody looked at it
@@ -154,6 +178,7 @@ struct MethodCheck {
   std::vector<UnreachedLines> unreached{};
   std::optional<Verdict> apart_from_excused{};  // only if a defect is excused
   std::optional<Proof> proof{};                 // none: the prover did not run
+  std::optional<StateSearch> states{};          // none: the search of states did not run
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.
@@ -164,10 +189,10 @@ struct MethodCheck {
 
 /// Of a class, what its constructors establish and each of its methods keeps, though nobody wrote it.
 struct FoundInvariants {
-  std::string of;                         // "p.Outer$Inner"
-  std::vector<std::string> conditions{};  // in Java, in an order in which each can be evaluated
-  Verdict verdict = Verdict::safe;        // safe: they are proved
-  std::vector<std::string> reasons{};     // why they are not
+  std::string of;                           // "p.Outer$Inner"
+  std::vector<std::string> conditions{};    // in Java, in an order in which each can be evaluated
+  Verdict verdict = Verdict::inconclusive;  // safe: they are proved
+  std::vector<std::string> reasons{};       // why they are not
 };
 
 /// A source file that was found on the disk.
@@ -179,7 +204,7 @@ struct SourceFile {
 struct CheckFindings {
   std::string tool_version, solver_version;
   std::string file;
-  Verdict verdict = Verdict::safe;
+  Verdict verdict = Verdict::inconclusive;
   std::vector<FoundInvariants> invariants{};  // that methods assume; empty: nobody asked for them
   Grounds grounds{};
   std::map<std::string, SourceFile> sources{};  // by PlaceInSource::file
@@ -218,8 +243,9 @@ std::string in_one_line(const HeapLiteral& heap);
 
 struct CheckStyle {
   bool color = false;
-  bool trace = false;    // the decisions on the way to each defect
-  bool verbose = false;  // every property
+  bool trace = false;     // the decisions on the way to each defect
+  bool verbose = false;   // every property
+  bool is_whole = false;  // no defect is folded or cut to one line
 };
 /// Writes one defect as the text report has it.
 void write_text(const CheckFindings& findings, const Defect& defect, std::ostream& out);

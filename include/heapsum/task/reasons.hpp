@@ -6,11 +6,16 @@
 #include <vector>
 
 #include <heapsum/explore/engine.hpp>
+#include <heapsum/report/gap.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::task {
 
 std::vector<std::string> reasons(const Task& task, const explore::Result& result);
+
+/// Returns the reasons with their kinds, without those of the program.
+std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result& result,
+                                        const BoundKinds& accepted = {});
 
 /// Those of them that no bound and no limit removes: what the program that is explored leaves out of the one that was
 /// given.
@@ -20,6 +25,6 @@ std::vector<std::string> reasons_of_program(const Task& task);
 BoundKinds left_out_by(const explore::Result& result);
 
 /// Nothing but these bounds is a reason.
-bool are_all_reasons(const BoundKinds& bounds, const Task& task, explore::Result result);
+bool are_all_reasons(const BoundKinds& bounds, const Task& task, const explore::Result& result);
 
 }  // namespace heapsum::task

@@ -11,14 +11,13 @@
 
 #include <heapsum/java/scenario.hpp>
 #include <heapsum/java/view.hpp>
+#include <heapsum/report/gap.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::task {
 
 /// The reason that is added to a proof which a JVM refutes.
-inline constexpr const char* kRefutedProof =
-    "heapsum was wrong: a run on a JVM contradicts its proof; please report the program as a bug "
-    "of heapsum";
+using report::kRefutedProof;
 
 struct Sample {
   semantics::InputHeap input;

@@ -5,15 +5,13 @@
 #include <iterator>
 #include <map>
 #include <memory>
-#include <tuple>
 
 #include <fmt/format.h>
 
 #include <heapsum/programs/java_subject.hpp>
-#include <heapsum/task/scheduler.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 #include "grounds/grounds.hpp"
-#include "grounds/verdict.hpp"
 #include "java/origins.hpp"
 #include "java/reached.hpp"
 #include "made.hpp"
@@ -30,98 +28,40 @@ using task::Clock;
 /// Where invariants are looked for, a round has one such share of --timeout and --max-work.
 constexpr std::size_t kShares = 5;
 
-/// By place, then kind.
-using Key = std::tuple<std::string, std::uint32_t, std::uint32_t, std::string, std::string>;
+bool is_safe(const CheckedMethod& m) { return m.table.verdict() == Verdict::safe; }
 
-template <typename T>
-Key key(const T& found) {
-  const report::PlaceInSource& where = found.where;
-  return {where.file, where.line, where.column, std::string(word(found.kind)), where.text};
-}
-
-/// Fail before open before pass before not reached.
-report::Standing worse(report::Standing a, report::Standing b) {
-  using report::Standing;
-  for (const Standing s : {Standing::fail, Standing::open, Standing::pass})
-    if (a == s || b == s) return s;
-  return Standing::not_reached;
-}
-
-auto weight(const report::Defect& d) {
-  return std::pair(!d.is_warning, d.label == report::Label::bug);
-}
-
-/// What several methods found at one place is one finding.
-CheckFindings together(std::vector<CheckedMethod> checked) {
-  CheckFindings f;
-  f.methods = methods_of(checked);
-  f.verdict = verdict_of(checked);
-  std::map<Key, report::Property> properties;
-  std::map<Key, report::Defect> defects, unconfirmed;
-  for (CheckedMethod& one : checked) {
-    for (const report::Property& p : one.properties) {
-      const auto [at, added] = properties.try_emplace(key(p), p);
-      if (!added) at->second.standing = worse(at->second.standing, p.standing);
-    }
-    for (report::Defect& d : one.defects) {
-      const auto [at, added] = defects.try_emplace(key(d), d);
-      if (!added && weight(d) > weight(at->second)) at->second = std::move(d);
-    }
-    for (report::Defect& d : one.unconfirmed) unconfirmed.try_emplace(key(d), std::move(d));
-    f.work += one.work;
-    f.is_stopped |= one.is_cut_short;
-  }
-  for (auto& [at, p] : properties) {
-    p.is_excused = defects.contains(at) && defects.at(at).is_warning;
-    f.properties.push_back(std::move(p));
-  }
-  for (auto& [at, d] : unconfirmed)
-    if (!defects.contains(at)) f.unconfirmed.push_back(std::move(d));
-  for (auto& [at, d] : defects) f.defects.push_back(std::move(d));
-  return f;
-}
-
-/// Adds the obligations that no exploration of a method has: those of subclasses, and the parts that were not read.
-std::vector<CheckedMethod> all_obligations(std::vector<CheckedMethod> checked,
-                                           const programs::Targets& outlines,
-                                           const std::vector<programs::LeftOut>& left_out) {
-  include_subclasses(outlines, checked);
-  for (const programs::LeftOut& part : left_out)
-    checked.push_back(open_obligation(part.entry, part.why));
-  return checked;
-}
-
-/// The verdicts count every defect. The same rules without the excused defects give the exit code.
+/// Adds what no search of a method knows: the excuses, the subclasses, and the parts that were not read.
 CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& settings,
-                        const programs::Targets& outlines,
-                        const std::vector<programs::LeftOut>& left_out) {
-  mark_excused(settings, checked);
-  const auto has_excused = [](const CheckedMethod& m) {
-    return std::ranges::any_of(m.defects, &report::Defect::is_warning);
-  };
-  if (std::ranges::none_of(checked, has_excused))
-    return together(all_obligations(std::move(checked), outlines, left_out));
-  const auto rest = all_obligations(without_excused(checked), outlines, left_out);
-  CheckFindings f = together(all_obligations(std::move(checked), outlines, left_out));
-  f.excused =
-      static_cast<std::size_t>(std::ranges::count_if(f.defects, &report::Defect::is_warning));
-  f.apart_from_excused = verdict_of(rest);
-  for (std::size_t n = 0; n < rest.size(); ++n) {
-    report::MethodCheck& row = f.methods[n];
-    row.apart_from_excused = verdict_of(rest[n]);
-    for (const std::string& reason : rest[n].method.reasons)
-      if (std::ranges::count(row.reasons, reason) == 0) row.reasons.push_back(reason);
+                        const Supply& supply) {
+  std::vector<report::Defect*> defects;
+  for (CheckedMethod& m : checked)
+    for (verdict::Confirmed& failure : m.table.confirmed) defects.push_back(&failure.defect);
+  mark_excused(settings, defects);
+  const bool is_stopped = std::ranges::any_of(checked, &CheckedMethod::is_cut_short);
+  Work work = 0;
+  std::vector<verdict::Table> tables;
+  for (CheckedMethod& m : checked) {
+    work += m.work;
+    tables.push_back(std::move(m.table));
   }
+  include_subclasses(supply.outlines(), tables);
+  for (const programs::LeftOut& part : supply.list().left_out)
+    tables.push_back(verdict::unexplored(part.entry, part.why));
+  CheckFindings f = verdict::conclusion(std::move(tables));
+  f.work = work;
+  f.is_stopped = is_stopped;
   return f;
 }
 
 /// Those that are not safe, again, where there are other invariants than before.
 void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
            std::vector<CheckedMethod>& checked, std::vector<report::FoundInvariants>& invariants) {
-  auto second = assuming(methods_of(checked));
+  std::vector<report::MethodCheck> rows;
+  for (const CheckedMethod& m : checked) rows.push_back(m.table.row());
+  auto second = assuming(rows);
   if (!second) {
     for (CheckedMethod& m : checked)
-      if (verdict_of(m) != Verdict::safe) m.method.reasons.push_back(second.error());
+      if (!is_safe(m)) m.table.add(verdict::Note{second.error()});
     return;
   }
   Second with = std::move(second).value();
@@ -132,10 +72,11 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
   Supply supply(with.targets, settings.how.budget.of_run);
   std::vector<CheckedMethod> more = check_all(supply, settings, {java});
   for (std::size_t i = 0; i < more.size(); ++i) {
-    if (more[i].is_stopped || supply.has_failed()) continue;
+    if (more[i].is_stopped() || supply.has_failed()) continue;
     for (const report::FoundInvariants& found : with.invariants)
-      rest_on(found.verdict, fmt::format("the invariants of {} hold within bounds", found.of),
-              more[i]);
+      more[i].table.add(
+          verdict::Premise{found.verdict, found.verdict,
+                           fmt::format("the invariants of {} hold within bounds", found.of)});
     checked[with.instead_of[i]] = std::move(more[i]);
   }
   std::ranges::move(with.invariants, std::back_inserter(invariants));
@@ -145,8 +86,7 @@ void again(const Again& assuming, const Settings& settings, jvm::Machine* java,
 std::unique_ptr<jvm::Machine> machine_for(const programs::TargetList& targets,
                                           const Settings& settings) {
   if (!targets.java || settings.trust == jvm::Trust::off) return nullptr;
-  const programs::JavaPlace& place =
-      targets.project ? targets.project->place() : targets.java->place();
+  const programs::JavaPlace& place = targets.project->place();
   return std::make_unique<jvm::Machine>(place.home, place.class_path, settings.trust);
 }
 
@@ -163,7 +103,7 @@ std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, M
   const Settings how = assuming.empty() ? settings : for_one_round(settings);
   std::vector<CheckedMethod> checked = check_all(supply, how, means);
   for (const Again& next : assuming)
-    if (verdict_of(checked) != Verdict::safe && !supply.has_failed())
+    if (!std::ranges::all_of(checked, is_safe) && !supply.has_failed())
       again(next, how, means.java, checked, invariants);
   return checked;
 }
@@ -181,7 +121,7 @@ void reopen_lines_of(const programs::LeftOut& method, classfile::ClassPath& clas
     for (report::Property& p : properties)
       if (m->code && p.where.file.ends_with(file.value()->source_file.value_or("")) &&
           std::ranges::count(m->code->line_numbers, p.where.line, &classfile::LineNumber::line) > 0)
-        p.standing = worse(p.standing, report::Standing::open);
+        verdict::reopen(p);
 }
 
 void finish(CheckFindings& f, const programs::TargetList& targets, const Settings& settings,
@@ -202,11 +142,13 @@ void label_defects(const std::vector<std::size_t>& methods, std::vector<CheckedM
                    const std::function<void(CheckFindings&)>& label) {
   CheckFindings found;
   for (const std::size_t at : methods)
-    std::ranges::move(checked[at].defects, std::back_inserter(found.defects));
+    for (verdict::Confirmed& failure : checked[at].table.confirmed)
+      found.defects.push_back(std::move(failure.defect));
   label(found);
   auto told = found.defects.begin();
   for (const std::size_t at : methods)
-    for (report::Defect& d : checked[at].defects) d = std::move(*told++);
+    for (verdict::Confirmed& failure : checked[at].table.confirmed)
+      failure.defect = std::move(*told++);
 }
 
 /// Tells the defects of each class which calls lead to them, and then gives all source locations the project's paths.
@@ -216,7 +158,7 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
   const programs::Project* project = list.is_project() ? list.project.get() : nullptr;
   std::map<std::string, std::vector<std::size_t>> failing;
   for (std::size_t at = 0; at < checked.size(); ++at)
-    if (!checked[at].defects.empty())
+    if (checked[at].has_defect())
       failing[project != nullptr ? list.methods[at].owner : ""].push_back(at);
   const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, begin);
   for (const auto& [owner, methods] : failing) {
@@ -229,50 +171,25 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
   }
   add_reached(supply, settings, checked);
   for (std::size_t at = 0; project != nullptr && at < checked.size(); ++at)
-    relocate(*project, supply.outlines().methods[at], checked[at]);
+    relocate(*project, supply.outlines().methods[at], checked[at].table);
+}
+
+/// A counterexample has the names of the program that was searched, so its test needs that program.
+programs::Targets shown_on_page(Supply& supply, const std::vector<CheckedMethod>& checked,
+                                task::Deadline end) {
+  programs::Targets all{.file = supply.list().file, .java = supply.list().java};
+  for (std::size_t at = 0; at < checked.size() && !supply.list().is_project(); ++at)
+    if (at == 0 || checked[at].has_defect())
+      if (const auto target = supply.of(at).code(end)) all.methods.push_back(*target.value());
+  return all;
 }
 
 }  // namespace
 
-bool has_options_about_targets(const programs::Wanted& wanted, const Settings& settings) {
-  return !wanted.assumed.empty() || !wanted.unknown.empty() || !wanted.regions.empty() ||
-         !settings.how.limits.scope.empty();
-}
-
-std::string complaint(const programs::Targets& targets, const Settings& settings) {
-  if (settings.calls && !targets.java)
-    return "heapsum: error: --calls: it is for Java, because Javalite has no constructors\n";
-  for (const programs::Target& target : targets.methods)
-    if (const auto bounds = task::bounds_of(settings.how, target.program); !bounds)
-      return bounds.error();
-  return {};
-}
-
-report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
-                             const std::vector<Again>& assuming, cluster::Job* job) {
-  const Clock::time_point begin = Clock::now();
-  const programs::TargetList list = programs::list_of(targets);
-  Supply supply(list, settings.how.budget.of_run);
-  const std::unique_ptr<jvm::Machine> java = machine_for(list, settings);
-  std::vector<report::FoundInvariants> invariants;
-  std::vector<CheckedMethod> checked =
-      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
-  label_defects(task::all_tasks(checked.size()), checked, [&](CheckFindings& found) {
-    tell_what_makes(targets, settings, begin - targets.took, java.get(), found);
-  });
-  add_reached(supply, settings, checked);
-  CheckFindings f = concluded(std::move(checked), settings, targets, targets.left_out);
-  f.invariants = std::move(invariants);
-  f.grounds = grounds_of(targets, nullptr, f.methods);
-  f.sources = source_files(targets, f);
-  finish(f, list, settings, begin);
-  return f;
-}
-
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
                                                   const Settings& settings,
                                                   const std::vector<Again>& assuming,
-                                                  cluster::Job* job) {
+                                                  cluster::Job* job, programs::Targets* for_page) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
   Supply supply(targets, settings.how.budget.of_run);
@@ -281,8 +198,11 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
+  if (for_page != nullptr)
+    *for_page = shown_on_page(supply, checked,
+                              task::deadline_of(settings.how.budget.timeout_seconds, start));
   if (targets.java) finish_classes(supply, settings, start, java.get(), checked);
-  CheckFindings f = concluded(std::move(checked), settings, supply.outlines(), targets.left_out);
+  CheckFindings f = concluded(std::move(checked), settings, supply);
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
   f.sources =

@@ -22,6 +22,7 @@
 #include "java/parting.hpp"
 #include "labels/cause.hpp"
 #include "labels/endless.hpp"
+#include "obligations.hpp"
 #include "stack.hpp"
 #include "values.hpp"
 
@@ -39,7 +40,7 @@ constexpr std::int64_t kSmall = 1000, kSmallInHunt = 40;  // numbers that explai
 constexpr std::uint32_t kSuspectDepth = 200;
 constexpr std::uint64_t kSuspectSteps = 400'000;
 constexpr std::size_t kVariantsInHunt = 13;  // of one input
-constexpr std::chrono::milliseconds kForEndlessLoop{1500};
+constexpr std::chrono::milliseconds kForEndlessLoop{1500}, kForEarlyReplay{1000};
 
 /// A full stack may end in a callee of the recursion; this drops the calls inside the innermost one that repeats.
 std::vector<explore::Active> from_recursion(std::vector<explore::Active> stack) {
@@ -75,11 +76,7 @@ class Confirmer {
       if (java_.hunt != nullptr && is_passed_over(site, path)) continue;
       has_moved_keys_ = false;
       report::Defect d = defect(site, path);
-      if (d.unconfirmed.empty()) {
-        (is_rethrown_ ? all_.rethrown : all_.failing).emplace(origin.first.value_or(site), d.where);
-        all_.confirmed.push_back(std::move(d));
-        return;
-      }
+      if (d.unconfirmed.empty()) return add(origin, std::move(d));
       if (!first && !has_moved_keys_) first = std::move(d);
       if (has_hung_) break;  // the next would as well
     }
@@ -102,6 +99,15 @@ class Confirmer {
     for (const auto& [jump, paths] : ledger.loops())
       for (const Config& path : paths)
         if (loops_forever(path, &path == &paths.front() ? kVariantsInHunt : 1)) break;
+  }
+
+  /// Induction takes what a handler throws again for caught, so that is none of its obligations.
+  void add(const Ledger::Origin& origin, report::Defect confirmed) {
+    all_.failing.insert(origin.first.value_or(origin.site));
+    verdict::Confirmed& failure = all_.confirmed.emplace_back();
+    if (!origin.first) failure.expression = obligation_at(origin.site);
+    failure.instruction = instruction_of(confirmed);
+    failure.defect = std::move(confirmed);
   }
 
   Defects take() { return std::move(all_); }
@@ -163,7 +169,7 @@ class Confirmer {
     report::Defect d = described(site, path);
     explain(d, *input, path);
     if (java_.hunt->is_wanted(d)) return false;
-    all_.confirmed.push_back(std::move(d));
+    all_.confirmed.push_back({std::move(d)});
     return true;
   }
 
@@ -312,8 +318,7 @@ class Confirmer {
       replay_in_java(d, site);
       if (!d.unconfirmed.empty() || (!call && !d.is_on_jvm)) continue;
       all_.overflows.insert(site);
-      all_.failing.emplace(site, d.where);
-      all_.confirmed.push_back(std::move(d));
+      add({site}, std::move(d));
       return true;
     }
     return false;
@@ -330,8 +335,7 @@ class Confirmer {
       if (all_.failing.contains(site) || !java_.hunt->is_wanted(d)) return true;
       if (java_.machine != nullptr) replay_in_java(d, site);
       if (!d.unconfirmed.empty()) continue;
-      all_.failing.emplace(site, d.where);
-      all_.confirmed.push_back(std::move(d));
+      add({site}, std::move(d));
       return true;
     }
     return false;
@@ -420,9 +424,26 @@ report::PlaceInSource Explored::place_of(syntax::ExprId at) const {
   return task::as_written(task.target, places[at]);
 }
 
-Defects defects_of(const Explored& explored, const Java& java, Recursions recursions) {
+std::optional<report::Defect> confirmed_at_once(const Explored& explored, const Java& java,
+                                                const Ledger::Origin& origin, const Config& path) {
+  // A replay that hangs must not take the time of the search. It gets its turn afterwards.
+  Java brief = java;
+  brief.at_most = std::min(java.at_most, kForEarlyReplay);
+  Confirmer confirmer(explored, brief);
+  confirmer.confirm(origin, {path});
+  Defects found = confirmer.take();
+  if (found.confirmed.empty()) return {};
+  return std::move(found.confirmed.front().defect);
+}
+
+Defects defects_of(const Explored& explored, const Java& java, Recursions recursions,
+                   EarlyDefects early) {
   Confirmer confirmer(explored, java);
-  for (const auto& [origin, paths] : explored.ledger.failures()) confirmer.confirm(origin, paths);
+  for (const auto& [origin, paths] : explored.ledger.failures())
+    if (const auto known = early.find(origin); known != early.end())
+      confirmer.add(origin, std::move(known->second));
+    else
+      confirmer.confirm(origin, paths);
   const bool is_driver = java.hunt != nullptr && java.hunt->is_driver;
   if (java.machine != nullptr && recursions == Recursions::tried && (is_driver || !java.hunt))
     confirmer.overflow(explored.ledger);

@@ -2,6 +2,8 @@
 // From the paths of a method that fail to defects: each gets an input, and is told only where replays meet it.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,9 +16,9 @@
 namespace heapsum::check {
 
 struct Defects {
-  std::vector<report::Defect> confirmed{}, unconfirmed{};
-  Failing failing{};   // of the confirmed ones, and where they are shown
-  Failing rethrown{};  // the same for those that a handler throws again, by their first throw
+  std::vector<verdict::Confirmed> confirmed{};
+  std::vector<report::Defect> unconfirmed{};
+  std::set<Site> failing{};           // where the confirmed ones are first thrown
   std::set<Site> overflows{};         // of these; the stack may be full at any call
   std::vector<std::string> doubts{};  // about what failed only on inputs that no calls make
   std::set<syntax::ExprId>
@@ -38,6 +40,13 @@ struct Explored {
   [[nodiscard]] report::PlaceInSource place_of(syntax::ExprId at) const;
 };
 
-Defects defects_of(const Explored& explored, const Java& java, Recursions recursions);
+/// The defects of first paths that were confirmed during the search.
+using EarlyDefects = std::map<Ledger::Origin, report::Defect>;
+std::optional<report::Defect> confirmed_at_once(const Explored& explored, const Java& java,
+                                                const Ledger::Origin& origin,
+                                                const semantics::Config& path);
+
+Defects defects_of(const Explored& explored, const Java& java, Recursions recursions,
+                   EarlyDefects early);
 
 }  // namespace heapsum::check

@@ -121,14 +121,16 @@ void Ledger::keep_deep(const semantics::Config& cut) {
     kept.push_back(*std::move(unforged));
 }
 
-void Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
+bool Ledger::keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const {
   const auto nulls = std::ranges::find_if(kept, [&](const auto& c) { return needs_null(c); });
   const bool is_null = needs_null(failed);
+  const bool is_first = is_null ? kept.empty() : nulls == kept.begin();
   if (static_cast<std::size_t>(is_null ? kept.end() - nulls : nulls - kept.begin()) < kPathsKept)
     kept.insert(is_null ? kept.end() : nulls, failed);
+  return is_first;
 }
 
-void Ledger::see(const semantics::Config& ended) {
+std::optional<Ledger::Origin> Ledger::see(const semantics::Config& ended) {
   const semantics::Outcome& outcome = ended.outcome();
   ++paths_;
   if (outcome.kind == OutcomeKind::excluded) ++excluded_;
@@ -144,14 +146,14 @@ void Ledger::see(const semantics::Config& ended) {
   if (outcome.kind == OutcomeKind::returned || semantics::is_error(outcome.kind)) ++ended_;
   if (const auto* truth = std::get_if<guard::Formula>(&outcome.value); truth && truth->is_false())
     ++returned_false_;
-  if (!semantics::is_error(outcome.kind) || is_allowed(program_, outcome.where)) return;
+  if (!semantics::is_error(outcome.kind) || is_allowed(program_, outcome.where)) return {};
   const Site site{outcome.kind, outcome.where};
   looked_at_.insert(site);
   // Failures in other orders must leave room for one that a JVM shows.
   const auto is_here = [&](const auto& kept) { return kept.first.site == site; };
-  if (java::has_other_order(program_, ended) && std::ranges::any_of(failures_, is_here)) return;
+  if (java::has_other_order(program_, ended) && std::ranges::any_of(failures_, is_here)) return {};
   const std::optional<Origin> origin = origin_of(site, ended);
-  if (origin) keep(failures_[*origin], ended);
+  return origin && keep(failures_[*origin], ended) ? origin : std::nullopt;
 }
 
 }  // namespace heapsum::check

@@ -46,7 +46,8 @@ class Ledger {
         calls_(calls),
         assertions_(program_) {}
 
-  void see(const semantics::Config& ended);
+  /// Returns the origin of a failing path that is now the first of those with that origin.
+  std::optional<Origin> see(const semantics::Config& ended);
   /// What a state that is about to be joined has done.
   void look_at(const semantics::History& history);
 
@@ -83,7 +84,8 @@ class Ledger {
 
   [[nodiscard]] bool needs_null(const semantics::Config& failed) const;
   void keep_deep(const semantics::Config& cut);
-  void keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
+  /// Returns whether the path is now the first.
+  bool keep(std::vector<semantics::Config>& kept, const semantics::Config& failed) const;
 
   const syntax::Program& program_;
   const programs::Target& target_;

@@ -15,23 +15,20 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
 
-#include "bounds/any_length.hpp"
 #include "defects.hpp"
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
 #include "labels/cause.hpp"
 #include "ledger.hpp"
+#include "obligations.hpp"
 
 namespace heapsum::check {
 
 namespace {
 
-using report::Standing;
+using report::Gap;
 using semantics::Config;
 using semantics::OutcomeKind;
-
-// Beside the work of the exploration within bounds, so many times.
-constexpr Work kForAnyLength = 200'000, kTimesForAnyLength = 2;
 
 class MethodRun {
  public:
@@ -50,13 +47,9 @@ class MethodRun {
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
-    checked_.gaps_of_program = programs::gaps_beside_stubs(task_.target);
-    confirm();
-    if (java_.on_confirmed) java_.on_confirmed(checked_.defects);
-    // Otherwise a program with more code follows, and replaces this result.
-    if (!reaches_deferred() || checked_.is_late || checked_.is_out_of_work) prove();
-    judge();
-    if (checked_.shown && !shown_.shows_all()) name_limit(checked_.shown->limit, checked_);
+    list_properties(confirm());
+    checked_.needs_code = reaches_deferred();
+    checked_.table.add(std::move(searched_));
     return std::move(checked_);
   }
 
@@ -85,6 +78,7 @@ class MethodRun {
     if (!java_.hunt->may_widen || !reaches_deferred()) confirm();
     checked_.ended = ledger_.ended();
     checked_.returned_false = ledger_.returned_false();
+    checked_.table.add(std::move(searched_));
     return std::move(checked_);
   }
 
@@ -104,9 +98,10 @@ class MethodRun {
         return ledger_.look_at(c.history);
       if (semantics::is_error(c.outcome().kind) || c.outcome().kind == OutcomeKind::cut)
         update_places();
-      ledger_.see(c);
+      const auto origin = ledger_.see(c);
       if (beyond_.accepted.arrays && places_->java() != nullptr && !is_cut_at_capacity_)
         is_cut_at_capacity_ = java::is_cut_at_capacity(*places_->java(), c);
+      if (origin && java_.on_confirmed) hand_over(*origin, c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
     };
@@ -118,6 +113,13 @@ class MethodRun {
     const auto joins = [this](const Config& c) { ledger_.look_at(c.history); };
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return desk_.search(budget, hooks, {joins});
+  }
+
+  /// The run may not live to the end of the search.
+  void hand_over(const Ledger::Origin& origin, const Config& failed) {
+    early_.erase(origin);
+    if (auto d = confirmed_at_once(explored_, java_, origin, failed))
+      java_.on_confirmed(early_.emplace(origin, *std::move(d)).first->second);
   }
 
   /// Merging is of no use after a failure, and a search that resumes would follow each failing path again.
@@ -136,13 +138,15 @@ class MethodRun {
 
   void describe(const explore::Result& result) {
     update_places();
-    report::MethodCheck& m = checked_.method;
+    report::MethodCheck& m = searched_.row;
     m.entry = places_->entry();
-    if (java_.hunt == nullptr) m.reasons = task::reasons(task_, result);
+    searched_.gaps = task::gaps_of_search(task_, result, beyond_.accepted);
+    if (java_.hunt == nullptr) add_gaps_of_program();
     for (const syntax::ExprId at : ledger_.unsupported()) {
       checked_.unsupported.insert(at);
       const report::PlaceInSource where = explored_.place_of(at);
-      m.reasons.push_back(fmt::format("{}: {}", report::shown(where), where.text));
+      searched_.gaps.push_back(
+          {Gap::Kind::unsupported, fmt::format("{}: {}", report::shown(where), where.text)});
     }
     m.complete = result.complete();
     m.cut = result.count(OutcomeKind::cut);
@@ -150,28 +154,33 @@ class MethodRun {
     m.options = task::shown_options(task_);
     m.vacuous =
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
-    if (m.vacuous) m.reasons.emplace_back("no input satisfies what it assumes");
+    if (m.vacuous)
+      searched_.gaps.push_back({Gap::Kind::unexplored, "no input satisfies what it assumes"});
     if (places_->java() != nullptr && java_.hunt == nullptr && m.complete > 0 &&
         result.stop == explore::Stop::finished)
       m.unreached = ledger_.taken().unreached(task_.target, *places_->java());
-    checked_.left_out_by = task::left_out_by(result);
     checked_.work = task::kWorkOfSetup + desk_.work(result.steps);
-    is_only_longer_left_ =
-        java_.hunt == nullptr && task::are_all_reasons({.arrays = true}, task_, result);
-    checked_.is_stopped = result.stop != explore::Stop::finished;
-    checked_.is_cut_short = checked_.is_stopped;
+    checked_.has_unexplored = result.stop != explore::Stop::finished;
     checked_.is_late = result.stop == explore::Stop::timeout;
     checked_.is_paused = beyond_.takes_turns && result.stop == explore::Stop::max_paths;
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
-    is_accepted_ = java_.hunt == nullptr && !m.vacuous &&
-                   task::are_all_reasons(beyond_.accepted, task_, result);
-    if (is_accepted_ && places_->java() != nullptr) refuse_cuts_of_libraries(result);
+    if (places_->java() != nullptr && std::ranges::all_of(searched_.gaps, &Gap::is_accepted))
+      refuse_cuts_of_libraries(result);
+  }
+
+  void add_gaps_of_program() {
+    const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
+    for (std::string& reason : task::reasons_of_program(task_)) {
+      const bool is_stub = std::ranges::count(lasting, reason) == 0;
+      searched_.gaps.push_back(
+          {is_stub ? Gap::Kind::stub : Gap::Kind::missing_input, std::move(reason)});
+    }
   }
 
   /// An accepted bound is about the user's inputs and loops. A library may reach it on an input that is within all bounds.
   void refuse_cuts_of_libraries(const explore::Result& result) {
     const java::JavaView& view = *places_->java();
-    report::MethodCheck& m = checked_.method;
+    const report::MethodCheck& m = searched_.row;
     std::string_view reason = is_cut_at_capacity_ ? java::kCapacityIsNoInput : "";
     for (const auto& [cut, paths] : result.cuts)
       if (reason.empty() && cut.bound == semantics::Bound::iterations &&
@@ -179,96 +188,38 @@ class MethodRun {
         reason =
             "--accept does not cover a loop of a library while code that may lie behind it is "
             "unreached";
-    if (reason.empty()) return;
-    is_accepted_ = false;
-    m.reasons.emplace_back(reason);
+    if (!reason.empty()) searched_.gaps.push_back({Gap::Kind::limit, std::string(reason)});
   }
 
-  void confirm() {
+  /// Returns the sites that fail.
+  std::set<Site> confirm() {
     if (!ledger_.failures().empty())
-      reporter_.doing(fmt::format("replay of {}", checked_.method.entry));
+      reporter_.doing(fmt::format("replay of {}", searched_.row.entry));
     const bool is_left = beyond_.most || beyond_.ignored.contains(OutcomeKind::exception);
-    Defects found = defects_of(explored_, java_, is_left ? Recursions::left : Recursions::tried);
+    Defects found = defects_of(explored_, java_, is_left ? Recursions::left : Recursions::tried,
+                               std::move(early_));
     checked_.is_late |= found.is_late;
-    checked_.defects = std::move(found.confirmed);
-    checked_.unconfirmed = std::move(found.unconfirmed);
-    confirmed_ = std::move(found.failing);
-    rethrown_ = std::move(found.rethrown);
+    for (verdict::Confirmed& failure : found.confirmed) checked_.table.add(std::move(failure));
+    for (report::Defect& d : found.unconfirmed)
+      checked_.table.add(verdict::Unconfirmed{std::move(d)});
     checked_.unsupported.merge(found.deferred);
-    overflows_ = std::move(found.overflows);
-    is_accepted_ &= found.doubts.empty();
-    std::ranges::move(found.doubts, std::back_inserter(checked_.method.reasons));
+    checked_.overflows = std::move(found.overflows);
+    for (std::string& doubt : found.doubts)
+      searched_.gaps.push_back({Gap::Kind::undecided, std::move(doubt)});
+    return std::move(found.failing);
   }
 
-  /// What is shown for all inputs is no longer a matter of bounds; what the program leaves out stays left out.
-  void prove() {
-    const report::MethodCheck& m = checked_.method;
-    std::vector<std::string> lasting = task::reasons_of_program(task_);
-    if (!beyond_.rounds || m.vacuous || m.reasons == lasting || !checked_.unconfirmed.empty())
-      return;
-    reporter_.doing(fmt::format("induction on {}", checked_.method.entry));
-    checked_.shown = beyond_.shown;
-    const BeyondBounds of_lengths = is_only_longer_left_ ? of_any_length() : BeyondBounds{};
-    shown_ = beside(of_lengths, confirmed_);
-    if (!shown_.shows_all()) shown_ = beside(together(by_induction(), of_lengths), confirmed_);
-    if (shown_.shows_all()) {
-      checked_.method.reasons = std::move(lasting);
-      checked_.left_out_by = {};
-      checked_.is_stopped = checked_.is_cut_short =
-          false;  // the proof covers the states that were not explored
+  void list_properties(const std::set<Site>& failing) {
+    const bool is_java = program_.is_from_class_files();
+    searched_.has_lost_origin = is_java && ledger_.has_lost_origin();
+    for (const Site& site : sites(program_)) {
+      if (is_java && site.kind == OutcomeKind::exception && throws_variable(program_, site.where))
+        searched_.rethrows.push_back(obligation_at(site));
+      if (!failing.contains(site) && !passes_on(site) && is_listed(site))
+        searched_.properties.push_back({obligation_at(site), site.kind,
+                                        explored_.place_of(site.where),
+                                        ledger_.looked_at().contains(site)});
     }
-    checked_.method.induction = shown_.report;
-  }
-
-  BeyondBounds of_any_length() {
-    task::Task rest = task_;
-    rest.settings.budget.spend(checked_.work - task::kWorkOfSetup);
-    AnyLength found =
-        for_any_length(std::move(rest), kTimesForAnyLength * checked_.work + kForAnyLength);
-    checked_.work += found.work;
-    return std::move(found.shown);
-  }
-
-  /// It does not depend on the bounds, so that it is tried once.
-  const BeyondBounds& by_induction() {
-    if (!checked_.shown) checked_.shown = beyond_bounds(task_, *beyond_.rounds);
-    if (checked_.shown->may_overflow) checked_.shown->open.merge(overflows_);
-    return *checked_.shown;
-  }
-
-  void judge() {
-    report::MethodCheck& m = checked_.method;
-    const bool all_shown = checked_.unconfirmed.empty();
-    const bool whole = m.reasons.empty() && all_shown;
-    const bool accepted = is_accepted_ && all_shown;
-    for (const Failing* failing : {&confirmed_, &rethrown_})
-      for (const auto& [site, where] : *failing)
-        checked_.properties.push_back({site.kind, where, Standing::fail});
-    const bool is_hidden = hides_origin(whole || accepted);
-    for (const Site& site : sites(program_))
-      if (!confirmed_.contains(site) && !rethrown_.contains(site) && !passes_on(site) &&
-          is_listed(site))
-        checked_.properties.push_back(
-            {site.kind, explored_.place_of(site.where),
-             is_hidden ? Standing::open : standing(site, whole || accepted)});
-    if (const std::size_t n = checked_.unconfirmed.size(); n > 0)
-      m.reasons.push_back(
-          fmt::format("{} unconfirmed", n == 1 ? "1 defect is" : fmt::format("{} defects are", n)));
-    checked_.coverage = whole      ? Coverage::all
-                        : accepted ? Coverage::within_accepted_bounds
-                                   : Coverage::open;
-  }
-
-  /// A `finally` or `synchronized` of Java fails by throwing again what some other site threw. A proof takes that for caught,
-  /// so it says nothing of the other sites while such a throw is open.
-  bool hides_origin(bool is_settled) const {
-    if (!program_.is_from_class_files()) return false;
-    const auto is_open = [&](const Site& site) {
-      return site.kind == OutcomeKind::exception && throws_variable(program_, site.where) &&
-             !shown_.shows(site);
-    };
-    return ledger_.has_lost_origin() ||
-           (!is_settled && std::ranges::any_of(sites(program_), is_open));
   }
 
   /// Paths end at the site with what other sites threw, so it neither passes nor fails by itself.
@@ -292,13 +243,6 @@ class MethodRun {
     return program_.source.file_at(program_[at].where.begin);
   }
 
-  Standing standing(const Site& site, bool is_settled) const {
-    // A proof covers only the inputs that the program has.
-    if (shown_.shows(site) && task::reasons_of_program(task_).empty()) return Standing::pass;
-    if (!is_settled) return Standing::open;
-    return ledger_.looked_at().contains(site) ? Standing::pass : Standing::not_reached;
-  }
-
   const task::Task& task_;
   const syntax::Program& program_;
   const Java java_;
@@ -309,17 +253,19 @@ class MethodRun {
   std::size_t described_ = program_.exprs.size();  // expressions that places_ knows
   Ledger ledger_;
   const Explored explored_{task_, desk_, *places_, ledger_};
-  Failing confirmed_{};  // and where they are shown
-  Failing rethrown_{};   // a proof takes these for caught
-  std::set<Site> overflows_{};
+  EarlyDefects early_{};
+  verdict::Searched searched_{};
   CheckedMethod checked_{};
-  bool is_accepted_ = false;          // what is left out, by who accepts it
-  bool is_only_longer_left_ = false;  // nothing else is left out than longer arrays
   bool is_cut_at_capacity_ = false;
-  BeyondBounds shown_{};
 };
 
 }  // namespace
+
+task::BoundKinds CheckedMethod::left_out_by() const {
+  const std::set<Gap::Kind> gaps = table.open().gaps;
+  return {gaps.contains(Gap::Kind::heaps), gaps.contains(Gap::Kind::rounds),
+          gaps.contains(Gap::Kind::arrays)};
+}
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
                            task::Reporter& reporter) {

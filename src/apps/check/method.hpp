@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One entry method of `heapsum check`: explore it, replay what fails, judge its properties.
+// One entry method of `heapsum check`: explore it, and replay what fails.
 #pragma once
 
 #include <chrono>
@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <heapsum/cage/run.hpp>
@@ -16,6 +17,7 @@
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/samples.hpp>
 #include <heapsum/task/task.hpp>
+#include <heapsum/verdict/table.hpp>
 
 #include "bounds/beyond_bounds.hpp"
 
@@ -23,26 +25,36 @@ namespace heapsum::check {
 
 using task::Work;
 
-/// The inputs of a method that were decided, the most first.
-enum class Coverage : std::uint8_t { all, within_accepted_bounds, open };
-
+/// The evidence of an attempt, and what the schedule needs to know of its search.
 struct CheckedMethod {
-  report::MethodCheck method;  // without its verdict, which grounds/verdict.hpp derives
-  Coverage coverage = Coverage::open;
-  task::BoundKinds left_out_by{};
-  bool is_stopped = false;              // before the end of the exploration
-  bool is_cut_short = false;            // the same, but not by an attempt at higher bounds
-  bool is_late = false;                 // it was the time that stopped it
-  bool is_paused = false;               // for a turn of merging
-  bool is_out_of_work = false;          // it was the limit on work
-  Work work = 0;                        // of its explorations
-  std::optional<BeyondBounds> shown{};  // by induction; none: it was not tried
-  std::vector<report::Property> properties;
-  std::vector<report::Defect> defects, unconfirmed;
+  verdict::Table table{};
+  bool has_unexplored = false;                  // states at the end of the search
+  bool is_at_top = false;                       // an attempt at higher bounds was stopped
+  bool is_late = false;                         // it was the time that stopped it
+  bool is_paused = false;                       // for a turn of merging
+  bool is_out_of_work = false;                  // it was the limit on work
+  bool needs_code = false;                      // a path ended at a method that is not lowered yet
+  Work work = 0;                                // of its explorations
+  std::optional<BeyondBounds> shown{};          // by induction; none: it was not tried
+  std::set<Site> overflows{};                   // of the stack, which may be full at any call
   std::set<syntax::ExprId> unsupported{};       // where paths ended at unsupported code
   std::uint64_t ended = 0, returned_false = 0;  // paths, as the ledger counts them
-  std::vector<std::string> gaps_of_program{};   // the reasons that no proof removes
+
+  [[nodiscard]] bool has_defect() const { return !table.confirmed.empty(); }
+  /// The search was stopped, and no proof covers the rest.
+  [[nodiscard]] bool is_cut_short() const { return has_unexplored && !table.open().is_proved; }
+  [[nodiscard]] bool is_stopped() const { return is_at_top || is_cut_short(); }
+  [[nodiscard]] task::BoundKinds left_out_by() const;
 };
+
+/// Returns the defects of confirmed or unconfirmed failures.
+template <typename Evidence>
+std::vector<report::Defect> defects_in(std::vector<Evidence> failures) {
+  std::vector<report::Defect> all;
+  all.reserve(failures.size());
+  for (Evidence& failure : failures) all.push_back(std::move(failure.defect));
+  return all;
+}
 
 /// A search for bugs, which needs no verdict. Only the defects that it wants get a small input and a replay.
 struct Hunt {
@@ -59,8 +71,8 @@ struct Java {
   std::chrono::milliseconds at_most{};  // a call
   std::set<std::string> libraries{};    // classes beyond the JDK's that are not the user's
   const Hunt* hunt = nullptr;
-  /// Gets the defects that the replays have confirmed, before any proof is tried.
-  std::function<void(const std::vector<report::Defect>&)> on_confirmed{};
+  /// Gets a defect as soon as the search has met it, and its replays have confirmed it.
+  std::function<void(const report::Defect&)> on_confirmed{};
 };
 
 /// What is said of bounds.
@@ -75,8 +87,10 @@ struct Beyond {
   std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
   bool takes_turns = false;                    // its limit on paths is a pause for merging
   bool excuses_by_label = false;               // so each chain of calls to a failure needs its own
+  bool is_first = false;                       // of the attempts within the given bounds
 };
 
+/// Searches once, and tries no proof.
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
                            task::Reporter& reporter);
 

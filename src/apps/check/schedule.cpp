@@ -2,7 +2,6 @@
 #include "schedule.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
@@ -11,9 +10,7 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/scheduler.hpp>
 
-#include "grounds/verdict.hpp"
 #include "java/reached.hpp"
-#include "java/second_opinion.hpp"
 #include "targets/shared_attempts.hpp"
 
 namespace heapsum::check {
@@ -26,6 +23,7 @@ using task::Deadline;
 using task::Lack;
 using task::Turn;
 using task::Usage;
+using Inherited = verdict::Table::Inherited;
 
 constexpr Work kBriefInAll = 5 * task::kBriefWork;  // of all methods
 constexpr Work kWorkAtOnce = task::kWorkOfSetup + 5'000, kAtOnceInAll = task::kBriefWork / 5;
@@ -60,7 +58,8 @@ class Checker {
     if (is_patient() || is_java()) raise_bounds(Until::defect);
     if (is_patient()) raise_bounds(Until::end);
     for (std::size_t at = 0; at < checked_.size(); ++at)
-      if (carried_[at].opinion) add_opinion(checked_[at], *std::move(carried_[at].opinion));
+      if (auto& opinion = carried_[at].opinion; opinion && !checked_[at].has_defect())
+        checked_[at].table.inherit(std::move(opinion->table), Inherited::new_defects);
     return std::move(checked_);
   }
 
@@ -72,6 +71,7 @@ class Checker {
         shown{};            // of the last attempt, since it names expressions of that program
     bool is_timed = false;  // the clock stopped an attempt of this turn
     bool is_reported = false;
+    bool is_first = false;  // the next attempt is the first of this turn
     std::optional<CheckedMethod> opinion{};
   };
   enum class Until : std::uint8_t { defect, end };
@@ -100,7 +100,7 @@ class Checker {
     for (std::size_t at = 0; at < targets_.size() && spent < kAtOnceInAll && !is_over(end); ++at) {
       const CheckedMethod m = shared_.attempt(at, settings_.how, end, {.most = kWorkAtOnce});
       spent += m.work - std::min(m.work, task::kWorkOfSetup);
-      if (verdict_of(m) == Verdict::safe) all.insert(entry_at(targets_, at));
+      if (m.table.verdict() == Verdict::safe) all.insert(entry_at(targets_, at));
       targets_.make_room(at);
     }
     return all;
@@ -110,9 +110,10 @@ class Checker {
   bool is_decided_by_calls(std::size_t at) {
     if (!may_be_decided_by_calls(targets_, at, settings_)) return false;
     CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
-    if (!m.is_stopped || !fails_wherever_open(m, failures_by_calls(targets_, at, settings_)))
+    if (!m.is_stopped() || m.table.has_open_beside(failures_by_calls(targets_, at, settings_)))
       return false;
-    m.method.reasons = {"seeded calls make it fail, so it was explored only briefly"};
+    m.table.search.value().gaps = {{report::Gap::Kind::unexplored,
+                                    "seeded calls make it fail, so it was explored only briefly"}};
     checked_[at] = std::move(m);
     reporter_.ended();
     return true;
@@ -121,11 +122,11 @@ class Checker {
   /// The opinion counts only at the end, because a defect that a path leads to has a condition and a smaller input.
   void ask_jvm(std::size_t at, const CheckedMethod& so_far) {
     if (!settings_.has_second_opinion || settings_.trust != jvm::Trust::caged || !is_java() ||
-        has_defect(so_far) || carried_[at].opinion || is_over(end_))
+        so_far.has_defect() || carried_[at].opinion || is_over(end_))
       return;
     task::Claim claim = task::Claim::open;
-    if (verdict_of(so_far) == Verdict::safe) claim = task::Claim::proved;
-    if (verdict_of(so_far) == Verdict::within_bounds) claim = task::Claim::within_bounds;
+    if (so_far.table.verdict() == Verdict::safe) claim = task::Claim::proved;
+    if (so_far.table.verdict() == Verdict::within_bounds) claim = task::Claim::within_bounds;
     carried_[at].opinion = shared_.attempt(at, settings_.how, end_,
                                            {.accepted = settings_.accepted, .opinion_on = claim});
   }
@@ -133,7 +134,7 @@ class Checker {
   /// Keeps only a target that may be needed again.
   void release(std::size_t at) {
     const CheckedMethod& m = checked_[at];
-    if (!m.is_stopped && !is_open(m) && m.defects.empty()) targets_.drop(at);
+    if (!m.is_stopped() && !is_open(m) && !m.has_defect()) targets_.drop(at);
     targets_.make_room(at);
   }
 
@@ -141,19 +142,20 @@ class Checker {
   Usage try_briefly(const Turn& turn) {
     CheckedMethod m = within_given(turn.task, {settings_.how, turn.deadline});
     // Replays may take longer than the slice. Only induction comes after them.
-    m.is_late |= carried_[turn.task].is_timed ||
-                 (is_over(turn.deadline) && !m.method.reasons.empty() && m.unconfirmed.empty());
+    m.is_late |=
+        carried_[turn.task].is_timed ||
+        (is_over(turn.deadline) && !m.table.open().gaps.empty() && m.table.unconfirmed.empty());
     if (!m.is_late) reporter_.ended();
     CheckedMethod& kept = checked_[turn.task];
-    kept = instead_of(std::move(kept), std::move(m));
+    go_on_with(std::move(m), kept);
     return {.lack = kept.is_late ? Lack::time : Lack::nothing};
   }
 
   Usage try_in_share(const Turn& turn) {
     CheckedMethod& m = checked_[turn.task];
-    m = instead_of(std::move(m), with_reserve(turn));
+    go_on_with(with_reserve(turn), m);
     if (!std::exchange(carried_[turn.task].is_reported, true)) reporter_.ended();
-    if (verdict_of(m) != Verdict::inconclusive) return {m.work};
+    if (m.table.verdict() != Verdict::inconclusive) return {m.work};
     return {m.work, m.is_late ? Lack::time : m.is_out_of_work ? Lack::work : Lack::nothing};
   }
 
@@ -170,11 +172,11 @@ class Checker {
     given.how.budget.spend(low.budget.work().value_or(0));
     if (given.deadline) *given.deadline -= (*given.deadline - Clock::now()) / kPartForLowBounds;
     CheckedMethod all = within_given(turn.task, given);
-    if (!all.is_stopped || is_over(turn.deadline)) return all;
+    if (!all.is_stopped() || is_over(turn.deadline)) return all;
     ask_jvm(turn.task, all);
     CheckedMethod small = shared_.attempt(turn.task, low, turn.deadline, {.is_last_resort = true});
     all.work += small.work;
-    add_defects(all, std::move(small));
+    all.table.inherit(std::move(small.table), Inherited::all_failures);
     return all;
   }
 
@@ -183,6 +185,7 @@ class Checker {
     if (checked_.size() > 1) given.how.budget.bookmark = &carried_[at].bookmark;
     Ladder ladder =
         ladder_of(at, std::move(given), {.may_merge = settings_.may_merge}, Until::defect);
+    carried_[at].is_first = true;
     CheckedMethod m = ladder.first();
     m.work = ladder.spent();
     return m;
@@ -191,26 +194,30 @@ class Checker {
   Ladder ladder_of(std::size_t at, task::Rung given, task::Leeway leeway, Until until) {
     const auto attempt = [this, at, paused = CheckedMethod{}](const task::Rung& rung) mutable {
       Carried& carried = carried_[at];
-      CheckedMethod m =
-          shared_.attempt(at, rung.how, rung.deadline,
-                          {settings_.accepted, settings_.rounds, carried.shown, rung.most});
+      CheckedMethod m = shared_.attempt(at, rung.how, rung.deadline,
+                                        {.accepted = settings_.accepted,
+                                         .rounds = settings_.rounds,
+                                         .shown = carried.shown,
+                                         .most = rung.most,
+                                         .is_first = std::exchange(carried.is_first, false)});
       carried.shown = m.is_late ? std::nullopt : m.shown;
-      m.method.options.max_paths = settings_.how.budget.max_paths;
+      m.table.search.value().row.options.max_paths = settings_.how.budget.max_paths;
       carried.is_timed |= m.is_late;
       // The search that goes on from a pause may be stopped before it has caught up.
-      m = instead_of(std::exchange(paused, {}), std::move(m));
-      if (rung.how.budget.max_paths && m.is_stopped && has_defect(m)) paused = m;
+      go_on_with(std::move(m), paused);
+      m = std::exchange(paused, {});
+      if (rung.how.budget.max_paths && m.is_stopped() && m.has_defect()) paused = m;
       return m;
     };
     const auto judge = [this, until](const CheckedMethod& m) {
-      const report::MethodCheck& c = m.method;
+      const report::MethodCheck& c = m.table.search.value().row;
       return task::Foothold{
-          verdict_of(m) == Verdict::safe || (until == Until::defect && has_defect(m)),
-          m.is_stopped,
-          is_open(m) ? m.left_out_by : task::BoundKinds{},
+          m.table.verdict() == Verdict::safe || (until == Until::defect && m.has_defect()),
+          m.is_stopped(),
+          is_open(m) ? m.left_out_by() : task::BoundKinds{},
           c.options,
           c.complete + c.cut + c.excluded,
-          m.is_paused && m.is_stopped};
+          m.is_paused && m.is_stopped()};
     };
     return {std::move(given), std::move(leeway), attempt, judge};
   }
@@ -223,9 +230,10 @@ class Checker {
 
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
-    if (m.is_stopped || !m.left_out_by.any()) return false;
-    if (verdict_of(m) == Verdict::within_bounds && settings_.raised.any()) return true;
-    return is_patient() || (verdict_of(m) == Verdict::inconclusive && m.unconfirmed.empty());
+    if (m.is_stopped() || !m.left_out_by().any()) return false;
+    if (m.table.verdict() == Verdict::within_bounds && settings_.raised.any()) return true;
+    return is_patient() ||
+           (m.table.verdict() == Verdict::inconclusive && m.table.unconfirmed.empty());
   }
 
   /// Uses the time and the work that all methods have left, so that none is the worse for it. A defect within low bounds must
@@ -233,7 +241,7 @@ class Checker {
   void raise_bounds(Until until) {
     task::TaskNumbers open = task::all_tasks(checked_.size());
     std::erase_if(open, [&](std::size_t at) {
-      return !is_open(checked_[at]) || has_defect(checked_[at]) != (until == Until::end);
+      return !is_open(checked_[at]) || checked_[at].has_defect() != (until == Until::end);
     });
     scheduler_.round(open, [&](const Turn& turn) {
       task::Rung given{turn.applied_to(settings_.how), turn.deadline};
@@ -242,8 +250,10 @@ class Checker {
       CheckedMethod& m = checked_[turn.task];
       const Work before = m.work;
       CheckedMethod far = climbed(turn.task, std::move(given), until);
+      // The counterexamples within lower bounds are the smaller ones, so the report keeps them and those bounds.
+      if (until == Until::end) far.table.unconfirmed.clear();
       if (until == Until::end)
-        add_new_defects(m, std::move(far));
+        m.table.inherit(std::move(far.table), Inherited::all_failures);
       else if (is_patient() || is_better(far, m))
         m = std::move(far);
       release(turn.task);
@@ -257,7 +267,7 @@ class Checker {
     task::TaskNumbers open = task::all_tasks(checked_.size());
     std::erase_if(open, [&](std::size_t at) {
       const CheckedMethod& m = checked_[at];
-      return m.is_stopped || !m.left_out_by.arrays || has_defect(m) ||
+      return m.is_stopped() || !m.left_out_by().arrays || m.has_defect() ||
              literal_lengths_of(at).empty();
     });
     scheduler_.round(open, [&](const Turn& turn) {
@@ -265,7 +275,7 @@ class Checker {
                       kBriefInAll / std::max<Work>(open.size(), 2)};
       Work spent = 0;
       for (const std::uint32_t length : literal_lengths_of(turn.task)) {
-        if (rung.is_over() || has_defect(checked_[turn.task]) || *rung.most == 0) break;
+        if (rung.is_over() || checked_[turn.task].has_defect() || *rung.most == 0) break;
         rung.how.limits =
             task::with_length(rung.how.limits, length, {.rounds = settings_.raised.rounds});
         rung.how.limits.max_string_length = length;
@@ -274,7 +284,7 @@ class Checker {
         CheckedMethod far = ladder.first();
         spent += ladder.spent();
         rung.how.budget.spend(ladder.spent());
-        *rung.most -= far.is_stopped ? *rung.most : std::min(*rung.most, ladder.spent());
+        *rung.most -= far.is_stopped() ? *rung.most : std::min(*rung.most, ladder.spent());
         if (is_better(far, checked_[turn.task])) checked_[turn.task] = std::move(far);
       }
       release(turn.task);
@@ -285,15 +295,8 @@ class Checker {
   /// Returns those beyond the given bound.
   programs::Lengths literal_lengths_of(std::size_t at) {
     const programs::TargetList& list = targets_.list();
-    programs::Lengths all;
-    if (list.project) {
-      all = programs::literal_lengths_in(list.project->class_path(), list.methods[at].owner,
-                                         list.methods[at].method);
-    } else if (const auto target = targets_.of(at).code({}); target && target.value()->java) {
-      const lower::JavaNames& names = *target.value()->java;
-      all = programs::literal_lengths_in(list.java->classes(), names.entry_owner,
-                                         names.entry_method + names.entry_descriptor);
-    }
+    programs::Lengths all = programs::literal_lengths_in(
+        list.project->class_path(), list.methods[at].owner, list.methods[at].method);
     all.erase(all.begin(), all.upper_bound(settings_.how.limits.max_array_length));
     return all;
   }
@@ -302,13 +305,14 @@ class Checker {
     if (is_over(given.deadline)) return checked_[at];
     task::Leeway leeway{settings_.raised,
                         settings_.may_merge && is_patient() && until == Until::defect};
-    if (until == Until::defect && checked_[at].left_out_by.arrays) leeway.lengths = lengths_of(at);
+    if (until == Until::defect && checked_[at].left_out_by().arrays)
+      leeway.lengths = lengths_of(at);
     auto [best, stopped] =
         ladder_of(at, std::move(given), std::move(leeway), until).climb(checked_[at]);
     if (stopped) {
-      best.is_stopped = true;
-      best.method.reasons.push_back(stop_of(stopped->method));
-      add_defects(best, *std::move(stopped));
+      best.is_at_top = true;
+      best.table.add(verdict::Note{stop_of(stopped->table.row())});
+      best.table.inherit(std::move(stopped->table), Inherited::all_failures);
     }
     return std::move(best);
   }
@@ -322,20 +326,11 @@ class Checker {
     return target ? programs::lengths_in(*target.value(), list.java.get()) : programs::Lengths{};
   }
 
-  static bool has_defect(const CheckedMethod& m) { return verdict_of(m) == Verdict::violation; }
-
   /// Only a defect replaces a verdict within the bounds that the user has accepted.
   [[nodiscard]] bool is_better(const CheckedMethod& far, const CheckedMethod& near) const {
-    return verdict_of(near) == Verdict::within_bounds && !is_patient()
-               ? has_defect(far)
-               : verdict_of(far) != Verdict::inconclusive;
-  }
-
-  /// The counterexamples that `to` has are the smaller ones, so it keeps them, and its bounds.
-  static void add_new_defects(CheckedMethod& to, CheckedMethod found) {
-    for (report::Property& p : found.properties)
-      if (p.standing == report::Standing::fail) to.properties.push_back(std::move(p));
-    std::ranges::move(found.defects, std::back_inserter(to.defects));
+    return near.table.verdict() == Verdict::within_bounds && !is_patient()
+               ? far.has_defect()
+               : far.table.verdict() != Verdict::inconclusive;
   }
 
   /// Why there is no more to tell of higher bounds.

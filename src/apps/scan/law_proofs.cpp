@@ -10,6 +10,7 @@
 #include <heapsum/cluster/job.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/javac.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 #include "laws.hpp"
 
@@ -23,6 +24,13 @@ constexpr const char* kProofClass = "HeapsumLaws";
 constexpr int kPartForCalls = 4;                // of the limits
 constexpr task::Work kWorkOfCalls = 1'500'000;  // for each law, and for at most kLawsWithWork
 constexpr std::size_t kLawsWithWork = 8;
+constexpr const char* kOtherFailure =
+    "on some objects, an assertion fails or the stack overflows before the law is decided";
+constexpr const char* kUncheckedParts =
+    "not checked: objects with a null part, or with parts that they share otherwise";
+constexpr const char* kOnlyWithCache =
+    "it fails only in a state for which no calls were found, and hashCode has a cache; "
+    "--assume-method can say what that holds";
 
 std::string proof_class(const programs::LawProof& proof) {
   return proof.of.owner.substr(0, proof.of.owner.rfind('/') + 1) + kProofClass;
@@ -64,27 +72,20 @@ class LawCheck {
     baseline_ = &baseline;
     if (std::string wrong = explore(job); !wrong.empty()) return Failure{std::move(wrong)};
     search_calls();
-    for (std::size_t n = 0; n < proofs_.size(); ++n) restate(n);
-    judge_defects(baseline);
+    std::vector<verdict::Table> tables;
+    tables.reserve(proofs_.size());
+    for (std::size_t n = 0; n < proofs_.size(); ++n) tables.push_back(restated(n));
+    excuse_defects(tables);
     for (const programs::LeftOut& part : project_.unreadable())
-      all_.methods.push_back(open_row(part.entry, part.why));
+      tables.push_back(verdict::unexplored(part.entry, part.why));
     if (proofs_.empty())
-      all_.methods.push_back(
-          open_row(project_.wanted().program,
-                   "no law of equals, order or aliasing applies to its accessible classes"));
-    finish();
-    return std::move(all_);
+      tables.push_back(verdict::unexplored(
+          project_.wanted().program,
+          "no law of equals, order or aliasing applies to its accessible classes"));
+    return finished(verdict::conclusion(std::move(tables)));
   }
 
  private:
-  static report::MethodCheck open_row(const std::string& entry, const std::string& why) {
-    report::MethodCheck row;
-    row.entry = entry;
-    row.verdict = Verdict::inconclusive;
-    row.reasons = {why};
-    return row;
-  }
-
   /// Each method has a line of its own, so that each has its own defect. An exception refuses the objects, and breaks no law.
   [[nodiscard]] std::vector<std::string> write_sources(const std::string& folder) const {
     std::map<std::string, std::string> bodies;
@@ -191,7 +192,7 @@ class LawCheck {
   void search_calls() {
     const bool is_proved =
         explored_.verdict <= Verdict::within_bounds && explored_.methods.size() == proofs_.size();
-    if (is_proved || settings_.trust != jvm::Trust::caged) return;
+    if (is_proved || proofs_.empty() || settings_.trust != jvm::Trust::caged) return;
     Settings brief{.budget = settings_.how.budget,
                    .jobs = settings_.how.jobs,
                    .shown = {report::Label::broken_law}};
@@ -203,107 +204,91 @@ class LawCheck {
     by_calls_ = scanned(project_, brief, task::Clock::now()).findings;
   }
 
-  /// Returns the counterexample on symbolic objects. Any other failure leaves the law open.
-  std::optional<report::Defect> counterexample(report::MethodCheck& row) const {
-    for (const report::Defect& d : explored_.defects)
-      if (d.entry == row.entry && breaks_law(d)) return d;
-    if (row.verdict == Verdict::violation) {
-      row.verdict = Verdict::inconclusive;
-      row.reasons.emplace_back(
-          "on some objects, an assertion fails or the stack overflows before the law is decided");
-    }
+  /// Returns the row of the generated method that states the law.
+  [[nodiscard]] report::MethodCheck explored_row(std::size_t n) const {
+    for (const report::MethodCheck& m : explored_.methods)
+      if (m.entry.ends_with(fmt::format("{}.law{}", kProofClass, n))) return m;
+    return verdict::unexplored({}, proofs_[n].obstacle.empty() ? trouble_ : proofs_[n].obstacle)
+        .row();
+  }
+
+  /// Returns the calls that break the law with this source location.
+  [[nodiscard]] std::optional<report::Defect> by_calls(const programs::LawProof& proof,
+                                                       const report::PlaceInSource& where) const {
+    for (const report::ScanFinding& one : by_calls_)
+      if (one.owner == proof.of.owner && one.defect.where.line == where.line &&
+          one.defect.where.text == where.text) {
+        report::Defect d = one.defect;
+        d.condition = {"the input is this counterexample"};
+        return d;
+      }
     return {};
   }
 
-  void restate(std::size_t n) {
+  /// A law is the one obligation of its table, so a counterexample leaves nothing open.
+  [[nodiscard]] verdict::Table restated(std::size_t n) const {
     const programs::LawProof& proof = proofs_[n];
-    const auto at = std::ranges::find_if(explored_.methods, [&](const report::MethodCheck& m) {
-      return m.entry.ends_with(fmt::format("{}.law{}", kProofClass, n));
+    verdict::Searched search{explored_row(n)};
+    report::MethodCheck& row = search.row;
+    const auto symbolic = std::ranges::find_if(explored_.defects, [&](const report::Defect& d) {
+      return d.entry == row.entry && breaks_law(d);
     });
-    report::MethodCheck& row = all_.methods.emplace_back(
-        at != explored_.methods.end()
-            ? *at
-            : open_row({}, proof.obstacle.empty() ? trouble_ : proof.obstacle));
-    const std::optional<report::Defect> symbolic = counterexample(row);
+    const bool is_broken = symbolic != explored_.defects.end(),
+               holds = row.verdict <= Verdict::within_bounds;
     row.entry = row_name(proof);
     row.unreached.clear();
-    if (proof.has_parts && row.verdict <= Verdict::within_bounds)
-      row.reasons.emplace_back(
-          "not checked: objects with a null part, or with parts that they share otherwise");
-    report::Defect d = symbolic.value_or(report::Defect{});
+    report::Defect d = is_broken ? *symbolic : report::Defect{};
     locate(d, proof.of, proof.detail);
     d.where.file = project_.source_of(proof.of.declared_in);
-    all_.properties.push_back({d.kind, d.where, report::Standing::open});
-    const auto reached = std::ranges::find_if(by_calls_, [&](const report::ScanFinding& one) {
-      return one.owner == proof.of.owner && one.defect.where.line == d.where.line &&
-             one.defect.where.text == d.where.text;
-    });
-    if (reached != by_calls_.end() &&
-        (symbolic || (settings_.admits_all_calls && row.verdict == Verdict::inconclusive))) {
-      d = reached->defect;
-      d.condition = {"the input is this counterexample"};
-    } else if (symbolic && proof.has_cache) {
-      row.verdict = Verdict::inconclusive;
-      row.reasons.emplace_back(
-          "it fails only in a state for which no calls were found, and hashCode has a cache; "
-          "--assume-method can say what that holds");
+    std::optional<report::Defect> failure;
+    if (is_broken || (settings_.admits_all_calls && !holds)) failure = by_calls(proof, d.where);
+    if (!failure && is_broken && !proof.has_cache) call_it_a_law(failure.emplace(d));
+    if (!is_broken && row.verdict == Verdict::violation) row.reasons.emplace_back(kOtherFailure);
+    if (proof.has_parts && holds) row.reasons.emplace_back(kUncheckedParts);
+    if (is_broken && !failure) {
+      row.reasons.emplace_back(kOnlyWithCache);
       row.induction.reset();
-      return;
-    } else if (symbolic) {
-      call_it_a_law(d);
+    }
+    verdict::Table table;
+    for (const std::string& reason : row.reasons) table.add(verdict::Note{reason});
+    if (failure) {
+      failure->entry = row.entry;
+      table.add(verdict::Confirmed{*std::move(failure)});
     } else {
-      return;
+      search.properties = {{{}, d.kind, d.where, true}};
+      if (row.verdict != Verdict::safe) search.gaps = {{.is_accepted = holds}};
     }
-    d.entry = row.entry;
-    const auto same = std::ranges::find_if(all_.defects, [&](const report::Defect& other) {
-      return report::shown(other.where) == report::shown(d.where) &&
-             other.where.text == d.where.text;
-    });
-    defects_[n] = static_cast<std::size_t>(same - all_.defects.begin());
-    if (same == all_.defects.end()) all_.defects.push_back(std::move(d));
+    table.add(std::move(search));
+    return table;
   }
 
-  /// A defect that does not fail leaves its law open, unless the baseline has it.
-  void judge_defects(const std::set<std::string>& baseline) {
-    std::vector<report::Defect*> defects;
-    defects.reserve(all_.defects.size());
-    for (report::Defect& d : all_.defects) defects.push_back(&d);
-    collection_.mark_known(defects, baseline);
-    for (const auto& [n, at] : defects_) {
-      report::Defect& d = all_.defects[at];
-      report::MethodCheck& row = all_.methods[n];
-      d.is_warning = is_excused(d);
-      row.verdict = Verdict::violation;
-      if (d.is_warning) row.apart_from_excused = d.is_known ? Verdict::safe : Verdict::inconclusive;
-      all_.properties[n].is_excused = d.is_warning;
-      if (d.is_warning)
-        row.reasons.emplace_back(d.is_known ? "not counted: defects in the baseline"
-                                            : "it has a counterexample that --fail-on leaves out");
+  /// Several classes may inherit one defect, which has one fingerprint.
+  void excuse_defects(std::vector<verdict::Table>& tables) const {
+    std::map<verdict::FindingKey, const report::Defect*> first;
+    std::vector<report::Defect*> all, distinct;
+    for (verdict::Table& table : tables)
+      for (verdict::Confirmed& failure : table.confirmed) all.push_back(&failure.defect);
+    for (report::Defect* d : all)
+      if (first.emplace(verdict::key_of(d->kind, d->where), d).second) distinct.push_back(d);
+    collection_.mark_known(distinct, *baseline_);
+    for (report::Defect* d : all) {
+      const report::Defect& same = *first.at(verdict::key_of(d->kind, d->where));
+      d->fingerprint = same.fingerprint;
+      d->is_known = same.is_known;
+      d->is_warning = is_excused(*d);
     }
   }
 
-  void finish() {
-    for (std::size_t n = 0; n < proofs_.size(); ++n)
-      if (const Verdict v = all_.methods[n].verdict; v == Verdict::violation)
-        all_.properties[n].standing = report::Standing::fail;
-      else if (v == Verdict::safe)
-        all_.properties[n].standing = report::Standing::pass;
-    all_.excused =
-        static_cast<std::size_t>(std::ranges::count_if(all_.defects, &report::Defect::is_warning));
-    if (all_.excused > 0) all_.apart_from_excused = Verdict::safe;
-    for (const Verdict v : {Verdict::within_bounds, Verdict::inconclusive, Verdict::violation})
-      for (const report::MethodCheck& row : all_.methods) {
-        if (row.verdict == v) all_.verdict = v;
-        if (row.gate() == v && all_.excused > 0) all_.apart_from_excused = v;
-      }
+  report::CheckFindings finished(report::CheckFindings all) {
     std::set<std::string> files;
-    for (const report::Property& p : all_.properties) files.insert(p.where.file);
-    all_.sources = check::sources_in(project_, files);
-    all_.grounds = std::move(explored_.grounds);
-    all_.tool_version = task::tool_version();
-    all_.solver_version = task::solver_version();
-    all_.file = project_.wanted().program;
-    all_.seconds = std::chrono::duration<double>(task::Clock::now() - begin_).count();
+    for (const report::Property& p : all.properties) files.insert(p.where.file);
+    all.sources = check::sources_in(project_, files);
+    all.grounds = std::move(explored_.grounds);
+    all.tool_version = task::tool_version();
+    all.solver_version = task::solver_version();
+    all.file = project_.wanted().program;
+    all.seconds = std::chrono::duration<double>(task::Clock::now() - begin_).count();
+    return all;
   }
 
   const programs::Project& project_;
@@ -313,9 +298,8 @@ class LawCheck {
   std::vector<programs::LawProof> proofs_{};
   const std::set<std::string>* baseline_ = nullptr;
   std::string trouble_{};
-  report::CheckFindings explored_{}, all_{};
+  report::CheckFindings explored_{};
   std::vector<report::ScanFinding> by_calls_{};
-  std::map<std::size_t, std::size_t> defects_{};  // by proof
 };
 
 }  // namespace

@@ -144,12 +144,28 @@ check::Settings settings_within(const RunBudget& budget, const options::Check& o
   return how;
 }
 
-CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
-                          check::Settings how, const std::string& progress_label,
-                          cluster::Job* job) {
-  CheckProgress progress(options, progress_label, how);
-  return check::judged(targets, how, assumptions_for(programs::list_of(targets), options, how),
-                       job);
+int resolve_names(programs::TargetList& list, const options::Check& options) {
+  const check::Complaints wrong = check::complaints(list, options.what, options.how);
+  if (!wrong.of_program.empty()) return complain(wrong.of_program, kBadInput);
+  if (!wrong.of_settings.empty()) return complain(wrong.of_settings, kUsage);
+  return wrong.warnings.empty() ? kDone : complain(wrong.warnings, kDone);
+}
+
+Result<Checked, std::string> check_list(const programs::TargetList& list,
+                                        const options::Check& options, CheckRun run) {
+  check::Settings& how = run.how;
+  const auto callers =
+      list.project ? scan::callers_of(list, {how.how.budget, how.how.jobs, how.trust, run.baseline})
+                   : nullptr;
+  how.callers = callers.get();
+  CheckProgress progress(options, run.progress_label, how);
+  const bool has_page = std::ranges::count(options.reports, options::ReportKind::html,
+                                           &options::ReportWish::kind) > 0;
+  programs::Targets on_page;
+  auto found = check::judged(list, how, assumptions_for(list, options, how), run.job,
+                             has_page ? &on_page : nullptr);
+  if (!found) return Failure{found.error()};
+  return Checked{std::move(found).value(), std::move(on_page)};
 }
 
 namespace {
@@ -172,26 +188,6 @@ int exit_code(Verdict verdict) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (verdict == Verdict::safe || verdict == Verdict::within_bounds) return kDone;
   return verdict == Verdict::violation ? kFound : kInconclusive;
-}
-
-bool has_page(const options::Check& options) {
-  return std::ranges::count(options.reports, options::ReportKind::html,
-                            &options::ReportWish::kind) > 0;
-}
-
-/// Some options are checked against all targets, and a page shows their tests. A project is too large for both.
-bool needs_all_targets(const programs::TargetList& list, const options::Check& options) {
-  if (list.is_project()) return false;
-  return (!list.java && list.methods.size() <= programs::kFewMethods) ||
-         check::has_options_about_targets(options.what, options.how) || options.how.calls ||
-         has_page(options);
-}
-
-Result<CheckFindings, std::string> findings_in_turn(const programs::TargetList& list,
-                                                    const options::Check& options,
-                                                    check::Settings how, cluster::Job* job) {
-  CheckProgress progress(options, "", how);
-  return check::judged(list, how, assumptions_for(list, options, how), job);
 }
 
 /// An interrupted check leaves the old baseline. Returns the exit code.
@@ -269,30 +265,18 @@ int checked(const options::Check& options, cluster::Job* job) {
   if (!known) return complain(known.error(), kBadInput);
   RunBudget budget(options.how.how.budget, job);
   if (options.checks_laws) return laws_checked(options, known.value(), budget, job);
-  const programs::Wanted& what = options.what;
-  const double seconds = options.how.how.budget.timeout_seconds;
-  const auto list = programs::list_targets(what, options.of_class, seconds);
-  if (!list) return complain(list.error(), kBadInput);
-  const bool is_at_once = needs_all_targets(list.value(), options);
-  auto read = is_at_once ? programs::all_targets(list.value(), what, seconds)
-                         : programs::Targets{.java = list.value().java};
+  auto read = programs::list_targets(options.what, options.of_class,
+                                     options.how.how.budget.timeout_seconds);
   if (!read) return complain(read.error(), kBadInput);
-  const programs::Targets targets = std::move(read).value();
-  if (const std::string why = check::complaint(targets, options.how); !why.empty())
-    return complain(why, kUsage);
+  programs::TargetList list = std::move(read).value();
+  if (const int wrong = resolve_names(list, options); wrong != kDone) return wrong;
   const auto outputs = open_with_baseline(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  check::Settings how = settings_within(budget, options);
-  const auto callers =
-      list.value().project
-          ? scan::callers_of(list.value(), {how.how.budget, how.how.jobs, how.trust, known.value()})
-          : nullptr;
-  how.callers = callers.get();
-  const auto found = is_at_once ? findings_of(targets, options, how, "", job)
-                                : findings_in_turn(list.value(), options, how, job);
+  const auto found =
+      check_list(list, options, {settings_within(budget, options), job, known.value()});
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();
-  return concluded(found.value(), targets, options, outputs.value());
+  return concluded(found.value().findings, found.value().on_page, options, outputs.value());
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,10 +25,21 @@ LastReports last_reports(const options::Check& options, const AbruptEnd& end);
 std::string unfit_program(const options::Check& options);
 /// Opens the files of the reports, in their order.
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options);
-/// `how` is `options.how` with its memory limit and its flag for interrupts.
-report::CheckFindings findings_of(const programs::Targets& targets, const options::Check& options,
-                                  check::Settings how, const std::string& progress_label = {},
-                                  cluster::Job* job = nullptr);
+/// Prints what is wrong with the names in the options. Returns the exit code of an error, or 0.
+int resolve_names(programs::TargetList& list, const options::Check& options);
+
+struct Checked {
+  report::CheckFindings findings{};
+  programs::Targets on_page{};
+};
+struct CheckRun {
+  check::Settings how;  // from settings_within
+  cluster::Job* job = nullptr;
+  std::set<std::string> baseline{};
+  std::string progress_label{};
+};
+Result<Checked, std::string> check_list(const programs::TargetList& list,
+                                        const options::Check& options, CheckRun run);
 void write_report(const report::CheckFindings& f, const programs::Targets& targets,
                   const options::Check& options, const options::ReportWish& wish,
                   std::ostream& out);

@@ -8,6 +8,7 @@
 
 #include <heapsum/cluster/codec.hpp>
 #include <heapsum/task/task.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 namespace heapsum::cli {
 
@@ -36,23 +37,6 @@ DefectKey key_of(const report::Defect& d) {
   return {d.where.file, d.where.line, d.where.column, title(d), d.where.text};
 }
 
-/// One row stands for all methods, because their verdicts were not handed over.
-void judge_interim(report::CheckFindings& all, const std::string& reason) {
-  using report::Verdict;
-  for (const report::Defect& d : all.defects)
-    all.properties.push_back({d.kind, d.where, report::Standing::fail, d.is_warning});
-  all.excused =
-      static_cast<std::size_t>(std::ranges::count_if(all.defects, &report::Defect::is_warning));
-  if (all.excused > 0 && all.excused == all.defects.size())
-    all.apart_from_excused = Verdict::inconclusive;
-  report::MethodCheck& row = all.methods.emplace_back();
-  row.entry = all.file;
-  row.verdict = Verdict::inconclusive;
-  row.reasons = {reason};
-  all.verdict = all.properties.empty() ? Verdict::inconclusive : Verdict::violation;
-  all.is_stopped = true;
-}
-
 }  // namespace
 
 void hand_over(const report::CheckFindings& found, Findings kind) {
@@ -75,9 +59,17 @@ report::CheckFindings check_findings_of(const AbruptEnd& end) {
     all.sources.merge(more.sources);
     for (report::Defect& d : more.defects) defects[key_of(d)] = d;
   }
-  for (auto& [key, d] : defects) all.defects.push_back(std::move(d));
-  judge_interim(all, end.reason);
-  return all;
+  verdict::Table failures;
+  for (auto& [key, d] : defects) failures.add(verdict::Confirmed{std::move(d)});
+  CheckFindings last =
+      verdict::conclusion({verdict::unexplored(all.file, end.reason), std::move(failures)});
+  last.methods.pop_back();  // one row stands for all methods, and says that they were not finished
+  last.tool_version = all.tool_version;
+  last.solver_version = all.solver_version;
+  last.file = all.file;
+  last.sources = std::move(all.sources);
+  last.is_stopped = true;
+  return last;
 }
 
 report::ScanFindings scan_findings_of(const AbruptEnd& end) {

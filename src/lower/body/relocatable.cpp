@@ -35,13 +35,13 @@ bool is_one_of(const syntax::Node& node) {
   return (std::holds_alternative<Forms>(node) || ...);
 }
 
-/// Notes the instruction of each expression that can fail, for the labels of defects.
+/// Notes the instruction of each expression that can fail, for labels and obligations.
 void note_instructions(const RelocatableBody& body,
                        const std::vector<std::optional<syntax::ExprId>>& copies, World& world) {
   for (std::size_t n = 0; n < body.exprs.size(); ++n)
     if (is_one_of<syntax::Invoke, syntax::ReadField, syntax::WriteField, syntax::ReadElement,
-                  syntax::WriteElement, syntax::Arithmetic, syntax::Cast, syntax::NewArray>(
-            body.exprs[n].node))
+                  syntax::WriteElement, syntax::Arithmetic, syntax::Cast, syntax::NewArray,
+                  syntax::Throw, syntax::Assert>(body.exprs[n].node))
       world.remarks.instructions.emplace(copies[n].value(), body.instructions[n]);
 }
 

@@ -2,8 +2,8 @@
 // The application behind `heapsum check`: every method of a class is explored, each failing path is replayed, and one
 // verdict says what that shows.
 //
-//   const auto targets = programs::targets_of(wanted, "", 60);
-//   const report::CheckFindings found = check::judged(targets.value(), {});
+//   const auto targets = programs::list_targets(wanted, "", 60);
+//   const auto found = check::judged(targets.value(), {});
 //
 // A defect counts once the concrete machine has met it, and for Java a virtual machine too. Everything that was left
 // out is a reason in the findings. Read next: src/apps/check/method.cpp.
@@ -62,11 +62,15 @@ struct Settings {
   std::function<void(const report::CheckFindings&)> on_interim{};
 };
 
-/// What is wrong with the settings for one of the targets, ready to print; empty: nothing.
-std::string complaint(const programs::Targets& targets, const Settings& settings);
-
-/// Some options name classes or methods, and are wrong if no target has them. Only all targets together tell.
-bool has_options_about_targets(const programs::Wanted& wanted, const Settings& settings);
+/// What is wrong with the options for a program, ready to print.
+struct Complaints {
+  std::string of_program{}, of_settings{};
+  std::string warnings{};
+};
+/// Resolves the names in the options. One that matches nothing is an error for a file or class, and a warning for a project.
+/// Adds the time that this takes to the list's.
+Complaints complaints(programs::TargetList& targets, const programs::Wanted& wanted,
+                      const Settings& settings);
 
 /// Targets that assume invariants of their input.
 struct Second {
@@ -77,15 +81,13 @@ struct Second {
 /// From what was found of each target, those to look at instead, which were not safe. Or why there are none, for people.
 using Again = std::function<Result<Second, std::string>(const std::vector<report::MethodCheck>&)>;
 
-/// One verdict on all targets. `complaint` is empty. The ranks of `job` share the first round, in which nothing is assumed.
-report::CheckFindings judged(const programs::Targets& targets, const Settings& settings,
-                             const std::vector<Again>& assuming = {}, cluster::Job* job = nullptr);
-
-/// The same for targets that are made when their turn comes, and dropped afterwards. Fails, ready to print, if one cannot be made,
-/// except in a project. A --scope of a class that a target lacks is ignored.
+/// One verdict on all targets, which are made when their turn comes. Fails, ready to print, if one cannot be made, except in a
+/// project. A --scope of a class that a target lacks is ignored. The ranks of `job` share the first round, in which nothing is
+/// assumed. Except for a project, `for_page` gets the first target and those with defects.
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
                                                   const Settings& settings,
                                                   const std::vector<Again>& assuming = {},
-                                                  cluster::Job* job = nullptr);
+                                                  cluster::Job* job = nullptr,
+                                                  programs::Targets* for_page = nullptr);
 
 }  // namespace heapsum::check

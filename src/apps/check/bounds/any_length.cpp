@@ -28,7 +28,7 @@ AnyLength for_any_length(task::Task task, task::Work most) {
   const explore::Result result =
       explore::explore(desk.machine(), *desk.frontier(), desk.start(), desk.budget(), hooks);
   AnyLength found{.work = task::kWorkOfSetup + desk.work(result.steps)};
-  if (task::reasons(task, result) == task::reasons_of_program(task)) found.shown = std::move(shown);
+  if (task::gaps_of_search(task, result).empty()) found.shown = std::move(shown);
   return found;
 }
 

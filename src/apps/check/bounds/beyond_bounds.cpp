@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include <heapsum/prover/prove.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
@@ -74,28 +72,6 @@ BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
   for (const auto& [method, r] : proof.by.recursions)
     result.report.recursions.push_back({r.method, r.invariants, r.measure});
   return result;
-}
-
-BeyondBounds together(BeyondBounds a, const BeyondBounds& b) {
-  if (b.report.shows == Shows::nothing) return a;
-  if (a.report.shows == Shows::nothing) return b;
-  std::erase_if(a.open, [&](const Site& site) { return b.shows(site); });
-  a.may_overflow &= b.may_overflow;
-  return a;
-}
-
-BeyondBounds beside(BeyondBounds shown, const Failing& failing) {
-  if (shown.report.shows == Shows::nothing) return shown;
-  // The tests look for these words.
-  for (const auto& [site, where] : failing)
-    if (!shown.open.contains(site))
-      return nothing(
-          fmt::format("it contradicts the defect at {}: please report this", report::shown(where)));
-  const bool is_all = !shown.may_overflow && std::ranges::all_of(shown.open, [&](const Site& s) {
-    return failing.contains(s);
-  });
-  shown.report.shows = is_all ? Shows::all : Shows::part;
-  return shown;
 }
 
 }  // namespace heapsum::check

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "../method.hpp"
-
 namespace heapsum::check {
 
 prover::Limits ProofWork::limits() const {
@@ -20,12 +18,11 @@ ProofLimit ProofWork::reached_by(const prover::Proof& proof) const {
   return limits().solver_work < own.solver_work ? ProofLimit::max_work : ProofLimit::own;
 }
 
-void name_limit(ProofLimit limit, CheckedMethod& m) {
-  if (limit == ProofLimit::none || m.coverage != Coverage::open || !m.defects.empty()) return;
-  const char* reason = limit == ProofLimit::max_work
-                           ? "a proof ran out of work; a higher --max-work gives it more"
-                           : "a proof ran out of work at the prover's own limit";
-  if (std::ranges::count(m.method.reasons, reason) == 0) m.method.reasons.emplace_back(reason);
+const char* sentence_of(ProofLimit limit) {
+  if (limit == ProofLimit::none) return "";
+  return limit == ProofLimit::max_work
+             ? "a proof ran out of work; a higher --max-work gives it more"
+             : "a proof ran out of work at the prover's own limit";
 }
 
 }  // namespace heapsum::check

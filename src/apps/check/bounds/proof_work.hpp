@@ -9,8 +9,6 @@
 
 namespace heapsum::check {
 
-struct CheckedMethod;
-
 /// The limit on work that has ended a proof.
 enum class ProofLimit : std::uint8_t { none, own, max_work };
 
@@ -22,7 +20,7 @@ struct ProofWork {
   [[nodiscard]] ProofLimit reached_by(const prover::Proof& proof) const;
 };
 
-/// Adds the limit to the reasons of a method that is inconclusive.
-void name_limit(ProofLimit limit, CheckedMethod& m);
+/// Returns the reason for a method that stays inconclusive; empty for `none`.
+const char* sentence_of(ProofLimit limit);
 
 }  // namespace heapsum::check

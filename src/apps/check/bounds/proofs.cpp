@@ -2,32 +2,40 @@
 #include "proofs.hpp"
 
 #include <algorithm>
-#include <map>
-#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
 
+#include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/prover/targets.hpp>
 
-#include "grounds/verdict.hpp"
+#include "obligations.hpp"
 
 namespace heapsum::check {
 
 namespace {
 
-constexpr Work kWorkAfterProof = 300'000;
-
 /// The prover gets about half of what --max-work gives the method.
-ProofWork work_of_proof(const task::Rung& rung) {
+ProofWork work_of_proof(const task::Rung& rung, Proofs::Effort effort) {
+  constexpr std::uint64_t kPartForBrief = 30;
   prover::Limits limits{.budget = rung.how.budget.until(rung.deadline)};
-  if (auto& end = limits.budget.deadline) *end -= (*end - task::Clock::now()) / 2;
+  if (effort == Proofs::Effort::brief) {
+    limits.steps /= kPartForBrief;
+    limits.solver_work /= kPartForBrief;
+  }
   if (const auto work = rung.how.budget.work()) return {limits, *work / 2};
   return {limits};
 }
 
-std::string without_qualifiers(const std::string& name) {
-  return name.substr(name.find_last_of("./$") + 1);
+/// An abstract model would answer in the place of such a method.
+bool has_unknown_of_jdk(const programs::Target& searched, const programs::Wanted& wanted) {
+  return std::ranges::any_of(wanted.unknown, [&](const std::string& pattern) {
+    return pattern.starts_with("java.") ||
+           std::ranges::any_of(searched.java.value().unknown, [&](const auto& u) {
+             return classfile::is_of_the_runtime(u.owner) &&
+                    lower::names_method(pattern, u.owner, u.method);
+           });
+  });
 }
 
 /// One instruction that may throw one class is one entry.
@@ -37,124 +45,69 @@ report::Proof described_proof(const prover::TargetProof& found) {
   std::set<std::tuple<std::string, std::uint32_t, bool, std::string, syntax::ExprId>> all;
   for (const prover::Obligation& o : found.proof.open) {
     const syntax::Program& program = found.target->program;
-    const auto& classes = found.target->java.value().classes;
     const std::uint32_t offset = program[o.where].where.begin;
     const bool is_failure = o.kind != semantics::OutcomeKind::unsupported;
-    const auto name = is_failure ? classes.find(o.what) : classes.end();
     all.emplace(program.source.file_at(offset), program.source.place(offset).line, is_failure,
-                name == classes.end() ? o.what : without_qualifiers(name->second),
-                is_failure ? o.where : syntax::ExprId{});
+                subject_of(o, found.target->java.value()), is_failure ? o.where : syntax::ExprId{});
   }
   for (const auto& [file, line, is_failure, what, instruction] : all)
     proof.open.push_back({what, {.line = line, .text = {}, .file = file}, is_failure});
   return proof;
 }
 
-/// The two programs share only their lines. Where a line has as many failing expressions as open instructions, they are the same.
-bool are_all_confirmed(const report::Proof& proof, const std::vector<report::Defect>& defects) {
-  using Line = std::tuple<std::string, std::uint32_t, std::string>;
-  std::map<Line, std::size_t> open;
-  for (const report::Proof::Open& o : proof.open) {
-    if (!o.is_failure) return false;
-    ++open[{o.where.file, o.where.line, o.what}];
-  }
-  std::map<Line, std::set<std::string>> failing;
-  for (const report::Defect& d : defects) {
-    const std::string thrown = d.kind == semantics::OutcomeKind::exception
-                                   ? without_qualifiers(d.exception)
-                                   : prover::name_of_error(d.kind);
-    failing[{d.where.file, d.where.line, thrown}].insert(d.where.text);
-  }
-  return std::ranges::equal(open, failing, [](const auto& a, const auto& b) {
-    return a.first == b.first && a.second == b.second.size();
-  });
-}
-
-void cover_all_inputs(CheckedMethod& m) {
-  m.method.reasons.clear();
-  m.method.induction = {.shows = report::Induction::Shows::all};
-  m.coverage = Coverage::all;
-  m.left_out_by = {};
-  m.is_stopped = m.is_cut_short = m.is_late = m.is_out_of_work = false;
-  for (report::Property& p : m.properties)
-    if (p.standing == report::Standing::open) p.standing = report::Standing::pass;
-}
-
-void refute_proof(CheckedMethod& m) {
-  if (std::ranges::count(m.method.reasons, task::kRefutedProof) == 0)
-    m.method.reasons.emplace_back(task::kRefutedProof);
-  m.coverage = Coverage::open;
+verdict::Proved evidence_by_models(const prover::TargetProof& found, ProofLimit limit) {
+  verdict::Proved evidence{.by = verdict::Proved::By::models,
+                           .has_given_up = found.proof.why_not.has_value(),
+                           .limit = sentence_of(limit),
+                           .proof = described_proof(found)};
+  if (evidence.has_given_up) return evidence;
+  for (const auto& instruction : instructions_of(found.proof.open, *found.target))
+    if (instruction)
+      evidence.open.insert(*instruction);
+    else
+      evidence.has_more_open = true;
+  return evidence;
 }
 
 }  // namespace
 
-bool Proofs::try_proof(std::size_t at, const task::Rung& rung) {
-  Slot& slot = slots_[at];
-  if (slot.proof || rung.most || !targets_.list().project || rung.is_over()) return true;
+verdict::Proved evidence_of(const BeyondBounds& shown, verdict::Proved::By by,
+                            const std::set<Site>& overflows) {
+  verdict::Proved evidence{.by = by,
+                           .has_given_up = shown.report.shows == report::Induction::Shows::nothing,
+                           .has_more_open = shown.may_overflow,
+                           .limit = sentence_of(shown.limit),
+                           .induction = shown.report};
+  for (const Site& site : shown.open) evidence.open.insert(obligation_at(site));
+  if (shown.may_overflow)
+    for (const Site& site : overflows) evidence.open.insert(obligation_at(site));
+  return evidence;
+}
+
+const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort effort) {
+  auto& [kept, given] = slots_[at];
+  kept.is_late = false;
+  if (kept.evidence || rung.most || !targets_.list().project) return kept;
+  kept.is_late = rung.is_over();
   const auto left =
       rung.deadline ? *rung.deadline - task::Clock::now() : task::Clock::duration::max();
-  if (left / 2 < slot.given) return true;
+  if (kept.is_late || left / 2 < given) return kept;
   // Contracts and concrete runs are left to the search and to beyond_bounds.hpp.
   const auto searched = targets_.of(at).code(rung.deadline);
   if (!searched || !searched.value()->clauses.empty() ||
+      has_unknown_of_jdk(*searched.value(), targets_.list().project->wanted()) ||
       rung.how.mode.policy == semantics::PolicyName::concrete)
-    return true;
-  const ProofWork work = work_of_proof(rung);
+    return kept;
+  const ProofWork work = work_of_proof(rung, effort);
   const prover::TargetProof found = prover::prove(targets_.list(), at, work.limits());
-  if (found.proof.why_not == prover::kBudgetIsOver) {
-    slot.given = left;
-    return false;
-  }
-  slot.proof = described_proof(found);
-  slot.limit = work.reached_by(found.proof);
-  if (found.proof.why_not) return true;
-  slot.grounds.grounds = found.target->java.value().grounds;
-  slot.grounds.reached = found.target->java.value().reached;
-  return true;
-}
-
-bool Proofs::apply(std::size_t at, CheckedMethod& searched) {
-  const Slot& slot = slots_[at];
-  searched.method.proof = slot.proof;
-  name_limit(slot.limit, searched);
-  if (!slot.proof || !slot.proof->why_not.empty()) return false;
-  if (slot.proof->is_complete() && !searched.defects.empty()) refute_proof(searched);
-  if (searched.coverage == Coverage::all) return true;
-  // A proof covers what bounds and limits leave out, but not the inputs that lowering does.
-  if (!searched.gaps_of_program.empty()) {
-    searched.method.proof = {.why_not = searched.gaps_of_program.front()};
-    return false;
-  }
-  if (searched.method.vacuous || searched.method.options.mode.empty() ||
-      !searched.unconfirmed.empty() || !are_all_confirmed(*slot.proof, searched.defects))
-    return false;
-  cover_all_inputs(searched);
-  targets_.add_grounds(at, slot.grounds);
-  return true;
-}
-
-CheckedMethod Proofs::around(std::size_t at, const task::Rung& rung, bool may_prove,
-                             const Search& search) {
-  if (!may_prove) return search(rung);
-  const bool is_in_time = try_proof(at, rung);
-  const auto decides = [&](CheckedMethod& m) {
-    const bool was_stopped = m.coverage != Coverage::all && (m.is_late || rung.is_over());
-    const bool is_decided = apply(at, m);
-    // The paths, invariants and proof of a report must not depend on the clock, so a longer turn repeats such an attempt.
-    m.is_late |= !is_in_time || (is_decided && was_stopped);
-    return is_decided;
-  };
-  if (const auto& proof = slots_[at].proof; proof && proof->is_complete() && !rung.most) {
-    task::Rung brief{rung.how, rung.deadline, kWorkAfterProof};
-    brief.how.budget.bookmark = nullptr;
-    brief.how.budget.work_share =
-        std::min(kWorkAfterProof, rung.how.budget.work().value_or(kWorkAfterProof));
-    CheckedMethod m = search(brief);
-    if (decides(m)) return m;
-  }
-  CheckedMethod m = search(rung);
-  decides(m);
-  return m;
+  kept.is_late = found.proof.why_not == prover::kBudgetIsOver;
+  given = left;
+  if (kept.is_late) return kept;
+  kept.evidence = evidence_by_models(found, work.reached_by(found.proof));
+  if (found.proof.why_not) return kept;
+  kept.grounds.grounds = found.target->java.value().grounds;
+  kept.grounds.reached = found.target->java.value().reached;
+  return kept;
 }
 
 }  // namespace heapsum::check

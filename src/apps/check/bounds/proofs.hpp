@@ -1,43 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
-// The prover runs before the search of a Java method. After a complete proof the search is brief, and a confirmed defect still
-// wins. Otherwise the method is decided once the search has confirmed each open obligation.
+// The proofs of a method as evidence: those of the searched program, and that of a Java method with abstract models.
 #pragma once
 
 #include <cstddef>
-#include <functional>
+#include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include <heapsum/task/ladder.hpp>
+#include <heapsum/verdict/evidence.hpp>
 
-#include "../method.hpp"
+#include "beyond_bounds.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {
 
-/// Several threads may use it, each with another method.
+/// A proof that leaves a full stack open leaves it open at the calls where the search met it, `overflows`.
+verdict::Proved evidence_of(const BeyondBounds& shown, verdict::Proved::By by,
+                            const std::set<Site>& overflows = {});
+
+/// Keeps each proof with abstract models, since it does not depend on the bounds. Several threads may use it, each with
+/// another method.
 class Proofs {
  public:
-  using Search = std::function<CheckedMethod(const task::Rung&)>;
+  enum class Effort : std::uint8_t { brief, full };
+  struct Found {
+    std::optional<verdict::Proved> evidence{};
+    lower::JavaNames grounds{};  // of its program
+    bool is_late = false;
+  };
 
   explicit Proofs(Supply& targets) : targets_(targets), slots_(targets.size()) {}
 
-  /// Returns the result of the search, with what the method's proof adds to it.
-  CheckedMethod around(std::size_t at, const task::Rung& rung, bool may_prove,
-                       const Search& search);
+  /// Tries the proof, unless it is known or the rung is a brief one. It may use all the time of the rung.
+  const Found& of(std::size_t at, const task::Rung& rung, Effort effort);
 
  private:
   struct Slot {
-    std::optional<report::Proof> proof{};
-    ProofLimit limit = ProofLimit::none;
-    lower::JavaNames grounds{};     // of its program
+    Found found{};
     task::Clock::duration given{};  // to the last try, which ran out of time
   };
-
-  /// Returns false if the time ran out.
-  bool try_proof(std::size_t at, const task::Rung& rung);
-  /// Returns whether the proof decides the method.
-  bool apply(std::size_t at, CheckedMethod& searched);
 
   Supply& targets_;
   std::vector<Slot> slots_;

@@ -21,7 +21,7 @@ bool is_proved(const std::string& entry, const std::vector<report::MethodCheck>&
 
 }  // namespace
 
-void include_subclasses(const programs::Targets& targets, std::vector<CheckedMethod>& methods) {
+void include_subclasses(const programs::Targets& targets, std::vector<verdict::Table>& methods) {
   if (!targets.java) return;
   std::map<std::string, std::size_t> declared;
   const auto key = [](const std::string& of, const lower::JavaNames& java) {
@@ -38,9 +38,9 @@ void include_subclasses(const programs::Targets& targets, std::vector<CheckedMet
                           ? declared.end()
                           : declared.find(key(java.entry_declared_in, java));
     if (base == declared.end()) continue;
-    rest_on(verdict_of(methods[n]),
-            "it is not proved for objects of a subclass: see " + methods[n].method.entry,
-            methods[base->second]);
+    methods[base->second].add(verdict::Premise{
+        methods[n].verdict(), methods[n].gate(),
+        "it is not proved for objects of a subclass: see " + methods[n].row().entry});
   }
 }
 

@@ -4,13 +4,12 @@
 
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/check.hpp>
-
-#include "verdict.hpp"
+#include <heapsum/verdict/table.hpp>
 
 namespace heapsum::check {
 
 /// A method is not safe if it is not safe on the objects of a subclass that inherits it. Those are targets of their own.
-void include_subclasses(const programs::Targets& targets, std::vector<CheckedMethod>& methods);
+void include_subclasses(const programs::Targets& targets, std::vector<verdict::Table>& methods);
 
 /// `methods` has the result of each of the targets' methods, in their order.
 report::Grounds grounds_of(const programs::Targets& targets, const programs::Project* project,

@@ -12,6 +12,7 @@
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/programs/java_subject.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 #include "candidates.hpp"
 #include "search.hpp"
@@ -78,20 +79,6 @@ bool is_among(const std::string& condition, const std::set<std::string>& shown) 
   });
 }
 
-/// A method that fails does not say what its bounds leave out.
-void rest_on(const report::CheckFindings& found, FoundInvariants& made) {
-  using report::Verdict;
-  made.reasons.clear();
-  made.verdict = found.verdict == Verdict::violation ? Verdict::inconclusive : found.verdict;
-  for (const report::MethodCheck& m : found.methods) {
-    if (m.verdict == Verdict::violation)
-      made.reasons.push_back(fmt::format("{}: it fails", m.entry));
-    else if (m.verdict != Verdict::safe)
-      for (const std::string& r : m.reasons)
-        made.reasons.push_back(fmt::format("{}: {}", m.entry, r));
-  }
-}
-
 /// Without what others say already, and without asking again whether a field is null that is not.
 std::vector<std::string> said_once(std::vector<Candidate> kept) {
   std::set<std::string> conditions;
@@ -138,14 +125,15 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
   for (std::size_t rounds = 0; !kept.empty(); ++rounds) {
     const std::optional<Settings> how = for_a_round(settings, used);
     if (!how || settings.how.budget.of_run.is_cancelled()) {
-      made.verdict = report::Verdict::inconclusive;
-      made.reasons = {fmt::format("the time was over after {} passes", rounds)};
+      made.reasons.clear();
+      verdict::doubt_invariants(fmt::format("the time was over after {} passes", rounds), made);
       return made;
     }
     if (how->how.budget.work() == 0) {
-      made.verdict = report::Verdict::inconclusive;
-      made.reasons = {fmt::format("--max-work {} was reached after {} passes",
-                                  how->how.budget.max_work.value_or(0), rounds)};
+      made.reasons.clear();
+      verdict::doubt_invariants(fmt::format("--max-work {} was reached after {} passes",
+                                            how->how.budget.max_work.value_or(0), rounds),
+                                made);
       return made;
     }
     wanted.supposed.clear();
@@ -156,7 +144,7 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     if (!checked) return Failure{checked.error()};
     const report::CheckFindings& found = checked.value();
     used.work += found.work;
-    rest_on(found, made);
+    verdict::judge_invariants(found, made);
     const std::set<std::string> wrong = refuted(found);
     if (std::erase_if(kept, [&](const Candidate& c) { return is_among(c.text(), wrong); }) > 0)
       continue;
@@ -165,10 +153,10 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
     break;
   }
   if (!std::ranges::all_of(kept, &Candidate::is_own)) {
-    made.verdict = std::max(made.verdict, report::Verdict::inconclusive);
-    made.reasons.emplace_back(
+    verdict::doubt_invariants(
         "they are not of private fields and lengths alone: other code may change what they look "
-        "at");
+        "at",
+        made);
   }
   made.conditions = said_once(std::move(kept));
   return made;
@@ -184,12 +172,12 @@ Result<FoundInvariants, std::string> invariants_of(programs::Wanted wanted,
   if (!java) return Failure{java.error()};
   auto subject = subject_of(wanted, *java.value());
   if (!subject) return Failure{subject.error()};
-  if (has_options_about_targets(wanted, settings)) {
-    const auto targets =
-        programs::targets_of(wanted, of_class, settings.how.budget.timeout_seconds);
-    std::string wrong = targets ? complaint(targets.value(), settings) : targets.error();
-    if (!wrong.empty()) return Failure{std::move(wrong)};
-  }
+  auto listed = programs::list_targets(wanted, of_class, settings.how.budget.timeout_seconds);
+  if (!listed) return Failure{listed.error()};
+  programs::TargetList targets = std::move(listed).value();
+  const Complaints wrong = complaints(targets, wanted, settings);
+  if (std::string all = wrong.of_program + wrong.of_settings; !all.empty())
+    return Failure{std::move(all)};
   return found_of(std::move(wanted), std::move(subject).value(), of_class, settings, used);
 }
 

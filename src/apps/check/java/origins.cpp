@@ -86,6 +86,12 @@ std::set<std::string> files_in(const report::CheckFindings& findings) {
   return names;
 }
 
+void give_path(const programs::Project& project, const programs::Target& target,
+               report::PlaceInSource& where) {
+  if (target.java && !project.is_single())
+    where.file = project.source_of(target, where.file, where.line);
+}
+
 }  // namespace
 
 std::set<std::string> library_classes(const programs::Targets& targets) {
@@ -120,22 +126,24 @@ std::set<std::string> library_classes(const programs::Project& project,
 }
 
 void relocate(const programs::Project& project, const programs::Target& target,
-              CheckedMethod& method) {
-  if (!target.java || project.is_single()) return;
-  const auto move = [&](report::PlaceInSource& where) {
-    where.file = project.source_of(target, where.file, where.line);
-  };
-  for (report::Property& p : method.properties) move(p.where);
-  for (auto* defects : {&method.defects, &method.unconfirmed})
-    for (report::Defect& d : *defects) {
-      move(d.where);
-      if (d.thrown_at) move(*d.thrown_at);
-      for (report::Decision& step : d.decisions) move(step.where);
-    }
-  if (method.method.proof)
-    for (report::Proof::Open& open : method.method.proof->open) move(open.where);
-  if (method.method.induction)
-    for (report::Induction::Loop& loop : method.method.induction->loops) move(loop.where);
+              report::Defect& defect) {
+  give_path(project, target, defect.where);
+  if (defect.thrown_at) give_path(project, target, *defect.thrown_at);
+  for (report::Decision& step : defect.decisions) give_path(project, target, step.where);
+}
+
+void relocate(const programs::Project& project, const programs::Target& target,
+              verdict::Table& method) {
+  for (verdict::Confirmed& failure : method.confirmed) relocate(project, target, failure.defect);
+  for (verdict::Unconfirmed& failure : method.unconfirmed)
+    relocate(project, target, failure.defect);
+  if (method.search)
+    for (auto& property : method.search->properties) give_path(project, target, property.where);
+  for (verdict::Proved& proved : method.proofs) {
+    for (report::Proof::Open& open : proved.proof.open) give_path(project, target, open.where);
+    for (report::Induction::Loop& loop : proved.induction.loops)
+      give_path(project, target, loop.where);
+  }
 }
 
 std::map<std::string, report::SourceFile> source_files(const programs::Project& project,

@@ -24,7 +24,9 @@ std::set<std::string> library_classes(const programs::Project& project,
 
 /// Gives the source locations of a method the paths of their files in the project.
 void relocate(const programs::Project& project, const programs::Target& target,
-              CheckedMethod& method);
+              verdict::Table& method);
+void relocate(const programs::Project& project, const programs::Target& target,
+              report::Defect& defect);
 /// Finds the source files of findings whose locations have these paths.
 std::map<std::string, report::SourceFile> source_files(const programs::Project& project,
                                                        const report::CheckFindings& findings);

@@ -3,21 +3,16 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/api.hpp>
-
-#include "grounds/verdict.hpp"
 
 namespace heapsum::check {
 
 programs::Entry entry_at(const Supply& supply, std::size_t method) {
   const programs::TargetList& list = supply.list();
-  if (!list.is_ready && !list.project) return list.methods[method];
-  const auto ready = list.is_ready ? list.target(method, {}).value() : nullptr;
-  const auto& names = ready ? ready->java : supply.outlines().methods[method].java;
+  if (!list.project) return list.methods[method];
+  const auto& names = supply.outlines().methods[method].java;
   if (!names) return list.methods[method];
   const std::string& name = names->entry_method;
   return {names->entry_owner,
@@ -48,46 +43,6 @@ bool is_unreached(const Defect& d) {
   return d.label.value_or(Label::unreached_state) == Label::unreached_state;
 }
 
-void add_failure(CheckedMethod& to, Defect bug) {
-  if (std::ranges::any_of(to.defects, [&](const Defect& d) { return is_reached_by(d, bug); }))
-    return;
-  if (verdict_of(to) == report::Verdict::safe) {
-    to.method.reasons.emplace_back(task::kRefutedProof);
-    for (report::Property& p : to.properties) p.standing = report::Standing::open;
-    to.method.induction.reset();
-  }
-  bug.entry = to.method.entry;
-  if (bug.where.text.empty()) bug.where.text = "this line";
-  to.coverage = Coverage::open;
-  to.properties.push_back({bug.kind, bug.where, report::Standing::fail});
-  to.defects.push_back(std::move(bug));
-}
-
-/// Returns why the excused defect may hide one that is not; empty if it cannot.
-std::string_view risk_of(const Defect& d, const CheckedMethod& m) {
-  if (!d.is_known && is_unreached(d)) return "fails in a state for which no calls were found";
-  // Induction leaves out the source locations of defects, whoever calls them and with whatever arguments.
-  if (!m.method.induction || m.method.induction->shows != report::Induction::Shows::all) return {};
-  if (!d.is_known && d.label == Label::null_argument)
-    return "may fail without a null argument beyond the bounds";
-  const bool is_in_callee = d.cause && d.cause->stack.size() > 1 && !d.cause->is_by_throw;
-  return d.thrown_at || (!d.is_known && is_in_callee)
-             ? "may fail for another call beyond the bounds"
-             : "";
-}
-
-void excuse(const Defect& d, CheckedMethod& m) {
-  std::string reason =
-      fmt::format("not counted: {}",
-                  d.is_known ? "defects in the baseline" : "defects that --fail-on leaves out");
-  if (const std::string_view risk = risk_of(d, m); !risk.empty()) {
-    m.coverage = Coverage::open;
-    reason = fmt::format("{} {}", shown(d.where), risk);
-  }
-  if (std::ranges::count(m.method.reasons, reason) == 0)
-    m.method.reasons.push_back(std::move(reason));
-}
-
 /// The call cannot fail: it is a floating-point function of Math, or part of an assertion.
 bool is_infallible(const classfile::MethodRef& callee) {
   if (callee.owner.name == "java/lang/AssertionError") return callee.type->parameters.empty();
@@ -109,16 +64,14 @@ bool has_no_callees(const programs::TargetList& list, const programs::Entry& ent
 
 }  // namespace
 
-void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked) {
-  for (CheckedMethod& m : checked)
-    for (Defect& d : m.defects)
-      for (const ReachedBug& bug : callers.bugs())
-        if (d.label != Label::bug && is_reached_by(d, bug.defect)) {
-          d.label = Label::bug;
-          d.label_reason = "calls reach it";
-          d.not_made.clear();
-          d.made_by = bug.defect.made_by;
-        }
+void label_reached(const Callers& callers, Defect& defect) {
+  for (const ReachedBug& bug : callers.bugs())
+    if (defect.label != Label::bug && is_reached_by(defect, bug.defect)) {
+      defect.label = Label::bug;
+      defect.label_reason = "calls reach it";
+      defect.not_made.clear();
+      defect.made_by = bug.defect.made_by;
+    }
 }
 
 bool are_calls_an_opinion(const Settings& settings) {
@@ -141,56 +94,40 @@ bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Set
          has_no_callees(supply.list(), entry_at(supply, method));
 }
 
-bool fails_wherever_open(const CheckedMethod& m, const std::vector<Defect>& bugs) {
-  const auto is_decided = [&](const report::Property& p) {
-    const auto is_alike = [&](const auto& other) {
-      return other.kind == p.kind && other.where.line == p.where.line;
-    };
-    return p.standing != report::Standing::open ||
-           (std::ranges::any_of(bugs, is_alike) &&
-            std::ranges::count_if(m.properties, is_alike) == 1);
-  };
-  return !m.properties.empty() && std::ranges::all_of(m.properties, is_decided);
-}
-
 void add_reached(const Supply& supply, const Settings& settings,
                  std::vector<CheckedMethod>& checked) {
   if (settings.callers == nullptr) return;
   const auto suspects = [&] {
-    label_reached(*settings.callers, checked);
     std::set<programs::Entry> all;
     for (std::size_t at = 0; at < checked.size(); ++at)
-      if (std::ranges::any_of(checked[at].defects, is_unreached)) all.insert(entry_at(supply, at));
+      for (verdict::Confirmed& failure : checked[at].table.confirmed) {
+        label_reached(*settings.callers, failure.defect);
+        if (is_unreached(failure.defect)) all.insert(entry_at(supply, at));
+      }
     return all;
   };
   if (!settings.calls && !suspects().empty()) {
     settings.callers->sample({});
     settings.callers->search(suspects());
-    label_reached(*settings.callers, checked);
+    suspects();
   }
   for (std::size_t at = 0; at < checked.size(); ++at)
-    for (Defect& bug : failures_by_calls(supply, at, settings))
-      add_failure(checked[at], std::move(bug));
+    for (Defect& bug : failures_by_calls(supply, at, settings)) {
+      verdict::Table& table = checked[at].table;
+      const auto is_it = [&](const Defect& d) { return is_reached_by(d, bug); };
+      if (std::ranges::any_of(table.confirmed, is_it, &verdict::Confirmed::defect)) continue;
+      bug.entry = table.row().entry;
+      if (bug.where.text.empty()) bug.where.text = "this line";
+      table.add(verdict::Confirmed{std::move(bug), verdict::Confirmed::By::calls});
+    }
 }
 
-void mark_excused(const Settings& settings, std::vector<CheckedMethod>& checked) {
+void mark_excused(const Settings& settings, const std::vector<Defect*>& defects) {
   if (!settings.failing || settings.callers == nullptr) return;
-  std::vector<Defect*> all;
-  for (CheckedMethod& m : checked)
-    for (Defect& d : m.defects) all.push_back(&d);
-  settings.callers->mark_known(all);
-  for (Defect* d : all)
+  settings.callers->mark_known(defects);
+  for (Defect* d : defects)
     d->is_warning =
         d->is_known || !settings.failing->contains(d->label.value_or(Label::unreached_state));
-}
-
-std::vector<CheckedMethod> without_excused(std::vector<CheckedMethod> checked) {
-  for (CheckedMethod& m : checked) {
-    for (const Defect& d : m.defects)
-      if (d.is_warning) excuse(d, m);
-    std::erase_if(m.defects, [](const Defect& d) { return d.is_warning; });
-  }
-  return checked;
 }
 
 }  // namespace heapsum::check

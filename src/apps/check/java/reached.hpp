@@ -14,8 +14,8 @@ namespace heapsum::check {
 programs::Entry entry_at(const Supply& supply, std::size_t method);
 /// Returns the internal name of the innermost class of the user's in the stack; empty if there is none.
 std::string failing_class(const report::Cause& cause);
-/// Labels the defects as bugs that the calls so far have reached.
-void label_reached(const Callers& callers, std::vector<CheckedMethod>& checked);
+/// Labels the defect as a bug if the calls so far have reached it.
+void label_reached(const Callers& callers, report::Defect& defect);
 
 /// Seeded calls are a second opinion.
 bool are_calls_an_opinion(const Settings& settings);
@@ -28,13 +28,9 @@ void add_reached(const Supply& supply, const Settings& settings,
                  std::vector<CheckedMethod>& checked);
 
 /// Marks the defects that are not to fail the check.
-void mark_excused(const Settings& settings, std::vector<CheckedMethod>& checked);
-/// Returns the methods without these defects. A method stays open if such a defect may hide another.
-std::vector<CheckedMethod> without_excused(std::vector<CheckedMethod> checked);
+void mark_excused(const Settings& settings, const std::vector<report::Defect*>& defects);
 
 /// Calls make the method fail, and a brief attempt lists all its properties.
 bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Settings& settings);
-/// Each open property is the only one of its kind and line, and one of the bugs is there.
-bool fails_wherever_open(const CheckedMethod& m, const std::vector<report::Defect>& bugs);
 
 }  // namespace heapsum::check

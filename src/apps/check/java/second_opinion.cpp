@@ -11,8 +11,6 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
-#include "grounds/verdict.hpp"
-
 namespace heapsum::check {
 
 namespace {
@@ -57,7 +55,8 @@ class Opinion {
                    task_.deadline,
                    sample.input};
     CheckedMethod found = check_method(run, java_, {.ignored = beyond_.ignored}, reporter);
-    return found.defects.empty() ? std::nullopt : std::optional(std::move(found.defects.front()));
+    if (!found.has_defect()) return {};
+    return std::move(found.table.confirmed.front().defect);
   }
 
   [[nodiscard]] OutcomeKind kind_of(const jvm::Ending& end) const {
@@ -146,26 +145,8 @@ CheckedMethod second_opinion(const task::Task& task, const Java& java, const Bey
   auto failure = Opinion(task, java, beyond).first_failure(reporter);
   if (!failure) return found;
   failure->condition = {"the input is this counterexample"};
-  found.properties.push_back({failure->kind, failure->where, report::Standing::fail});
-  found.defects.push_back(*std::move(failure));
+  found.table.add(verdict::Confirmed{*std::move(failure), verdict::Confirmed::By::sample});
   return found;
-}
-
-void add_opinion(CheckedMethod& to, CheckedMethod opinion) {
-  if (opinion.defects.empty() || !to.defects.empty()) return;
-  const report::Property& failing = opinion.properties.front();
-  const auto is_refuted = [&](const report::Property& p) {
-    return p.standing != report::Standing::open && p.kind == failing.kind &&
-           shown(p.where) == shown(failing.where) && p.where.text == failing.where.text;
-  };
-  if (verdict_of(to) != report::Verdict::inconclusive ||
-      std::ranges::any_of(to.properties, is_refuted)) {
-    to.method.reasons.emplace_back(task::kRefutedProof);
-    to.method.induction.reset();
-    for (report::Property& p : to.properties) p.standing = report::Standing::open;
-  }
-  to.properties.push_back(failing);
-  to.defects = std::move(opinion.defects);
 }
 
 }  // namespace heapsum::check

@@ -10,7 +10,4 @@ namespace heapsum::check {
 CheckedMethod second_opinion(const task::Task& task, const Java& java, const Beyond& beyond,
                              task::Reporter& reporter);
 
-/// Adds the failure to a method that has none so far.
-void add_opinion(CheckedMethod& to, CheckedMethod opinion);
-
 }  // namespace heapsum::check

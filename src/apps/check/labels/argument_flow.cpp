@@ -38,8 +38,9 @@ class LineFlow {
       : at_(at), code_(*at.method->code), flow_(*at.file, *at.method) {
     for (const Instruction& i : code_.instructions)
       if (code_.line_of(i.pc).value_or(0) == at.line) line_.push_back(&i);
-    const auto own =
-        std::ranges::find_if(line_, [&](const Instruction* i) { return at.instruction == i->pc; });
+    const auto own = std::ranges::find_if(line_, [&](const Instruction* i) {
+      return at.instruction == i->pc && i->opcode != Opcode::athrow;
+    });
     if (own != line_.end() && (at.callee.empty() || is_active_call(**own))) line_ = {*own};
   }
 

@@ -55,11 +55,11 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
       check_method(task, {attempt.java, attempt.patience, kLongestReplay, {}, &hunt}, {}, silent);
   const bool is_late = task.budget().is_late();
   return {
-      {.defects = std::move(found.defects),
-       .unconfirmed = std::move(found.unconfirmed),
+      {.defects = defects_in(found.table.confirmed),
+       .unconfirmed = defects_in(found.table.unconfirmed),
        .complete = found.ended - (hunt.is_driver ? found.returned_false : 0),
-       .is_stopped = found.is_stopped || is_late,
-       .is_bounded = found.left_out_by.any(),
+       .is_stopped = found.has_unexplored || is_late,
+       .is_bounded = found.left_out_by().any(),
        .obstacle = obstacle_in(found, target),
        .work = found.work - task::kWorkOfSetup + kWorkOfExpression * target.program.exprs.size()},
       found.unsupported};

@@ -2,7 +2,6 @@
 #include "attempts.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <new>
 #include <utility>
 
@@ -12,7 +11,7 @@
 #include <heapsum/task/lowering_account.hpp>
 
 #include "../java/origins.hpp"
-#include "grounds/verdict.hpp"
+#include "analyses.hpp"
 
 namespace heapsum::check {
 
@@ -29,19 +28,16 @@ constexpr int kPartOfTime = 10;  // that a call may take of --timeout
 
 }  // namespace
 
-void add_defects(CheckedMethod& to, CheckedMethod found) {
-  if (found.defects.empty() && found.unconfirmed.empty()) return;
-  std::ranges::move(found.properties, std::back_inserter(to.properties));
-  std::ranges::move(found.defects, std::back_inserter(to.defects));
-  std::ranges::move(found.unconfirmed, std::back_inserter(to.unconfirmed));
-}
-
-CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later) {
-  if (later.is_late && later.coverage != Coverage::all && earlier.coverage == Coverage::all &&
-      later.defects.size() <= earlier.defects.size())
-    return earlier;
-  if (later.is_stopped) add_defects(later, std::move(earlier));
-  return later;
+void go_on_with(CheckedMethod later, CheckedMethod& kept) {
+  using enum verdict::Table::Inherited;
+  using enum report::Gap::Kind;
+  const auto gaps = later.table.open().gaps;
+  const bool has_doubt = gaps.contains(stub) || gaps.contains(missing_input) ||
+                         later.table.confirmed.size() > kept.table.confirmed.size();
+  if (later.is_late && !gaps.empty() && !has_doubt && kept.table.open().gaps.empty())
+    return kept.table.inherit(std::move(later.table), new_defects);
+  later.table.inherit(std::move(kept.table), later.is_stopped() ? all_failures : new_defects);
+  kept = std::move(later);
 }
 
 Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
@@ -55,27 +51,17 @@ Attempts::Attempts(Supply& targets, const Settings& settings, Replays replays,
                 end_ ? std::clamp((*end_ - Clock::now()) / kPartOfTime, kShortestCall, kLongestCall)
                      : kLongestCall)} {
   const programs::TargetList& list = targets.list();
-  if (java_.machine != nullptr)
-    java_.machine->use((list.project ? list.project->place() : list.java->place()).class_path);
+  if (java_.machine != nullptr) java_.machine->use(list.project->place().class_path);
 }
 
 bool Attempts::is_over(Deadline deadline) const {
   return settings_.how.budget.until(deadline).is_expired() || targets_.has_failed();
 }
 
-CheckedMethod Attempts::attempt(std::size_t at, task::Settings how, Deadline deadline,
-                                Beyond beyond) {
-  return proofs_.around(at, {std::move(how), deadline, beyond.most}, beyond.rounds.has_value(),
-                        [&](const task::Rung& rung) {
-                          beyond.most = rung.most;
-                          return searched(at, rung.how, rung.deadline, beyond);
-                        });
-}
-
 CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline deadline,
                                  Beyond beyond) {
   const programs::TargetList& list = targets_.list();
-  if (!list.is_ready && is_over(end_)) return not_begun(at);
+  if (is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
   beyond.takes_turns = how.budget.max_paths != settings_.how.budget.max_paths;
   beyond.excuses_by_label =
@@ -92,22 +78,22 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
     if (is_late) return {};
     CheckedMethod now = once(at, *target, how, deadline, beyond);
     beyond.shown.reset();  // it names expressions of this program
-    announce(at, *target, now.defects);
     how.budget.spend(now.work);
     spent += now.work;
     if (how.budget.work()) now.work = spent;
-    best = instead_of(std::move(best), std::move(now));
+    go_on_with(std::move(now), best);
     // The next program must not depend on the clock.
     if (best.is_late || best.is_out_of_work || !lowering.affords_more_than(target->program))
       return {};
     return {best.unsupported};
   });
   if (!served.last)
-    return open_obligation(list.methods[at].shown(),
-                           served.last.error().substr(0, served.last.error().find('\n')));
+    go_on_with({verdict::unexplored(list.methods[at].shown(),
+                                    served.last.error().substr(0, served.last.error().find('\n')))},
+               best);
   if (is_late || served.is_late) {
-    if (best.method.entry.empty()) best = not_begun(at);
-    best.is_stopped = best.is_cut_short = best.is_late = true;
+    if (!best.table.search && !best.has_defect()) best = not_begun(at);
+    best.has_unexplored = best.is_late = true;
   }
   return best;
 }
@@ -129,29 +115,38 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
   if (list.java)
     java.libraries = list.is_project() ? library_classes(*list.project, target)
                                        : library_classes(*list.java, target);
-  if (!beyond.opinion_on)
-    java.on_confirmed = [&](const auto& defects) { announce(at, target, defects); };
+  verdict::Table early;
+  java.on_confirmed = [&](const report::Defect& d) {
+    early.add(verdict::Confirmed{d});
+    announce(at, target, {d});
+  };
+  if (beyond.opinion_on) java.on_confirmed = {};
   CheckedMethod checked;
   try {
     checked = check_method(task, java, beyond, reporter_);
+    announce(at, target, defects_in(checked.table.confirmed));
+    add_proofs_of_searched(task, beyond, reporter_, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
-    checked = open_obligation(report::DescribedPlaces(target.program, target.java).entry(),
-                              "memory ran out, and nothing is known of the method");
-    checked.method.options = task::shown_options(task);
+    go_on_with({verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
+                                    "memory ran out, and nothing is known of the method")},
+               checked);
+    checked.table.inherit(std::move(early), verdict::Table::Inherited::new_defects);
+    checked.table.search.value().row.options = task::shown_options(task);
   }
   // A brief try has a deadline even where the check has none.
-  if (!end_) checked.method.options.timeout_seconds = {};
+  if (auto& search = checked.table.search; search && !end_)
+    search->row.options.timeout_seconds = {};
   return checked;
 }
 
 CheckedMethod Attempts::not_begun(std::size_t at) const {
   const task::Budget& budget = settings_.how.budget;
-  CheckedMethod nothing = open_obligation(
+  CheckedMethod nothing{verdict::unexplored(
       targets_.list().methods[at].shown(),
       budget.of_run.is_cancelled()
           ? "it was interrupted before the exploration"
-          : fmt::format("--timeout {} left no time for it", budget.timeout_seconds));
-  nothing.is_stopped = nothing.is_cut_short = nothing.is_late = true;
+          : fmt::format("--timeout {} left no time for it", budget.timeout_seconds))};
+  nothing.has_unexplored = nothing.is_late = true;
   return nothing;
 }
 
@@ -172,11 +167,11 @@ void Attempts::announce(std::size_t at, const programs::Target& target,
                         const std::vector<report::Defect>& found) {
   interim_.add(at, target, found);
   if (!settings_.on_defect || found.empty()) return;
-  CheckedMethod shown;
-  shown.defects = found;
-  if (targets_.list().project) relocate(*targets_.list().project, target, shown);
+  std::vector<report::Defect> shown = found;
+  if (targets_.list().project)
+    for (report::Defect& d : shown) relocate(*targets_.list().project, target, d);
   const std::lock_guard lock(mutex_);
-  for (const report::Defect& d : shown.defects)
+  for (const report::Defect& d : shown)
     if (announced_.insert(fmt::format("{} {}", report::shown(d.where), word(d.kind))).second)
       settings_.on_defect(d);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One attempt at a method: lower it, check it, and repeat with more code while its paths end at code that was deferred.
+// One search of a method: lower it, explore it, and repeat with more code while its paths end at code that was deferred.
 #pragma once
 
 #include <cstddef>
@@ -12,17 +12,14 @@
 #include <heapsum/apps/check/check.hpp>
 
 #include "../method.hpp"
-#include "bounds/proofs.hpp"
 #include "interim.hpp"
 #include "supply.hpp"
 
 namespace heapsum::check {
 
-/// Adds the defects of `found`.
-void add_defects(CheckedMethod& to, CheckedMethod found);
-/// Returns `later`, with the defects of `earlier` if it was stopped and may have missed them.
-/// A result for all inputs is not given up for one that ran out of time.
-CheckedMethod instead_of(CheckedMethod earlier, CheckedMethod later);
+/// A later search takes the place of an earlier one, and inherits its failures. A result for all inputs stays if the later search
+/// ran out of time, and raised no new doubt.
+void go_on_with(CheckedMethod later, CheckedMethod& kept);
 
 /// Several threads may use it, each with another method.
 class Attempts {
@@ -34,7 +31,8 @@ class Attempts {
 
   Attempts(Supply& targets, const Settings& settings, Replays replays, task::Reporter& reporter);
 
-  CheckedMethod attempt(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond);
+  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline,
+                         Beyond beyond);
   /// The deadline has passed, or the check was interrupted or has failed.
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
   /// Passes the new defects of a method to Settings::on_defect and Settings::on_interim.
@@ -43,8 +41,6 @@ class Attempts {
   [[nodiscard]] Interim& interim() { return interim_; }
 
  private:
-  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline,
-                         Beyond beyond);
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
                      task::Deadline deadline, const Beyond& beyond);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
@@ -56,7 +52,6 @@ class Attempts {
   task::Deadline end_;
   Java java_;
   Interim interim_{targets_.list(), settings_};
-  Proofs proofs_{targets_};
   std::mutex mutex_;                     // for what follows
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM

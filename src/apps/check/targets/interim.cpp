@@ -27,7 +27,11 @@ void Interim::add(std::size_t at, const programs::Target& target,
   const std::lock_guard lock(mutex_);
   report::CheckFindings found;
   for (const report::Defect& d : confirmed)
-    if (seen_.emplace(at, likeness_of(d), position_of(d)).second) found.defects.push_back(d);
+    if (seen_
+            .emplace(at, likeness_of(d), position_of(d),
+                     d.cause && !d.cause->null_arguments.empty())
+            .second)
+      found.defects.push_back(d);
   if (found.defects.empty()) return;
   const programs::Project* project = list_.is_project() ? list_.project.get() : nullptr;
   programs::Targets outline{
@@ -35,11 +39,11 @@ void Interim::add(std::size_t at, const programs::Target& target,
       .java = project != nullptr ? project->subject(list_.methods[at].owner) : list_.java};
   outline.methods.push_back({.program = {}, .java = target.java, .encoding = target.encoding});
   if (outline.java) label_all(outline, project, found);
-  std::vector<CheckedMethod> method(1);
-  method[0].defects = std::move(found.defects);
-  if (settings_.callers != nullptr) label_reached(*settings_.callers, method);
-  if (project != nullptr) relocate(*project, target, method[0]);
-  pass_on(std::move(method[0].defects), outline);
+  for (report::Defect& d : found.defects) {
+    if (settings_.callers != nullptr) label_reached(*settings_.callers, d);
+    if (project != nullptr) relocate(*project, target, d);
+  }
+  pass_on(std::move(found.defects), outline);
 }
 
 void Interim::add_reached(std::size_t at, std::vector<report::Defect> bugs) {
@@ -62,12 +66,13 @@ void Interim::pass_on(std::vector<report::Defect> labelled, const programs::Targ
     known->second = std::move(d);
   }
   if (changed.empty()) return;
-  std::vector<CheckedMethod> alike(1);
-  for (const Likeness& likeness : changed)
-    for (const auto& [position, d] : defects_[likeness]) alike[0].defects.push_back(d);
   report::CheckFindings found;
+  for (const Likeness& likeness : changed)
+    for (const auto& [position, d] : defects_[likeness]) found.defects.push_back(d);
+  std::vector<report::Defect*> alike;
+  alike.reserve(found.defects.size());
+  for (report::Defect& d : found.defects) alike.push_back(&d);
   mark_excused(settings_, alike);
-  found.defects = std::move(alike[0].defects);
   found.sources =
       list_.is_project() ? source_files(*list_.project, found) : source_files(outline, found);
   settings_.on_interim(found);

@@ -35,7 +35,8 @@ class Interim {
   const programs::TargetList& list_;
   const Settings& settings_;
   std::mutex mutex_{};  // for what follows
-  std::set<std::tuple<std::size_t, Likeness, Position>> seen_{};
+  /// A failure that first needs a null argument may come again without one.
+  std::set<std::tuple<std::size_t, Likeness, Position, bool>> seen_{};
   /// A fingerprint counts the like defects before it, so a new one can change what the baseline says of the others.
   std::map<Likeness, std::map<Position, report::Defect>> defects_{};
 };

@@ -24,13 +24,15 @@ SharedAttempts::Reply SharedAttempts::answer(const Request& request, task::Deadl
   Reply reply{.bookmark = request.bookmark};
   if (reply.bookmark) how.budget.bookmark = &*reply.bookmark;
   targets_.of(request.at).set_extent(request.extent);
-  reply.checked = here_.attempt(request.at, how, deadline, request.beyond);
+  reply.checked =
+      analyses_.attempt(request.at, {how, deadline, request.beyond.most}, request.beyond);
   if (job_ == nullptr) return reply;
   const CheckedMethod& m = reply.checked;
+  const report::MethodCheck row = m.table.row();
   reply.note = targets_.note(request.at);
   reply.is_final = !m.is_late && !here_.is_over(deadline) &&
-                   (!m.is_stopped || m.is_out_of_work || request.beyond.most || m.is_paused ||
-                    m.method.complete + m.method.cut + m.method.excluded == request.max_paths);
+                   (!m.is_stopped() || m.is_out_of_work || request.beyond.most || m.is_paused ||
+                    row.complete + row.cut + row.excluded == request.max_paths);
   if (job_->is_helper()) targets_.make_room(request.at);
   return reply;
 }
@@ -48,14 +50,15 @@ CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
   if (job_ == nullptr) return std::move(reply.checked);
   targets_.adopt(at, std::move(reply.note));
   // A checkpoint may come from a run with other limits.
-  if (report::Options& shown = reply.checked.method.options; !shown.mode.empty()) {
+  if (auto& search = reply.checked.table.search; search && !search->row.options.mode.empty()) {
+    report::Options& shown = search->row.options;
     const double seconds = how.budget.timeout_seconds;
     shown.timeout_seconds = seconds > 0 && deadline ? std::optional(seconds) : std::nullopt;
     shown.max_memory_bytes = how.budget.max_memory_bytes;
   }
   const std::vector<programs::Target>& outlines = targets_.outlines().methods;
   here_.announce(at, at < outlines.size() ? outlines[at] : programs::Target{},
-                 reply.checked.defects);
+                 defects_in(reply.checked.table.confirmed));
   return std::move(reply.checked);
 }
 

@@ -7,7 +7,7 @@
 #include <heapsum/cluster/calls.hpp>
 #include <heapsum/task/bookmark.hpp>
 
-#include "attempts.hpp"
+#include "analyses.hpp"
 
 namespace heapsum::check {
 
@@ -45,6 +45,7 @@ class SharedAttempts {
   Supply& targets_;
   const Settings& settings_;
   cluster::Job* job_;
+  Analyses analyses_{here_, targets_, settings_};
   cluster::Calls<Request, Reply> calls_;
 };
 

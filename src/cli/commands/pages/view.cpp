@@ -29,7 +29,7 @@ namespace heapsum::cli {
 namespace {
 
 /// The methods of a class that is named, or of a Java class; else the entry.
-Result<programs::Targets, std::string> targets_of(const options::View& options) {
+Result<programs::TargetList, std::string> targets_of(const options::View& options) {
   const double seconds = options.how.how.budget.timeout_seconds;
   if (programs::is_project(options.what))
     return Failure{fmt::format(
@@ -37,12 +37,10 @@ Result<programs::Targets, std::string> targets_of(const options::View& options) 
         "  hint: heapsum check --report html=FILE writes a page of a project's verdicts\n",
         options.what.program)};
   const bool is_one = !programs::is_java(options.what.program) && options.of_class.empty();
-  if (!is_one) return programs::targets_of(options.what, options.of_class, seconds);
+  if (!is_one) return programs::list_targets(options.what, options.of_class, seconds);
   auto target = programs::read(options.what, seconds);
   if (!target) return Failure{target.error()};
-  programs::Targets targets{.file = options.what.program};
-  targets.methods.push_back(std::move(target).value());
-  return targets;
+  return programs::list_of_entry(std::move(target).value());
 }
 
 /// The methods share the work, and half of the time that is left.
@@ -67,50 +65,60 @@ void add_paths(const programs::Targets& targets, task::Settings how, options::Wh
 }
 
 /// A page gets its paths before the verdicts are computed, so that an interrupted run has some.
-bool write_views(programs::Targets targets, const options::View& options,
-                 const check::Settings& how, const std::vector<OutputPtr>& outputs,
-                 cluster::Job* job) {
-  std::optional<report::CheckFindings> found;
-  const auto findings = [&]() -> const report::CheckFindings& {
-    if (found) return *found;
-    found = findings_of(targets, options, how, "verdicts: ", job);
-    hand_over(*found, Findings::whole);
-    return *found;
-  };
+int write_views(programs::TargetList list, const programs::Targets& targets,
+                const options::View& options, const CheckRun& run,
+                const std::vector<OutputPtr>& outputs) {
+  std::optional<Checked> found;
   note_writing();
   for (std::size_t i = 0; i < outputs.size(); ++i) {
     Output& out = *outputs[i];
+    std::optional<report::Page> page;
     if (options.reports[i].kind == options::ReportKind::html) {
-      report::Page page(out.stream(), options.what.program, sources_of(targets));
-      task::Settings of_paths = how.how;
+      page.emplace(out.stream(), options.what.program, sources_of(targets));
       const task::Clock::time_point begin = task::Clock::now();
-      add_paths(targets, of_paths, options.progress, page);
-      targets.took += task::Clock::now() - begin;
-      if (!out.stream()) return out.finish();  // nobody would see the rest
-      page.add(findings(), testgen::tests_of_counterexamples(targets, findings().defects));
-      page.end();
-    } else {
-      write_report(findings(), targets, options, options.reports[i], out.stream());
+      add_paths(targets, run.how.how, options.progress, *page);
+      list.took += task::Clock::now() - begin;
+      if (!out.stream()) return out.finish() ? kDone : kUsage;  // nobody would see the rest
     }
-    if (!out.finish()) return false;
+    if (!found) {
+      auto checked = check_list(list, options, run);
+      if (!checked) return complain(checked.error(), kBadInput);
+      found = std::move(checked).value();
+      hand_over(found->findings, Findings::whole);
+    }
+    if (page) {
+      page->add(found->findings,
+                testgen::tests_of_counterexamples(found->on_page, found->findings.defects));
+      page->end();
+    } else {
+      write_report(found->findings, targets, options, options.reports[i], out.stream());
+    }
+    if (!out.finish()) return kUsage;
   }
-  return draw(findings(), options.pictures);
+  return !found || draw(found->findings, options.pictures) ? kDone : kUsage;
 }
 
 int viewed(const options::View& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   RunBudget budget(options.how.how.budget, job);
-  auto targets = targets_of(options);
+  auto read = targets_of(options);
+  if (!read) return complain(read.error(), kBadInput);
+  programs::TargetList list = std::move(read).value();
+  if (const int wrong = resolve_names(list, options); wrong != kDone) return wrong;
+  const auto targets =
+      programs::all_targets(list, options.what, options.how.how.budget.timeout_seconds);
   if (!targets) return complain(targets.error(), kBadInput);
-  if (const std::string why = check::complaint(targets.value(), options.how); !why.empty())
-    return complain(why, kUsage);
+  list.took = targets.value().took;
+  for (const programs::Target& target : targets.value().methods)
+    if (const auto bounds = task::bounds_of(options.how.how, target.program); !bounds)
+      return complain(bounds.error(), kUsage);
   const auto outputs = open_outputs(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  const check::Settings how = settings_within(budget, options);
+  const CheckRun run{settings_within(budget, options), job, {}, "verdicts: "};
   // Rank 0 explores the paths of the page by itself.
-  if (job != nullptr && job->is_helper()) findings_of(targets.value(), options, how, "", job);
-  if (!write_views(std::move(targets).value(), options, how, outputs.value(), job)) return kUsage;
-  return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
+  if (job != nullptr && job->is_helper()) static_cast<void>(check_list(list, options, run));
+  const int written = write_views(std::move(list), targets.value(), options, run, outputs.value());
+  return written != kDone || interrupting_signal() == 0 ? written : kSignal + interrupting_signal();
 }
 
 }  // namespace

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "analyses.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <heapsum/task/bookmark.hpp>
+
+#include "bounds/any_length.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+constexpr Work kWorkOfBriefSearch = 300'000;
+// Free lengths get this work, and so many times that of the search within bounds.
+constexpr Work kForAnyLength = 200'000, kTimesForAnyLength = 2;
+
+task::Rung with_half_the_time(task::Rung rung) {
+  if (rung.deadline) *rung.deadline -= (*rung.deadline - task::Clock::now()) / 2;
+  return rung;
+}
+
+/// With more work, the search would have come to the same result.
+bool had_enough_work(const CheckedMethod& brief) {
+  return brief.work < kWorkOfBriefSearch && !brief.is_out_of_work && !brief.needs_code &&
+         brief.table.unconfirmed.empty() &&
+         !brief.table.open().gaps.contains(report::Gap::Kind::undecided);
+}
+
+}  // namespace
+
+void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, task::Reporter& reporter,
+                            CheckedMethod& searched) {
+  using enum verdict::Proved::By;
+  using enum report::Gap::Kind;
+  verdict::Table& table = searched.table;
+  const verdict::Open open = table.open();
+  // A program with more code follows, and replaces this one.
+  if (searched.needs_code && !searched.is_late && !searched.is_out_of_work) return;
+  if (!beyond.rounds || !open.has_gap_of_search() || open.gaps.contains(unexplored) ||
+      !table.unconfirmed.empty())
+    return;
+  reporter.doing("induction on " + table.search.value().row.entry);
+  searched.shown = beyond.shown;
+  if (!searched.has_unexplored && open.gaps.contains(arrays) &&
+      open.gaps.size() == 1 + open.gaps.count(limit)) {
+    task::Task rest = task;
+    rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
+    const AnyLength found =
+        for_any_length(std::move(rest), kTimesForAnyLength * searched.work + kForAnyLength);
+    searched.work += found.work;
+    table.add(evidence_of(found.shown, lengths));
+    if (table.open().is_proved) return;
+  }
+  // Induction does not depend on the bounds, so it is tried once.
+  if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds);
+  table.add(evidence_of(*searched.shown, induction, searched.overflows));
+}
+
+CheckedMethod Analyses::attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {
+  if (!beyond.rounds) return searches_.searched(at, rung.how, rung.deadline, beyond);
+  if (beyond.is_first) return first_attempt(at, rung, std::move(beyond));
+  const Proofs::Found& proof = proofs_.of(at, with_half_the_time(rung), Proofs::Effort::full);
+  CheckedMethod m = searches_.searched(at, rung.how, rung.deadline, beyond);
+  add_proof(at, proof, m);
+  return m;
+}
+
+/// The work of a brief search is not charged if a longer one replaces it, so that the longer one gets as far as it would alone.
+CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {
+  const bool is_java = targets_.list().project != nullptr;
+  if (is_java && !rung.is_over()) static_cast<void>(targets_.of(at).code(rung.deadline));
+  const Work given = rung.how.budget.work().value_or(~Work{0});
+  task::Bookmark pause, *bookmark = rung.how.budget.bookmark;
+  const bool is_resumed = bookmark != nullptr && !bookmark->nodes.empty();
+  task::Rung brief = is_java ? with_half_the_time(rung) : rung;
+  brief.how.budget.work_share = std::min(kWorkOfBriefSearch, given);
+  if (bookmark != nullptr) brief.how.budget.bookmark = &pause;
+  CheckedMethod m = searches_.searched(at, brief.how, brief.deadline, beyond);
+  const bool was_late = m.is_late || (brief.is_over() && m.table.open().has_gap_of_search());
+  const bool is_whole = !was_late && !(is_resumed && m.has_unexplored) &&
+                        (given <= kWorkOfBriefSearch || had_enough_work(m));
+  if (bookmark != nullptr && !is_resumed && (is_whole || was_late)) *bookmark = std::move(pause);
+  m.is_late = was_late;
+
+  // Once every property fails, a proof can change only the exit code beside excused defects.
+  const bool is_lost =
+      m.has_defect() && m.table.search.value().properties.empty() && !settings_.failing;
+  const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
+                                          is_lost ? Proofs::Effort::brief : Proofs::Effort::full);
+  add_proof(at, proof, m);
+  if (is_whole || is_done(m.table) || rung.is_over()) return m;
+
+  if (!was_late && !m.needs_code) beyond.shown = m.shown;
+  CheckedMethod longer = searches_.searched(at, rung.how, rung.deadline, beyond);
+  longer.table.inherit(std::move(m.table), verdict::Table::Inherited::new_defects);
+  add_proof(at, proof, longer);
+  longer.is_late |= was_late;
+  return longer;
+}
+
+/// The paths and the proof of a report must not depend on the clock, so a longer turn repeats an attempt whose proof was late.
+void Analyses::add_proof(std::size_t at, const Proofs::Found& proof, CheckedMethod& searched) {
+  searched.is_late |= proof.is_late;
+  if (!proof.evidence) return;
+  searched.table.add(*proof.evidence);
+  if (searched.table.open().rests_on_models) targets_.add_grounds(at, proof.grounds);
+}
+
+/// A proof speaks of failures, and not of their causes. A longer search may come to a known failure without a null argument, or
+/// through other calls, and that is a new defect or gives a new label.
+bool Analyses::is_done(const verdict::Table& table) const {
+  const verdict::Open open = table.open();
+  const auto is_final = [&](const verdict::Confirmed& failure) {
+    const report::Defect& d = failure.defect;
+    return !d.cause || (!settings_.failing && d.cause->null_arguments.empty() &&
+                        (open.rests_on_models || !d.thrown_at));
+  };
+  return open.is_proved && std::ranges::all_of(table.confirmed, is_final);
+}
+
+}  // namespace heapsum::check

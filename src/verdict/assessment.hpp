@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Weighs the search, the proofs and the failures of a table against each other.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include <heapsum/verdict/table.hpp>
+
+namespace heapsum::verdict {
+
+/// The inputs on which the method fails only as confirmed, the most first.
+enum class Coverage : std::uint8_t { all, within_accepted_bounds, open };
+
+struct Assessment {
+  Coverage coverage = Coverage::open;
+  std::vector<Gap> gaps{};                    // that no proof has discharged
+  std::vector<report::Standing> standings{};  // of Searched::properties
+  std::optional<report::Induction> induction{};
+  std::optional<report::Proof> proof{};
+  bool is_proved = false, rests_on_models = false;
+  bool is_refuted = false;  // a confirmed failure contradicts what heapsum has shown
+};
+
+Assessment assess(const Table& table);
+
+}  // namespace heapsum::verdict
