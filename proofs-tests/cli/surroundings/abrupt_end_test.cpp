@@ -44,8 +44,8 @@ class AbruptEnd : public CopiedCases {
 TEST_F(AbruptEnd, OfACheckKeepsItsDefectInEveryReport) {
   for (const auto& [signal, reason] :
        {std::pair("KILL", "was ended by signal 9"), {"ABRT", "crashed with signal 6"}}) {
-    kill_worker(fmt::format("check tangle.javalite{}{}", kEndless, kReports), "found: ", 10,
-                signal);
+    kill_worker(fmt::format("check --induction off tangle.javalite{}{}", kEndless, kReports),
+                "found: ", 10, signal);
     const json report = valid("check.schema.json");
     EXPECT_EQ(report["verdict"], "violation");
     EXPECT_EQ(report["defects"].at(0)["kind"], "division by zero");
@@ -61,8 +61,8 @@ TEST_F(AbruptEnd, OfACheckKeepsItsDefectInEveryReport) {
 
 TEST_F(AbruptEnd, BeforeAFindingReplacesTheReportsAndIsInconclusiveOrOurBug) {
   for (const std::string command : {"check", "view -o page.html"}) {
-    const std::string line =
-        fmt::format("{} tangle.javalite --entry Node.count{}{}", command, kEndless, kReports);
+    const std::string line = fmt::format(
+        "{} tangle.javalite --entry Node.count --induction off{}{}", command, kEndless, kReports);
     kill_worker(line, "paths", 5);
     EXPECT_EQ(valid("check.schema.json")["verdict"], "inconclusive");
     EXPECT_TRUE(sarif_results().empty());
@@ -184,7 +184,7 @@ TEST_F(AbruptEnd, OfTheCommandOrItsWorkerLeavesNoProcessAndNoFolder) {
 }
 
 TEST_F(AbruptEnd, AfterASignalToTheCommandKeepsTheExitCodeOfTheSignal) {
-  expect(started("check tangle.javalite" + kEndless + kReports, "found: ") +
+  expect(started("check --induction off tangle.javalite" + kEndless + kReports, "found: ") +
              "kill -STOP $worker; kill -TERM $!; kill -KILL $worker; wait $!",
          143);
   EXPECT_EQ(valid("check.schema.json")["verdict"], "violation");
@@ -192,7 +192,7 @@ TEST_F(AbruptEnd, AfterASignalToTheCommandKeepsTheExitCodeOfTheSignal) {
 
 TEST_F(AbruptEnd, OfASuspendedWorkerFollowsASignalToTheCommand) {
   expect(
-      started("check tangle.javalite" + kEndless + kReports, "found: ") +
+      started("check --induction off tangle.javalite" + kEndless + kReports, "found: ") +
           "kill -STOP $worker; await '^State:.T' /proc/${worker% }/status; kill -TERM $!; wait $!",
       143);
   expect("cat err", 0, "the search was suspended after the interrupt");

@@ -43,7 +43,7 @@ TEST_F(ReportReaders, AStepWithoutASourceHasTheLocationOfItsResult) {
 TEST_F(ReportReaders, AnExecutionFailsByASignalOrAKillAndNotByALimit) {
   expect("sed 's/null) 0/null) (1 - 1)/' tangle.javalite > other.javalite", 0);
   for (const auto& [command, progress] :
-       {std::pair("check tangle.javalite --mode lazy --k 30", "found: "),
+       {std::pair("check tangle.javalite --induction off --mode lazy --k 30", "found: "),
         {"equiv tangle.javalite other.javalite --k 30", "Node.count"},
         {"scan Depot.java", "found: "}})
     for (const char* end : {"-TERM $!", "-KILL $(cat /proc/$!/task/$!/children)"}) {

@@ -85,7 +85,8 @@ verdict::Proved evidence_of(const BeyondBounds& shown, verdict::Proved::By by,
 }
 
 const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort effort) {
-  auto& [kept, given] = slots_[at];
+  if (!rung.most && slots_[at].effort != effort) slots_[at] = {effort};
+  auto& [tried_with, kept, given] = slots_[at];
   kept.is_late = false;
   if (kept.evidence || rung.most || !targets_.list().project) return kept;
   kept.is_late = rung.is_over();

@@ -38,6 +38,7 @@ class Proofs {
 
  private:
   struct Slot {
+    Effort effort = Effort::full;
     Found found{};
     task::Clock::duration given{};  // to the last try, which ran out of time
   };

@@ -90,7 +90,7 @@ CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Be
   const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
                                           is_lost ? Proofs::Effort::brief : Proofs::Effort::full);
   add_proof(at, proof, m);
-  if (is_whole || is_done(m.table) || rung.is_over()) return m;
+  if (is_whole || is_done(m.table) || (rung.is_over() && !m.is_out_of_work)) return m;
 
   if (!was_late && !m.needs_code) beyond.shown = m.shown;
   CheckedMethod longer = searches_.searched(at, rung.how, rung.deadline, beyond);
