@@ -179,6 +179,10 @@ set_target_properties(heapsum PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY
 include(cmake/precompiled.cmake)
 include(cmake/core.cmake)
 if(NOT HEAPSUM_FULL)
+  if(HEAPSUM_TESTS)
+    include(cmake/variants.cmake)
+    add_subdirectory(proofs-tests)
+  endif()
   return()
 endif()
 

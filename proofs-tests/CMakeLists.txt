@@ -1,6 +1,6 @@
 # One executable for each kind of claim (see README.md). Many files are compiled as one, so each test file has a namespace of
 # its own. Targets: `tests`, `sanitized_tests` and `core_sanitized_tests` (cmake/variants.cmake). `tests_listed` builds only
-# what the fast tier needs.
+# what the fast tier needs, and `core_tests` (core.cmake) what its first stage does.
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -20,6 +20,15 @@ target_include_directories(test_headers INTERFACE support rules ${PROJECT_SOURCE
 target_compile_options(test_headers INTERFACE ${HEAPSUM_CHECKS})
 target_link_libraries(test_headers INTERFACE fmt::fmt nlohmann_json::nlohmann_json GTest::gtest rapidcheck rapidcheck_gtest)
 
+set(core_list ${PROJECT_SOURCE_DIR}/cmake/core_tests.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${core_list})
+file(STRINGS ${core_list} core_patterns REGEX "^[+] ")
+file(STRINGS ${core_list} later_patterns REGEX "^- ")
+foreach(patterns core_patterns later_patterns)
+  list(TRANSFORM ${patterns} REPLACE "^[-+] " "")
+  list(JOIN ${patterns} "|" ${patterns})
+endforeach()
+
 # add_test_objects(NAME LEVEL SOURCES...): LEVEL is O1 for code that computes, and O0 for code that only calls and compares.
 function(add_test_objects name level)
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${ARGN})
@@ -35,6 +44,12 @@ function(add_test_objects name level)
     # Each unit instantiates the same library templates again, so the subfolders of a kind of test are one unit.
     string(REGEX REPLACE "^(unit|laws|theorems|papers|cli|java)/.*" "\\1_subfolders" unit ${folder})
     string(REGEX REPLACE "^(browser|install|fuzz)$" "cli" unit ${unit})
+    file(RELATIVE_PATH path ${CMAKE_CURRENT_SOURCE_DIR} ${source})
+    if(path MATCHES "^(${later_patterns})")
+      string(REGEX REPLACE "[/_].*" "" unit ${unit})
+    elseif(path MATCHES "^(${core_patterns})")
+      string(PREPEND unit core_)
+    endif()
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
 endfunction()
@@ -81,6 +96,11 @@ foreach(kind IN LISTS in_process end_to_end)
 endforeach()
 # Headers of the solver name each other from their module.
 target_include_directories(laws_objects PRIVATE ${PROJECT_SOURCE_DIR}/src/solver)
+
+include(core.cmake)
+if(NOT HEAPSUM_FULL)
+  return()
+endif()
 
 # add_tests(TARGET VARIANT BINARY_TARGET KINDS...): an executable of each kind in the build's folder TARGET, and the list of their cases
 # for CTest. The linker keeps the first copy of an inline function, so the tests' own objects come last.

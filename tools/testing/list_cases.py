@@ -8,6 +8,7 @@ proofs-tests/costs.txt, so that CTest starts the long cases first.
 import argparse
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -18,6 +19,7 @@ from mutant_list import read_catchers
 from tiers import Tiers
 
 COSTS = Path(__file__).resolve().parents[2] / "proofs-tests/costs.txt"
+CORE_FILES = Path(__file__).resolve().parents[2] / "cmake/core_tests.txt"
 SEED = "RC_PARAMS=seed=20160117"
 TIMEOUT_SECONDS = 3600
 # Like the compiler's cache it serves every checkout. It is the user's cache of the heapsum under test.
@@ -28,6 +30,10 @@ def read_costs() -> dict[str, float]:
     lines = COSTS.read_text().splitlines() if COSTS.exists() else []
     rows = (line.split(maxsplit=1) for line in lines if not line.startswith("#"))
     return {name: float(seconds) for seconds, name in rows}
+
+
+def is_in_core(file: Path, rules: list[str]) -> bool:
+    return {rule[0] for rule in rules if rule.startswith(("+ ", "- ")) and re.match(rule[2:], str(file))} == {"+"}
 
 
 def cases_of(executable: Path) -> Iterator[tuple[Path, str]]:
@@ -66,10 +72,13 @@ def main() -> None:
     tiers = Tiers(read_catchers().values(), costs)
     environment = ";".join([SEED, f"HEAPSUM_BINARY={options.binary}", f"HEAPSUM_COQ_MODEL={options.build}/coq/model",
                             f"XDG_CACHE_HOME={CACHE}", "HEAPSUM_SECOND_OPINION=off"])
+    core_rules = CORE_FILES.read_text().splitlines()
     lines = []
     for file, name, cases in ctest_tests(options.executable, costs if options.join_quick else None):
         tier = ["quick"] if name.endswith(":quick") else tiers.labels(file.parent, name)
-        labels = ";".join([*file.parent.parts, options.label, *tier])
+        # The second stage of ./dev test skips these. It runs the core's commands again, on the full binary.
+        core = ["core"] if options.label == "in-process" and is_in_core(file, core_rules) else []
+        labels = ";".join([*file.parent.parts, options.label, *core, *tier])
         lines.append(f"add_test([[{name}]] [[{options.executable}]] [[--gtest_filter={':'.join(cases)}]])")
         lines.append(f"set_tests_properties([[{name}]] PROPERTIES LABELS [[{labels}]]"
                      f" COST {costs.get(name, 0)} TIMEOUT {TIMEOUT_SECONDS} ENVIRONMENT [[{environment}]]"

@@ -218,12 +218,26 @@ TEST(DevProgress, SilentCasesReportTheirCountAndAFailureKeepsItsExitCode) {
 
 TEST(DevProgress, InstallingAndConfiguringReportProgressAndHideTheirOutput) {
   for (const auto& [tool, state] : {std::pair{"apt-get", "installing packages"},
-                                    std::pair{"cmake", "running cmake --preset test"}}) {
+                                    std::pair{"cmake", "running cmake --preset core-test"}}) {
     const ToolRun run = tested_with_silent(
         tool, fmt::format("echo chatter; await 'dev: {}, [0-9]* seconds'\n", state));
     EXPECT_EQ(run.exit_code, 0) << run.out;
     EXPECT_FALSE(says(run.out, "chatter")) << run.out;
   }
+}
+
+TEST(Dev, TestsTheCoreWithoutAJdkAndPrintsItsResultBeforeItGoesOn) {
+  Dev dev;
+  dev.put("id", "#!/bin/sh\necho 0\n");
+  dev.put("dpkg", kMissing);
+  for (const char* idle : {"apt-get", "env", "cmake", "python3"}) dev.put(idle, "#!/bin/sh\n");
+  for (const char* tool : {"ninja", "ctest"}) dev.put(tool, "#!/bin/sh\necho \"$@\"\n");
+  const ToolRun core = dev.run("test --core 2>&1"), both = dev.run("test 2>&1");
+  EXPECT_EQ(core.exit_code, 0) << core.out;
+  EXPECT_TRUE(says(core.out, "/core_tests ") && says(core.out, "the core has passed")) << core.out;
+  EXPECT_FALSE(says(core.out, "jdk") || says(core.out, "tests_listed")) << core.out;
+  EXPECT_TRUE(both.out.starts_with(core.out)) << both.out;
+  EXPECT_TRUE(says(both.out, "jdk") && says(both.out, "-L ^tier-fast$ -LE ^core$")) << both.out;
 }
 
 TEST(Dev, SaysNothingOfABuildThatIsDone) {
