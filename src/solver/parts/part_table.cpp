@@ -36,7 +36,7 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       evaluator_(terms_),
       small_(terms_, evaluator_, limits),
       ranges_(terms_, evaluator_),
-      integers_(terms_, IntegerCore::kEffortOfTry, &context_),
+      integers_(terms_, IntegerCore::kEffortOfTry, &context_, &stats.counted_work),
       z3_(terms_, limits, &stats.counted_work, &context_),
       budget_(limits.budget) {}
 

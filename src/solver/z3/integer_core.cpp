@@ -10,6 +10,7 @@
 #include <heapsum/base/address_space.hpp>
 #include <heapsum/base/check.hpp>
 #include <heapsum/solver/z3_solvers.hpp>
+#include <heapsum/solver/z3_steps.hpp>
 
 #include "support.hpp"
 #include "z3/context.hpp"
@@ -60,6 +61,8 @@ class IntegerCore::Session {
     solver_.pop();
     return found;
   }
+
+  [[nodiscard]] std::uint64_t steps() const { return z3_steps(solver_); }
 
  private:
   using Symbols = std::map<Unknown, z3::expr>;
@@ -125,8 +128,9 @@ class IntegerCore::Session {
   unsigned times_ = 1;  // the effort, in the last query
 };
 
-IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedContext* shared)
-    : terms_(terms), effort_(effort), shared_(shared) {}
+IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedContext* shared,
+                         std::uint64_t* counted_work)
+    : terms_(terms), effort_(effort), shared_(shared), long_queries_(counted_work) {}
 
 IntegerCore::~IntegerCore() = default;
 
@@ -148,7 +152,9 @@ Found IntegerCore::in_session(const std::function<Found(Session&)>& ask) {
   std::unique_ptr<Session> session = std::move(session_);
   try {
     if (!session) session = std::make_unique<Session>(terms_, effort_, shared_);
+    const std::uint64_t before = session->steps();
     Found found = ask(*session);
+    long_queries_.charge(session->steps() - before);
     session_ = std::move(session);
     return found;
   } catch (const z3::exception& e) {

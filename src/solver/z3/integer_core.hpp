@@ -13,6 +13,7 @@
 
 #include "question.hpp"
 #include "sat/sat_core.hpp"
+#include "z3/long_queries.hpp"
 #include "z3/shared_context.hpp"
 
 namespace heapsum::solver {
@@ -22,9 +23,9 @@ class IntegerCore {
   /// For a try before bit vectors: few queries that need more are decided at all.
   static constexpr unsigned kEffortOfTry = 10;
 
-  /// `effort` is that of Limits.
+  /// `effort` is that of Limits. The work of long queries, answered or not, is added to `counted_work`, as in Stats.
   explicit IntegerCore(const guard::Terms& terms, unsigned effort = kEffortOfTry,
-                       SharedContext* shared = nullptr);
+                       SharedContext* shared = nullptr, std::uint64_t* counted_work = nullptr);
   ~IntegerCore();
   IntegerCore(const IntegerCore&) = delete;
   IntegerCore& operator=(const IntegerCore&) = delete;
@@ -43,6 +44,7 @@ class IntegerCore {
   const guard::Terms& terms_;
   unsigned effort_;
   SharedContext* shared_;
+  LongQueries long_queries_;
   std::unique_ptr<Session> session_;
 };
 

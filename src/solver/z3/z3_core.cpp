@@ -16,6 +16,7 @@
 
 #include <heapsum/base/address_space.hpp>
 #include <heapsum/solver/z3_solvers.hpp>
+#include <heapsum/solver/z3_steps.hpp>
 
 #include "layers.hpp"
 #include "limits.hpp"
@@ -111,13 +112,8 @@ class Z3Core::Session {
   }
 
   /// Returns the work of all queries so far, at the rate that limits those with floats.
-  [[nodiscard]] std::uint64_t work() const {
-    const z3::stats counts = solver_.statistics();
-    for (unsigned i = 0; i < counts.size(); ++i)
-      if (counts.key(i) == "rlimit count" && counts.is_uint(i))
-        return counts.uint_value(i) * kWorkOfEffort / kFloatStepsOfEffort;
-    return 0;
-  }
+  [[nodiscard]] std::uint64_t work() const { return steps() * kWorkOfEffort / kFloatStepsOfEffort; }
+  [[nodiscard]] std::uint64_t steps() const { return z3_steps(solver_); }
 
   /// So many cut constants that later questions suffer from them.
   [[nodiscard]] bool crowded() const { return defined_ > kMostDefinitions; }
@@ -285,7 +281,11 @@ class Z3Core::Session {
 
 Z3Core::Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work,
                SharedContext* shared)
-    : terms_(&terms), limits_(limits), counted_work_(counted_work), shared_(shared) {}
+    : terms_(&terms),
+      limits_(limits),
+      counted_work_(counted_work),
+      shared_(shared),
+      long_queries_(counted_work) {}
 Z3Core::~Z3Core() = default;
 
 void Z3Core::restart() { session_.reset(); }
@@ -316,6 +316,15 @@ Found Z3Core::asked_afresh(const Question& q, const std::function<Found(Session&
   return found;
 }
 
+/// The caller counts a query without an answer by its effort.
+Found Z3Core::asked_in_session(const std::function<Found(Session&)>& ask) {
+  if (counted_work_ == nullptr) return ask(*session_);
+  const std::uint64_t before = session_->steps();
+  Found found = ask(*session_);
+  if (found.answer != Answer::unknown) long_queries_.charge(session_->steps() - before);
+  return found;
+}
+
 /// Of the session that was kept, where it can tell with a part of the effort.
 Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
   if (needs_own_solver(*terms_, q))
@@ -323,18 +332,19 @@ Found Z3Core::asked(const Question& q, std::span<const Bound> bounds) {
   if (session_ && session_->crowded()) restart();
   if (session_) {
     demand(kRoomForQuery);
-    Found found = session_->solve(q, bounds, part_of(effort(q), kPartOfEffort));
+    Found found = asked_in_session(
+        [&](Session& kept) { return kept.solve(q, bounds, part_of(effort(q), kPartOfEffort)); });
     if (found.reason != kTooMuchWork) return found;
   }
   session_ = new_session();
-  return session_->solve(q, bounds, effort(q));
+  return asked_in_session([&](Session& kept) { return kept.solve(q, bounds, effort(q)); });
 }
 
 Found Z3Core::asked_apart(const Question& q, std::vector<Formula>& core) {
   if (needs_own_solver(*terms_, q))
     return asked_afresh(q, [&](Session& own) { return own.solve_apart(q, effort(q), core); });
   if (!session_ || session_->crowded()) session_ = new_session(shared_);
-  return session_->solve_apart(q, effort(q), core);
+  return asked_in_session([&](Session& kept) { return kept.solve_apart(q, effort(q), core); });
 }
 
 Found Z3Core::guarded(const std::function<Found()>& ask) {

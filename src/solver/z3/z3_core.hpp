@@ -15,6 +15,7 @@
 
 #include "question.hpp"
 #include "sat/sat_core.hpp"
+#include "z3/long_queries.hpp"
 #include "z3/shared_context.hpp"
 
 namespace heapsum::solver {
@@ -24,7 +25,7 @@ constexpr std::uint64_t work_of_lost_turn(unsigned effort) { return 500 * std::u
 
 class Z3Core {
  public:
-  /// The work of the answered queries with floats or large circuits is added to `counted_work`, as in Stats.
+  /// The work of the answered queries that are long, or have floats or large circuits, is added to `counted_work`, as in Stats.
   /// Only the small queries of `solve_apart` use the shared context.
   Z3Core(const guard::Terms& terms, const Limits& limits, std::uint64_t* counted_work = nullptr,
          SharedContext* shared = nullptr);
@@ -47,11 +48,13 @@ class Z3Core {
   Found asked(const Question& q, std::span<const Bound> bounds);
   Found asked_apart(const Question& q, std::vector<guard::Formula>& core);
   Found asked_afresh(const Question& q, const std::function<Found(Session&)>& ask);
+  Found asked_in_session(const std::function<Found(Session&)>& ask);
   Found guarded(const std::function<Found()>& ask);
   const guard::Terms* terms_;
   Limits limits_;
   std::uint64_t* counted_work_;
   SharedContext* shared_;
+  LongQueries long_queries_;
   std::unique_ptr<Session> session_;
 };
 
