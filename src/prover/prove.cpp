@@ -9,6 +9,7 @@
 
 #include "evaluator/evaluator.hpp"
 #include "explanation.hpp"
+#include "formulas/small_factors.hpp"
 #include "solver/bits.hpp"
 #include "solver/houdini.hpp"
 
@@ -32,8 +33,11 @@ std::unique_ptr<Evaluator> evaluated(const syntax::Program& program, const lower
   }
 }
 
+enum class Guesses : std::uint8_t { all, without_regions };
+
 /// Stops at a recursion that has lost its last measure, and returns its obligation. More work could not decide the method.
-std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Houdini& solver) {
+std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Guesses guesses,
+                                         Houdini& solver) {
   std::map<Term, const Evaluation::Reached*> depths;  // by the measures that are left
   for (const Evaluation::Reached& r : evaluation.obligations)
     for (const Term measure : r.measures) depths.emplace(measure, &r);
@@ -44,7 +48,14 @@ std::optional<Obligation> settle_guesses(const Evaluation& evaluation, Houdini& 
     last = dropped.mapped();
     return std::ranges::any_of(last->measures, [&](Term m) { return depths.contains(m); });
   };
-  if (solver.find_invariants(evaluation.candidates, on_drop)) return {};
+  std::vector<Candidate> tried;
+  for (const Candidate& c : evaluation.candidates) {
+    if (c.is_of_region && guesses == Guesses::without_regions)
+      solver.drop(c.active);
+    else
+      tried.push_back(c);
+  }
+  if (solver.find_invariants(tried, on_drop)) return {};
   return last->obligation;
 }
 
@@ -61,7 +72,20 @@ struct FinalQueries {
   /// The proof with abstract models comes before any search, and has to be brief.
   [[nodiscard]] bool is_refuted(Term when) const {
     return !evaluator.has_abstract_models() &&
-           is_refuted_on_bits(when, evaluator.numbers(), solver, meter);
+           (is_refuted_by_small_factors(when) ||
+            is_refuted_on_bits(when, evaluator.numbers(), solver, meter));
+  }
+  [[nodiscard]] bool is_refuted_by_small_factors(Term when) const {
+    const Term facts = facts_of_small_factors(when, evaluator.numbers(), evaluator.terms());
+    if (facts == kTrue) return false;
+    const Meter::SecondTry second(meter);
+    try {
+      return meter.solver_work() > 0 &&
+             !solver.possible({evaluator.terms().both(when, facts)}, {})[0];
+    } catch (const GiveUp&) {
+      meter.check_time();
+      return false;
+    }
   }
   [[nodiscard]] bool is_impossible(Term when) const {
     return !possible({when})[0] || is_refuted(when);
@@ -90,7 +114,8 @@ std::vector<Obligation> open_with_lemmas(const std::vector<Obligation>& open,
 }
 
 /// `witness` must be possible if nothing is open.
-Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness, Meter& meter) {
+Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness, Meter& meter,
+             Guesses guesses = Guesses::all) {
   const Evaluation& evaluation = evaluator.result();
   Terms& terms = evaluator.terms();
   constexpr std::size_t kMostCandidates = 4000;
@@ -106,7 +131,8 @@ Proof solved(const syntax::Program& program, Evaluator& evaluator, Term witness,
   for (const auto& [obligation, when] : cases) conditions.push_back(when);
   conditions.push_back(witness);
   Houdini solver(terms, meter);
-  if (const auto depth = settle_guesses(evaluation, solver)) return {kMayOverflow, {*depth}};
+  if (const auto depth = settle_guesses(evaluation, guesses, solver))
+    return {kMayOverflow, {*depth}};
   const FinalQueries queries{evaluator, solver, meter};
   const std::vector<bool> is_possible = queries.possible(conditions);
   Proof proof{.by = explained(program, evaluation, solver)};
@@ -134,13 +160,26 @@ Proof with_exits_on_demand(const std::function<Proof(ExitRule)>& attempt) {
   return std::ranges::any_of(proof.open, is_exit) ? attempt(ExitRule::summarise) : proof;
 }
 
+/// The guesses about regions take most of the work for code that relinks a structure, and such code seldom needs them.
+Proof solved_within_work(const syntax::Program& program, Evaluator& evaluator, Meter& meter) {
+  try {
+    return solved(program, evaluator, kTrue, meter);
+  } catch (const GiveUp&) {
+    if (meter.solver_work() > 0 ||
+        std::ranges::none_of(evaluator.result().candidates, &Candidate::is_of_region))
+      throw;
+  }
+  const Meter::SecondTry second(meter);
+  return solved(program, evaluator, kTrue, meter, Guesses::without_regions);
+}
+
 /// The search tells whether any input is admitted, so the facts only have to be consistent.
 Proof with_rounds(const syntax::Program& program, const Rules& rules, Meter& meter) {
   Proof proof = with_exits_on_demand([&](ExitRule rule) {
     EarlyInitialisers none;
     Evaluator evaluator(program, nullptr, meter, none, rules);
     evaluator.run(rule);
-    return solved(program, evaluator, kTrue, meter);
+    return solved_within_work(program, evaluator, meter);
   });
   for (const Obligation& o : proof.open)
     if (o.kind == semantics::OutcomeKind::unsupported) return {"it has no rule for " + o.what, {o}};
@@ -192,8 +231,8 @@ Proof prove_properties(const syntax::Program& program, const Rules& rules, const
   const auto attempt = [&] { return with_rounds(program, now, meter); };
   const auto may_deepen = [](const auto& loop) { return !loop.second.is_specified; };
   Proof proof = or_reason(attempt);
-  while (!proof.open.empty() && std::ranges::any_of(proof.by.loops, may_deepen) &&
-         ++now.rounds <= rules.rounds) {
+  while (!proof.open.empty() && meter.solver_work() > 0 &&
+         std::ranges::any_of(proof.by.loops, may_deepen) && ++now.rounds <= rules.rounds) {
     Proof deeper = or_reason(attempt);
     if (deeper.why_not) break;
     // Two evaluations may know the class of one exception with different precision.

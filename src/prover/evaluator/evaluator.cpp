@@ -109,7 +109,7 @@ void Evaluator::undo(const Mark& m) {
 
 void Evaluator::add_candidates(const std::vector<Candidate>& all) {
   for (const Candidate& c : all)
-    result_.candidates.push_back({c.active, c.broken, nest_, c.is_measure});
+    result_.candidates.push_back({c.active, c.broken, nest_, c.is_measure, {}, c.is_of_region});
 }
 
 /// Returns those of the innermost activation, by slot.

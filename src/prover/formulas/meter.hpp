@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include <heapsum/prover/prove.hpp>
 
@@ -35,6 +36,25 @@ class Meter {
 
    private:
     Meter& meter_;
+  };
+
+  /// While it lives, the solver's work comes from a reserve. So a second try takes no work from the first.
+  class SecondTry {
+   public:
+    explicit SecondTry(Meter& meter) : meter_(meter), is_nested_(meter.is_on_reserve_) { toggle(); }
+    SecondTry(const SecondTry&) = delete;
+    SecondTry& operator=(const SecondTry&) = delete;
+    ~SecondTry() { toggle(); }
+
+   private:
+    void toggle() {
+      if (is_nested_) return;
+      std::swap(meter_.solver_work_, meter_.reserve_);
+      meter_.is_on_reserve_ = !meter_.is_on_reserve_;
+    }
+
+    Meter& meter_;
+    bool is_nested_;
   };
 
   void step() {
@@ -70,6 +90,8 @@ class Meter {
 
   const Limits& limits_;
   std::uint64_t steps_, solver_work_;
+  std::uint64_t reserve_ = solver_work_;
+  bool is_on_reserve_ = false;
   WorkAccount on_bits_{solver_work_};
   int depth_ = 0;
 };

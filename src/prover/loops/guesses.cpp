@@ -161,7 +161,10 @@ class Guesser {
         const Term holds = m_.heap.holds(guess.relation, before, after, frame_.time);
         broken = t_.either(broken, t_.both(is_member, t_.no(holds)));
       }
-      candidates_.push_back({guess.active, t_.both(is_repeated_, broken), 0});
+      candidates_.push_back({.active = guess.active,
+                             .broken = t_.both(is_repeated_, broken),
+                             .nest = 0,
+                             .is_of_region = true});
     }
     if (region.extent != Region::Extent::one || of.is_indexed || of.use == Column::Use::bookkeeping)
       return;

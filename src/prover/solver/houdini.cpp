@@ -14,6 +14,7 @@
 
 #include <heapsum/solver/z3_context.hpp>
 #include <heapsum/solver/z3_solvers.hpp>
+#include <heapsum/solver/z3_steps.hpp>
 
 namespace heapsum::prover {
 
@@ -107,19 +108,10 @@ class Houdini::Queries {
       solver.set("rlimit", static_cast<unsigned>(portion));
       solver.set("timeout", meter_.milliseconds_left());
       const z3::check_result answer = solver.check(assumed);
-      const std::uint64_t before = std::exchange(spent_, work_of(solver));
+      const std::uint64_t before = std::exchange(spent_, heapsum::solver::z3_steps(solver));
       meter_.spend_in_solver(answer == z3::unknown ? portion : spent_ - before);
       if (answer != z3::unknown) return answer == z3::sat;
     }
-  }
-
-  /// Z3 counts for all solvers of a context together.
-  static std::uint64_t work_of(const z3::solver& solver) {
-    const z3::stats all = solver.statistics();
-    for (unsigned i = 0; i < all.size(); ++i)
-      if (all.key(i) == "rlimit count")
-        return all.is_uint(i) ? all.uint_value(i) : static_cast<std::uint64_t>(all.double_value(i));
-    return 0;
   }
 
   /// Adds what is known of the terms in the formulas, and of the terms in those facts.
@@ -235,6 +227,8 @@ bool Houdini::find_invariants(const std::vector<Candidate>& candidates, const On
 std::vector<bool> Houdini::possible(const std::vector<Term>& conditions, const Refine& refine) {
   return queries_->possible(conditions, {}, {}, refine);
 }
+
+void Houdini::drop(Term guess) { queries_->settle(guess, false); }
 
 bool Houdini::holds(Term guess) const { return queries_->holds(guess); }
 

@@ -18,7 +18,8 @@ struct Candidate {
   Term broken;  // it is false at the loop's entry, or after an iteration
   Time nest;    // of the outermost loop around it
   bool is_measure = false;
-  std::string text{};  // for people; empty if the source has no name for a part of it
+  std::string text{};         // for people; empty if the source has no name for a part of it
+  bool is_of_region = false;  // each read of its field instantiates it
 };
 
 class Houdini {
@@ -38,6 +39,8 @@ class Houdini {
   /// Keeps the greatest set of candidates of which none can be broken while all are assumed.
   /// Returns false if it was stopped. No query may follow then.
   bool find_invariants(const std::vector<Candidate>& candidates, const OnDrop& on_drop);
+  /// Takes the literal of a candidate that no query is to assume.
+  void drop(Term guess);
   /// Returns for each condition whether it has a model in which the invariants hold.
   std::vector<bool> possible(const std::vector<Term>& conditions, const Refine& refine);
   /// Takes the literal of a candidate.
