@@ -20,6 +20,7 @@
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
 #include "jobs.hpp"
+#include "program/whole_input.hpp"
 #include "world/world.hpp"
 
 namespace heapsum::lower {
@@ -158,6 +159,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.makes_stubs || (has_inputs && start.assumed.empty()))
     world.kept.take_collections_as_built();
   if (start.is_library_raw) world.kept.leave_library_raw();
+  if (start.input_use != InputUse::symbolic) world.ages.search_for_cycles();
   if (wish.bodies == Bodies::own) world.budget = demand.budget;
   world.compares_versions = wish.compares_versions;
   if (has_inputs && !wish.compares_versions) world.kept.build_views();
@@ -211,6 +213,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (!start.by_contract.empty())
     if (auto wrong = apply(program)) return Failure{*std::move(wrong)};
   world.entry.start_with_new(program);
+  if (start.input_use == InputUse::counted)
+    names.facts_of_whole_input = assume_facts_of_whole_input(program, world.kept.readers());
   if (const auto wrong = syntax::assume_all(program, assumed, start.unfit))
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);

@@ -206,6 +206,7 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   start.implementations = wanted_.implementations;
   start.serves_contracts = wanted_.by_contract.every || !wanted_.by_contract.methods.empty();
   start.is_library_raw = wanted_.is_library_raw;
+  start.input_use = wanted_.input_use;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)
     start.assumed.push_back(whole_entry(m, in, classes_));

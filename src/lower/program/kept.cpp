@@ -106,7 +106,7 @@ std::string Kept::own_condition(const FieldPlace& field) {
                                    seen({field.owner, apart.other}));
               },
               [&](const Constructed& checked) { return accepted(*field.owner, checked.condition); },
-              [&](Older) { return older(); },
+              [&](Older) { return ages_.condition(field); },
               [&](InInsertionOrder) { return resolved(kIsInInsertionOrder); },
               [](const HoldsLambda&) { return std::string(); },
               [](const Invariant&) { return std::string(); },
@@ -117,13 +117,6 @@ std::string Kept::own_condition(const FieldPlace& field) {
   }
   add(first_.condition(field));
   return all;
-}
-
-/// Each object of the input has a symbolic age, so the solver finds no cycle of such fields.
-std::string Kept::older() {
-  return fmt::format("((not (p0 instanceof {0})) or (((cast {0} p0) $ {1}) > (p1 $ {1})))",
-                     classes_.class_of_objects(),
-                     fields_.added(std::string(kObjectMethods), "object-age", "I", false));
 }
 
 /// An input may hold whatever the program stores in the field.
@@ -355,6 +348,8 @@ std::optional<Member> Kept::read(const FieldPlace& field) {
   if (body.empty()) return {};
   asked_.insert(key);
   const std::string written = methods_.name(key, {wish});
+  if (!is_static && !is_only_made(*field.owner))
+    readers_[{in, fields_.field(field).name}] = written;
   std::vector type{field.field->type};
   if (!is_static) type.push_back(type_named(of));
   methods_.add_function(of, written, type, classes_.type_name(field.field->type), body);

@@ -10,15 +10,17 @@
 #include <set>
 #include <string>
 
+#include "ages.hpp"
 #include "array_classes.hpp"
 #include "first_values.hpp"
+#include "whole_input.hpp"
 
 namespace heapsum::lower {
 
 class Kept : Part {
  public:
-  Kept(const Part& part, ArrayClasses& arrays, FirstValues& first)
-      : Part(part), arrays_(arrays), first_(first) {}
+  Kept(const Part& part, ArrayClasses& arrays, FirstValues& first, Ages& ages)
+      : Part(part), arrays_(arrays), first_(first), ages_(ages) {}
 
   /// Nothing is taken for granted of the runtime's classes: the program is about one of them, or the user says so.
   void leave_library_raw() { is_library_raw_ = true; }
@@ -31,6 +33,7 @@ class Kept : Part {
   /// The method that takes what the field of an object holds, and the object, and gives it back; none where the class keeps
   /// nothing true of the field. That of a static field takes no object.
   std::optional<Member> read(const FieldPlace& field);
+  [[nodiscard]] const FactReaders& readers() const { return readers_; }
   /// Returns the code that follows an assignment to the field of the object in the variable; empty if none is needed.
   std::string replaced(const FieldPlace& field, const std::string& variable);
   /// There are facts with which `read` returns a method for the instance field.
@@ -59,7 +62,6 @@ class Kept : Part {
   bool has_view(const FieldPlace& field);
   std::string with_view(const FieldPlace& field);
   std::string is_replaced(const FieldPlace& field);
-  std::string older();
   std::string condition(const FieldPlace& field);
   std::string held(const std::set<std::string>& made);
   std::string length(const std::set<std::int32_t>& lengths);
@@ -75,6 +77,8 @@ class Kept : Part {
 
   ArrayClasses& arrays_;
   FirstValues& first_;
+  Ages& ages_;
+  FactReaders readers_{};
   bool is_library_raw_ = false, are_built_ = false, builds_views_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};

@@ -95,6 +95,7 @@ void World::note(const MethodPlace& place) {
 
 void World::finish() {
   program.stack = stack_;
+  ages.add_search();
   shared.finish();
   arrays.finish();
   object_methods.add_array_like();

@@ -57,7 +57,8 @@ struct World {
   const Part part;
   ArrayClasses arrays{part};
   FirstValues first_values{part};
-  Kept kept{part, arrays, first_values};
+  Ages ages{part};
+  Kept kept{part, arrays, first_values, ages};
   Constants constants{part};
   Fitting fitting{part};
   EarlierCalls earlier_calls{part, arrays, kept};

@@ -122,6 +122,7 @@ void settle_shown(const CLI::App& app, Prob& into) {
 
 void add_prob(CLI::App& app, Prob& into) {
   app.footer(kProbExamples);
+  into.what.input_use = lower::InputUse::counted;
   add_program(app, into.what);
   add_inputs(app, into.how, into.profile);
   add_choices(app, into);
