@@ -33,6 +33,12 @@ std::string trimmed(std::string_view line) {
   return std::string(line.substr(first, line.find_last_not_of(" \t\r") + 1 - first));
 }
 
+/// Its last step calls the method under test, whose first line must not count twice.
+bool is_assuming_wrapper(const Program& program, const syntax::Method& method) {
+  const auto* steps = std::get_if<syntax::Begin>(&program[method.body].node);
+  return steps != nullptr && !steps->body.empty() && steps->body.back() == program.after_assuming;
+}
+
 }  // namespace
 
 ExprId condition_of(const Program& program, ExprId decided) {
@@ -75,6 +81,7 @@ void PlaceList::add_lines(const std::string& home) {
     const syntax::Method& method = program_.methods[m];
     if (method.kind == syntax::Method::Kind::abstract || file_of(method.body) != home) continue;
     if (syntax::MethodId(m) == program_.entry && program_.after_assuming) continue;
+    if (is_assuming_wrapper(program_, method)) continue;
     std::map<std::uint32_t, std::vector<ExprId>> lines;
     for (const ExprId e : below(program_, method.body))
       if (!is_made_by_lowering(e))

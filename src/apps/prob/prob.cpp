@@ -16,6 +16,7 @@
 
 #include "completions.hpp"
 #include "estimate.hpp"
+#include "field_facts.hpp"
 #include "places.hpp"
 #include "search.hpp"
 #include "tally.hpp"
@@ -276,6 +277,8 @@ Probabilities described(const Inquiry& inquiry, const PlaceList& list, Run& run,
 Result<Probabilities, std::string> probabilities(const programs::Target& target,
                                                  const Settings& settings,
                                                  const OnProgress& on_progress) {
+  if (const auto weaker = with_affordable_facts(target, settings))
+    return probabilities(*weaker, settings, on_progress);
   auto asked = Inquiry::of(target, settings);
   if (!asked) return Failure{asked.error()};
   const Inquiry& inquiry = asked.value();

@@ -12,6 +12,7 @@
 #include <heapsum/task/reasons.hpp>
 
 #include "domain.hpp"
+#include "field_facts.hpp"
 
 namespace heapsum::prob {
 
@@ -155,6 +156,10 @@ std::vector<std::string> Inquiry::remarks(const Sums& sums) const {
   for (const std::string& stub : uncounted_stubs)
     all.push_back(fmt::format(
         "inputs have no object of the generated class {0}; --scope {0}=1 admits one", stub));
+  if (assumes_facts_only_at_reads(task.target))
+    all.emplace_back(
+        "inferred facts are assumed only of the fields that a run reads, so inputs may include "
+        "objects that no code can build");
   if (const auto fields = uncounted_fields(task, settings); !fields.empty())
     all.push_back(fmt::format(
         "inputs do not include these fields, because the reached code never mentions them: {}",

@@ -11,6 +11,7 @@
 #include <heapsum/guard/number.hpp>
 #include <heapsum/report/describe.hpp>
 
+#include "../field_facts.hpp"
 #include "../search.hpp"
 #include "draft.hpp"
 #include "reservoir.hpp"
@@ -148,6 +149,8 @@ void draw(const std::vector<Integer>& sizes, const Reservoir& reservoir, std::ui
 
 Result<Drawn, std::string> drawn(const programs::Target& target, const SampleSettings& settings,
                                  const OnProgress& on_progress) {
+  if (const auto weaker = with_affordable_facts(target, settings.inputs))
+    return drawn(*weaker, settings, on_progress);
   auto asked = Inquiry::of(target, settings.inputs);
   if (!asked) return Failure{asked.error()};
   const Inquiry& inquiry = asked.value();
