@@ -76,9 +76,9 @@ class Project(unittest.TestCase):
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
-    def seed(self, *names):
+    def seed(self, *names, file="src/a.cpp"):
         self.write("proofs-tests/mutants/mutants.txt",
-                   "\n".join("{}\n@ src/a.cpp\n- {}\n+ {}\n".format(name, *FAULTS[name]) for name in names))
+                   "\n".join("{}\n@ {}\n- {}\n+ {}\n".format(name, file, *FAULTS[name]) for name in names))
 
     def mutants(self, options, status):
         run = subprocess.run([sys.executable, "-B", self.root / "tools/testing/mutants.py", *options.split()],
@@ -120,6 +120,22 @@ class Runs(Project):
         self.mutants("--in-place --sample 1 --write", 0)
         self.assertEqual(self.rows()[0][2], self.commit + "+")
         self.assertEqual(self.shell("build/release/a Right && cat src/a.cpp"), SOURCE + "\n")
+
+    def test_the_switches_of_a_module_go_into_a_copy_of_the_usual_tests(self):
+        self.write("src/core/a.cpp", SOURCE)
+        self.write("CMakeLists.txt", PROJECT["CMakeLists.txt"].replace("add_executable(a src/a.cpp)", """
+            set(CMAKE_UNITY_BUILD ON)
+            add_library(heapsum_core_checked OBJECT src/core/a.cpp)
+            add_executable(a $<TARGET_OBJECTS:heapsum_core_checked>)"""))
+        names = ("method", "harmless", "constant")
+        self.seed(*names, file="src/core/a.cpp")
+        self.write(TABLE, "".join(f"{name}\ta_test:A.Right\t01234567\n" for name in names))
+        self.shell("cmake --preset test && ninja -C build/release")
+        said = self.mutants("--module --search 0", 1)
+        for words in ("method: caught by a_test:A.Right", "harmless: SURVIVES", "1 of 2 caught; 1 without a switch"):
+            self.assertIn(words, said)
+        self.assertIn("'other' is not one of core", self.mutants("--module other", 1))
+        self.assertIn("no work to do", self.shell("HEAPSUM_MUTANT=method build/release/a Right && ninja -C build/release"))
 
 
 class Check(Project):

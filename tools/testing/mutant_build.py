@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from mutant_cases import Case, cases_of
 from mutant_list import ROOT, Mutant, git
 from mutant_switch import label_of, with_switches
 
@@ -64,6 +65,9 @@ class Build:
 
     def compile(self) -> None:
         self.run("ninja", "-C", BUILD, f"-j{self.jobs}", "-k0", "--quiet", "tests")
+
+    def cases(self) -> list[Case]:
+        return cases_of(self.tree / BUILD / "tests")
 
     def faulty_text(self, mutant: Mutant) -> str | None:
         source = self.sources.get(mutant.file)

@@ -19,10 +19,11 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from mutant_build import BUILD, COPY, Build, BuildError, read_sources
-from mutant_cases import Case, Result, cases_of
+from mutant_build import COPY, Build, BuildError, read_sources
+from mutant_cases import Case, Result
 from mutant_check import stale
 from mutant_list import ROOT, Mutant, Row, Sample, git, read_mutants, read_rows, sample, write_rows
+from mutant_module import ModuleBuild, module_of, rotating_module
 
 # What --search counts for a case that costs.txt does not list.
 LEAST_COST = 0.1
@@ -35,7 +36,7 @@ class Search:
         self.options = options
         self.mutants = list(read_mutants())
         self.rows = read_rows()
-        self.cases = [case for case in cases_of(build.tree / BUILD / "tests") if re.search(options.cases, case.name)]
+        self.cases = [case for case in build.cases() if re.search(options.cases, case.name)]
         catches = Counter(row.case for row in self.rows.values())
         self.cases.sort(key=lambda case: max(case.cost, LEAST_COST) / (1 + catches[case.name]))
         self.without_fault: dict[tuple[str, Sample], Result] = {}
@@ -152,11 +153,14 @@ def parse_options() -> argparse.Namespace:
     tree = parser.add_mutually_exclusive_group()
     tree.add_argument("--at", metavar="COMMIT", help="take the code and the tests from this commit, not the working tree")
     tree.add_argument("--in-place", action="store_true", help="no copy and no switches: change, build and restore this tree")
+    tree.add_argument("--module", nargs="?", const="", metavar="NAME",
+                      help="no copy: the quick mutants of one core module, in the usual tests; without NAME the commit chooses")
     parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits and has a case")
     parser.add_argument("--jobs", type=int, default=1)
     options = parser.parse_args()
     if options.in_place and options.switched:
         parser.error("--in-place has no switches, so --switched would skip every mutant")
+    options.switched |= options.module is not None
     return options
 
 
@@ -166,14 +170,30 @@ def choose(mutants: Sequence[Mutant], commit: str, options: argparse.Namespace) 
     return sample(chosen, options.sample) if options.sample else chosen
 
 
-def measure(mutants: Sequence[Mutant], options: argparse.Namespace) -> int:
-    commit = commit_of(options.at)
-    chosen = choose(mutants, commit, options)
+def build_of_tree(mutants: Sequence[Mutant], commit: str, options: argparse.Namespace) -> tuple[Build, list[Mutant]]:
     build = Build(ROOT if options.in_place else COPY, read_sources(options.at), options.jobs)
     if not options.in_place:
         print(f"mutants: building {COPY.relative_to(ROOT)} at {commit}", flush=True)
         build.add_switches(mutants)
         print(f"mutants: {len(build.switched)} of {len(mutants)} have a switch", flush=True)
+    return build, choose(mutants, commit, options)
+
+
+def build_of_module(mutants: Sequence[Mutant], commit: str, options: argparse.Namespace) -> tuple[Build, list[Mutant]]:
+    build = ModuleBuild(read_sources(None))
+    quick = build.quick_mutants(mutants, read_rows()) or sys.exit("mutants: error: no mutant has a quick in-process case")
+    module = options.module or rotating_module(quick, commit)
+    own = [mutant for mutant in quick if module_of(mutant) == module]
+    if not own:
+        sys.exit(f"mutants: error: '{module}' is not one of {', '.join(sorted(set(map(module_of, quick))))}")
+    print(f"mutants: building {module} with {len(own)} of the {len(quick)} quick mutants", flush=True)
+    build.add_switches(own)
+    return build, choose(own, commit, options)
+
+
+def measure(mutants: Sequence[Mutant], options: argparse.Namespace) -> int:
+    commit = commit_of(options.at)
+    build, chosen = (build_of_tree if options.module is None else build_of_module)(mutants, commit, options)
     wanted = [mutant for mutant in chosen if mutant in build.switched or not options.switched]
     caught = 0
     for mutant, row in Search(build, commit, options).examine_all(wanted):
