@@ -174,6 +174,7 @@ class ConcretePass {
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
     Defect d = defect_of(run);
+    d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
     if (!with_.collection.place(d)) return {};
     const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
     if (run.exception.empty() && (has_own_input(entry) || may_just_be_long(oddity, run))) return {};

@@ -27,11 +27,6 @@ bool is_produced_by(const ValueOrigin& o, Opcode op) {
 
 bool has_summand(const ValueOrigin& o) { return o.summands.any(); }
 
-bool dereferences(Opcode op) {
-  return is_element_access(op) || is_within(op, Opcode::getfield, Opcode::invokevirtual) ||
-         op == Opcode::invokeinterface || op == Opcode::arraylength;
-}
-
 class LineFlow {
  public:
   explicit LineFlow(const CodeLine& at)
@@ -226,6 +221,11 @@ void add_parameters(classfile::ClassPath& classes, const classfile::Method& entr
 }
 
 }  // namespace
+
+bool dereferences(Opcode op) {
+  return is_element_access(op) || is_within(op, Opcode::getfield, Opcode::invokevirtual) ||
+         op == Opcode::invokeinterface || op == Opcode::arraylength;
+}
 
 CodeLine callee_of(classfile::ClassPath& classes, const classfile::MethodRef& call) {
   std::string_view owner = call.owner.type.is_array() ? classfile::kObject : call.owner.name;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/lower/origin.hpp>
@@ -50,6 +51,44 @@ bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {
         report::JavaField::Role::initial_value)
       return false;
   return true;
+}
+
+/// Returns the fields that have held an object at some time, in every object that has them. An inherited field counts for each
+/// class on the way, since bytecode may name it by any of them.
+std::vector<std::string> filled_fields(const report::JavaView& java,
+                                       const semantics::InputHeap& input, std::uint64_t steps) {
+  const syntax::Program& program = java.program();
+  std::map<std::tuple<std::size_t, syntax::ClassId, std::size_t>, bool>
+      was_filled;  // by object and slot
+  const auto look = [&](const guard::Terms&, const semantics::Config& c) {
+    for (std::size_t i = 0; i < c.heap.made_count(); ++i) {
+      const semantics::Object& object = c.heap[semantics::Location::made(i)];
+      if (!java.is_users(java.internal_name(object.of))) continue;
+      for (std::size_t f = 0; f < object.fields.size(); ++f)
+        if (const auto* held = std::get_if<semantics::Reference>(&object.fields[f]))
+          was_filled[{i, object.of, f}] |= held->is_certain() && held->location().is_object();
+    }
+  };
+  const auto before_write = [&](const guard::Terms& terms, const semantics::Config& c) {
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    if (eval != nullptr && std::holds_alternative<syntax::WriteField>(program[eval->expr].node) &&
+        program[eval->expr].type.is_reference() && java.is_users(eval->expr))
+      look(terms, c);
+  };
+  explore::follow_concretely(program, input, steps, before_write, look);
+  std::map<std::string, bool> by_name;
+  for (const auto& [place, is_filled] : was_filled) {
+    const auto& [object, of, slot] = place;
+    for (const syntax::ClassId above : program[of].is_a) {
+      const std::string name = std::string(java.internal_name(above)) + '.' +
+                               java.field(of, syntax::FieldSlot(slot)).name;
+      by_name.try_emplace(name, true).first->second &= is_filled;
+    }
+  }
+  std::vector<std::string> all;
+  for (const auto& [name, is_filled] : by_name)
+    if (is_filled) all.push_back(name);
+  return all;
 }
 
 }  // namespace
@@ -148,6 +187,9 @@ report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& nam
   std::ranges::replace(cause.thrown, '.', '/');
   cause.is_by_throw = raised.kind == OutcomeKind::exception;
   cause.null_arguments = null_arguments(program, failed);
+  if (cause.thrown == "java/lang/NullPointerException" &&
+      is_driver(java.internal_name(program[program.entry].owner)))
+    cause.filled_fields = filled_fields(java, input, failed.steps + kStepsAfterPath);
   return cause;
 }
 

@@ -3,8 +3,12 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/data_flow.hpp>
+
+#include "own_values.hpp"
 
 namespace heapsum::check {
 
@@ -59,6 +63,11 @@ bool is_left_to_initialiser(const ClassFile& c, std::string_view field) {
   };
   return std::ranges::any_of(c.methods, omits_it) && std::ranges::any_of(c.methods, initialises) &&
          !is_tested(c, field);
+}
+
+bool expects_earlier_call(const ClassFile& c, const classfile::FieldRef& field) {
+  return field.type.is_reference() && field.owner.name == c.name &&
+         (is_left_to_setter(c, field) || is_left_to_initialiser(c, field.name));
 }
 
 /// What a method does with its array parameters.
@@ -144,18 +153,34 @@ bool trusts_arguments(classfile::ClassPath& classes, const CodeLine& at) {
          std::ranges::none_of(at.method->code->instructions, is_check);
 }
 
+/// The failing instruction may have dereferenced what it read from a field that expects no such call.
+bool may_fail_on_other(const CodeLine& at) {
+  const programs::DataFlow flow(*at.file, *at.method);
+  return at.callee.empty() && std::ranges::any_of(suspects_in(at), [&](const Instruction* i) {
+           if (!dereferences(i->opcode)) return false;
+           const Instruction* read =
+               flow.operand(*i, stack_effect(*at.file, *i).takes - 1).producer;
+           return read != nullptr && read->opcode == Opcode::getfield &&
+                  !expects_earlier_call(*at.file, field_of(*at.file, *read));
+         });
+}
+
 }  // namespace
 
-bool expects_earlier_call(const CodeLine& at) {
+bool lacks_earlier_call(classfile::ClassPath& classes, const CodeLine& at,
+                        const std::optional<std::vector<std::string>>& filled) {
   const ClassFile& c = *at.file;
   const classfile::Code& code = *at.method->code;
-  return std::ranges::any_of(code.instructions, [&](const Instruction& i) {
-    if (i.opcode != Opcode::getfield || code.line_of(i.pc).value_or(0) != at.line) return false;
+  bool is_lacking = false;
+  for (const Instruction& i : code.instructions) {
+    if (i.opcode != Opcode::getfield || code.line_of(i.pc).value_or(0) != at.line) continue;
     const classfile::FieldRef& field = field_of(c, i);
-    return field.type.is_reference() &&
-           (is_left_to_setter(c, field) ||
-            (field.owner.name == c.name && is_left_to_initialiser(c, field.name)));
-  });
+    if (!expects_earlier_call(c, field)) continue;
+    if (!filled && may_clear(classes, c, field)) return false;
+    is_lacking |=
+        !filled || std::ranges::count(*filled, fmt::format("{}.{}", c.name, field.name)) == 0;
+  }
+  return is_lacking && (filled || !may_fail_on_other(at));
 }
 
 bool expects_array_length(const std::vector<CodeLine>& stack) {

@@ -6,8 +6,10 @@
 
 namespace heapsum::check {
 
-/// The line reads a field that a constructor leaves to a setter or to another initialising call.
-bool expects_earlier_call(const CodeLine& at);
+/// The line reads a field that a constructor leaves to a setter or to another initialising call, and the caller has omitted that call.
+/// `filled` is report::Cause::filled_fields. Without it, the bytecode has to show that the null can have no other origin.
+bool lacks_earlier_call(classfile::ClassPath& classes, const CodeLine& at,
+                        const std::optional<std::vector<std::string>>& filled);
 
 /// The line accesses an array argument whose length the method never reads, although it fills the array or reads it repeatedly.
 /// That line is the first of the stack, whose other methods take arrays too.

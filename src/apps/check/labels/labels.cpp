@@ -18,6 +18,7 @@
 #include "expectations.hpp"
 #include "java/origins.hpp"
 #include "outline.hpp"
+#include "own_values.hpp"
 
 namespace heapsum::check {
 
@@ -136,7 +137,7 @@ class Labeller::Rules {
     if (is_deliberate()) return "a deliberate throw";
     if (is_by_helper()) return "a precondition check of the JDK";
     if (lacks_standard_input()) return "standard input that is missing";
-    if (is("NullPointerException")) return {};
+    if (is("NullPointerException") || is_of_own_value()) return {};
     if (!is("RuntimeException") && !is("Error")) return "a declared exception";
     // Where the code has its own check, the documentation means that, and not an overrun behind it.
     const bool is_overrun =
@@ -155,6 +156,7 @@ class Labeller::Rules {
     if (is("NullPointerException") &&
         ((cause_.is_plain && flow_.is_element) || lacks_setter_call()))
       return true;
+    if (!cause_.null_arguments.empty() && !cause_.is_plain && is_of_own_value()) return false;
     return std::ranges::any_of(cause_.null_arguments, [&](std::size_t parameter) {
       return entry_ == nullptr || !programs::is_nullable(*entry_, parameter);
     });
@@ -166,6 +168,17 @@ class Labeller::Rules {
   [[nodiscard]] bool is_deliberate() const {
     const Cause::Frame& thrower = cause_.stack.front();
     return cause_.is_by_throw && (thrower.is_users || !classfile::is_of_the_runtime(thrower.owner));
+  }
+  /// No caller has supplied the value that was cast or dereferenced.
+  [[nodiscard]] bool is_of_own_value() const {
+    const bool is_cast = is("ClassCastException");
+    if (lines_.empty() || cause_.is_by_throw || (!is_cast && !is("NullPointerException")))
+      return false;
+    std::vector<const ClassFile*> types;
+    for (const std::string_view name : code_.supertypes(own_.back()->owner))
+      if (const ClassFile* c = code_.find(name)) types.push_back(c);
+    const OwnValues own(code_.classes(), lines_, std::move(types), flow_);
+    return is_cast ? own.has_cast() : own.has_link();
   }
   /// The entry has neither a receiver nor a parameter, so there is nothing that it could reject.
   [[nodiscard]] bool has_no_input() const {
@@ -210,7 +223,7 @@ class Labeller::Rules {
     if (has_source_ || lines_.empty()) return false;
     const std::string_view name = lines_.front().method->name;
     return name != "equals" && name != "hashCode" && name != "toString" &&
-           expects_earlier_call(lines_.front());
+           lacks_earlier_call(code_.classes(), lines_.front(), cause_.filled_fields);
   }
 
   [[nodiscard]] std::vector<CodeLine> own_lines() const {
