@@ -25,6 +25,8 @@ PAGES = {
     "reverse": "run examples/lists/reverse.javalite --format html",
     "java": "view examples/java/LinkedStack.java --k 1",
     "class": "view examples/java/Pitfalls.java --k 1 --replay off",
+    "bug": "check examples/java/Waiting.java --assume-method repOK --entry leaveThenJoin --max-work 9000000 "
+           "--format html",
     "comparison": "compare examples/lists/contains.javalite --k 1..3 --format html",
     "probability": "prob examples/probability/triangle.javalite --range *=0..5 --places branches --format html",
     "many": "run examples/lists/contains.javalite --mode lazy --k 5 --format html",
@@ -47,7 +49,8 @@ def page(name):
     file = pathlib.Path(scratch.name) / f"{name}.html"
     if not file.exists():
         words = PAGES[name].split()
-        subprocess.run([given.heapsum, *words, "-o", file], cwd=root, check=True)
+        done = subprocess.run([given.heapsum, *words, "-o", file], cwd=root)
+        assert done.returncode == (10 if words[0] == "check" else 0), done
     return file
 
 
@@ -457,6 +460,17 @@ class PageTest(unittest.TestCase):
         self.assertTrue(b.run("""[...document.querySelectorAll('#panel-verdicts .edge')].every((edge) =>
           edge.closest('svg').querySelector(edge.getAttribute('marker-end').slice(4, -1)))"""))
         self.assertIn("class", b.text("#panel-verdicts .code-box:last-of-type pre") + text)
+
+    def test_a_bug_has_its_label_and_calls_and_a_fold_hides_its_cards(self):
+        b = self.browser
+        self.open("bug")
+        self.assertEqual(b.text("#panel-verdicts .label"), "bug: calls reach it")
+        self.assertRegex(b.text("#panel-verdicts pre"), r"^Waiting waiting = new Waiting\(\);\nwaiting")
+        b.run("found.folds.push({line: 'one line', defects: [0]})")
+        b.run("byId('panel-verdicts').replaceChildren(...verdictPanel())")
+        self.assertEqual(b.text("#panel-verdicts > details > summary"), "one line")
+        self.assertEqual(b.count("#panel-verdicts > details:not([open]) > article"), 1)
+        self.assertEqual(b.count("#panel-verdicts > article"), 0)
 
     def test_comparison(self):
         b = self.browser

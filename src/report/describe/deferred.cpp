@@ -68,6 +68,7 @@ class DeferredPath {
 
   PathFinding with_definitions(PathFinding path) {
     path.log->definitions = naming_.definitions();
+    path.library_fields = naming_.library_fields();
     path.log->has_late_reads = naming_.has_late_names();
     if (shown_.sets.empty()) path.log->definitions_of_path = path.log->definitions.size();
     return path;

@@ -152,6 +152,7 @@ PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const C
   LeastConditions said = simplest_conditions(program, naming, ended, events);
   path.condition = std::move(said.texts);
   path.met = std::move(said.met);
+  path.library_fields = naming.library_fields();
   path.decisions = decisions(places, naming, events);
   path.heap = picture(program, naming, ended);
   if (has_result(naming, ended)) path.value = in_one_line(path.heap.roots.back().cases);

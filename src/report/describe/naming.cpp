@@ -187,6 +187,7 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
   const PathText& before = paths_.at(p.base.get());
   if (p.base->statics) return {field, {}, 0};
   if (field.starts_with('[')) return {text(before) + field, {}, 0};
+  if (values_->is_library_field(p)) library_fields_.push_back(text(before) + '.' + field);
   if (before.field == field) return {before.start, field, before.times + 1};
   return {text(before), field, 1};
 }

@@ -55,6 +55,9 @@ class Naming {
   /// True if the event is about a reference that Java does not have, or one that only backs another object's value.
   [[nodiscard]] bool is_internal(const semantics::Event& e) const;
 
+  /// Returns the access paths so far that end in a private field of a library.
+  [[nodiscard]] const std::vector<std::string>& library_fields() const { return library_fields_; }
+
   [[nodiscard]] std::string path(const semantics::AccessPathPtr& p) const;
   /// The same, but empty if the source language has no such access path.
   [[nodiscard]] std::string shown_path(const semantics::AccessPathPtr& p) const {
@@ -189,6 +192,7 @@ class Naming {
   mutable std::size_t cuts_ = 0;
   std::shared_ptr<const ValueNames> values_;
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
+  mutable std::vector<std::string> library_fields_;
   mutable std::pmr::monotonic_buffer_resource memory_;
   mutable std::pmr::unordered_map<const semantics::AccessPath*, PathText> paths_{&memory_};
   mutable std::vector<std::string> input_names_;       // of the input objects; no two alike

@@ -44,6 +44,8 @@ class ValueNames {
   [[nodiscard]] virtual std::string built_string(semantics::Location) const { return {}; }
   /// True if the path, which has a base, leads into an object that never changes. Reports leave out the writes that fill it.
   [[nodiscard]] virtual bool is_inside_value(const semantics::AccessPath&) const { return false; }
+  /// True if the path, which has a base, ends in a field that a library keeps to itself.
+  [[nodiscard]] virtual bool is_library_field(const semantics::AccessPath&) const { return false; }
   /// The path has a base, whose text is known.
   [[nodiscard]] virtual std::optional<Hop> hop(const semantics::AccessPath&) const { return {}; }
   [[nodiscard]] virtual std::string number(guard::NumberTerm) const { return {}; }

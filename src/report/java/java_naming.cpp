@@ -56,6 +56,7 @@ class JavaValueNames final : public ValueNames {
   [[nodiscard]] std::optional<Elements> elements(Location l) const override;
   [[nodiscard]] std::string built_string(Location l) const override;
   [[nodiscard]] bool is_inside_value(const AccessPath& p) const override;
+  [[nodiscard]] bool is_library_field(const AccessPath& p) const override;
   [[nodiscard]] std::optional<Hop> hop(const AccessPath& p) const override {
     const JavaField field = last_field(p);
     if (auto whole = java_hop(p, field)) return *std::move(whole);
@@ -161,6 +162,13 @@ bool JavaValueNames::is_inside_value(const AccessPath& p) const {
         std::ranges::any_of(config_.heap[l].fields.contents(), is_array) && is_value(l))
       return true;
   return false;
+}
+
+/// The size of a collection is no secret, and the classes of java.awt have public fields.
+bool JavaValueNames::is_library_field(const AccessPath& p) const {
+  const JavaField field = last_field(p);
+  return classfile::is_of_the_runtime(field.owner) && !java_->is_about_jdk() &&
+         !field.owner.starts_with("java/awt/") && field.name != "size";
 }
 
 std::string JavaValueNames::index_of(const AccessPath& p) const {

@@ -196,6 +196,7 @@ json to_json(const Options& o) {
   if (!o.assumed.empty()) all["assumed"] = o.assumed;
   if (!o.by_contract.empty()) all["by_contract"] = o.by_contract;
   if (!o.regions.empty()) all["regions"] = o.regions;
+  if (o.has_lawful_elements) all["elements"] = "lawful";
   if (!o.implementations.empty()) all["implementations"] = o.implementations;
   return all;
 }

@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <sstream>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>
@@ -23,6 +25,7 @@
 #include <heapsum/report/writers.hpp>
 
 #include "describe/closed_condition.hpp"
+#include "folded_defects.hpp"
 #include "grounds/grounds.hpp"
 #include "text_layout.hpp"
 
@@ -30,10 +33,23 @@ namespace heapsum::report {
 
 namespace {
 
+/// The steps by which a long report on Java is shortened. Each includes those before it.
+enum class Brevity : std::uint8_t {
+  none,
+  one_counterexample,  // unless there are bugs; each other defect takes one line
+  few_reasons,         // of a method that fails anyway
+  no_counterexample,
+  line_for_each_kind
+};
+constexpr std::size_t kLinesOfMethod = 30;
+
+bool wants_whole(const CheckStyle& style) { return style.is_whole || style.verbose || style.trace; }
+
 class CheckText {
  public:
-  CheckText(const CheckFindings& f, const CheckStyle& style, std::ostream& out)
-      : f_(f), style_(style), ink_(style.color), out_(out) {}
+  CheckText(const CheckFindings& f, const CheckStyle& style, std::ostream& out,
+            Brevity brevity = Brevity::none)
+      : f_(f), style_(style), ink_(style.color), out_(out), brevity_(brevity) {}
 
   void write() {
     defects();
@@ -47,20 +63,21 @@ class CheckText {
   }
 
   void defect(const Defect& d) {
-    const std::string severity =
-        d.unconfirmed.empty() ? ink_.bad("error") : ink_.warning("warning") + ": unconfirmed";
-    fmt::print(out_, "{}: {}: {}: {}\n", ink_.bold(place(d.where)), severity, title(d),
-               d.where.text);
+    out_ << headline(d) << '\n';
     if (const auto& at = d.thrown_at)
       lines("thrown",
             {fmt::format("at {}{}{}", shown(*at), at->text.empty() ? "" : ": ", at->text)});
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
-    lines("values", d.values);
-    lines("call", {d.call});
-    condition(d);
-    if (d.input && !d.input->java) literal(*d.input);
     if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
+    const bool is_input_plain =
+        brevity_ == Brevity::none && without_fields(d.condition, d.library_fields) == d.condition;
+    if (d.made_by.empty() || is_input_plain || wants_whole(style_)) {
+      lines("values", d.values);
+      lines("call", {d.call});
+      condition(d);
+    }
+    if (d.input && !d.input->java) literal(*d.input);
     if (!d.not_made.empty()) lines("calls", {d.not_made});
     replay(d);
     if (d.label)
@@ -71,26 +88,65 @@ class CheckText {
   }
 
  private:
-  /// Bugs come first. Where the defects with other labels are many, each takes one line.
+  /// Bugs come first, and always keep their calls or their counterexample.
   void defects() {
     constexpr std::size_t kFewOthers = 8;
     std::vector<const Defect*> in_full, others;
     for (const Defect& d : f_.defects)
-      (d.label.value_or(Label::bug) <= Label::broken_law ? in_full : others).push_back(&d);
-    if (others.size() <= kFewOthers || style_.verbose || style_.trace) {
+      if (wants_whole(style_) || folded_under(f_, d) == nullptr)
+        (d.label.value_or(Label::bug) <= Label::broken_law ? in_full : others).push_back(&d);
+    const bool is_brief = brevity_ >= Brevity::one_counterexample;
+    if (wants_whole(style_) || (!is_brief && others.size() <= kFewOthers)) {
       in_full.insert(in_full.end(), others.begin(), others.end());
       others.clear();
     }
-    for (const Defect& d : f_.unconfirmed) in_full.push_back(&d);
+    for (const Defect& d : f_.unconfirmed) (is_brief ? others : in_full).push_back(&d);
+    if (is_brief && in_full.empty() && !others.empty() &&
+        (brevity_ < Brevity::no_counterexample || others.size() == 1)) {
+      const auto suspect = std::ranges::min_element(
+          others, {}, [](const Defect* d) { return d->label != Label::unreached_state; });
+      in_full.push_back(*suspect);
+      others.erase(suspect);
+    }
     for (const Defect* d : in_full) {
       defect(*d);
       out_ << '\n';
     }
-    for (const Defect* d : others)
-      fmt::print(out_, "{}: {}: {}: {} [{}]\n", ink_.bold(place(d->where)), ink_.bad("error"),
-                 title(*d), d->where.text, word(*d->label));
-    if (!others.empty())
-      fmt::print(out_, "-v shows the counterexamples of these {} defects.\n\n", others.size());
+    in_lines(others);
+    if (!wants_whole(style_)) folded();
+  }
+
+  [[nodiscard]] std::string headline(const Defect& d) const {
+    const std::string severity =
+        d.unconfirmed.empty() ? ink_.bad("error") : ink_.warning("warning") + ": unconfirmed";
+    return fmt::format("{}: {}: {}: {}", ink_.bold(place(d.where)), severity, title(d),
+                       d.where.text);
+  }
+
+  void in_lines(std::vector<const Defect*> rest) {
+    const std::size_t all = rest.size();
+    while (!rest.empty()) {
+      const Defect& first = *rest.front();
+      const std::size_t alike = std::erase_if(rest, [&](const Defect* d) {
+        return d == &first ||
+               (brevity_ == Brevity::line_for_each_kind && title(*d) == title(first) &&
+                d->entry == first.entry && d->label == first.label &&
+                d->unconfirmed.empty() == first.unconfirmed.empty());
+      });
+      fmt::print(out_, "{}{}{}\n", headline(first),
+                 first.label ? fmt::format(" [{}]", word(*first.label)) : "",
+                 alike > 1 ? fmt::format(", and {} more of this kind", alike - 1) : "");
+    }
+    if (all == 1) out_ << "-v shows the counterexample of this defect.\n\n";
+    if (all > 1) fmt::print(out_, "-v shows the counterexamples of these {} defects.\n\n", all);
+  }
+
+  void folded() {
+    std::string all;
+    for (const MethodCheck& m : f_.methods)
+      if (const std::string line = folded_line(f_, m); !line.empty())
+        all += line + "; -v has the details\n";
+    if (!all.empty()) out_ << all << '\n';
   }
 
   [[nodiscard]] std::string excuses() const {
@@ -135,10 +191,16 @@ class CheckText {
 
   void condition(const Defect& d) {
     std::vector<std::string> tests, legend;
-    for (const std::string& text : d.condition) {
+    const auto entries =
+        style_.verbose ? d.condition : without_fields(d.condition, d.library_fields);
+    for (const std::string& text : entries) {
       const bool is_legend = text.starts_with(kLegendMark);
       (is_legend ? legend : tests).push_back(text.substr(is_legend ? kLegendMark.size() : 0));
     }
+    const auto is_test = [](const std::string& text) { return !text.starts_with(kLegendMark); };
+    if (std::ssize(tests) < std::ranges::count_if(d.condition, is_test))
+      tests.push_back(fmt::format("({}conditions inside the JDK's objects: -v shows them)",
+                                  tests.empty() ? "" : "and "));
     if (tests.empty()) tests.emplace_back("always");
     lines("when", at_a_glance(tests, "longer condition"));
     lines("where", at_a_glance(legend, "longer definition"));
@@ -219,6 +281,14 @@ class CheckText {
   /// Where a method has many reasons, those that were printed before are only counted.
   std::vector<std::string> new_reasons(const MethodCheck& m) {
     constexpr std::size_t kFewRepeated = 6;
+    constexpr std::size_t kFirstReasons = 3;
+    if (brevity_ >= Brevity::few_reasons && m.gate() == Verdict::violation &&
+        m.reasons.size() > kFirstReasons + 1) {
+      std::vector first(m.reasons.begin(), m.reasons.begin() + kFirstReasons);
+      first.push_back(fmt::format("{} more reasons why other defects may be missing; -v lists them",
+                                  m.reasons.size() - kFirstReasons));
+      return first;
+    }
     std::vector<std::string> fresh;
     for (const std::string& reason : m.reasons)
       if (printed_reasons_.insert(reason).second) fresh.push_back(reason);
@@ -236,17 +306,28 @@ class CheckText {
       fmt::print(out_, "{}  {}  {}\n", padded(m.entry, widest),
                  m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict),
                  looked_at(m));
-      for (const std::string& reason : new_reasons(m)) {
-        const char* margin = "  - ";
-        for (const std::string& part : wrapped(reason, kLineWidth - 4)) {
-          out_ << margin << part << '\n';
-          margin = "    ";
-        }
-      }
+      const std::vector<std::string> reasons = new_reasons(m);
+      for (const std::string& reason : reasons) item('-', reason);
+      if (m.states) states(*m.states, reasons);
       if (m.induction) induction(*m.induction, m.verdict);
       if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
       if (m.lists_unreached()) unreached(m.unreached);
     }
+  }
+
+  void item(char sign, const std::string& text) {
+    for (const std::string& part : wrapped(text, kLineWidth - 4))
+      fmt::print(out_, "  {} {}\n", std::exchange(sign, ' '), part);
+  }
+
+  void states(const StateSearch& search, const std::vector<std::string>& reasons) {
+    if (!search.sentence.empty() && std::ranges::count(reasons, search.sentence) == 0)
+      item(search.unmet ? '?' : '+', search.sentence);
+    if (!wants_whole(style_)) return;
+    item('+', fmt::format("calls built {} of {} with up to {}", counted(search.states, "state"),
+                          search.of, counted(search.nodes, "node")));
+    if (!search.left_out.empty())
+      item('?', fmt::format("the search of states left out {}", fmt::join(search.left_out, ", ")));
   }
 
   void not_proved(const Proof& proof) {
@@ -262,13 +343,8 @@ class CheckText {
   }
 
   void unreached(const std::vector<UnreachedLines>& files) {
-    for (const UnreachedLines& in : files) {
-      const char* margin = "  ? ";
-      for (const std::string& part : wrapped(
-               fmt::format("no explored path reached {}:{}", in.file, fmt::join(in.lines, ", ")),
-               kLineWidth - 4))
-        out_ << std::exchange(margin, "    ") << part << '\n';
-    }
+    for (const UnreachedLines& in : files)
+      item('?', fmt::format("no explored path reached {}:{}", in.file, fmt::join(in.lines, ", ")));
   }
 
   /// "for any number of iterations, by induction on 1 loop"
@@ -354,6 +430,7 @@ class CheckText {
   const CheckStyle& style_;
   Ink ink_;
   std::ostream& out_;
+  Brevity brevity_;
   std::set<std::string> printed_reasons_{};
 };
 
@@ -365,7 +442,19 @@ void write_text(const CheckFindings& findings, const Defect& defect, std::ostrea
 }
 
 void write_text(const CheckFindings& findings, const CheckStyle& style, std::ostream& out) {
-  CheckText(findings, style, out).write();
+  if (!findings.grounds.is_java || wants_whole(style))
+    return CheckText(findings, style, out).write();
+  using enum Brevity;
+  std::ostringstream text;
+  for (const Brevity brevity :
+       {none, one_counterexample, few_reasons, no_counterexample, line_for_each_kind}) {
+    text.str({});
+    CheckText(findings, style, text, brevity).write();
+    if (std::cmp_less_equal(std::ranges::count(text.view(), '\n'),
+                            kLinesOfMethod * findings.methods.size()))
+      break;
+  }
+  out << text.view();
 }
 
 }  // namespace heapsum::report

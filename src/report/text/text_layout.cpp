@@ -100,6 +100,7 @@ std::vector<std::string> assumptions(const Options& options) {
   std::vector<std::string> all;
   if (!options.symbolic_null) all.emplace_back("no symbolic null");
   if (!options.symbolic_alias) all.emplace_back("no symbolic aliases");
+  if (options.has_lawful_elements) all.emplace_back("lawful elements");
   for (const std::string& m : options.assumed) all.push_back("assuming " + m);
   if (!options.regions.empty())
     all.push_back(fmt::format("assuming regions {}", fmt::join(options.regions, ", ")));

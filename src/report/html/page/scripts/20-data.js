@@ -175,7 +175,7 @@ class Run {
 const found = {
   sources: onlyPart("sources"),
   runs: partsOf("run").map((part, at) => new Run(at, part)),
-  check: onlyPart("check"), tests: onlyPart("tests") ?? [],
+  check: onlyPart("check"), tests: onlyPart("tests") ?? [], folds: onlyPart("folds") ?? [],
   comparison: onlyPart("comparison"), probability: onlyPart("probability"),
 };
 /** What is looked at. Lists of functions are called when it changes. */

@@ -24,20 +24,41 @@ function failingInputs(condition) {
     legend.length ? [make("p", { class: "soft" }, "where"), list(legend)] : null);
 }
 
-function defectCard(defect, at) {
-  const confirmed = !defect.because;
+function symbolicInput(defect) {
   const steps = defect.decisions.map((step) => make("li", {}, make("span", { class: "soft" }, `${placeText(step.where)}: `), stepWords(step)));
-  return make("article", { class: "card", "aria-labelledby": `defect-${at}` },
-    make("div", { class: "bar-line" }, make("h2", { id: `defect-${at}` }, badge(confirmed ? "fail" : "open", defect.exception ?? defect.kind)), placeButton(defect.where), make("code", {}, defect.where.text)),
-    defect.because ? make("p", { class: "note" }, `This defect was not reproduced: ${defect.because}`) : null,
-    defect.thrown_at ? make("p", { class: "soft" }, `It is thrown at ${placeText(defect.thrown_at)}.`) : null,
+  return [
     make("section", {}, make("h3", {}, "Counterexample"), codeBox(defect.call, "the call"),
       defect.heap?.objects.length ? drawnHeap(defect.heap, "The input") : null,
       defect.input ? make("details", {}, make("summary", {}, "as --heap reads it"), codeBox(literalText(defect.input), "the input")) : null),
     failingInputs(defect.condition),
     steps.length ? make("details", {}, make("summary", {}, plural(steps.length, "step")), make("ol", {}, steps)) : null,
+  ];
+}
+
+function defectCard(defect, at) {
+  const confirmed = !defect.because;
+  return make("article", { class: "card", "aria-labelledby": `defect-${at}` },
+    make("div", { class: "bar-line" }, make("h2", { id: `defect-${at}` }, badge(confirmed ? "fail" : "open", defect.exception ?? defect.kind)), placeButton(defect.where), make("code", {}, defect.where.text)),
+    defect.because ? make("p", { class: "note" }, `This defect was not reproduced: ${defect.because}`) : null,
+    defect.thrown_at ? make("p", { class: "soft" }, `It is thrown at ${placeText(defect.thrown_at)}.`) : null,
+    defect.label ? make("p", { class: "label" }, make("strong", {}, defect.label), defect.label_reason ? `: ${defect.label_reason}` : null) : null,
+    defect.made_by
+      ? [make("section", {}, make("h3", {}, "Calls that reach it"), codeBox(defect.made_by.map((call) => `${call};`).join("\n"), "the calls")),
+        make("details", {}, make("summary", {}, "A symbolic input that fails there too"), symbolicInput(defect))]
+      : symbolicInput(defect),
+    defect.not_made ? make("p", { class: "soft" }, `Calls: ${defect.not_made}`) : null,
     confirmed && defect.replayed_on ? make("p", { class: "soft" }, `Reproduced on ${defect.replayed_on}.`) : null,
     defect.refused?.length ? make("p", { class: "note" }, `The sandbox refused ${defect.refused.join(", ")}`) : null);
+}
+
+/** Bugs come first. The defects that the search of states did not reach are behind one line for each method. */
+function defectCards() {
+  const all = [...found.check.defects, ...found.check.unconfirmed];
+  const card = (at) => defectCard(all[at], at);
+  const folded = new Set(found.folds.flatMap((fold) => fold.defects));
+  const isBug = (at) => ["bug", "broken law"].includes(all[at].label);
+  const listed = [...all.keys()].filter((at) => !folded.has(at)).sort((a, b) => isBug(b) - isBug(a));
+  return [...listed.map(card), ...found.folds.map((fold) => make("details", { class: "card" }, make("summary", {}, fold.line), fold.defects.map(card)))];
 }
 
 function propertyTable(properties) {
@@ -51,13 +72,14 @@ function methodTable(methods) {
 }
 
 function verdictPanel() {
-  const { verdict, defects, unconfirmed, properties, methods } = found.check;
+  const { verdict, properties, methods } = found.check;
   const counts = (standing) => properties.filter((one) => one.standing === standing).length;
   const section = (title, ...what) => make("section", {}, make("h3", {}, title), ...what);
   return [
     make("p", { class: `verdict ${verdict}` }, make("span", { class: "sign", "aria-hidden": "true" }, signOf(verdict)[0]), verdictWords[verdict]),
     make("p", { class: "soft", style: "margin-top:.5rem" }, `${plural(properties.length, "property", "properties")}: ${counts("fail")} fail, ${counts("open")} open, ${counts("pass")} pass, ${counts("not reached")} not reached.`),
-    ...[...defects, ...unconfirmed].map(defectCard),
+    ...defectCards(),
+    ...methods.filter((one) => one.state_search?.sentence).map((one) => make("p", { class: "note" }, `${one.entry}: ${one.state_search.sentence}`)),
     ...(found.tests.length ? [section("Tests that reproduce the defects", ...found.tests.flatMap((test) => [make("p", { class: "mono soft" }, test.file), codeBox(test.text, test.file)]))] : []),
     section("Methods", methodTable(methods)),
     section("Properties", properties.length ? propertyTable(properties) : make("p", {}, "Nothing in it can fail.")),

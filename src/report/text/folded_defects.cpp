@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "folded_defects.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "text_layout.hpp"
+
+namespace heapsum::report {
+
+const MethodCheck* folded_under(const CheckFindings& findings, const Defect& defect) {
+  // A structure beyond the search may be deep enough for an overflow.
+  if (!defect.is_outside_states || !defect.made_by.empty() || defect.label == Label::bug ||
+      defect.exception == "StackOverflowError")
+    return nullptr;
+  const auto at = std::ranges::find_if(
+      findings.methods, [&](const MethodCheck& m) { return m.states && m.entry == defect.entry; });
+  return at == findings.methods.end() ? nullptr : &*at;
+}
+
+std::string folded_line(const CheckFindings& findings, const MethodCheck& method) {
+  constexpr std::size_t kMostNamed = 3;
+  if (!method.states) return {};
+  const auto count =
+      static_cast<std::size_t>(std::ranges::count_if(findings.defects, [&](const Defect& d) {
+        return d.entry == method.entry && folded_under(findings, d) == &method;
+      }));
+  if (count == 0) return {};
+  const StateSearch& search = *method.states;
+  std::string text = fmt::format("{}: {} objects outside the {} that calls build with up to {}",
+                                 method.entry, counted(count, "failure needs", "failures need"),
+                                 counted(search.states, "state"), counted(search.nodes, "node"));
+  const std::size_t named = std::min(search.left_out.size(), kMostNamed);
+  if (named > 0)
+    text += fmt::format("; the search left out {}",
+                        fmt::join(std::span(search.left_out).first(named), ", "));
+  if (named < search.left_out.size())
+    text += fmt::format(" and {} more", search.left_out.size() - named);
+  return text;
+}
+
+}  // namespace heapsum::report
