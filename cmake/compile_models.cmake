@@ -40,6 +40,20 @@ foreach(class_file IN LISTS class_files)
   string(APPEND abstract "{\"${name}\", false, ${bytes}},\n")
 endforeach()
 
+# A generated test nests the source of a lawful class, from its Javadoc on.
+file(GLOB sources ${folder}/elements/heapsum/*.java)
+execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
+                        -g:source,vars -proc:none -Xlint:-options -d ${classes}.elements ${sources}
+                COMMAND_ERROR_IS_FATAL ANY)
+foreach(path IN LISTS sources)
+  get_filename_component(name ${path} NAME_WE)
+  string_literal(${classes}.elements/heapsum/${name}.class bytes)
+  file(READ ${path} text)
+  string(FIND "${text}" "/**" start)
+  string(SUBSTRING "${text}" ${start} -1 text)
+  string(APPEND lawful "extern const LawfulClass k${name}{\"heapsum/${name}\", ${bytes}, R\"java(${text})java\"sv};\n")
+endforeach()
+
 file(GLOB texts ${ROOT}/src/lower/models/texts/*.txt)
 foreach(path IN LISTS texts)
   file(READ ${path} text)
@@ -47,12 +61,13 @@ foreach(path IN LISTS texts)
 endforeach()
 
 file(WRITE ${OUT} "#include \"embedded.hpp\"
+#include <heapsum/models/elements.hpp>
 namespace heapsum::models {
 using namespace std::string_view_literals;
 constexpr EmbeddedClass kClasses[] = {\n${java}};
 constexpr EmbeddedClass kAbstract[] = {\n${abstract}};
 constexpr std::string_view kTexts[] = {\n${javalite}};
-std::span<const EmbeddedClass> embedded_classes() { return kClasses; }
+${lawful}std::span<const EmbeddedClass> embedded_classes() { return kClasses; }
 std::span<const EmbeddedClass> abstract_classes() { return kAbstract; }
 std::span<const std::string_view> javalite_files() { return kTexts; }
 }

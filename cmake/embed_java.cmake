@@ -10,7 +10,7 @@ endforeach()
 # The models are one generated file, so that a change of one compiles no other C++.
 find_program(HEAPSUM_JAVAC javac HINTS $ENV{JAVA_HOME}/bin REQUIRED)
 file(GLOB_RECURSE model_files CONFIGURE_DEPENDS src/models/required/*.java src/models/faster/*.java src/models/abstract/*.java
-     src/lower/models/texts/*.txt)
+     src/models/elements/*.java src/lower/models/texts/*.txt)
 file(CONFIGURE OUTPUT generated/model_files.txt CONTENT "${model_files}")  # changes when a model is deleted
 add_custom_command(OUTPUT embedded_models.cpp
   COMMAND ${CMAKE_COMMAND} -DOUT=embedded_models.cpp -DROOT=${PROJECT_SOURCE_DIR} -DJAVAC=${HEAPSUM_JAVAC}

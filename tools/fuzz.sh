@@ -24,7 +24,7 @@ embed_java() {
     { printf 'R"heapsum_java('; cat "$source"; echo ')heapsum_java"'; } > "$literal"
   done
   cmake -DOUT=build/fuzz/generated/models.cpp -DROOT="$PWD" -DJAVAC=javac -P cmake/compile_models.cmake
-  "$compiler" -std=c++20 -c -Isrc/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
+  "$compiler" -std=c++20 -c -Iinclude -Isrc/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
   objects+=(build/fuzz/generated/models.o)
 }
 

@@ -28,8 +28,8 @@ Wording wording_of(Trust trust) {
     case Trust::jdk_objects: return {"jdk-objects", "input objects of {} are well formed"};
     case Trust::lawful_elements:
       return {"lawful-elements",
-              "elements and comparators of unknown classes have a consistent order, equality and "
-              "hash; they do not change, throw or call back"};
+              "elements are opaque objects with a consistent order, equality and hash; they and "
+              "their comparators do not change, throw or call back"};
     case Trust::jdk_models:
       return {"jdk-models", "the JDK behaves like its models, with one order of identity hashes{}"};
     case Trust::type_arguments:

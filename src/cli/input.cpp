@@ -11,20 +11,23 @@
 
 namespace heapsum::cli {
 
+Result<report::HeapLiteral, std::string> read_heap(const std::string& file,
+                                                   const std::string& encoding) {
+  if (file.empty()) return report::HeapLiteral{};
+  const auto text = read_text_file(file, TextKind::json, encoding);
+  if (!text) return Failure{text.error()};
+  auto literal = report::heap_from_json(text.value());
+  if (!literal) return Failure{fmt::format("{}: error: {}\n", file, literal.error())};
+  return literal;
+}
+
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
-                                                     const std::string& encoding,
+                                                     const report::HeapLiteral& literal,
                                                      const report::FrontEnd& source) {
   const syntax::Program& program = source.program();
   if (file.empty()) return semantics::default_input_heap(program);
-  const auto text = read_text_file(file, TextKind::json, encoding);
-  if (!text) return Failure{text.error()};
-  const auto complaint = [&](const std::string& why) {
-    return Failure{fmt::format("{}: error: {}\n", file, why)};
-  };
-  const auto literal = report::heap_from_json(text.value());
-  if (!literal) return complaint(literal.error());
-  auto heap = report::resolve(program, source.adapted(literal.value()));
-  if (!heap) return complaint(heap.error());
+  auto heap = report::resolve(program, source.adapted(literal));
+  if (!heap) return Failure{fmt::format("{}: error: {}\n", file, heap.error())};
   return std::move(heap).value();
 }
 

@@ -12,9 +12,13 @@
 
 namespace heapsum::cli {
 
-/// From a file with a heap literal; without one, the entry's object with default fields. Errors are ready to print.
+/// Returns an empty literal if no file is named. Errors are ready to print.
+Result<report::HeapLiteral, std::string> read_heap(const std::string& file,
+                                                   const std::string& encoding);
+
+/// From the literal of a file; without a file, the entry's object with default fields. Errors are ready to print.
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
-                                                     const std::string& encoding,
+                                                     const report::HeapLiteral& literal,
                                                      const report::FrontEnd& source);
 
 /// What the file says of inputs, into the settings; nothing where no file is named. Empty: it is there; else the error, ready to

@@ -150,6 +150,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
                   classes, demand.has_abstract_models ? models::Selection::abstract : selection),
               *start.facts, start.makes_stubs, !start.is_main, is_main(parts(start.entry)));
   world.answers.also(start.unknown);
+  if (start.has_lawful_elements) world.elements.use(start.named_classes);
   if (std::string wrong = world.implementations.instead(start.implementations); !wrong.empty())
     return Failure{std::move(wrong)};
   if (start.makes_stubs) world.fields.pass_over();
@@ -197,6 +198,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.instantiations.add_methods();
   world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
+  world.elements.settle();
   JavaNames names = names_of(world, entry.value(), named);
   if (demand.has_abstract_models)
     names.abstract_models = completed(std::move(abstract), world, is_raw);
@@ -219,9 +221,12 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   const Source source = program.source;
   auto checked = syntax::check_types(std::move(program));
   if (!checked) return Failure{no_javalite(checked.error(), source)};
-  return OnDemand{{with_attributes(std::move(checked).value()), world.remarks.take_unsupported(),
-                   printing, std::move(names)},
-                  deferral.take()};
+  program = with_attributes(std::move(checked).value());
+  // The search for inputs that satisfy an invariant knows no regions.
+  if (assumed.empty()) world.elements.separate(program, names);
+  return OnDemand{
+      {std::move(program), world.remarks.take_unsupported(), printing, std::move(names)},
+      deferral.take()};
 }
 
 }  // namespace

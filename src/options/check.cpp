@@ -84,6 +84,7 @@ constexpr std::array kLabelOptions{"--show", "--fail-on", "--baseline", "--write
 
 void settle_labels(const CLI::App& check, Check& into) {
   Labels& labels = into.labels;
+  labels.is_show_given = check.count("--show") > 0;
   if (check.count("--fail-on") > 0)
     labels.shown.insert(labels.failing.begin(), labels.failing.end());
   if (std::ranges::any_of(kLabelOptions, [&](const char* name) { return check.count(name) > 0; }))
@@ -223,7 +224,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     into.how.is_raising_brief = says_nothing_of_bounds(check);
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
     into.how.may_merge = leaves_merging_open(check, into.how.how);
-    into.how.admits_all_calls = admits_all_calls(check);
+    into.how.admits_all_calls = admits_all_calls(check) && !into.what.has_lawful_elements;
     if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
     if (into.checks_laws && (!programs::may_be_java(into.what.program) || into.find_invariants))
       throw CLI::ValidationError(

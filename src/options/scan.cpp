@@ -56,7 +56,7 @@ void add_scan(CLI::App& command, Scan& into) {
       "A .java or .class file, a folder of these, a jar, the name of a class or package, or the "
       "root of a built Maven or Gradle project");
   // These describe symbolic inputs, and a scan builds its inputs.
-  for (const char* name : {"--unknown", "--implementation", "--raw-library"})
+  for (const char* name : {"--unknown", "--implementation", "--elements", "--raw-library"})
     command.remove_option(command.get_option(name));
   add_label_options(command, into.labels, "bug");
   add_text(command, "-o,--output", into.tests,

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/jvm/printed.hpp>
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/programs/omitted_fields.hpp>
@@ -53,6 +54,16 @@ class JavaTarget final : public report::JavaFrontEnd {
   }
 
   std::vector<std::string> missing_inputs() const override { return unknown_classes(target_); }
+
+  bool has_lawful_elements() const override {
+    return java_.grounds.trusted.contains(assumptions::Trust::lawful_elements);
+  }
+
+  std::string advice_on_inputs() const override {
+    return java_.has_costly_elements
+               ? "the code compares elements of any class; --elements lawful has fewer cases"
+               : "";
+  }
 
   Output output_of(const semantics::Config& ended) const override {
     auto [out, err] = jvm::printed(view(), ended);

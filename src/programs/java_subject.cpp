@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/assumptions/facts.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/read.hpp>
@@ -206,6 +207,8 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   start.implementations = wanted_.implementations;
   start.serves_contracts = wanted_.by_contract.every || !wanted_.by_contract.methods.empty();
   start.is_library_raw = wanted_.is_library_raw;
+  start.has_lawful_elements = wanted_.has_lawful_elements;
+  start.named_classes = wanted_.named_classes;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)
     start.assumed.push_back(whole_entry(m, in, classes_));

@@ -120,6 +120,11 @@ std::string cut_text(const Task& task, const report::FrontEnd& source, const exp
                      what, report::shown(at), shortened(at.text));
 }
 
+bool is_stalled(explore::Stop stop) {
+  using enum explore::Stop;
+  return stop == timeout || stop == max_work || stop == memory;
+}
+
 bool is_symbolic(const Task& task) {
   return task.settings.mode.policy != semantics::PolicyName::concrete;
 }
@@ -137,11 +142,14 @@ std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result&
     list.push_back({kind, std::move(sentence), is_accepted});
   };
   if (result.stop != explore::Stop::finished) add(limit, stop_text(task.settings.budget, result));
+  const auto source = task.target.front_end();
+  if (is_stalled(result.stop) && is_symbolic(task))
+    if (const std::string advice = source->advice_on_inputs(); !advice.empty())
+      add(limit, "hint: " + advice);
   if (result.heaps_left_out)
     add(heaps, fmt::format("{} left larger input heaps out", input_bounds(task)));
   if (result.arrays_left_out)
     add(arrays, longest(task.bounds) + " left longer arrays of the input out");
-  const auto source = task.target.front_end();
   for (const auto& [cut, paths] : result.cuts)
     add(gap_of(cut.bound), cut_text(task, *source, cut, paths));
   if (result.unsure > 0)

@@ -92,8 +92,11 @@ report::Options shown_options(const Task& task) {
   shown.max_string_length = limits.max_string_length;
   shown.by_contract = task.program().by_contract;
   shown.regions = task.program().regions;
-  if (task.settings.mode.policy != semantics::PolicyName::concrete)
-    shown.implementations = task.target.front_end()->implementations();
+  if (task.settings.mode.policy != semantics::PolicyName::concrete) {
+    const auto source = task.target.front_end();
+    shown.implementations = source->implementations();
+    shown.has_lawful_elements = source->has_lawful_elements();
+  }
   shown.symbolic_null = limits.symbolic_null;
   shown.symbolic_alias = limits.symbolic_alias;
   shown.max_paths = task.settings.budget.max_paths;

@@ -228,10 +228,13 @@ bool is_main(const programs::Wanted& what) {
 }
 
 Result<programs::Target, std::string> target_of(const options::Run& options,
-                                                const task::Settings& how) {
+                                                const task::Settings& how,
+                                                const report::HeapLiteral& heap) {
   if (is_main(options.what))
     return programs::read(options.what, options.how.budget.timeout_seconds);
-  auto target = task::read_for(options.what, how);
+  programs::Wanted what = options.what;
+  for (const auto& object : heap.objects) what.named_classes.push_back(object.of);
+  auto target = task::read_for(what, how);
   if (!target || !writes_smt(options)) return target;
   return programs::as_javalite(std::move(target).value());
 }
@@ -244,7 +247,9 @@ int run(const options::Run& options, cluster::Job* job) {
   RunBudget budget(options.how.budget, job);
   task::Settings how = options.how;
   budget.attach(how.budget);
-  const auto target = target_of(options, how);
+  const auto heap = read_heap(options.heap, options.what.encoding);
+  if (!heap) return complain(heap.error(), kBadInput);
+  const auto target = target_of(options, how, heap.value());
   if (!target) return complain(target.error(), kBadInput);
   how.shares_choices = true;
   if (is_main(options.what)) how.mode = {semantics::PolicyName::concrete, "concrete"};
@@ -252,7 +257,7 @@ int run(const options::Run& options, cluster::Job* job) {
   if (!task) return complain(task.error(), kUsage);
   task::Task whole = std::move(task).value();
   if (how.mode.policy == semantics::PolicyName::concrete) {
-    auto input = read_input(options.heap, options.what.encoding, *target.value().front_end());
+    auto input = read_input(options.heap, heap.value(), *target.value().front_end());
     if (!input) return complain(input.error(), kBadInput);
     whole.input = std::move(input).value();
   }

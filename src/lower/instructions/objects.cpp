@@ -200,11 +200,16 @@ void class_test(Body& b, const Instruction& i) {
   if (b.refs.is_missing(type.of)) return;
   if (!classfile::is_of_the_runtime(b.method.owner().name)) note_tested(b, i, type.of);
   Value v = b.stack.pop();
+  b.symbols.note(fmt::format("element {} {}", v.type.of, type.of),
+                 [of = v.type.of, type = type.of](World& w, const MethodPlace& in) {
+                   w.elements.note_test(in, of, type);
+                 });
   if (is_above_arrays(type.of) && may_be_array(v.type)) v = b.refs.no_array(v, type.of);
   if (i.opcode == Opcode::checkcast) {
     if (v.type.kind == Type::Kind::null) return b.stack.push(v);
     const bool is_tested = !b.hierarchy.is_below(v.type.of, type.of);
-    const bool is_promised = is_tested && b.types.promises(v, type.of);
+    const bool is_promised =
+        is_tested && (b.types.promises(v, type.of) || models::is_lawful(type.of));
     const Generic known = is_tested && !is_promised ? nullptr : v.generic;
     v = b.refs.constant_for(b.expr.coerced(is_promised ? promised(b, v, type) : v, type));
     v.generic = known;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/classfile/read.hpp>
 #include <heapsum/syntax/standard.hpp>
 
 #include "java/answer_list.hpp"
@@ -73,7 +74,19 @@ std::string Stubs::free_class(std::string wish) {
     if (hierarchy_.find(name).missing) return name;
 }
 
+const std::string& Stubs::make_lawful(const Klass& k) {
+  const auto& [name, bytes, source] = lawful_.at(k.name);
+  auto made = std::make_unique<MadeClass>();
+  made->file =
+      classfile::read_class(std::vector<std::uint8_t>(bytes.begin(), bytes.end()), "").value();
+  classes_.reach(hierarchy_.add(std::move(made)).name);
+  stubs_.push_back(
+      {std::string(name), k.name, true, {}, false, std::string(bytes), std::string(source)});
+  return stubs_.back().name;
+}
+
 const std::string& Stubs::make_stub(const Klass& k) {
+  if (lawful_.contains(k.name)) return make_lawful(k);
   const std::vector<const Method*> methods = without_body(hierarchy_, k);
   const std::string wished = package_for(k.name) + classfile::simple_name(k.name) + "Stub";
   JavaNames::Stub stub{free_class(wished), k.name, k.is_interface(), {}};
@@ -117,6 +130,7 @@ bool Stubs::can_have_stub(const Klass& k) {
 
 bool Stubs::wants_stub(const Klass& k) {
   if (!can_have_stub(k)) return false;
+  if (lawful_.contains(k.name)) return !has_stub(k.name);
   const bool is_of_runtime = classfile::is_of_the_runtime(k.name);
   // No caller's iterator() returns null, so an Iterable has usual classes instead.
   if (is_of_runtime && (!is_answering(k) || k.name == "java/lang/Iterable")) return false;
@@ -196,7 +210,7 @@ std::vector<JavaNames::Stub> Stubs::asked() const {
 
 std::optional<std::string> Stubs::text(const MethodPlace& place) {
   const auto stub = std::ranges::find(stubs_, place.owner->name, &JavaNames::Stub::name);
-  if (stub == stubs_.end()) return {};
+  if (stub == stubs_.end() || !stub->bytes.empty()) return {};
   const auto answer = std::ranges::find_if(stub->answers, [&](const JavaNames::Answer& a) {
     return a.method == place.method->name && a.descriptor == place.method->descriptor;
   });

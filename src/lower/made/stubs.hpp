@@ -4,10 +4,13 @@
 // that the input may have, once it reaches nothing more by itself.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
+
+#include <heapsum/models/elements.hpp>
 
 #include "shared_objects.hpp"
 
@@ -23,6 +26,10 @@ class Stubs : Part {
 
   /// The class, or a stub in the place of an abstract one; empty: there can be no object.
   std::string with_objects(const std::string& name);
+  /// This class takes the place of the interface's stub, also beside the program's own implementations.
+  void replace(const std::string& type, const models::LawfulClass& by) {
+    lawful_.emplace(type, by);
+  }
   /// An unknown may be of this type, a class or an array.
   void may_be_given(const std::string& type);
   /// Generates the opaque class that stands for the JDK's unlisted classes below an open type.
@@ -49,12 +56,14 @@ class Stubs : Part {
   bool wants_stub(const Klass& k);
   bool is_answering(const Klass& k);
   const std::string& make_stub(const Klass& k);
+  const std::string& make_lawful(const Klass& k);
   bool can_have_stub(const Klass& k);
 
   SharedObjects& shared_;
   bool is_for_verdict_, is_on_;
   std::set<std::string> asked_types_{};  // of arguments, or asked for; internal names
   std::vector<JavaNames::Stub> stubs_{};
+  std::map<std::string, models::LawfulClass> lawful_{};  // by interface
 };
 
 }  // namespace heapsum::lower

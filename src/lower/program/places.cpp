@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "places.hpp"
 
+#include <heapsum/models/elements.hpp>
+
 namespace heapsum::lower {
 
 namespace {
@@ -15,6 +17,7 @@ std::string source_of(const Klass& k) {
 Span Places::span(const Klass& in, std::uint32_t line) {
   if (line == 0 && classfile::is_of_the_runtime(in.name) && !in.is_made())
     return model_span(in.name);
+  if (models::is_lawful(in.name)) return model_span(in.name);
   return place_of(source_of(in), line);
 }
 

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/syntax/standard.hpp>
+
 namespace heapsum::lower {
 
 namespace {
@@ -96,6 +98,7 @@ std::string Implementations::instead(
       if (hierarchy_.find(name).is_abstract() || !hierarchy_.is_below(name, type))
         return wrong(fmt::format("{} is not a concrete subtype of {}", one, written));
       chosen_[type].push_back(name);
+      wanted_.insert(name);
     }
   }
   return {};
@@ -105,7 +108,9 @@ std::string Implementations::instead(
 /// default --k there, so they may be integers too.
 bool Implementations::compares_elements() const {
   return (used_.contains("java/util/List") || used_.contains("java/util/Collection")) &&
-         std::ranges::count(stubs_.asked(), kComparable, &JavaNames::Stub::of) > 0;
+         std::ranges::any_of(stubs_.asked(), [](const JavaNames::Stub& stub) {
+           return stub.of == kComparable && !stub.answers.empty();
+         });
 }
 
 std::set<std::string> Implementations::input_types() const {
@@ -145,10 +150,28 @@ bool Implementations::add_others() {
   return classes_.order().size() > before;
 }
 
+void Implementations::also(const std::string& name) {
+  wanted_.insert(name);
+  usual_.insert(name);
+  classes_.reach(name);
+}
+
+void Implementations::settle() {
+  if (!uses_all_chosen_) return;
+  for (const auto& [type, all] : chosen_)
+    for (const std::string& name : classes_.order()) {
+      if (is_wanted(name) || !hierarchy_.is_below(name, type)) continue;
+      std::vector<std::string>& never_as = classes_.home(name).never_as;
+      never_as.insert(never_as.end(), {classes_.home(type).name, std::string(syntax::kObject)});
+    }
+}
+
 bool Implementations::add() {
-  if (is_about_runtime_) return false;
+  std::set<std::string> types = is_about_runtime_ ? std::set<std::string>() : input_types();
+  if (uses_all_chosen_)
+    for (const auto& [type, all] : chosen_) types.insert(type);
   bool more = false;
-  for (const std::string& type : input_types()) {
+  for (const std::string& type : types) {
     if (type == kComparable && !chosen_.contains(type) && !compares_elements()) continue;
     const std::vector<std::string> all = of(type);
     if (all.empty() || !used_.emplace(type, all).second) continue;

@@ -19,6 +19,17 @@ class Implementations : Part {
 
   /// Instead of the usual ones, as people write them. What is wrong with them, for people; empty: nothing.
   std::string instead(const std::map<std::string, std::vector<std::string>>& chosen);
+  [[nodiscard]] bool is_chosen(const std::string& type) const { return chosen_.contains(type); }
+  /// For an entry in the JDK, whose fields and casts ask for no classes: the user's choices apply to every input.
+  void use_all_chosen() { uses_all_chosen_ = true; }
+  /// The user has named this class of the JDK, so an input may have it.
+  void also(const std::string& name);
+  /// The user has chosen or named the class.
+  [[nodiscard]] bool is_wanted(const std::string& name) const { return wanted_.contains(name); }
+  /// After use_all_chosen, and once nothing more is reached: no input has another subtype of a chosen type.
+  void settle();
+  /// Returns an empty string if there is no such class.
+  std::string internal_name(const std::string& written);
   /// A public abstract type of the runtime: nobody knows all that is below it.
   [[nodiscard]] bool is_open(const Klass& k) const;
   /// Reaches what unknowns of the program may be; true: there are more classes than before.
@@ -42,11 +53,11 @@ class Implementations : Part {
   [[nodiscard]] std::set<std::string> input_types() const;
   bool fails_all_tests(const std::string& name, const std::string& type);
   bool needs_other(const std::string& type);
-  std::string internal_name(const std::string& written);
 
   Stubs& stubs_;
   std::map<std::string, std::vector<std::string>> chosen_{}, used_{};
-  std::set<std::string> usual_{};
+  std::set<std::string> usual_{}, wanted_{};
+  bool uses_all_chosen_ = false;
   std::set<std::pair<std::string, std::string>> tests_{};
 };
 

@@ -61,8 +61,11 @@ void become_entry(syntax::Program& program, syntax::Method made, const std::stri
 }  // namespace
 
 void Entry::enter(syntax::Program& program, const MethodPlace& place, const std::string& of) {
-  is_about_runtime_ = classfile::is_of_the_runtime(of);
-  if (is_about_runtime_) parts_.kept.leave_library_raw();
+  is_about_runtime_ = classfile::is_of_the_runtime(of) && !parts_.elements.is_on();
+  if (classfile::is_of_the_runtime(of)) {
+    parts_.kept.leave_library_raw();
+    parts_.implementations.use_all_chosen();
+  }
   is_main_ = place.method->flags.is_static() && place.method->name == "main" &&
              place.method->descriptor == "([Ljava/lang/String;)V";
   asks_for_words_ = !is_main_ || uses_first_local(*place.method->code);
@@ -76,6 +79,7 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
       parts_.stubs.may_be_given(std::string(type.class_name));
     }
   place_ = place;
+  parts_.elements.enter(place, of);
   if (has_input_ && !classfile::is_of_the_runtime(of)) note_types();
   is_constructor_ = place.method->name == "<init>";
   program.entry_method =

@@ -10,6 +10,7 @@
 #include "generics/instantiations.hpp"
 #include "made/stubs.hpp"
 #include "program/kept.hpp"
+#include "unknown/elements.hpp"
 #include "unknown/mentioned.hpp"
 
 namespace heapsum::lower {
@@ -24,6 +25,8 @@ class Entry : Part {
     Mentioned& mentioned;
     Generics& generics;
     Instantiations& instantiations;
+    Implementations& implementations;
+    LawfulElements& elements;
   };
 
   Entry(const Part& part, const Below& parts) : Part(part), parts_(parts) {}

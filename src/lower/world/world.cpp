@@ -74,6 +74,7 @@ std::optional<Job> World::next() {
 
 void World::note(const MethodPlace& place) {
   const classfile::Method& m = *place.method;
+  elements.note(place);
   if (classfile::is_of_the_runtime(place.owner->name) && m.name != "<init>")
     remarks.trust(assumptions::Trust::jdk_models);
   if (m.code &&
@@ -105,6 +106,7 @@ void World::finish() {
   methods.add_texts();
   fitting.mark_made(program);
   mentioned.settle();
+  implementations.settle();
   stubs.stand_for_lambdas();
   program.lengths = kept.lengths();
   program.lengths.insert(first_values.lengths().begin(), first_values.lengths().end());
@@ -117,10 +119,18 @@ JavaNames World::java_names() {
   names.decisions = remarks.decisions();
   names.instructions = remarks.instructions;
   names.stubs = stubs.asked();
+  names.has_costly_elements = elements.would_help();
   names.unknown = answers.asked();
   names.implementations = implementations.used();
   names.classes = classes.java_names();
   names.fields = fields.java_names();
+  // Counterexamples follow the type arguments of the program's fields.
+  for (auto& [lowered, member] : names.fields) {
+    if (classfile::is_of_the_runtime(member.owner) || !classes.has(member.owner)) continue;
+    if (const Klass& k = classes.klass(member.owner); k.file != nullptr && !k.is_made())
+      for (const classfile::Field& f : k.file->fields)
+        if (f.signature && f.name == member.name) member.last = &f;
+  }
   names.left_by_earlier_calls = fields.all_left_by_earlier_calls();
   names.lambdas = kept.lambdas();
   names.confined = kept.confined();

@@ -73,8 +73,11 @@ struct World {
   Implementations implementations{part, stubs};
   LambdaInputs lambda_inputs{part, kept, stubs};
   Mentioned mentioned{part, implementations};
+  LawfulElements elements{part, stubs, implementations};
   Calls calls{part, object_methods, models, answers};
-  Entry entry{part, {initialisers, shared, stubs, kept, mentioned, generics, instantiations}};
+  Entry entry{part,
+              {initialisers, shared, stubs, kept, mentioned, generics, instantiations,
+               implementations, elements}};
   Budget budget{};
   std::vector<CalleeContract> by_contract{};
   bool serves_contracts = false;   // as in Start

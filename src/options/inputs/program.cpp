@@ -39,6 +39,20 @@ void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
   }
 }
 
+void add_elements(CLI::App& command, programs::Wanted& into) {
+  static const std::map<std::string, bool> kElements{{"any", false}, {"lawful", true}};
+  add_choice(command, "--elements", into.has_lawful_elements, kElements,
+             "With lawful, assume that an element of a type variable is an opaque object with a "
+             "consistent order, equality and hash (default any)");
+  CLI::Option* elements = command.get_option("--elements");
+  only_for_java(elements, into);
+  elements->each([&command, &into](const std::string&) {
+    if (const CLI::Option* scope = command.get_option_no_throw("--scope"))
+      for (const std::string& given : scope->results())
+        into.named_classes.push_back(given.substr(0, given.find('=')));
+  });
+}
+
 }  // namespace
 
 void add_program(CLI::App& command, programs::Wanted& into) {
@@ -99,6 +113,7 @@ void add_source(CLI::App& command, programs::Wanted& into) {
       "Let inputs whose type is this interface or abstract class of the JDK have these classes "
       "(default: the usual ones, such as List=ArrayList,LinkedList); may be repeated");
   only_for_java(implementation->type_name("TYPE=CLASS,...")->allow_extra_args(false), into);
+  add_elements(command, into);
   only_for_java(
       command.add_flag("--raw-library", into.is_library_raw,
                        "Assume no class invariants of JDK collections in the input. Their fields "

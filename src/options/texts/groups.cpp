@@ -56,7 +56,7 @@ constexpr auto kTopics = std::to_array<OptionList>({
     {"Program and assumptions",
      "--entry --class --class-path --jdk --encoding --assume-method --invariant --find-invariants "
      "--region --no-symbolic-null --no-symbolic-alias --unknown --implementation --raw-library "
-     "--heap --include --exclude --class-path-file"},
+     "--elements --heap --include --exclude --class-path-file"},
     {"Contracts", "--contracts --by-contract --modular --nullable-by-default --oracle"},
     {"Bounds and limits",
      "--k --unwind --scope --max-array-length --max-string-length --bounds --accept --timeout "
