@@ -65,6 +65,7 @@ void add_stub_method(const StubMethod& m, Assembler& code) {
 }  // namespace
 
 std::map<std::string, std::string> stub_classes(const lower::JavaNames::Stub& stub) {
+  if (!stub.bytes.empty()) return {{stub.name, stub.bytes}};
   std::map<std::string, std::string> all;
   Assembler code(stub.name, classfile::flag::kPublic);
   if (stub.of_interface)

@@ -87,7 +87,7 @@ CalledStubs called_stubs(const syntax::Program& program, const lower::JavaNames&
     const auto name = names.classes.find(c.name);
     if (c.methods.empty() || name == names.classes.end()) continue;
     for (const auto& stub : names.stubs)
-      if (stub.name == name->second && !stub.is_opaque)
+      if (stub.name == name->second && !stub.is_opaque && stub.bytes.empty())
         (std::ranges::any_of(stub.answers, [](const auto& a) { return !a.mock.empty(); })
              ? types.by_contract
          : has_others(program, names, stub.of) ? types.beside_others

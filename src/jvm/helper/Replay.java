@@ -225,8 +225,10 @@ final class Replay {
     return false;
   }
 
+  /** A lawful element has code, so a collection may ask for its order. */
   private boolean isStub(Object o) {
-    return o != null && ((Classes) loader).stubs.containsKey(o.getClass().getName().replace('.', '/'));
+    if (o == null || o.getClass().getName().startsWith("heapsum.Lawful")) return false;
+    return ((Classes) loader).stubs.containsKey(o.getClass().getName().replace('.', '/'));
   }
 
   private void lambda(String[] line) throws ReflectiveOperationException {

@@ -137,7 +137,7 @@ void Library::make_owned(FieldId field, Column& column) {
 Refusal Library::refusal_of_call(syntax::MethodId method, std::span<const Value> values) {
   const syntax::Method& callee = m_.program[method];
   for (const lower::JavaNames::Stub& stub : names_.stubs)
-    if (!stub.is_opaque && stub.name == java_name(callee.owner))
+    if (!stub.is_opaque && stub.bytes.empty() && stub.name == java_name(callee.owner))
       return {kTrue, "a call of an unknown " + classfile::java_name(stub.of)};
   if (overriding_ == Kinds{}) return {};
   if (!models::has_abstract_model(java_name(callee.owner))) return {};

@@ -144,6 +144,8 @@ class PairBuilder {
     start.is_main = entry_.method.name == "<clinit>";
     start.makes_stubs = true;
     start.unknown = merged_.wanted.unknown;
+    start.has_lawful_elements = merged_.wanted.has_lawful_elements;
+    start.named_classes = merged_.wanted.named_classes;
     start.implementations = merged_.wanted.implementations;
     if (!now_->facts) now_->facts.emplace(now_->classes, seeds(entry), entry.name, demand_.budget);
     if (now_->facts->has_given_up()) return Error{kStoppedAnalysis};

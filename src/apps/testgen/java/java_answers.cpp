@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/java/literal.hpp>
+
 #include "java_input.hpp"
 
 namespace heapsum::testgen {
@@ -12,11 +14,19 @@ namespace heapsum::testgen {
 void JavaInput::make_stub(std::size_t object, const Stub& stub) {
   const std::string name = name_of(stub);
   scene_.stubs.emplace(name, stub);
+  // The lawful classes refer to each other.
+  for (const Stub& other : scene_.names.stubs)
+    if (!stub.source.empty() && !other.source.empty()) scene_.stubs.emplace(name_of(other), other);
   const bool is_empty = is_made_empty(stub, scene_.view);
   if (!is_empty) scene_.uses_reflection = true;
   declare(object, name,
           is_empty ? fmt::format("new {}()", name)
                    : fmt::format("{}.make({}.class)", scene_.view.helper(), name));
+  for (const java::Field& f : input_.objects[object].fields)
+    if (const auto* number = std::get_if<java::Primitive>(&f.value);
+        number != nullptr && f.member.owner == stub.name && !is_default(f.value))
+      lines_.push_back(fmt::format("{}.{} = {};", variables_.at(object), f.member.name,
+                                   java::literal(*number, java::Style::test)));
 }
 
 /// Call by call; the last answer is given again and again.

@@ -103,6 +103,17 @@ std::string method(const Answer& answer, JavaView& view) {
                      fmt::join(parameters, ", "), given(answer, view));
 }
 
+/// Returns the source of a top-level class as that of a member.
+std::string nested(std::string source) {
+  source.insert(source.find("final class"), "private static ");
+  std::string text = "\n";
+  for (const char c : source) {
+    if (text.back() == '\n' && c != '\n') text += "  ";
+    text += c;
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string name_of(const Stub& stub) { return stub.name.substr(stub.name.rfind('/') + 1); }
@@ -135,6 +146,7 @@ bool is_made_empty(const Stub& stub, JavaView& view) {
 }
 
 std::string stub_class(const Stub& stub, JavaView& view) {
+  if (!stub.source.empty()) return nested(stub.source);
   const bool is_empty = is_made_empty(stub, view);
   std::string text = fmt::format(
       "\n  /** Its methods return the elements of arrays, and then repeat the last one{}. */\n  "
