@@ -20,6 +20,7 @@
 #include "java/forged_cycle.hpp"
 #include "java/other_numbers.hpp"
 #include "java/parting.hpp"
+#include "java/typed_input.hpp"
 #include "labels/cause.hpp"
 #include "labels/endless.hpp"
 #include "obligations.hpp"
@@ -115,7 +116,8 @@ class Confirmer {
  private:
   report::Defect defect(const Site& site, const Config& path) {
     report::Defect d = described(site, path);
-    auto input = desk_.input_of(path);
+    const report::JavaView* view = explored_.places.java();
+    auto input = desk_.input_of(view ? with_typed_contents(*view, desk_.solver(), path) : path);
     if (!input) {
       all_.is_late |= task_.budget().is_expired();
       d.unconfirmed = all_.is_late ? "no time was left to find an input that takes the path"
@@ -243,6 +245,7 @@ class Confirmer {
       return task::as_written(task_.target, step.where).text != step.where.text;
     });
     if (java_.hunt == nullptr) add_whole_condition(d, path);
+    d.library_fields = found.library_fields;
     d.call = d.entry;
     if (java_.hunt == nullptr)
       d.call += fmt::format("({})", fmt::join(parameters(found.heap), ", "));

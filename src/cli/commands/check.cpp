@@ -42,7 +42,8 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
       return report::write_text(f,
                                 {.color = in_color(options.color, wish.file),
                                  .trace = options.show_trace,
-                                 .verbose = options.verbose},
+                                 .verbose = options.verbose,
+                                 .is_whole = options.labels.is_show_given},
                                 out);
     case options::ReportKind::json: return report::write_json(f, out);
     case options::ReportKind::sarif: return report::write_sarif(f, noting_signal(out));
