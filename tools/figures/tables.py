@@ -3,6 +3,7 @@
 
 A function gets the cells of a row, and returns new values for its last columns. The first columns say what to run, so a row
 that is added to the page is measured too."""
+import csv
 import re
 import shlex
 from collections import Counter
@@ -83,6 +84,21 @@ def jdk(bench: Bench, cells: list[str]) -> list[str]:
     return [cell(mode) for mode in MODES]
 
 
+def lawful(bench: Bench, cells: list[str]) -> list[str]:
+    subject = code_in(cells[0])[0]
+    owner, method = subject.split(".")
+    run = bench.heapsum("compare", f"java.util.{owner}", "--entry", method + OVERLOADED.get(subject, ""),
+                        "--k", cells[1], "--elements", "lawful", "--max-work", "5000000", "--format", "csv")
+    rows = {row["mode"]: row for row in csv.DictReader(run.output.splitlines())}
+
+    def cell(row: dict[str, str]) -> str:
+        if row["status"] != "finished":
+            return "stopped"
+        return f"{count(int(row['complete']))} + {count(int(row['cut']))}, {duration(float(row['seconds']))} s"
+
+    return [cell(rows[mode]) for mode in MODES]
+
+
 def concrete(bench: Bench, cells: list[str]) -> list[str]:
     owner, method = code_in(cells[0])[0].split(".")
     classes = bench.compiled(ROOT / f"proofs-tests/bench/{owner}.java")
@@ -124,4 +140,4 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
-    table.__name__: table for table in [policies, workers, merging, jdk, scans, concrete, commands, cache]}
+    table.__name__: table for table in [policies, workers, merging, jdk, lawful, scans, concrete, commands, cache]}
