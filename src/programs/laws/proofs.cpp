@@ -161,6 +161,18 @@ class AliasProof {
   std::map<std::string, std::vector<std::string>> objects_{};  // by type
 };
 
+/// Returns the widest comparable supertype that the class's package can name, apart from those of the JDK.
+std::string widest_comparable(Api& api, const std::string& of) {
+  classfile::Hierarchy& hierarchy = api.hierarchy();
+  std::string widest = of;
+  for (const classfile::Klass* k : hierarchy.above_of(of))
+    if (!classfile::is_of_the_runtime(k->name) && hierarchy.is_below(widest, k->name) &&
+        hierarchy.is_below(k->name, "java/lang/Comparable") &&
+        api.is_named(k->name, package_of(of)))
+      widest = k->name;
+  return widest;
+}
+
 LawProof order_proof(Api& api, const LawCase& law, const std::string& clause) {
   const classfile::ClassFile& c = *api.find(law.owner);
   const classfile::Method& m = *declared_method(c, law.method);
@@ -172,9 +184,11 @@ LawProof order_proof(Api& api, const LawCase& law, const std::string& clause) {
       proof.obstacle = source_name(of) + " is not accessible";
     return source_name(of);
   };
+  // A natural order also relates the class to the other objects of its comparable supertype.
+  const std::string widest = type ? law.owner : widest_comparable(api, law.owner);
   proof.parameters = fmt::format(
       fmt::runtime(has_third ? "{0} first, {0} second, {0} third" : "{0} first, {0} second"),
-      named(type.value_or(ValueType{law.owner})));
+      named(type.value_or(ValueType{widest})));
   std::string order = source_name({law.owner}) + "." + law.member();
   if (type && !m.flags.is_static()) {
     order = "order";
@@ -186,7 +200,11 @@ LawProof order_proof(Api& api, const LawCase& law, const std::string& clause) {
                                       arguments.emplace_back(fmt::format("x{}", arguments.size())));
     order += fmt::format("({})", fmt::join(arguments, ", "));
   }
-  proof.body = fmt::format(
+  if (widest != law.owner)
+    proof.body = fmt::format(
+        "if (!(first instanceof {0} || second instanceof {0} || {1} instanceof {0})) return; ",
+        named({law.owner}), has_third ? "third" : "first");
+  proof.body += fmt::format(
       "try {{ if (first != null && second != null && {1} != null) heapsumlaws.OrderLaw.{0}first, "
       "second, {1}); }} "
       "catch ({2} one) {{ if (one.get().equals(\"{3}\")) throw one; }}",
