@@ -19,6 +19,7 @@ using classfile::Opcode;
 bool runs_or_wraps(const classfile::MethodRef& ref) {
   const std::string_view owner = ref.owner.name;
   if (owner.starts_with("java/util/stream/")) return ref.name != "onClose";
+  if (owner.starts_with("java/util/concurrent/atomic/")) return true;
   return calls_at_once(ref) ||
          is_among(ref.name, "toArray forEachRemaining addAll putAll transform") ||
          owner.starts_with("java/util/function/") || owner.starts_with("java/util/Optional") ||
@@ -31,6 +32,14 @@ bool result_may_wrap(const classfile::MethodRef& ref) {
   if (type == kObject) return ref.name == "clone";
   return !type.empty() && !type.starts_with('[') && !is_value_class(type) &&
          !type.starts_with("java/util/Optional") && !is_among(ref.name, "toList summaryStatistics");
+}
+
+/// The source of a stream chooses the arguments of its functions, whoever consumes it.
+bool returns_pipeline(const OwnMethod& m) {
+  const auto& result = m.place.method->type->returns;
+  const std::string type = result ? name_of(*result) : "";
+  return (type.starts_with("java/util/stream/") && type.ends_with("Stream")) ||
+         type == "java/util/Iterator";
 }
 
 /// Returns an empty string for the receiver.
@@ -66,7 +75,8 @@ class Confinement {
 
  private:
   /// How a value has the function. in_result: it is a lambda that returns a value which has it.
-  enum class Holds : std::uint8_t { itself, wrapped, in_result };
+  /// element: it is a collection or an iterator that gives the function out.
+  enum class Holds : std::uint8_t { itself, wrapped, in_result, element };
   using Holder = std::tuple<const OwnMethod*, Def, Holds>;
 
   void follow(const OwnMethod* in, Def def, Holds holds) {
@@ -91,6 +101,7 @@ class Confinement {
   bool use(const At& at, std::size_t word, Holds holds) {
     if (is_call(at.op())) return call(at, word, holds);
     if (holds == Holds::in_result) return false;
+    if (holds == Holds::element && at.op() != Opcode::putstatic) return false;
     switch (at.op()) {
       case Opcode::ifnull:
       case Opcode::ifnonnull:
@@ -124,7 +135,7 @@ class Confinement {
   bool give_back(const OwnMethod& from, Holds holds) {
     for (const At& caller : code_.calls(from))
       follow(caller, caller.op() == Opcode::invokedynamic ? Holds::in_result : holds);
-    return !from.is_root;
+    return !from.is_root || (holds == Holds::wrapped && returns_pipeline(from));
   }
 
   bool call(const At& at, std::size_t word, Holds holds) {
@@ -140,9 +151,39 @@ class Confinement {
     // A lambda that implements the method would get the argument too.
     if (callees.library.empty())
       return type.empty() || (!callees.is_unknown && at.op() != Opcode::invokeinterface);
-    if (!classfile::is_of_the_runtime(callees.library) || type == kObject) return false;
+    if (!classfile::is_of_the_runtime(callees.library)) return false;
+    if (holds == Holds::element) return type.empty() && take(at);
+    if (type == kObject) return holds == Holds::itself && insert(at);
     if (result_may_wrap(ref)) follow(at, Holds::wrapped);
     return type.empty() || (ref.name == "<init>" ? construct(at) : runs_or_wraps(ref));
+  }
+
+  /// The function becomes an element of a collection that this method creates.
+  bool insert(const At& at) {
+    const classfile::MethodRef& ref = at.called();
+    if (!is_in(ref.owner.name, "java/util/", "List ArrayList Map HashMap LinkedHashMap"))
+      return false;
+    if (at.op() == Opcode::invokestatic) {
+      follow(at, Holds::element);
+      return ref.name == "of";
+    }
+    for (const Def made : at.operands()[0].defs) {
+      if (made < 0 || at.def(made).op() != Opcode::new_) return false;
+      follow(at.in, made, Holds::element);
+    }
+    return is_among(ref.name, "add put");
+  }
+
+  /// A call on such a collection, or on its iterator.
+  bool take(const At& at) {
+    const std::string_view name = at.called().name;
+    if (is_among(name, "get getOrDefault next put"))
+      follow(at, Holds::itself);
+    else if (is_among(name, "iterator values"))
+      follow(at, Holds::element);
+    else
+      return is_among(name, "<init> add containsKey hasNext isEmpty size");
+    return true;
   }
 
   /// A sorted collection keeps its comparator. The others copy the elements of their argument.
