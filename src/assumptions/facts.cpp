@@ -46,7 +46,9 @@ const FieldFacts& Facts::of(const FieldName& field) {
   static const FieldFacts kNone;
   if (!parts_->code.is_own(field.owner)) return kNone;
   const auto [at, is_new] = parts_->fields.try_emplace(field.field);
-  if (is_new) at->second = field_facts(parts_->code, parts_->escape, parts_->place(field));
+  if (is_new)
+    at->second = field_facts(parts_->code, parts_->escape, parts_->place(field),
+                             parts_->stored_in(parts_->place(field), MapUse::all).unmodelled);
   return at->second;
 }
 

@@ -4,9 +4,12 @@
 
 #include "contracts/invariant_audit.hpp"
 #include "held/nest.hpp"
+#include "inputs/stored.hpp"
 #include "statics.hpp"
 
 namespace heapsum::assumptions {
+
+enum class MapUse : std::uint8_t { keys, all };
 
 struct Facts::Parts {
   Parts(classfile::ClassPath& path, const std::vector<std::string>& seeds, const std::string& entry,
@@ -23,12 +26,15 @@ struct Facts::Parts {
   [[nodiscard]] const OwnLambda* lambda(SiteId id) const {
     return escape.site(id).kind == Site::Kind::lambda ? code.lambda(escape.site(id).at) : nullptr;
   }
+  const Stored& stored_in(const FieldPlace& field, MapUse use);
 
   OwnCode code;
   Escape escape;
   Statics statics;
   std::map<const classfile::Field*, FieldFacts> fields{};
   std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
+  std::map<std::pair<const classfile::Field*, MapUse>, Stored> stored{};
+  std::map<std::string, InputClasses> inherited{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};
   std::optional<bool> may_box{};

@@ -86,9 +86,8 @@ struct Factory {
 
 struct FieldFacts {
   std::vector<Fact> facts{};
-  std::set<std::string> classes{};  // of the objects that the program itself stores there
-  bool is_unmodelled = false;       // it may hold a JDK object that no input can be
-  bool is_confined = false;  // it is private, and no method returns the containers that it holds
+  bool is_unmodelled = false;  // it may hold a JDK object that no input can be
+  bool is_confined = false;    // it is private, and no method returns the containers that it holds
   bool may_contain_itself = false;  // the program may put its container into that container
   bool is_immutable = false;  // it holds only results of `of` and `copyOf` of List, Set or Map
   std::optional<Factory> view_factory{};  // builds each unmodelled object from a usual collection
@@ -139,6 +138,8 @@ struct HiddenEntry {
   bool has_captures;  // it uses local variables of the method that made the object
 };
 
+struct InputClasses;  // input_classes.hpp
+
 class Facts {
  public:
   /// Analyses `seeds` and the classes that they refer to, the JDK aside. Callers may call private methods named `entry`.
@@ -170,6 +171,17 @@ class Facts {
   bool may_compare_boxes(const std::string& in);
   /// Word `n` of the instruction's operands may come from the input.
   bool may_be_input(const classfile::Method& method, classfile::Pc pc, std::size_t n);
+  /// Returns the classes of the operand of this `instanceof`, if only boxes, strings and such values flow there.
+  std::set<std::string> tested_values(const classfile::Method& method, classfile::Pc pc);
+  /// False for a static field, or one of an enum, that stays as its initialiser left it.
+  bool may_be_input(const FieldName& field);
+  /// The values of a map are left out if the readers use only its keys.
+  const InputClasses& inputs_of(const FieldName& field,
+                                const std::set<const classfile::Method*>& readers);
+  InputClasses inputs_of(const std::string& owner, const classfile::Method& entry);
+  InputClasses inputs_of(const Lambda& lambda, std::size_t captured);
+  /// Returns the input classes of the elements that a class inherits from a generic superclass.
+  const InputClasses& inherited_inputs(const std::string& of);
   /// Returns the lambdas that may outlive the call that creates them.
   std::vector<Lambda> lasting_lambdas();
   std::vector<HiddenEntry> hidden_entries();

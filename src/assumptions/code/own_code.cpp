@@ -7,6 +7,7 @@
 #include <boost/graph/strong_components.hpp>
 
 #include <heapsum/classfile/overriding.hpp>
+#include <heapsum/classfile/signatures.hpp>
 
 #include "library.hpp"
 
@@ -19,6 +20,21 @@ using classfile::Opcode;
 /// Further classes are treated as unknown code.
 constexpr std::size_t kMostOwnInstructions = 200'000;
 
+/// Returns the classes in the signature of a class or a field, or in the parameters of a method.
+std::vector<std::string> classes_named_in(std::string_view signature) {
+  classfile::Signatures text(signature);
+  std::deque<classfile::GenericType> types;
+  for (auto& [name, bound] : text.variables()) types.push_back(std::move(bound));
+  text.skip('(');
+  while (auto type = text.next()) types.push_back(*std::move(type));
+  std::vector<std::string> all;
+  for (; !types.empty(); types.pop_front()) {
+    if (!types.front().is_variable) all.push_back(types.front().name);
+    std::ranges::move(types.front().arguments, std::back_inserter(types));
+  }
+  return all;
+}
+
 std::vector<std::string> classes_named_in(const classfile::ClassFile& file) {
   std::vector<std::string> all;
   for (std::size_t n = 1; n < file.pool.size(); ++n)
@@ -29,6 +45,12 @@ std::vector<std::string> classes_named_in(const classfile::ClassFile& file) {
     for (const classfile::FieldType& type : m.type->parameters) all.emplace_back(type.class_name);
     if (m.type->returns) all.emplace_back(m.type->returns->class_name);
   }
+  const auto add_signature = [&](const auto& of) {
+    if (of.signature) std::ranges::move(classes_named_in(*of.signature), std::back_inserter(all));
+  };
+  add_signature(file);
+  std::ranges::for_each(file.fields, add_signature);
+  std::ranges::for_each(file.methods, add_signature);
   return all;
 }
 
@@ -51,6 +73,14 @@ bool calls_back(OwnCode& code, const std::string& owner) {
 }
 
 }  // namespace
+
+std::optional<std::size_t> OwnMethod::parameter_number(Def def) const {
+  const auto& types = place.method->type->parameters;
+  std::size_t slot = place.method->flags.is_static() ? 0 : 1;
+  for (std::size_t n = 0; n < types.size(); slot += types[n++].slots())
+    if (parameter(slot) == def) return n;
+  return {};
+}
 
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
                  const std::string& entry, const Budget& budget)

@@ -32,6 +32,8 @@ struct OwnMethod {
 
   [[nodiscard]] const classfile::ClassFile& file() const { return *place.owner->file; }
   [[nodiscard]] const auto& code() const { return place.method->code->instructions; }
+  /// Returns the position among the declared parameters; nothing for `this` and for an instruction.
+  [[nodiscard]] std::optional<std::size_t> parameter_number(Def def) const;
   [[nodiscard]] bool is_this(const Word& word) const {
     return !place.method->flags.is_static() && word.is(parameter(0));
   }

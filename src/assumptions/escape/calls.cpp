@@ -88,6 +88,23 @@ void Constraints::let_out(const At& at, std::size_t word) {
   comparisons.push_back({at, node_of(at, word), caller_, true});
 }
 
+/// An object of the JDK that may be an input holds its arguments, and a new container holds their elements.
+void Constraints::keep_arguments(const At& at, const std::vector<std::string>& types) {
+  if (types.size() < 2 || types[0].empty() || types[0] == kObject) return;
+  const bool is_new_container =
+      is_call(at.op()) && at.called().name == "<init>" && is_container(code_.hierarchy(), types[0]);
+  const bool is_entry = types[0].starts_with("java/util/AbstractMap$Simple");
+  for (std::size_t n = 1; n < types.size(); ++n) {
+    if (types[n] == kObject && (is_entry || is_input_class(types[0])))
+      into(node_of(at, n), node_of(at, 0));
+    if (!is_new_container || types[n].empty() || !is_container(code_.hierarchy(), types[n]))
+      continue;
+    const Node elements = graph.node();
+    each(node_of(at, n), &Site::contents, elements);
+    into(elements, node_of(at, 0));
+  }
+}
+
 void Constraints::unknown_call(const At& at, std::size_t first,
                                const classfile::MethodDescriptor& type) {
   const std::vector<std::string> types = word_types(at, type);
@@ -100,9 +117,7 @@ void Constraints::unknown_call(const At& at, std::size_t first,
     if (is_lent && types[n] == kObject && types[0].starts_with("java/util/concurrent/atomic/"))
       comparisons.push_back({at, node_of(at, n), caller_, false});
   }
-  for (std::size_t n = 1; n < types.size(); ++n)
-    if (types[n] == kObject && types[0] != kObject && is_input_class(types[0]))
-      into(node_of(at, n), node_of(at, 0));
+  keep_arguments(at, types);
   const std::string result = result_type(type);
   if (result.empty()) return;
   graph.flow(from_library_, result_of(at));
@@ -120,7 +135,11 @@ void Constraints::looking_call(const At& at, const classfile::MethodDescriptor& 
     if (result == kObject || result == types[n]) graph.flow(node_of(at, n), result_of(at));
   }
   if (result == kObject) graph.flow(from_library_, result_of(at));
-  if (!result.empty()) give(at, Site::Kind::library, result);
+  if (result.empty()) return;
+  const SiteId id = give(at, Site::Kind::library, result);
+  if (type.returns->dimensions == 1 && is_value_class(type.returns->class_name))  // as of split
+    graph.add(graph[id].contents,
+              graph.site({Site::Kind::library, std::string(type.returns->class_name), at, true}));
 }
 
 void Constraints::container_call(const At& at, Use use) {

@@ -120,6 +120,12 @@ Node Constraints::node_of(const At& at, std::size_t word) {
   return all;
 }
 
+std::vector<Node> Constraints::nodes_of(const At& at, std::size_t word) {
+  std::vector<Node> all;
+  for (const Def def : at.operands()[word].defs) all.push_back(node_of(*at.in, def));
+  return all;
+}
+
 Node Constraints::node_of(const classfile::Field* field) {
   const auto [at, is_new] = fields_.try_emplace(field);
   if (is_new) at->second = graph.node(name_of(field->type));

@@ -8,6 +8,20 @@
 
 namespace heapsum::assumptions {
 
+using Definition = std::pair<const OwnMethod*, Def>;
+
+/// The definitions whose values the program itself moves to some nodes.
+struct Provenance {
+  /// Says whether a declared type tells enough of a caller's object, so that the walk may end there.
+  using Narrows = std::function<bool(const std::string&)>;
+
+  std::set<Definition> definitions{};
+  /// The declared types that an object of a caller passes, with their methods.
+  std::set<std::pair<const OwnMethod*, std::string>> types{};
+  std::set<std::string> narrowed{};  // those of them at which the walk ended
+  bool is_open = false;              // an object of a caller may arrive without passing such a type
+};
+
 class Constraints {
  public:
   struct Write {
@@ -25,9 +39,13 @@ class Constraints {
   Constraints(OwnCode& code, const Budget& budget);
 
   Node node_of(const At& at, std::size_t word);
+  /// Returns the node of each definition of the operand.
+  std::vector<Node> nodes_of(const At& at, std::size_t word);
   Node node_of(const classfile::Field* field);
+  [[nodiscard]] Node results_of(SiteId lambda) const { return lambda_results_.at(lambda); }
   /// The object is an instance of an own class, or a lambda.
   [[nodiscard]] bool is_own(const Site& site) const;
+  Provenance provenance(const std::vector<Node>& nodes, const Provenance::Narrows& narrows);
 
   PointsTo graph;
   Node escaped = graph.node();   // callers and unknown code may use these as they like
@@ -64,11 +82,14 @@ class Constraints {
   void call(const At& at);
   void call_site(const At& at);
   void unknown_call(const At& at, std::size_t first, const classfile::MethodDescriptor& type);
+  void keep_arguments(const At& at, const std::vector<std::string>& types);
   void let_out(const At& at, std::size_t word);
   void looking_call(const At& at, const classfile::MethodDescriptor& type);
   void container_call(const At& at, Use use);
   void function_results(Node function, Node to);
   void container_result(const At& at, Use use, Node elements);
+
+  void index_provenance();
 
   OwnCode& code_;
   Node caller_ = graph.node();        // what callers may pass
@@ -77,10 +98,13 @@ class Constraints {
   Node seen_ = graph.node();          // the JDK reads these, and may call their methods
   Node callback_ = graph.node();      // what the JDK may pass
   SiteId literals_ = 0;
-  std::map<std::pair<const OwnMethod*, Def>, Node> defs_{};
+  std::map<Definition, Node> defs_{};
   std::map<const OwnMethod*, Node> returns_{};
   std::map<SiteId, Node> lambda_results_{};
   std::map<const classfile::Field*, Node> fields_{};
+  std::vector<std::vector<Node>> predecessors_{};
+  std::vector<Definition> definitions_{};  // by node; the method is null for other nodes
+  std::vector<bool> is_border_{};          // by node: a backward walk ends here
 };
 
 }  // namespace heapsum::assumptions

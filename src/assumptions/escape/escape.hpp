@@ -16,6 +16,12 @@ class Escape {
   [[nodiscard]] const Sites& sites(Node node) const { return all_.graph.sites(node); }
   const Sites& held_by(const classfile::Field* field) { return sites(all_.node_of(field)); }
   const Sites& operand(const At& at, std::size_t word) { return sites(all_.node_of(at, word)); }
+  Node node_of(const classfile::Field* field) { return all_.node_of(field); }
+  std::vector<Node> nodes_of(const At& at, std::size_t word) { return all_.nodes_of(at, word); }
+  [[nodiscard]] Node results_of(SiteId lambda) const { return all_.results_of(lambda); }
+  Provenance provenance(const std::vector<Node>& nodes, const Provenance::Narrows& narrows) {
+    return all_.provenance(nodes, narrows);
+  }
   /// Returns the objects and, at any depth, the contents of those that are arrays or JDK objects of the program.
   [[nodiscard]] std::set<SiteId> with_contents(const Sites& objects) const;
   /// Returns the exact classes of the objects; nothing if one is not known.

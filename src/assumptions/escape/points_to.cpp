@@ -117,6 +117,13 @@ Sites PointsTo::with_contents(const Sites& roots,
   return all;
 }
 
+std::vector<std::vector<Node>> PointsTo::predecessors() const {
+  std::vector<std::vector<Node>> all(nodes_.size());
+  for (Node from = 0; from < nodes_.size(); ++from)
+    for (const Node to : nodes_[from].next) all[to].push_back(from);
+  return all;
+}
+
 void PointsTo::watch(Node node, std::function<void(SiteId)> watcher) {
   nodes_[node].watchers.push_back(std::move(watcher));
 }

@@ -50,6 +50,10 @@ class PointsTo {
   /// Returns the roots and, at any depth, the contents of the sites that are opened.
   [[nodiscard]] Sites with_contents(const Sites& roots,
                                     const std::function<bool(SiteId)>& is_opened) const;
+  /// Returns an empty string if the node admits every object.
+  [[nodiscard]] const std::string& type_of(Node node) const { return nodes_[node].type->first; }
+  /// Returns, for each node, those that flow to it.
+  [[nodiscard]] std::vector<std::vector<Node>> predecessors() const;
   bool admits(Node node, SiteId site);
   [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
   [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }

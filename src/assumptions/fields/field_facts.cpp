@@ -2,17 +2,15 @@
 #include "field_facts.hpp"
 
 #include <algorithm>
-#include <unordered_set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/transform.hpp>
 
-#include <heapsum/classfile/signatures.hpp>
-
 #include "constructed.hpp"
 #include "escape/leaks.hpp"
+#include "inputs/stored.hpp"
 
 namespace heapsum::assumptions {
 
@@ -66,17 +64,6 @@ const OwnLambda* only_lambda(OwnCode& code, const FieldPlace& field) {
   return found != nullptr && found->site->type->returns == field.field->type ? found : nullptr;
 }
 
-/// A cast tells the type of a generic method's result.
-std::string known_type(const Site& site) {
-  if (site.type != kObject || site.at.in == nullptr ||
-      site.at.index + 1 >= site.at.in->code().size())
-    return site.type;
-  const At next{site.at.in, site.at.index + 1};
-  if (next.op() != Opcode::checkcast) return site.type;
-  return std::string(
-      classfile::constant_of<classfile::ClassConstant>(next.in->file(), next.instruction()).name);
-}
-
 bool is_closed(const classfile::Field& f) { return f.flags.is_private() || f.flags.is_final(); }
 
 /// The first edge of a cycle of final fields leads to an object whose constructor has not ended.
@@ -107,24 +94,6 @@ bool may_close_cycle(OwnCode& code, const FieldPlace& field) {
   return false;
 }
 
-/// A value of the type may be a container of the JDK, or an array of such.
-bool admits_containers(std::string_view name) {
-  return classfile::is_of_the_runtime(name) && !is_value_class(name) &&
-         name != "java/lang/StringBuilder";
-}
-
-/// False for types such as String, int[] and List<String>.
-bool may_contain_containers(const classfile::Field& f) {
-  if (!f.type.class_name.empty() && !classfile::is_of_the_runtime(f.type.class_name))
-    return f.signature.has_value() || !f.type.is_array();  // it may extend a container
-  if (!admits_containers(f.type.class_name)) return false;
-  const auto type = classfile::Signatures(f.signature.value_or("")).whole();
-  return !type || type->dimensions > 0 || type->arguments.empty() ||
-         std::ranges::any_of(type->arguments, [](const classfile::GenericType& argument) {
-           return argument.is_variable || argument.is_open || admits_containers(argument.name);
-         });
-}
-
 bool is_immutable_collection(const Site& site) {
   return site.kind == Site::Kind::library && site.at.in != nullptr &&
          site.at.op() == Opcode::invokestatic && site.type == site.at.called().owner.name &&
@@ -145,13 +114,19 @@ bool is_in_insertion_order(const Site& site) {
 
 class Finder {
  public:
-  Finder(OwnCode& code, Escape& escape, const FieldPlace& field)
-      : code_(code), escape_(escape), field_(field), name_(field.field->name) {}
+  Finder(OwnCode& code, Escape& escape, const FieldPlace& field, const std::set<SiteId>& unmodelled)
+      : code_(code),
+        escape_(escape),
+        field_(field),
+        unmodelled_(unmodelled),
+        name_(field.field->name) {}
 
   FieldFacts all() {
     const classfile::Field& f = *field_.field;
-    if (f.type.is_reference()) find_classes();
+    all_.is_unmodelled = !unmodelled_.empty();
+    if (!f.flags.is_static() && f.type.is_reference()) find_views(name_of(f.type));
     if (f.type.is_reference()) find_nesting();
+    if (f.flags.is_static() && f.flags.is_private() && !f.flags.is_final()) add_bounding_classes();
     if (f.flags.is_static() || !is_closed(f)) return std::move(all_);
     if (is_acyclic(code_, field_) && may_close_cycle(code_, field_)) add(Older{}, {});
     all_.is_immutable = holds_immutable(f);
@@ -170,6 +145,8 @@ class Finder {
       if (std::ranges::all_of(escape_.held_by(&f),
                               [&](SiteId id) { return is_in_insertion_order(escape_.site(id)); }))
         add(InInsertionOrder{}, {});
+    } else {
+      add_bounding_classes();
     }
     if (std::string checked = constructed(code_, escape_, field_); !checked.empty())
       add(Constructed{std::move(checked)}, {});
@@ -182,36 +159,6 @@ class Finder {
                           std::move(predicate),
                           Ground::proved,
                           std::move(java)});
-  }
-
-  /// An input must be able to have each object that the program stores in the field, or in a container there.
-  void find_classes() {
-    const std::string type = name_of(field_.field->type);
-    const Sites& held = escape_.held_by(field_.field);
-    std::unordered_set<const Site*> direct;
-    for (const SiteId id : held) direct.insert(&escape_.site(id));
-    Sites roots = held;
-    if (std::ranges::count(held, kOutside) > 0 && is_container(code_.hierarchy(), type) &&
-        !field_.field->type.class_name.empty())
-      std::ranges::copy(escape_.sites(escape_.site(kOutside).contents), std::back_inserter(roots));
-    for (const SiteId id : escape_.with_contents(roots)) {
-      const Site& site = escape_.site(id);
-      const bool is_direct = direct.contains(&site);
-      if (site.kind == Site::Kind::allocated && is_direct &&
-          (code_.is_own(type) || is_abstract_container(type)))
-        all_.classes.insert(site.type);
-      else if (id == kUnknown && has_abstract_elements())
-        unmodelled_.push_back(&site);
-      else if (id != kOutside && !escape_.is_own(id))
-        add_library_class(site, is_direct && is_abstract_container(type) ? type : known_type(site));
-    }
-    // The points-to graph has no types, so it also finds objects that the field cannot have.
-    std::erase_if(unmodelled_, [&](const Site* site) {
-      const bool fits = !field_.field->type.is_array() && admits_containers(type);
-      return !(direct.contains(site) && fits) && !may_contain_containers(*field_.field);
-    });
-    all_.is_unmodelled = !unmodelled_.empty();
-    if (!field_.field->flags.is_static()) find_views(type);
   }
 
   void find_nesting() {
@@ -235,16 +182,12 @@ class Finder {
         !is_in(type, "java/util/", "Collection List Map Set SortedMap SortedSet"))
       return;
     const std::string factory = "unmodifiable" + type.substr(type.rfind('/') + 1);
-    for (const Site* view : unmodelled_) {
-      if (view->kind != Site::Kind::view || view->at.called().name != factory) return;
-      if (std::ranges::none_of(escape_.held_by(field_.field),
-                               [&](SiteId id) { return &escape_.site(id) == view; }))
-        return;
-      for (const SiteId id : escape_.sites(view->source)) {
-        if (id == kOutside) continue;
-        if (escape_.site(id).kind != Site::Kind::allocated) return;
-        all_.classes.insert(escape_.site(id).type);
-      }
+    for (const SiteId id : unmodelled_) {
+      const Site& view = escape_.site(id);
+      if (view.kind != Site::Kind::view || view.at.called().name != factory) return;
+      if (std::ranges::count(escape_.held_by(field_.field), id) == 0) return;
+      for (const SiteId source : escape_.sites(view.source))
+        if (source != kOutside && escape_.site(source).kind != Site::Kind::allocated) return;
     }
     all_.view_factory = {"java/util/Collections", factory, fmt::format("(L{0};)L{0};", type)};
   }
@@ -273,29 +216,6 @@ class Finder {
     all_.view_factory = {type, "copyOf", "(Ljava/util/Collection;)Ljava/util/List;"};
   }
 
-  /// The field's type is like Map<K, List<V>>.
-  bool has_abstract_elements() {
-    const auto type = classfile::Signatures(field_.field->signature.value_or("")).whole();
-    return type && std::ranges::any_of(type->arguments, [&](const auto& argument) {
-             return is_abstract_container(argument.name);
-           });
-  }
-
-  bool is_abstract_container(const std::string& type) {
-    return classfile::is_of_the_runtime(type) && code_.hierarchy().find(type).is_abstract() &&
-           is_container(code_.hierarchy(), type);
-  }
-
-  void add_library_class(const Site& site, const std::string& type) {
-    // String and Integer are usual implementations of their supertypes.
-    if (!classfile::is_of_the_runtime(type) || is_in(type, "java/lang/", "Object String Integer"))
-      return;
-    if (!code_.hierarchy().find(type).is_abstract())
-      all_.classes.insert(type);
-    else if (site.kind != Site::Kind::copy && is_abstract_container(type))
-      unmodelled_.push_back(&site);
-  }
-
   std::set<std::string> exact_classes(const classfile::Field& f) {
     if (f.flags.is_static() || !is_closed(f) || !f.type.is_reference()) return {};
     return escape_.classes_of(escape_.held_by(&f)).value_or(std::set<std::string>());
@@ -312,6 +232,14 @@ class Finder {
         }) |
         ranges::to<std::vector>;
     add(ClassAmong{classes}, fmt::format("{} == null{}", name_, fmt::join(tests, "")));
+  }
+
+  void add_bounding_classes() {
+    if (!field_.field->type.is_reference()) return;
+    if (const auto classes = bounding_classes(code_, escape_, {escape_.node_of(field_.field)},
+                                              name_of(field_.field->type));
+        !classes.empty())
+      add_classes(classes);
   }
 
   void add_lengths() {
@@ -337,9 +265,9 @@ class Finder {
   OwnCode& code_;
   Escape& escape_;
   const FieldPlace& field_;
+  const std::set<SiteId>& unmodelled_;
   const std::string name_;
   FieldFacts all_{};
-  std::vector<const Site*> unmodelled_{};
 };
 
 }  // namespace
@@ -375,8 +303,9 @@ bool is_never_null(OwnCode& code, const FieldPlace& field) {
   return is_assigned;
 }
 
-FieldFacts field_facts(OwnCode& code, Escape& escape, const FieldPlace& field) {
-  return Finder(code, escape, field).all();
+FieldFacts field_facts(OwnCode& code, Escape& escape, const FieldPlace& field,
+                       const std::set<SiteId>& unmodelled) {
+  return Finder(code, escape, field, unmodelled).all();
 }
 
 }  // namespace heapsum::assumptions

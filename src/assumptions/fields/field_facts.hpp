@@ -8,7 +8,8 @@
 
 namespace heapsum::assumptions {
 
-FieldFacts field_facts(OwnCode& code, Escape& escape, const FieldPlace& field);
+FieldFacts field_facts(OwnCode& code, Escape& escape, const FieldPlace& field,
+                       const std::set<SiteId>& unmodelled);
 
 /// The field is not null once its constructor or its class's initialiser has returned.
 bool is_never_null(OwnCode& code, const FieldPlace& field);

@@ -280,6 +280,13 @@ Value References::taken(const Value& v) {
   return expr_.through(method_.symbols.input_hole(key, resolve), v);
 }
 
+void References::assume_declared(classfile::Pc pc) {
+  const std::string of = TypeArguments(method_).uncast_class(stack_.below_top(0), pc);
+  if (of.empty()) return;
+  const auto resolve = [of](World& w) { return call_of(w.inputs.as_declared(of)); };
+  stack_.push(expr_.through(method_.symbols.input_hole("declared " + of, resolve), stack_.pop()));
+}
+
 Value References::stored(const Value& v) {
   if (!TypeArguments(method_).is_generic(v)) return v;
   const auto resolve = [of = v.type.of](World& w) { return call_of(w.instantiations.sparing(of)); };

@@ -47,6 +47,8 @@ class References {
   Value without_excluded(const Value& v);
   /// The value, which may come from the input, and notes its type arguments (generics/instantiations.hpp).
   Value taken(const Value& v);
+  /// Assumes that the result of the instruction has its source type, where no cast follows that says so.
+  void assume_declared(classfile::Pc pc);
   /// The value, which the program puts where it may be taken from as another type.
   Value stored(const Value& v);
 

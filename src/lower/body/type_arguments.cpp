@@ -112,4 +112,29 @@ bool TypeArguments::promises(const Value& v, const std::string& target) const {
   return !bound.empty() && method_.hierarchy.is_below(bound, target);
 }
 
+/// The method calls a generic method, for which javac may have chosen wider types than Generics::result does.
+bool TypeArguments::infers_types() const {
+  return std::ranges::any_of(method_.code().instructions, [&](const classfile::Instruction& i) {
+    if (!is_call(i.opcode)) return false;
+    const auto place = method_.hierarchy.method(method_.named<classfile::MethodRef>(i));
+    return place && place->method->signature.value_or("").starts_with('<');
+  });
+}
+
+std::string TypeArguments::uncast_class(const Value& v, classfile::Pc pc) const {
+  using classfile::Opcode;
+  if (!is_followed() || v.type.of != kObject) return {};
+  const std::string bound = method_.generics.bound(v.generic, method_.job.place);
+  const std::size_t at = method_.code().index_of(pc) + 1;
+  if (bound.empty() || bound == kObject || bound.starts_with('[') || is_above_arrays(bound) ||
+      at == method_.code().instructions.size())
+    return {};
+  const classfile::Instruction& next = method_.code().instructions[at];
+  const bool is_settled = next.opcode == Opcode::checkcast
+                              ? method_.named<classfile::ClassConstant>(next).name == bound
+                              : next.opcode == Opcode::pop || next.opcode == Opcode::ifnull ||
+                                    next.opcode == Opcode::ifnonnull;
+  return is_settled || (v.generic->is_bound && infers_types()) ? "" : bound;
+}
+
 }  // namespace heapsum::lower

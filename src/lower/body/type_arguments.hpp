@@ -41,8 +41,12 @@ class TypeArguments {
   [[nodiscard]] bool may_exclude(const Value& v) const;
   /// Both have one type variable as their type, whose values can be compared with each other.
   [[nodiscard]] bool are_comparable(const Value& a, const Value& b) const;
+  /// Returns the class that the source gives to the erased result of the instruction. It is empty if there is none, or if the
+  /// next instruction casts to it or does not depend on it.
+  [[nodiscard]] std::string uncast_class(const Value& v, classfile::Pc pc) const;
 
  private:
+  [[nodiscard]] bool infers_types() const;
   [[nodiscard]] bool is_followed() const;
 
   const MethodCode& method_;

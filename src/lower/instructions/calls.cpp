@@ -54,6 +54,15 @@ void no_call(Body& b, const std::string& what, const std::vector<Value>& values)
   b.stack.unsupported(what);
 }
 
+syntax::ExprId with_message(Body& b, syntax::ExprId error, const std::optional<Value>& message) {
+  if (!message) return error;
+  const Type type = object("java/lang/AssertionError");
+  const Member by =
+      b.symbols.model({type.of, "with-message",
+                       "(Ljava/lang/AssertionError;Ljava/lang/String;)Ljava/lang/AssertionError;"});
+  return b.expr.invoked(by, type, {Value{type, Value::How::effect, {}, error}, *message}).expr;
+}
+
 /// Wherever the fresh object is, it is this one now.
 void constructed(Body& b, const Value& fresh, Value made_object) {
   const auto is_same = [&](const Type& t) { return t == fresh.type; };
@@ -83,14 +92,14 @@ bool call_instruction(Body& b, const Instruction& i) {
   note_exact_test(b, ref);
   note_default_locale(b, ref);
   note_default_charset(b, ref);
-  make_message(b, ref);
+  const std::optional<Value> message = make_message(b, i, ref);
   if (replace_call(b, i, ref)) return true;
   of_class ? b.refs.start(ref) : assume_comparable(b, ref);
   std::vector<Value> values = pop_arguments(b, ref.type->parameters);
   if (classfile::is_of_the_runtime(ref.owner.name))
     for (Value& v : values)
       v = b.refs.with_keys_noted(v, std::max(Elements::of_lists, elements_used_by(ref)));
-  if (ref.name == "<init>") return construct(b, ref, values), true;
+  if (ref.name == "<init>") return construct(b, ref, values, message), true;
   if (replace_call(b, ref, values)) return true;
   const CallKind on_receiver =
       i.opcode == Opcode::invokespecial ? CallKind::of_this_class : CallKind::on_object;
@@ -109,6 +118,7 @@ bool call_instruction(Body& b, const Instruction& i) {
     on = b.refs.with_keys_noted(on, elements_used_by(ref));
   }
   call_member(b, ref, on, m, values);
+  if (ref.type->returns) b.refs.assume_declared(i.pc);
   return true;
 }
 
@@ -146,7 +156,8 @@ std::vector<Value> pop_arguments(Body& b, const std::vector<classfile::FieldType
   return values;
 }
 
-void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
+void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values,
+               const std::optional<Value>& message) {
   const Value on = b.stack.pop();
   const std::string of(ref.owner.name);
   const bool is_standard =
@@ -157,14 +168,15 @@ void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values) 
   if (is_standard)
     for (const Value& v : values) b.stack.drop(v);
   if (on.type.kind != Type::Kind::fresh) {  // this(…), super(…)
-    if (!is_standard) b.stack.emit(b.expr.called(on, m.name, values));
+    if (!is_standard) b.stack.emit(with_message(b, b.expr.called(on, m.name, values), message));
     return;
   }
   const Type type = object(of);
   const syntax::ExprId made_here = b.expr.add(syntax::New{b.symbols.type_name(type)});
   Value object = {type, Value::How::effect, {}, made_here};
   object.is_assertion = is_assert(b.method, on.type.made_at);
-  if (!is_standard) object.expr = b.expr.called(object, m.name, values);
+  if (!is_standard) object.expr = with_message(b, b.expr.called(object, m.name, values), message);
+  if (message) object.reads_what(*message);
   for (const Value& v : values) object.reads_what(v);
   b.expr.may_throw();
   constructed(b, on, std::move(object));

@@ -78,8 +78,9 @@ std::vector<Value> pop_arguments(Body& b, const std::vector<classfile::FieldType
 void call_member(Body& b, const MethodRef& ref, const Value& on, const Member& method,
                  const std::vector<Value>& values);
 void call_virtual(Body& b, const MethodRef& ref, const Value& on, const std::vector<Value>& values);
-/// Pops a fresh object, and calls its constructor.
-void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values);
+/// Pops a fresh object, and calls its constructor. An AssertionError then gets the message.
+void construct(Body& b, const MethodRef& ref, const std::vector<Value>& values,
+               const std::optional<Value>& message = {});
 /// An `assert` throws what is made there.
 bool is_assert(const MethodCode& method, classfile::Pc made_at);
 
@@ -100,7 +101,7 @@ bool access_by_model(Body& b, const Instruction& i);
 void note_stores(Body& b, const Instruction& i, const MethodRef& ref);
 void note_default_charset(Body& b, const MethodRef& ref);
 void note_default_locale(Body& b, const MethodRef& ref);
-void make_message(Body& b, const MethodRef& ref);
+std::optional<Value> make_message(Body& b, const Instruction& i, const MethodRef& ref);
 void assume_comparable(Body& b, const MethodRef& ref);
 void dispatch(Body& b, const MethodRef& ref);
 

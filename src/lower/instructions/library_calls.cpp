@@ -30,19 +30,24 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref) {
 }
 
 /// `new AssertionError(o)` calls o.toString(). A failed `assert` ends the path in any case, so it needs no message.
-void make_message(Body& b, const MethodRef& ref) {
+std::optional<Value> make_message(Body& b, const Instruction& i, const MethodRef& ref) {
   if (ref.owner.name != "java/lang/AssertionError" || ref.name != "<init>" ||
       ref.descriptor != "(Ljava/lang/Object;)V" || b.stack.below_top(0).type.of == kString ||
       b.hierarchy.find(std::string(kString)).file == nullptr)
-    return;
+    return {};
+  const classfile::Code& code = b.method.code();
+  const std::size_t next = code.index_of(i.pc) + 1;
+  const bool is_thrown =
+      next < code.instructions.size() && code.instructions[next].opcode == Opcode::athrow;
   if (const Type& on = b.stack.below_top(1).type;
-      on.kind == Type::Kind::fresh && is_assert(b.method, on.made_at))
-    return;
+      is_thrown && on.kind == Type::Kind::fresh && is_assert(b.method, on.made_at))
+    return {};
   b.stack.spill_effects();
   const Value given = b.stack.below_top(0) = b.stack.in_variable(b.stack.below_top(0));
   const Member by =
       b.symbols.model({std::string(kString), "valueOf", "(Ljava/lang/Object;)Ljava/lang/String;"});
-  b.stack.emit(b.expr.invoked(by, object(std::string(kString)), {given}).expr);
+  b.expr.may_throw();
+  return b.stack.in_variable(b.expr.invoked(by, object(std::string(kString)), {given}));
 }
 
 /// a.compareTo(b), where the types of the source promise that b fits.

@@ -107,6 +107,7 @@ void get_field(Body& b, const Instruction& i, bool of_class) {
   }
   const Value held = b.refs.constant_for(read_with_facts(b, *place, base));
   b.stack.push(b.refs.with_elements_noted(typed(held, b.types.of(popped)), *place));
+  b.refs.assume_declared(i.pc);
 }
 
 /// `base` is a variable, or empty for a static field.
@@ -195,6 +196,18 @@ void note_tested(Body& b, const Instruction& i, const std::string& type) {
       });
 }
 
+/// An element of the input that is tested has one of the classes that the program can have put there.
+Value as_stored(Body& b, const Instruction& i, const Value& v) {
+  if (!b.method.serves_inputs() || classfile::is_of_the_runtime(b.method.owner().name) ||
+      v.type.kind != Type::Kind::object || !classfile::is_of_the_runtime(v.type.of))
+    return v;
+  const auto resolve = [pc = i.pc](World& w, const MethodPlace& in) -> Filler {
+    if (!w.entry.has_input() || !w.first_values.is_used()) return {};
+    return call_of(w.inputs.as_stored(in, pc));
+  };
+  return b.expr.through(b.symbols.hole(fmt::format("as stored {}", i.pc), resolve), v);
+}
+
 void class_test(Body& b, const Instruction& i) {
   const Type type = object(std::string(b.method.named<classfile::ClassConstant>(i).name));
   if (b.refs.is_missing(type.of)) return;
@@ -211,6 +224,8 @@ void class_test(Body& b, const Instruction& i) {
     return b.stack.push(is_promised ? b.refs.taken(v) : v);
   }
   const std::string name = b.symbols.type_name(type);
+  if (type.of.starts_with("java/lang/") || type.of.starts_with("java/math/"))
+    v = as_stored(b, i, v);
   b.stack.push(
       b.expr.made(kBoolean, Value::How::pure, syntax::InstanceOf{b.expr.use(v), name}, {&v}));
 }

@@ -17,6 +17,7 @@ class FirstValues : Part {
 
   /// Without this nothing is assumed.
   void use() { is_used_ = true; }
+  [[nodiscard]] bool is_used() const { return is_used_; }
 
   [[nodiscard]] bool knows(const FieldPlace& field);
   /// Parts of the collection that the field has.

@@ -30,6 +30,13 @@ Member Fitting::promised(const std::string& of) {
   return assuming(member_name(type), fmt::format("(p0 instanceof {})", type));
 }
 
+Member Fitting::promised_among(const std::set<std::string>& classes) {
+  std::string any = "false";
+  for (const std::string& of : classes)
+    any = fmt::format("((p0 instanceof {}) or {})", classes_.type_name(object(of)), any);
+  return assuming("stored", any);
+}
+
 Member Fitting::promised_not(const std::string& of) {
   const std::string type = classes_.type_name(object(of));
   return assuming("no-" + member_name(type), fmt::format("(not (p0 instanceof {}))", type));

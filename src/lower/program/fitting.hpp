@@ -18,6 +18,8 @@ class Fitting : Part {
 
   /// The static method that takes what is promised to be of the class or array, and gives it back.
   Member promised(const std::string& of);
+  /// Likewise, what is known to be of one of the classes.
+  Member promised_among(const std::set<std::string>& classes);
   /// Likewise, what is promised not to be of the class.
   Member promised_not(const std::string& of);
   /// The static method that takes a and b, and assumes that a.compareTo takes b.

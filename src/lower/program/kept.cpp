@@ -81,7 +81,7 @@ std::map<JavaNames::Member, std::set<std::string>> Kept::declared_contents() {
 
 /// In Javalite, of p0, which the field of p1 holds; empty: nothing is known.
 std::string Kept::condition(const FieldPlace& field) {
-  if (field.field->flags.is_static()) return first_.condition(field);
+  if (field.field->flags.is_static()) return own_condition(field);
   return classfile::is_of_the_runtime(field.owner->name) ? library_condition(field)
                                                          : own_condition(field);
 }
@@ -130,10 +130,10 @@ std::string Kept::older() {
 void Kept::note_held(const FieldPlace& field) {
   const assumptions::FieldName name{field.owner->name, field.field};
   const assumptions::FieldFacts& known = facts_.of(name);
-  if (field.field->flags.is_static() ? facts_.state_of(name).is_immutable
-                                     : field.owner->file->flags.is_enum())
-    return;
-  for (const std::string& of : known.classes) classes_.type_name(object(of));
+  if (!facts_.may_be_input(name)) return;
+  if (field.field->type.is_reference() && !classfile::is_of_the_runtime(name.owner) &&
+      !field.owner->is_made() && std::ranges::count(input_fields_, name) == 0)
+    input_fields_.push_back(name);
   const JavaNames::Member member{name.owner, std::string(field.field->name)};
   if (field.field->signature && !classfile::is_of_the_runtime(name.owner) &&
       classfile::is_of_the_runtime(field.field->type.class_name)) {
@@ -342,7 +342,7 @@ bool Kept::may_have_facts(const FieldPlace& field) {
 std::optional<Member> Kept::read(const FieldPlace& field) {
   const bool is_static = field.field->flags.is_static();
   if (has_input_) note_held(field);
-  if (!has_input_ || (is_static && !first_.knows(field))) return {};
+  if (!has_input_ || (is_static && !first_.knows(field) && facts(field).empty())) return {};
   const std::string& of = field.owner->name;
   const std::string key = fmt::format("kept {}.{}", of, field.field->name);
   const std::string in = classes_.home(of).name;

@@ -39,6 +39,10 @@ class Kept : Part {
   [[nodiscard]] const std::set<std::uint32_t>& lengths() const { return lengths_; }
   /// The methods that texts call as {late name D}, with their descriptors: generics/key_types.hpp makes them.
   [[nodiscard]] const std::map<std::string, std::string>& late() const { return late_; }
+  /// Returns the own fields from which the program may read an object of the input.
+  [[nodiscard]] const std::vector<assumptions::FieldName>& input_fields() const {
+    return input_fields_;
+  }
   [[nodiscard]] const std::vector<JavaNames::Lambda>& lambdas() const { return lambdas_; }
   [[nodiscard]] const std::set<JavaNames::Member>& confined() const { return confined_; }
   [[nodiscard]] const std::set<JavaNames::Member>& self_containing() const {
@@ -78,6 +82,7 @@ class Kept : Part {
   bool is_library_raw_ = false, are_built_ = false, builds_views_ = false;
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
+  std::vector<assumptions::FieldName> input_fields_{};
   std::vector<JavaNames::Lambda> lambdas_{};
   std::set<JavaNames::Member> confined_{}, self_containing_{};
   std::map<JavaNames::Member, std::set<std::string>> content_types_{};

@@ -129,6 +129,7 @@ bool Implementations::needs_other(const std::string& type) {
   if (type.empty() || !is_open(hierarchy_.find(type)) || stubs_.has_stub(type) ||
       chosen_.contains(type))
     return false;
+  if (hidden_.contains(type)) return true;
   std::vector<std::string> known = of(type);
   for (const std::string& name : classes_.order())
     if (!classfile::is_of_the_runtime(name) && !classes_.klass(name).is_abstract() &&
@@ -140,7 +141,10 @@ bool Implementations::needs_other(const std::string& type) {
 
 bool Implementations::add_others() {
   const std::size_t before = classes_.order().size();
-  for (const std::string& type : input_types())
+  std::set<std::string> types = input_types();
+  for (const std::string& type : hidden_)
+    if (fields_.types().contains(type)) types.insert(type);  // such as the comparator of a TreeMap
+  for (const std::string& type : types)
     if (needs_other(type)) stubs_.make_other(hierarchy_.find(type));
   return classes_.order().size() > before;
 }

@@ -26,6 +26,8 @@ class Implementations : Part {
   /// The program casts a value of type `of` that may be an input to a type, or tests it with `instanceof`. An empty `type` stands
   /// for a test of its exact class.
   void note_test(const std::string& of, const std::string& type) { tests_.emplace(of, type); }
+  /// The program stores an object of this type whose class the JDK hides, so no known class can stand for it.
+  void note_hidden(const std::string& type) { hidden_.insert(type); }
   /// Gives each open type the opaque class, unless a usual class or one of the program fails all tests and can so stand for the
   /// others. Returns whether there are more classes than before.
   bool add_others();
@@ -46,7 +48,7 @@ class Implementations : Part {
 
   Stubs& stubs_;
   std::map<std::string, std::vector<std::string>> chosen_{}, used_{};
-  std::set<std::string> usual_{};
+  std::set<std::string> usual_{}, hidden_{};
   std::set<std::pair<std::string, std::string>> tests_{};
 };
 

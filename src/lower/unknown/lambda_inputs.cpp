@@ -11,7 +11,7 @@ bool LambdaInputs::add() {
   types.erase(std::string(kObject));
   for (const JavaNames::Stub& stub : stubs_.asked())
     if (!stub.is_opaque) types.erase(stub.of);
-  const std::size_t before = classes_.order().size();
+  const std::size_t before = lambdas_.size();
   for (const assumptions::Lambda& lambda : facts_.lasting_lambdas()) {
     const LambdaSite site = lambda_site(*lambda.file, *lambda.method, *lambda.instruction);
     const std::string interface = name_of(*site.site.type->returns);
@@ -22,6 +22,7 @@ bool LambdaInputs::add() {
     const Klass* k = lambda_klass(hierarchy_, site);
     if (k == nullptr) continue;
     classes_.reach(k->name);
+    expressions_.emplace_back(k, lambda);
     for (std::size_t n = 0; n < k->file->fields.size(); ++n)
       if (!lambda.may_capture_null[n]) kept_.never_captures_null(k->file->fields[n]);
     const classfile::MethodRef& target = *std::get<LambdaTypes>(lambda_types(site)).target;
@@ -29,7 +30,7 @@ bool LambdaInputs::add() {
                            std::string(target.descriptor),
                            std::string(site.site.descriptor)};
   }
-  return classes_.order().size() > before;
+  return lambdas_.size() > before;
 }
 
 }  // namespace heapsum::lower

@@ -19,11 +19,14 @@ class LambdaInputs : Part {
   [[nodiscard]] const std::map<std::string, JavaNames::LambdaClass>& classes() const {
     return lambdas_;
   }
+  /// Returns those classes, each with the expression that creates its objects.
+  [[nodiscard]] const auto& expressions() const { return expressions_; }
 
  private:
   Kept& kept_;
   Stubs& stubs_;
   std::map<std::string, JavaNames::LambdaClass> lambdas_{};
+  std::vector<std::pair<const Klass*, assumptions::Lambda>> expressions_{};
 };
 
 }  // namespace heapsum::lower

@@ -54,6 +54,7 @@ std::optional<Job> World::next() {
   while (!methods.has_job()) {
     if (is_late()) return {};
     const std::size_t before = classes.order().size();
+    inputs.settle(reached_);
     reach_candidates();
     keys.settle();
     methods.settle_calls(budget);

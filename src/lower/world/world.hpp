@@ -20,6 +20,7 @@
 #include "program/fitting.hpp"
 #include "program/kept.hpp"
 #include "unknown/answers.hpp"
+#include "unknown/input_classes.hpp"
 #include "unknown/lambda_inputs.hpp"
 #include "unknown/mentioned.hpp"
 
@@ -73,6 +74,7 @@ struct World {
   Implementations implementations{part, stubs};
   LambdaInputs lambda_inputs{part, kept, stubs};
   Mentioned mentioned{part, implementations};
+  InputClasses inputs{part, {kept, fitting, stubs, implementations, lambda_inputs, mentioned}};
   Calls calls{part, object_methods, models, answers};
   Entry entry{part, {initialisers, shared, stubs, kept, mentioned, generics, instantiations}};
   Budget budget{};

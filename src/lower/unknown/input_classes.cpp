@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "input_classes.hpp"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include <heapsum/lower/doubts.hpp>
+
+namespace heapsum::lower {
+
+bool InputClasses::reach(const std::string& name) {
+  if (hierarchy_.find(name).missing) return false;
+  classes_.reach(name);
+  parts_.mentioned.also(name);
+  return true;
+}
+
+void InputClasses::add(const assumptions::InputTypes& types) {
+  for (const std::string& name : types.stored) reach(name);
+  for (const std::string& type : types.declared)
+    if (reach(type) && declared_.insert(type).second) parts_.stubs.may_be_given(type);
+  for (const std::string& name : types.implementing) classes_.may_be_input(name);
+  for (const std::string& type : types.hidden) parts_.implementations.note_hidden(type);
+}
+
+void InputClasses::add(const assumptions::InputClasses& all) {
+  add(all.always);
+  waiting_.insert(all.for_client.begin(), all.for_client.end());
+}
+
+void InputClasses::add_inherited() {
+  while (classes_seen_ < classes_.order().size()) {
+    const std::string name = classes_.order()[classes_seen_++];
+    if (classfile::is_of_the_runtime(name) || classes_.klass(name).is_made()) continue;
+    clients_.insert(classfile::top_level(name));
+    const assumptions::InputClasses& all = facts_.inherited_inputs(name);
+    add(all);
+    if (all.is_unmodelled) remarks_.doubts.insert(unmodelled_contents(classfile::java_name(name)));
+  }
+}
+
+void InputClasses::add_captured() {
+  for (const auto& [k, lambda] : parts_.lambdas.expressions())
+    for (std::size_t n = 0; n < k->file->fields.size(); ++n) {
+      const classfile::Field* field = &k->file->fields[n];
+      if (!fields_.reads(field) || !captured_.insert(field).second) continue;
+      const assumptions::InputClasses all = facts_.inputs_of(lambda, n);
+      add(all);
+      if (field->type.is_reference()) parts_.stubs.may_be_given(name_of(field->type));
+      if (all.is_unmodelled)
+        remarks_.doubts.insert(unmodelled_contents(fmt::format(
+            "a lambda of {}.{}", classfile::java_name(lambda.file->name), lambda.method->name)));
+    }
+}
+
+void InputClasses::settle(const std::set<const classfile::Method*>& lowered) {
+  if (!has_input_ || is_about_runtime_) return;
+  if (const auto entry = std::exchange(entry_, {}))
+    add(facts_.inputs_of(entry->owner->name, *entry->method));
+  for (const assumptions::FieldName& field : parts_.kept.input_fields())
+    if (const auto& all = facts_.inputs_of(field, lowered); added_.insert(&all).second) add(all);
+  add_captured();
+  add_inherited();
+  for (const std::string& client : clients_)
+    while (const auto waiting = waiting_.extract(client)) add(waiting.mapped());
+}
+
+Member InputClasses::as_declared(const std::string& of) {
+  const auto [at, is_new] = assuming_.try_emplace(of);
+  if (is_new)
+    at->second = methods_.name("declared " + of,
+                               {fmt::format("promised-to-be-declared-{}", assuming_.size())});
+  return helper(at->second);
+}
+
+void InputClasses::add_methods() {
+  for (const auto& [of, name] : assuming_) {
+    std::string body = "p0";
+    if (declared_.contains(of)) {
+      remarks_.trust(assumptions::Trust::type_arguments, {});
+      const Member promised = parts_.fitting.promised(of);
+      body = fmt::format("({} @ {} p0)", promised.owner, promised.name);
+    }
+    methods_.add_function(kConstants, name, {type_named(kObject)},
+                          classes_.type_name(type_named(kObject)), body);
+  }
+}
+
+std::optional<Member> InputClasses::as_stored(const MethodPlace& in, classfile::Pc pc) {
+  const std::set<std::string> classes = facts_.tested_values(*in.method, pc);
+  if (classes.empty()) return {};
+  for (const std::string& name : classes) reach(name);
+  remarks_.trust(assumptions::Trust::no_reflection, classfile::java_name(in.owner->name));
+  return parts_.fitting.promised_among(classes);
+}
+
+}  // namespace heapsum::lower
