@@ -11,6 +11,7 @@ JAVA_BASE = [ROOT / "src/models/required", ROOT / "src/models/faster", ROOT / "p
 HELPER = ROOT / "src/jvm/helper"
 # The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.
 TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
+    ROOT / "proofs-tests/java/input_classes": (),
     ROOT / "proofs-tests/java/library/java/lang": (),
     ROOT / "proofs-tests/java/models/sequences": (),
     ROOT / "proofs-tests/java/models/abstract/heapsum/models": ("-sourcepath", f"{ROOT}/src/models/abstract"),
