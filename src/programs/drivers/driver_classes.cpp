@@ -345,8 +345,15 @@ class DriverAssembler {
   }
 
   void perform(const Expression& e) {
+    const classfile::Pc begin = main_.next_pc();
     evaluate(e);
     main_.drop(classfile::parse_field_descriptor(e.descriptor));
+    if (!e.may_throw) return;
+    const classfile::Pc end = main_.next_pc();
+    const std::size_t past_handler = main_.jump(Opcode::goto_);
+    main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
+    main_.op(Opcode::pop);
+    main_.land(past_handler);
   }
 
   void evaluate(const Expression& e) {

@@ -58,6 +58,7 @@ struct Expression {
   std::string text{};        // Java, in which Script::use stands for slots
   std::string descriptor{};  // "V" if it has no value
   std::vector<Operation> code{};
+  bool may_throw = false;  // as an action of the setup, without ending the driver
 
   [[nodiscard]] bool is_slot() const {
     return code.size() == 1 && code[0].kind == Operation::Kind::slot;
