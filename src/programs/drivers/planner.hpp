@@ -28,6 +28,7 @@ class Planner {
 
  private:
   friend class LawPlanner;
+  friend class TracePlanner;
 
   /// None if the value cannot be built.
   using Value = std::optional<Expression>;
