@@ -11,7 +11,7 @@ set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <ite
 # out: g++ instantiates the templates of a precompiled header again in each unit, and few units need those two.
 set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <heapsum/explore/engine.hpp>)
 set(on_machine bisim counting report programs task java jvm apps_check apps_testgen apps_contract apps_effects apps_enumerate
-               apps_equiv apps_prob apps_scan api options cli)
+               apps_equiv apps_prob apps_scan closure api options cli)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
 # inlining, made for files of usual length, would hold back what many files make together.
 set(each_step base guard solver semantics explore)

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules by which evidence about a class closes the failures of one method, and their sentences.
+#include <heapsum/closure/closure.hpp>
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/sequence_driver.hpp>
+
+namespace heapsum::closure {
+
+namespace {
+
+/// Its depth grows with the structure, so small states say nothing about it.
+bool is_overflow(const Site& site) {
+  return site.thrown.empty() || site.thrown == "java/lang/StackOverflowError";
+}
+
+std::string line_text(const Site& site) {
+  return fmt::format("line {} of {}", site.line.number,
+                     programs::short_name(classfile::top_level(site.line.owner)));
+}
+
+std::string_view rule_text(Rule rule) {
+  switch (rule) {
+    case Rule::every_writer_runs: return "every writer runs";
+    case Rule::arguments_are_symbolic: return "arguments are symbolic";
+    case Rule::held_objects_are_state: return "the state includes what callers hold";
+    case Rule::failures_are_confirmed: return "no state fails";
+    case Rule::only_size_cuts: break;
+  }
+  return "only size cuts";
+}
+
+std::string failure_text(const Reached& failure) {
+  const std::string line = line_text(failure.site);
+  if (!failure.confirmed)
+    return fmt::format("a state fails at {}, and the search did not reproduce that by calls", line);
+  return fmt::format("calls {}fail at {}",
+                     failure.is_odd ? "that pass null or use internal helpers " : "", line);
+}
+
+std::vector<Obstacle> obstacles_to(const Evidence& found, const classfile::Method* method,
+                                   const std::vector<Site>& sites) {
+  std::vector<Obstacle> all;
+  for (const Obstacle& one : found.obstacles)
+    if (one.only_for == nullptr || one.only_for == method) all.push_back(one);
+  for (const Reached& one : found.failures)
+    if (one.method == method || std::ranges::count(sites, one.site) > 0)
+      all.push_back({Rule::failures_are_confirmed, {}, failure_text(one)});
+  if (method == nullptr || !found.called.contains(method))
+    all.push_back({Rule::only_size_cuts, {}, "no state lets a caller run the method"});
+  for (const Site& site : sites)
+    if (is_overflow(site))
+      all.push_back({Rule::only_size_cuts, {}, "small states cannot rule out a stack overflow"});
+    else if (found.refusals.contains(site))
+      all.push_back({Rule::failures_are_confirmed, {}, "a state fails at " + line_text(site)});
+    else if (!found.lines.contains(site.line))
+      all.push_back({Rule::only_size_cuts, {}, line_text(site) + " never ran"});
+  std::ranges::stable_sort(all, {}, &Obstacle::rule);
+  return all;
+}
+
+std::string closed_text(const Evidence& found, std::size_t failures) {
+  const std::string objects =
+      found.bounded.size() == 1 ? *found.bounded.begin() + " objects" : "objects of each class";
+  return fmt::format(
+      "No sequence of {0}'s constructors and methods reaches {1} while at most {2} {3} are in use "
+      "between calls, and the caller keeps at most two {0} objects and one other returned object. "
+      "Larger structures, subclasses, {4}and elements that change, throw or call back were not "
+      "checked.",
+      programs::short_name(found.owner),
+      failures == 1 ? "this failure" : fmt::format("these {} failures", failures), found.nodes,
+      objects,
+      found.counters.empty()
+          ? ""
+          : fmt::format("counts beyond 2^30 in {}, ", fmt::join(found.counters, " or ")));
+}
+
+}  // namespace
+
+Site site_of(const report::Cause& cause) {
+  const auto at = std::ranges::find_if(cause.stack, &report::Cause::Frame::is_users);
+  return {at == cause.stack.end() ? Line{} : Line{at->owner, at->line}, cause.thrown};
+}
+
+bool Evidence::is_outside(const Site& site) const {
+  return nodes >= 2 && !is_overflow(site) && lines.contains(site.line) &&
+         !refusals.contains(site) && std::ranges::count(failures, site, &Reached::site) == 0;
+}
+
+report::StateSearch Evidence::about(const classfile::Method* method,
+                                    const std::vector<Site>& sites) const {
+  report::StateSearch all{classfile::java_name(owner), nodes, states};
+  const std::vector<Obstacle> open = obstacles_to(*this, method, sites);
+  if (open.empty()) {
+    all.sentence = closed_text(*this, sites.size());
+    return all;
+  }
+  for (const Obstacle& one : open)
+    if (!one.what.empty()) all.left_out.push_back(one.what);
+  const Obstacle& first = open.front();
+  all.unmet = first.rule;
+  all.sentence = fmt::format("Rule {} of --accept calls ({}) is not met: {}{}{}.",
+                             static_cast<int>(first.rule) + 1, rule_text(first.rule), first.what,
+                             first.what.empty() ? "" : " ", first.why);
+  return all;
+}
+
+}  // namespace heapsum::closure

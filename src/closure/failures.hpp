@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sorts the failures of a search, and has their call sequences replayed. It outlives the restarts of the search.
+#pragma once
+
+#include <map>
+#include <tuple>
+
+#include "frontier.hpp"
+
+namespace heapsum::closure {
+
+class Failures {
+ public:
+  Failures(programs::Api& api, const Request& request)
+      : api_(api), request_(request), open_(request.suspects) {}
+
+  void add(report::Cause cause, const Move& call, const Frontier& frontier);
+  [[nodiscard]] bool are_suspects_confirmed() const {
+    return open_.empty() && !request_.suspects.empty();
+  }
+  [[nodiscard]] task::Work work() const { return work_; }
+  void tell(Evidence& evidence) const;
+
+ private:
+  struct Tried {
+    Reached reached;
+    std::size_t states = 0, last_state = 0;  // in which it was seen
+  };
+
+  report::Label label_of(const report::Cause& cause);
+  void replay(Reached& failure, const std::vector<programs::TracedCall>& calls);
+
+  programs::Api& api_;
+  const Request& request_;
+  std::set<Site> open_, refusals_{};
+  std::vector<Tried> all_{};
+  std::map<std::tuple<Site, std::set<Line>, bool, std::vector<std::size_t>>, report::Label>
+      labels_{};
+  task::Work work_ = 0;
+};
+
+}  // namespace heapsum::closure

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// The steps on opaque objects: arguments of the caller, and strings whose characters were forgotten.
+//
+// Their identity, equality and order are decided when the code asks. Any other look at one ends the path with an obstacle.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "run.hpp"
+
+namespace heapsum::closure {
+
+class OpaqueSteps {
+ public:
+  /// Further successors of a step go to `forks`.
+  OpaqueSteps(World& world, std::vector<Run>& forks) : world_(world), forks_(forks) {}
+
+  /// The run hands this value to its top frame. Returns false if the machine can take that step.
+  bool take(Run& run, const Value& value);
+
+ private:
+  enum class Meaning : std::uint8_t {
+    other,
+    same,
+    equals,
+    compare,
+    hash,
+    unbox,
+    text,
+    append,
+    print
+  };
+  struct Callee {
+    Meaning meaning = Meaning::other;
+    std::size_t first = 0;  // operand, among the receiver and the arguments
+  };
+
+  Callee callee_of(syntax::MethodId id);
+  bool call(Run& run, ExprId at, std::span<const Value> earlier, const Value& last);
+  bool on_text(Run& run, const syntax::Method& m, Meaning meaning, std::span<const Value> operands);
+  bool on_element(Run& run, ExprId at, Meaning meaning, std::span<const Value> operands);
+  bool test_class(Run& run, ExprId at, Location object);
+  bool test(Run& run, Location a, Location b, Relation holds);
+  bool compare(Run& run, ExprId at, Location a, Location b);
+  /// Continues with each result whose relation the two elements may have.
+  bool decide(Run& run, std::size_t a, std::size_t b,
+              std::initializer_list<std::pair<Relation, Value>> cases);
+  bool look_into(Run& run, Location object);
+  const ClassFacts& class_of(const Run& run, Location object);
+  std::string shown(const Run& run, Location object);
+
+  World& world_;
+  std::vector<Run>& forks_;
+  std::vector<std::optional<Callee>> callees_{};  // by method
+  std::vector<Value> operands_{};
+};
+
+}  // namespace heapsum::closure

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "paths.hpp"
+
+#include <fmt/format.h>
+
+#include <heapsum/jvm/thrown.hpp>
+#include <heapsum/lower/origin.hpp>
+
+namespace heapsum::closure {
+
+using semantics::OutcomeKind;
+using semantics::PopTo;
+using semantics::Thrown;
+
+namespace {
+
+constexpr task::Work kMostWorkOfCall = 400'000;
+constexpr std::uint64_t kStepsInTurn = 256, kStepsOfPath = 20;
+
+std::optional<FieldSlot> static_field_in(const syntax::Node& node) {
+  if (const auto* e = std::get_if<syntax::ReadField>(&node); e && e->of_class) return e->slot;
+  if (const auto* e = std::get_if<syntax::WriteField>(&node); e && e->of_class) return e->slot;
+  return {};
+}
+
+/// The declarations around a body have the line of its last instruction, so they do not show that a line ran.
+bool is_operation(const syntax::Node& node) {
+  using namespace syntax;
+  const auto is_one_of = [&]<typename... Kinds>() {
+    return (std::holds_alternative<Kinds>(node) || ...);
+  };
+  return is_one_of.operator()<ReadField, WriteField, ReadElement, WriteElement, NewArray, Invoke,
+                              Cast, Throw, Assert, Arithmetic, Compare, Equal>();
+}
+
+/// The menu has no parameters, so an input is a value of the environment.
+bool has_input(const semantics::Config& c) {
+  return c.inputs.ints.size() + c.inputs.bools.size() + c.inputs.references.size() > 0;
+}
+
+}  // namespace
+
+std::vector<Run> Paths::of_call(Run from, ExprId item, std::vector<Value> operands) {
+  operands.insert(operands.begin(), Reference{});
+  from.config.kont.push(semantics::ArgumentOf{item, std::move(operands)});
+  from.config.yields(NumberTerm());
+  const task::Work most = world_.work() + kMostWorkOfCall;
+  std::vector<Run> ended;
+  for (pending_.push_back(std::move(from)); !pending_.empty();) {
+    Run run = std::move(pending_.back());
+    pending_.pop_back();
+    world_.count_steps(kStepsOfPath);
+    for (std::uint64_t n = 0; !run.config.ended() && !run.obstacle; ++n) {
+      step(run);
+      if (n % kStepsInTurn != 0 || world_.work() < most) continue;
+      run.give_up(Rule::only_size_cuts, "takes too much work for one call");
+      pending_.clear();
+    }
+    if (!run.obstacle) judge_end(run);
+    if (run.obstacle || run.config.outcome().kind != OutcomeKind::infeasible)
+      ended.push_back(std::move(run));
+  }
+  return ended;
+}
+
+void Paths::step(Run& run) {
+  semantics::Config& c = run.config;
+  world_.count_steps(1);
+  if (has_input(c))
+    return run.give_up(Rule::arguments_are_symbolic,
+                       "depends on the environment, such as a random number or an identity hash");
+  if (const auto* e = std::get_if<semantics::Eval>(&c.control)) note_expression(run, e->expr);
+  const bool was_thrown = std::holds_alternative<Thrown>(c.control);
+  const auto note = [&](Run& side) {
+    if (const auto* thrown = std::get_if<Thrown>(&side.config.control); thrown && !was_thrown)
+      note_throw(side, *thrown);
+  };
+  const auto* result = std::get_if<semantics::Return>(&c.control);
+  if (result == nullptr || c.kont.empty() || !opaque_.take(run, result->value))
+    world_.machine().step(c, forks_);
+  for (; !forks_.empty(); forks_.pop_back()) {
+    pending_.emplace_back(run).config = std::move(forks_.back());
+    note(pending_.back());
+  }
+  note(run);
+}
+
+void Paths::note_expression(Run& run, ExprId at) {
+  const syntax::Program& program = world_.program();
+  if (at.index() >= is_noted_.size()) is_noted_.resize(program.exprs.size());
+  if (is_noted_[at.index()]) return;
+  if (const auto slot = static_field_in(program[at].node); slot && world_.facts(*slot).is_exposed)
+    return run.give_up(Rule::every_writer_runs,
+                       fmt::format("uses the static field {}, which other code can change",
+                                   world_.facts(*slot).name));
+  is_noted_[at.index()] = true;
+  const auto* call = std::get_if<PopTo>(run.config.kont.newest_where(
+      [](const semantics::Frame& k) { return std::holds_alternative<PopTo>(k); }));
+  if (call != nullptr && is_operation(program[at].node))
+    lines_.insert({world_.facts(program[call->callee].owner).name, world_.line_of(at)});
+}
+
+/// A run-time error gets its object where it is caught, which is the next one that the run allocates.
+void Paths::note_throw(Run& run, const Thrown& thrown) {
+  const semantics::Config& c = run.config;
+  const bool has_object = thrown.object.location().is_object();
+  const Location object =
+      has_object ? thrown.object.location() : Location::made(c.heap.made_count());
+  const auto first = std::ranges::find(run.raises, object, &Raise::object);
+  run.raises.push_back(has_object && first != run.raises.end() ? *first
+                                                               : Raise{thrown, c.kont, object});
+  if (thrown.kind == OutcomeKind::array_store)
+    run.give_up(Rule::arguments_are_symbolic, "depends on the class of an object that it stores");
+  const auto is_initialiser = [&](const semantics::Frame& k) {
+    const auto* call = std::get_if<PopTo>(&k);
+    return call != nullptr && lower::role_by_name(world_.program()[call->callee].name) ==
+                                  lower::MethodRole::initialiser;
+  };
+  if (c.kont.newest_where(is_initialiser) != nullptr)
+    run.give_up(Rule::held_objects_are_state, "runs a class initializer that throws");
+}
+
+void Paths::judge_end(Run& run) {
+  const semantics::Config& c = run.config;
+  const semantics::Outcome& end = c.outcome();
+  const syntax::Program& program = world_.program();
+  const auto stop = [&](std::string_view why) {
+    const std::uint32_t line = world_.line_of(end.where);
+    const std::string file = program.source.file_at(program[end.where].where.begin);
+    run.give_up(Rule::only_size_cuts,
+                line == 0 ? std::string(why) : fmt::format("{} at {}:{}", why, file, line));
+  };
+  if (c.is_unsure())
+    return run.give_up(Rule::only_size_cuts, "has a branch that the solver did not decide");
+  if (end.kind == OutcomeKind::returned || end.kind == OutcomeKind::infeasible) return;
+  if (end.kind == OutcomeKind::unsupported) return stop("reaches unsupported code");
+  if (end.kind == OutcomeKind::cut)
+    return stop(end.bound == semantics::Bound::lengths ? "allocates an array of unbounded length"
+                                                       : "loops or recurses for too long");
+  if (end.kind == OutcomeKind::excluded || !c.kont.empty() || run.raises.empty())
+    stop("ends at an assumption or a contract");
+}
+
+report::Cause Paths::cause_of(const Run& run) {
+  const syntax::Program& program = world_.program();
+  const Raise& raise = run.raises.back();
+  report::Cause cause;
+  ExprId at = raise.thrown.at;
+  raise.stack.each_of_oldest(raise.stack.depth(), [&](const semantics::Frame& frame) {
+    const auto* call = std::get_if<PopTo>(&frame);
+    if (call == nullptr) return;
+    const syntax::Method& m = program[call->callee];
+    const ClassFacts& owner = world_.facts(m.owner);
+    if (!owner.name.empty() && !owner.is_lambda && m.owner != program.entry_owner)
+      cause.stack.push_back({owner.name, m.name, world_.line_of(at)});
+    at = call->call;
+  });
+  const semantics::Outcome& end = run.config.outcome();
+  cause.thrown = jvm::thrown_by(end.kind, program, world_.names(), end.of);
+  std::ranges::replace(cause.thrown, '.', '/');
+  cause.is_by_throw = raise.thrown.kind == OutcomeKind::exception;
+  return cause;
+}
+
+}  // namespace heapsum::closure

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows all paths of one call, step by step.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "opaque.hpp"
+
+namespace heapsum::closure {
+
+class Paths {
+ public:
+  explicit Paths(World& world) : world_(world) {}
+
+  /// Returns the paths of an item of the menu. Each has returned, has thrown, or has an obstacle.
+  std::vector<Run> of_call(Run from, ExprId item, std::vector<Value> operands);
+  /// The run has thrown. `is_users` of the frames is left to the caller.
+  report::Cause cause_of(const Run& run);
+  [[nodiscard]] const std::set<Line>& lines() const { return lines_; }
+
+ private:
+  void step(Run& run);
+  void note_expression(Run& run, ExprId at);
+  void note_throw(Run& run, const semantics::Thrown& thrown);
+  void judge_end(Run& run);
+
+  World& world_;
+  std::vector<Run> pending_{};
+  std::vector<semantics::Config> forks_{};
+  OpaqueSteps opaque_{world_, pending_};
+  std::vector<bool> is_noted_{};  // by expression
+  std::set<Line> lines_{};
+};
+
+}  // namespace heapsum::closure

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "results.hpp"
+
+#include <heapsum/semantics/breadth_first.hpp>
+
+namespace heapsum::closure {
+
+bool leads_inside(World& world, const Constants& constants, const Run& run, const Held& held,
+                  Location object) {
+  const Heap& heap = run.config.heap;
+  const auto reached_from = [&](const std::vector<Location>& roots) {
+    std::set<Location> all;
+    semantics::BreadthFirst<Location> objects;
+    const auto reach = [&](Location l) {
+      if (!l.is_object() || run.is_opaque(l)) return;
+      const ClassFacts& of = world.facts(heap[l].of);
+      if (!of.is_value && !(of.is_jdks && constants.has(l))) objects.reach(l);
+    };
+    std::ranges::for_each(roots, reach);
+    objects.walk([&](Location l, std::size_t) {
+      all.insert(l);
+      for (const Value& v : heap[l].fields.contents()) reach(location_of(v));
+    });
+    world.count_steps(all.size());
+    return all;
+  };
+  const std::set<Location> handed = reached_from({object});
+  if (handed.empty()) return false;
+  std::vector<Location> roots(held.begin(), held.end());
+  for (std::size_t f = 0; f < heap[kStatics].fields.size(); ++f)
+    if (world.facts(FieldSlot(f)).is_state) roots.push_back(location_of(heap[kStatics].fields[f]));
+  const std::set<Location> state = reached_from(roots);
+  return std::ranges::any_of(handed, [&](Location l) {
+    const ClassFacts& of = world.facts(heap[l].of);
+    return state.contains(l) || (of.is_lambda && !of.is_jdks) || of.is_inside;
+  });
+}
+
+}  // namespace heapsum::closure

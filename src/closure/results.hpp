@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tells whether an object that a call returns or throws gives the caller a way into the structure.
+#pragma once
+
+#include "constants.hpp"
+
+namespace heapsum::closure {
+
+/// The object reaches one that the held objects or the static fields reach too, or one whose code can use private members.
+/// Strings, boxes, constants and the caller's own objects do not count.
+bool leads_inside(World& world, const Constants& constants, const Run& run, const Held& held,
+                  Location object);
+
+}  // namespace heapsum::closure

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state.hpp"
+
+#include <heapsum/semantics/breadth_first.hpp>
+
+#include "numbers.hpp"
+
+namespace heapsum::closure {
+
+namespace {
+
+using Kind = Cell::Kind;
+
+constexpr std::size_t kMostValues = 12, kMostLandmarks = 8, kMostSymbols = 64;
+constexpr std::uint64_t kStepsOfCell = 4, kSlotsOfStep = 4;
+
+FieldOf field_at(World& world, ClassId of, std::uint32_t slot) {
+  return {of, world.facts(of).is_array ? std::min(slot, 1U) : slot};
+}
+
+/// Appends the literals that the symbols are compared with, such as a size with its capacity.
+std::vector<NumberTerm> with_landmarks(std::vector<NumberTerm> symbols, const Form& form) {
+  std::set<NumberTerm> literals;
+  for (const NumberTerm n : symbols) literals.insert(literal_like(n, 0));
+  // A counter would multiply the states by its position among the literals.
+  if (!symbols.empty() && std::ranges::count(form, Kind::counter, &Cell::kind) == 0)
+    for (const Cell& cell : form)
+      if (cell.kind == Kind::literal && literals.size() < kMostLandmarks)
+        literals.insert(literal_of(cell.width, cell.value));
+  symbols.insert(symbols.end(), literals.begin(), literals.end());
+  return symbols;
+}
+
+class StateWriter {
+ public:
+  StateWriter(World& world, const Constants& constants, const std::set<FieldOf>& counters,
+              const Run& run)
+      : world_(world), constants_(constants), counters_(counters), run_(run) {}
+
+  State state(const Held& held) && {
+    for (std::uint32_t n = 0; n < held.size(); ++n) add_link(n, held.at(n));
+    state_.further_held = (held[1].is_null() ? 0U : 1U) + (held[kHandle].is_null() ? 0U : 1U);
+    add({Kind::statics});
+    const semantics::Object& statics = run_.config.heap[kStatics];
+    for (std::uint32_t f = 0; f < statics.fields.size(); ++f)
+      if (world_.facts(FieldSlot(f)).is_state) add_field(statics, f);
+    objects_.walk([&](Location l, std::size_t) { add_object(l); });
+    world_.count_steps(kStepsOfCell * state_.form.size() + symbols_.size() * symbols_.size());
+    if (symbols_.size() > kMostSymbols) state_.flaw = "has too many unknown values";
+    if (state_.size <= kNodes && state_.flaw.empty())
+      state_.facts = {run_.relations.among(elements_),
+                      order_of(world_, run_.config.path, with_landmarks(symbols_, state_.form))};
+    return std::move(state_);
+  }
+
+ private:
+  void add(Cell cell) { state_.form.push_back(cell); }
+
+  void add_object(Location l) {
+    const semantics::Object& object = run_.config.heap[l];
+    if (run_.is_opaque(l)) {
+      add({.kind = Kind::element, .value = object.of.value});
+      const std::size_t n = elements_.emplace_back(run_.element_at(l));
+      const guard::NumberSymbol unused(run_.symbols + elements_.size());
+      return add_symbol(
+          0, n < run_.elements.size() ? run_.elements[n].hash : world_.terms().symbol(unused));
+    }
+    const ClassFacts& of = world_.facts(object.of);
+    const bool is_node = !of.is_array && (!of.is_jdks || of.name.find('$') != std::string::npos);
+    if (is_node && ++counts_[object.of] > state_.size) {
+      state_.size = counts_[object.of];
+      state_.largest = object.of;
+    }
+    const auto slots = static_cast<std::uint32_t>(object.fields.size());
+    world_.count_steps(slots / kSlotsOfStep);
+    add({.kind = Kind::object, .slot = slots, .value = object.of.value});
+    for (std::uint32_t f = 0; f < slots; ++f) add_field(object, f);
+  }
+
+  void add_field(const semantics::Object& object, std::uint32_t slot) {
+    const Value& v = object.fields[slot];
+    if (const auto* n = std::get_if<NumberTerm>(&v)) return add_number(object.of, slot, *n);
+    const auto* f = std::get_if<Formula>(&v);
+    if (f == nullptr) return add_link(slot, location_of(v));
+    if (world_.may_hold(run_.config.path, *f))
+      add({.kind = world_.may_hold(run_.config.path, !*f) ? Kind::any_truth : Kind::truth,
+           .slot = slot});
+  }
+
+  void add_link(std::uint32_t slot, Location l) {
+    if (!l.is_object()) return;
+    HS_CHECK(!l.is_input());
+    const bool is_constant = constants_.has(l);
+    add({.kind = is_constant ? Kind::constant : Kind::link,
+         .slot = slot,
+         .value = static_cast<std::int64_t>(is_constant ? l.index() : objects_.reach(l).number)});
+  }
+
+  void add_number(ClassId of, std::uint32_t slot, NumberTerm n) {
+    const bool is_counter = !counters_.empty() && counters_.contains(field_at(world_, of, slot));
+    if (!is_counter) n = settled(world_, run_, n);
+    if (is_counter || !n.is_literal()) {
+      if (slot == 0 && world_.facts(of).is_array) state_.flaw = "has an array of unknown length";
+      return add_symbol(slot, n);
+    }
+    if (n.value() != 0) add({Kind::literal, n.width(), slot, n.value()});
+  }
+
+  void add_symbol(std::uint32_t slot, NumberTerm n) {
+    const std::int64_t index = std::ranges::find(symbols_, n) - symbols_.begin();
+    if (index == std::ssize(symbols_)) symbols_.push_back(n);
+    add({is_count(world_.terms(), run_, n) ? Kind::counter : Kind::number, n.width(), slot, index});
+  }
+
+  World& world_;
+  const Constants& constants_;
+  const std::set<FieldOf>& counters_;
+  const Run& run_;
+  State state_{};
+  semantics::BreadthFirst<Location> objects_{};
+  std::map<ClassId, std::uint32_t> counts_{};
+  std::vector<NumberTerm> symbols_{};
+  std::vector<std::size_t> elements_{};
+};
+
+class StateReader {
+ public:
+  StateReader(World& world, const Heap& constants) : world_(world), first_(constants.made_count()) {
+    run_.config.heap = constants;
+  }
+
+  Start start(const Form& form, const Facts& facts) && {
+    for (const Cell& cell : form) read(cell);
+    world_.count_steps(kStepsOfCell * form.size());
+    run_.relations = facts.elements;
+    run_.symbols_of_state = run_.symbols;
+    assume_order(world_, run_, with_landmarks(symbols_, form), facts.numbers);
+    return {std::move(run_), held_};
+  }
+
+ private:
+  void read(const Cell& cell) {
+    const auto n = static_cast<std::size_t>(cell.value);
+    switch (cell.kind) {
+      case Kind::object: return add_object(ClassId(n), cell.slot);
+      case Kind::element: current_ = run_.add_opaque(ClassId(n)); return;
+      case Kind::statics: current_ = kStatics; return;
+      case Kind::link: return put(cell, Reference(Location::made(first_ + n)));
+      case Kind::constant: return put(cell, Reference(Location::made(n)));
+      case Kind::literal: return put(cell, literal_of(cell.width, cell.value));
+      case Kind::truth: return put(cell, guard::yes());
+      case Kind::any_truth: return put(cell, run_.any_truth(world_.terms()));
+      case Kind::number:
+      case Kind::counter: break;
+    }
+    if (n == symbols_.size()) {
+      symbols_.push_back(run_.any_number(world_.terms(), cell.width));
+      if (cell.kind == Kind::counter) run_.counters.push_back(symbols_.back());
+    }
+    put(cell, symbols_[n]);
+  }
+
+  void add_object(ClassId of, std::uint32_t slots) {
+    world_.count_steps(slots / kSlotsOfStep);
+    semantics::Object object{of};
+    for (std::size_t f = 0; f < slots; ++f)
+      object.fields.push_back(
+          blank_of(syntax::field(world_.program(), of, FieldSlot(f)).type.resolved));
+    current_ = run_.config.heap.add_made(std::move(object));
+  }
+
+  void put(const Cell& cell, Value v) {
+    if (current_.is_null())
+      held_.at(cell.slot) = location_of(v);
+    else if (run_.is_opaque(current_))
+      run_.elements.push_back({current_, std::get<NumberTerm>(v)});
+    else
+      run_.config.heap.put(current_, FieldSlot(cell.slot), std::move(v));
+  }
+
+  World& world_;
+  std::size_t first_;
+  Run run_{world_.start()};
+  Held held_{};
+  Location current_{};
+  std::vector<NumberTerm> symbols_{};
+};
+
+}  // namespace
+
+State States::after(const Run& run, const Held& held) {
+  return StateWriter(world_, constants_, counters_, run).state(held);
+}
+
+Start States::start_in(const Form& form, const Facts& facts) {
+  return StateReader(world_, constants_.heap()).start(form, facts);
+}
+
+std::optional<FieldOf> States::find_counter(const Form& form) {
+  Form shape = form;
+  std::erase_if(shape, [](const Cell& cell) { return cell.kind == Kind::literal; });
+  auto& seen = values_[std::move(shape)];
+  ClassId of = *world_.program().statics;
+  std::set<FieldOf> grown;  // one form counts once, however many objects it has
+  for (const Cell& cell : form) {
+    if (cell.kind == Kind::object) of = ClassId(static_cast<std::size_t>(cell.value));
+    const FieldOf field = field_at(world_, of, cell.slot);
+    if (cell.kind != Kind::literal || grown.contains(field) ||
+        !seen[field].insert(cell.value).second)
+      continue;
+    grown.insert(field);
+    if (seen[field].size() <= kMostValues) continue;
+    counters_.insert(field);
+    values_.clear();
+    return field;
+  }
+  return {};
+}
+
+}  // namespace heapsum::closure

@@ -1,0 +1,328 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "surface.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/programs/sequence_driver.hpp>
+
+#include "observers.hpp"
+
+namespace heapsum::closure {
+
+using classfile::ClassFile;
+using classfile::is_of_the_runtime;
+using classfile::Klass;
+using classfile::Opcode;
+
+namespace {
+
+bool is_nameable(const ClassFile& c) {
+  return is_of_the_runtime(c.name) ? programs::is_public(c) : classfile::is_nameable_outside(c);
+}
+
+bool is_accessible(const ClassFile& c, classfile::AccessFlags member) {
+  return !member.is_synthetic() &&
+         (is_of_the_runtime(c.name) ? member.is_public() : !member.is_private());
+}
+
+bool holds_state(const classfile::Field& f) {
+  return f.type.is_array() || (f.type.is_reference() && !is_value_class(f.type.class_name));
+}
+
+/// The methods of the class can do only what any caller can.
+bool is_mere_caller(const Klass& k) {
+  return is_of_the_runtime(k.name) &&
+         (k.is_interface() || k.name == classfile::kObject || k.name == classfile::kEnum);
+}
+
+programs::Callable callable_of(Opcode opcode, std::string_view owner, const auto& member) {
+  programs::Callable c{
+      {std::string(owner), std::string(member.name), std::string(member.descriptor)}, opcode};
+  const std::string own = fmt::format("L{};", owner);
+  if (c.has_receiver()) c.operands.push_back(own);
+  c.result = opcode == Opcode::invokespecial
+                 ? own
+                 : c.name.descriptor.substr(c.name.descriptor.find(')') + 1);
+  if (const auto type = classfile::parse_method_descriptor(member.descriptor))
+    for (classfile::FieldType parameter : type->parameters) {
+      if (parameter.class_name == classfile::kObject && !parameter.is_array())
+        parameter.class_name = kElement;
+      c.operands.push_back(descriptor_of(parameter));
+    }
+  return c;
+}
+
+/// Returns the method that a call runs on an object of the class.
+std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classes,
+                                                    const std::string& of,
+                                                    const classfile::Method& m) {
+  const auto place = classes.method(of, m.name, m.descriptor);
+  if (!place || !place->method->flags.is_bridge() || !place->method->code) return place;
+  for (const classfile::Instruction& i : place->method->code->instructions) {
+    if (!classfile::is_call(i.opcode)) continue;
+    const classfile::MethodRef& callee = called(*place->owner->file, i);
+    return i.opcode == Opcode::invokespecial ? classes.method(callee)
+                                             : classes.method(of, callee.name, callee.descriptor);
+  }
+  return place;
+}
+
+/// Returns each supertype that a caller can name, paired with each class from which that has members.
+std::vector<std::pair<const Klass*, const ClassFile*>> views_of(classfile::Hierarchy& classes,
+                                                                const std::string& name) {
+  std::vector<std::pair<const Klass*, const ClassFile*>> all;
+  for (const Klass* view : classes.above_of(name)) {
+    if (view->file == nullptr || !is_nameable(*view->file)) continue;
+    for (const Klass* k : classes.above_of(view->name))
+      if (k->file != nullptr) all.emplace_back(view, k->file);
+  }
+  all.emplace_back(&classes.object(), classes.object().file);
+  return all;
+}
+
+}  // namespace
+
+bool is_value_class(std::string_view name) {
+  constexpr std::string_view kPackage = "java/lang/";
+  constexpr auto kValues = std::to_array<std::string_view>(
+      {"String", "Integer", "Long", "Short", "Byte", "Character", "Boolean", "Float", "Double"});
+  return name.starts_with(kPackage) &&
+         std::ranges::count(kValues, name.substr(kPackage.size())) > 0;
+}
+
+std::string class_in(const std::string& descriptor) {
+  return descriptor.starts_with('L') ? descriptor.substr(1, descriptor.size() - 2) : "";
+}
+
+std::string Member::shown() const {
+  const std::string of = programs::short_name(callable.name.owner);
+  if (method == nullptr) return of + "." + callable.name.name;
+  std::vector<std::string> types;
+  for (const classfile::FieldType& type : method->type->parameters) {
+    const std::string name = java_name(type);
+    types.push_back(name.substr(name.find_last_of(".$") + 1));
+  }
+  return method->name == "<init>"
+             ? fmt::format("new {}({})", of, fmt::join(types, ", "))
+             : fmt::format("{}.{}({})", of, method->name, fmt::join(types, ", "));
+}
+
+Surface::Surface(programs::Api& api, const std::set<std::string>& held) : api_(api), held_(held) {
+  for (const std::string& name : held) add_inside(name);
+  for (const std::string& name : inside_) add_statics(*api.find(name));
+  for (const std::string& name : held) {
+    Uses uses = uses_of(name);
+    std::ranges::move(uses.members, std::back_inserter(members_));
+    for (const std::string& field : uses.writable)
+      obstacles_.push_back(
+          {Rule::every_writer_runs, "the field " + field, "can be written by callers"});
+  }
+  std::vector<Member> needed;
+  for (const Member& m : members_)
+    if (held.contains(m.callable.name.owner) || !is_idle_constructor(m)) needed.push_back(m);
+  members_ = std::move(needed);
+  const Observers observers(*this);
+  for (Member& m : members_) m.is_observer = observers.has(m);
+  mark_internal();
+}
+
+void Surface::mark_internal() {
+  programs::Api outer(api_.hierarchy().path(), {inside_.begin(), inside_.end()},
+                      programs::Access::outermost);
+  for (Member& m : members_) {
+    const ClassFile& view = *api_.find(m.callable.name.owner);
+    m.is_internal =
+        m.method != nullptr && (m.method->flags.is_protected() ||
+                                !outer.is_open(view, *m.method, programs::package_of(view.name)));
+  }
+}
+
+void Surface::add_inside(const std::string& held) {
+  for (const Klass* k : api_.hierarchy().above_of(held)) {
+    if (k->missing)
+      obstacles_.push_back(
+          {Rule::every_writer_runs, "the class " + classfile::java_name(k->name), "is missing"});
+    if (k->file == nullptr || (is_of_the_runtime(k->name) && k->name != held)) continue;
+    std::vector<const ClassFile*> nest = api_.nest(classfile::top_level(k->name));
+    std::ranges::copy(api_.nest(k->name), std::back_inserter(nest));
+    for (const ClassFile* c : nest) {
+      inside_.emplace(c->name);
+      for (const classfile::Field& f : c->fields)
+        has_static_state_ |= f.flags.is_static() && !f.flags.is_synthetic() &&
+                             (!f.flags.is_final() || (holds_state(f) && !f.flags.is_enum()));
+    }
+  }
+}
+
+void Surface::add_statics(const ClassFile& c) {
+  const std::string name(c.name);
+  const auto is_heir = [&](const std::string& other) {
+    return is_nameable(*api_.find(other)) && api_.hierarchy().is_below(other, name);
+  };
+  if (std::ranges::none_of(inside_, is_heir)) return;
+  for (const classfile::Method& m : c.methods) {
+    if (!is_accessible(c, m.flags) || m.name == "<clinit>") continue;
+    // Without static state, main is one more caller. The constants of an enum are members already.
+    if (m.name == "main" && m.descriptor == "([Ljava/lang/String;)V" && !has_static_state_)
+      continue;
+    if (c.flags.is_enum() &&
+        ((m.name == "values" && m.descriptor.starts_with("()")) ||
+         (m.name == "valueOf" && m.descriptor.starts_with("(Ljava/lang/String;)"))))
+      continue;
+    if (m.flags.is_static())
+      members_.push_back({callable_of(Opcode::invokestatic, name, m), {}, &c, &m});
+    else if (m.name == "<init>" && is_nameable(c) && is_built_inside(name))
+      members_.push_back({callable_of(Opcode::invokespecial, name, m), {}, &c, &m});
+  }
+  for (const classfile::Field& f : c.fields)
+    if (f.flags.is_static() && is_accessible(c, f.flags) && holds_state(f))
+      members_.push_back({callable_of(Opcode::getstatic, name, f)});
+}
+
+/// Of the types through which a method can be called with the same arguments, a caller would name a public one.
+void Surface::add_method(Member m, Uses& to) const {
+  const auto known = std::ranges::find(to.members, m.method, &Member::method);
+  if (known == to.members.end()) return to.members.push_back(std::move(m));
+  const std::vector<std::string>&old = known->callable.operands, &now = m.callable.operands;
+  if (!programs::is_public(*api_.find(known->callable.name.owner)) &&
+      std::equal(old.begin() + 1, old.end(), now.begin() + 1, now.end()))
+    *known = std::move(m);
+}
+
+Surface::Uses Surface::uses_of(const std::string& name) const {
+  Uses all;
+  std::set<const classfile::Field*> seen;
+  for (const auto& [view, c] : views_of(api_.hierarchy(), name)) {
+    const Opcode opcode = view->is_interface() ? Opcode::invokeinterface : Opcode::invokevirtual;
+    for (const classfile::Method& m : c->methods) {
+      if (!is_accessible(*c, m.flags) || m.flags.is_static() || m.name == "<init>") continue;
+      auto runs = behind_bridge(api_.hierarchy(), name, m);
+      // Resolution may prefer the JDK's interface to a default method that overrides it.
+      if (runs && runs->owner->is_interface() && m.code)
+        runs = {&api_.hierarchy().find(std::string(c->name)), &m};
+      if (runs && !is_mere_caller(*runs->owner))
+        add_method({callable_of(opcode, view->name, m), name, runs->owner->file, runs->method},
+                   all);
+    }
+    for (const classfile::Field& f : c->fields) {
+      if (!is_accessible(*c, f.flags) || f.flags.is_static() || !seen.insert(&f).second) continue;
+      const Member read{callable_of(Opcode::getfield, c->name, f), name};
+      if (!f.flags.is_final())
+        all.writable.insert(read.shown());
+      else if (holds_state(f))
+        all.members.push_back(read);
+    }
+  }
+  return all;
+}
+
+bool Surface::is_built_inside(const std::string& name) const {
+  return inside_.contains(name) && !api_.find(name)->flags.is_abstract() &&
+         !is_plain_exception(name);
+}
+
+bool Surface::is_plain_exception(const std::string& name) const {
+  if (!inside_.contains(name) ||
+      !api_.hierarchy().is_below(name, std::string(classfile::kThrowable)))
+    return false;
+  const ClassFile& c = *api_.find(name);
+  const auto reaches_out = [&](const classfile::Instruction& i) {
+    if (classfile::is_call(i.opcode))
+      return called(c, i).owner.name != name && !is_of_the_runtime(called(c, i).owner.name);
+    return i.opcode == Opcode::getstatic || i.opcode == Opcode::putstatic ||
+           (classfile::is_within(i.opcode, Opcode::getfield, Opcode::putfield) &&
+            field_of(c, i).owner.name != name);
+  };
+  return std::ranges::none_of(c.methods, [&](const classfile::Method& m) {
+    return m.code && std::ranges::any_of(m.code->instructions, reaches_out);
+  });
+}
+
+bool Surface::takes(const std::string& descriptor, const std::string& name) const {
+  const std::string type = class_in(descriptor);
+  return !type.empty() && type != kElement && api_.hierarchy().is_below(name, type);
+}
+
+bool Surface::is_taken(const std::string& name, const Member& by) const {
+  const std::vector<std::string>& operands = by.callable.operands;
+  return std::any_of(operands.begin() + (by.callable.has_receiver() ? 1 : 0), operands.end(),
+                     [&](const std::string& operand) { return takes(operand, name); });
+}
+
+bool Surface::is_inert(const std::string& name) const {
+  const Uses uses = uses_of(name);
+  return uses.members.empty() && uses.writable.empty() &&
+         std::ranges::none_of(members_, [&](const Member& m) { return is_taken(name, m); });
+}
+
+/// The constructor builds plain data that never meets another class of the structure.
+bool Surface::is_idle_constructor(const Member& m) const {
+  const std::string& name = m.callable.name.owner;
+  const auto is_constructor = [&](const Member& other) {
+    return other.callable.opcode == Opcode::invokespecial && other.owner == m.owner;
+  };
+  const auto is_link = [&](const Member& use) {
+    const std::string type = class_in(use.callable.result);
+    return use.method == nullptr &&
+           (type == name || type == classfile::kObject || type == kElement);
+  };
+  return is_constructor(m) && !has_static_state_ &&
+         std::ranges::all_of(uses_of(name).members, is_link) &&
+         std::ranges::none_of(inside_,
+                              [&](const auto& c) { return c != name && is_taken(c, m); }) &&
+         std::ranges::none_of(members_, [&](const Member& other) {
+           return !is_constructor(other) && is_taken(name, other);
+         });
+}
+
+bool Surface::keeps_objects_apart() const {
+  const auto has_constants = [&](const std::string& name) {
+    const ClassFile& c = *api_.find(name);
+    return c.flags.is_enum() &&
+           std::ranges::any_of(c.fields, [](const auto& f) { return !f.flags.is_static(); });
+  };
+  return !has_static_state_ && std::ranges::none_of(inside_, [&](const std::string& name) {
+    return has_constants(name) ||
+           std::ranges::any_of(members_, [&](const Member& m) { return is_taken(name, m); });
+  });
+}
+
+std::string structure_of(programs::Api& api, const std::string& owner) {
+  const ClassFile* c = api.find(owner);
+  if (c == nullptr) return owner;
+  const auto nested = std::ranges::find(c->inner_classes, c->name, &classfile::InnerClass::inner);
+  const std::size_t cut = owner.rfind('$');
+  const auto is_constructor = [&](const classfile::Method& m) {
+    return m.name == "<init>" && is_accessible(*c, m.flags);
+  };
+  if (nested == c->inner_classes.end() || cut == std::string::npos ||
+      (nested->flags.is_static() && is_nameable(*c) &&
+       std::ranges::any_of(c->methods, is_constructor)))
+    return owner;
+  return structure_of(api, owner.substr(0, cut));
+}
+
+bool is_linked(programs::Api& api, const std::string& owner) {
+  constexpr std::size_t kMostClasses = 8;
+  std::vector<std::string> reached{owner};
+  for (std::size_t n = 0; n < std::min(reached.size(), kMostClasses); ++n)
+    for (const Klass* k : api.hierarchy().above_of(reached[n])) {
+      if (k->file == nullptr) continue;
+      for (const classfile::Field& f : k->file->fields) {
+        const std::string type(f.type.class_name);
+        if (f.flags.is_static() || type.empty() ||
+            (is_of_the_runtime(type) && classfile::top_level(type) != owner))
+          continue;
+        if (api.hierarchy().is_below(reached[n], type)) return true;
+        if (std::ranges::count(reached, type) == 0) reached.push_back(type);
+      }
+    }
+  return false;
+}
+
+}  // namespace heapsum::closure

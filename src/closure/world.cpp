@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "world.hpp"
+
+#include <algorithm>
+
+#include <heapsum/lower/origin.hpp>
+#include <heapsum/programs/sequence_driver.hpp>
+#include <heapsum/semantics/numbers.hpp>
+
+namespace heapsum::closure {
+
+namespace {
+
+// A path that reaches one of these is an obstacle.
+constexpr std::uint32_t kIterations = 40, kKnownIterations = 1100;
+
+}  // namespace
+
+World::World(const Surface& surface, std::shared_ptr<const programs::Target> menu,
+             const Budget& budget)
+    : surface_(surface),
+      menu_(std::move(menu)),
+      engine_(program(), {.mode = {semantics::PolicyName::lazy, "lazy"}},
+              {.unwind = kIterations, .forced_rounds = kKnownIterations, .scope = {}}, terms_,
+              {.limits = {solver::kBriefEffort, budget}}),
+      start_(machine().start().front()) {
+  machine().remember([](const semantics::Event&) { return false; });
+  for (std::size_t at = 0; at < program().exprs.size(); ++at) {
+    const auto* call = std::get_if<syntax::Invoke>(&program().exprs[at].node);
+    if (call == nullptr || call->arguments.empty()) continue;
+    if (const auto* n = std::get_if<syntax::Integer>(&program()[call->arguments.back()].node))
+      items_.emplace(n->value, ExprId(at));
+  }
+}
+
+std::optional<ExprId> World::item(std::size_t member) const {
+  const auto at = items_.find(member);
+  return at == items_.end() ? std::nullopt : std::optional(at->second);
+}
+
+const ClassFacts& World::facts(ClassId of) {
+  using Role = lower::ClassOrigin::Role;
+  while (classes_.size() <= of.index()) {
+    const auto [role, name] = lower::origin_of(program(), names(), ClassId(classes_.size()));
+    const bool is_inside = surface_.inside().contains(name) && !surface_.is_plain_exception(name);
+    classes_.push_back(
+        {.name = name,
+         .is_array = role == Role::array,
+         .is_inside = is_inside,
+         .is_jdks = !is_inside &&
+                    (name.empty() || role == Role::array || classfile::is_of_the_runtime(name)),
+         .is_value = is_value_class(name),
+         .is_builder = name == "java/lang/StringBuilder" || name == "java/lang/StringBuffer" ||
+                       name == "java/util/StringJoiner",
+         .is_lambda = role == Role::lambda});
+  }
+  return classes_[of.index()];
+}
+
+const StaticFacts& World::facts(FieldSlot of_statics) {
+  while (statics_.size() <= of_statics.index())
+    statics_.push_back(look_up(FieldSlot(statics_.size())));
+  return statics_[of_statics.index()];
+}
+
+StaticFacts World::look_up(FieldSlot slot) {
+  for (; scanned_ < program().exprs.size(); ++scanned_)
+    if (const auto start = lower::initialiser_started_by(program(), names(), ExprId(scanned_)))
+      flags_.emplace(start->flag, start->of);
+  const lower::FieldOrigin origin = lower::origin_of(program(), names(), *program().statics, slot);
+  const std::string& owner = flags_.contains(slot) ? flags_.at(slot) : origin.owner;
+  if (owner.empty() || owner.starts_with('#') || classfile::is_of_the_runtime(owner)) return {};
+  StaticFacts all{programs::short_name(owner) + "." + origin.name, true};
+  const classfile::ClassFile* c = surface_.api().find(owner);
+  if (c == nullptr) return all;
+  const auto is_fixed = [](const classfile::Field& f) {
+    return f.flags.is_final() && !f.type.is_array() &&
+           (!f.type.is_reference() || is_value_class(f.type.class_name));
+  };
+  const bool has_fixed_objects = std::ranges::all_of(
+      c->fields, [&](const classfile::Field& f) { return f.flags.is_static() || is_fixed(f); });
+  for (const classfile::Field& f : c->fields)
+    if (f.name == origin.name && !f.flags.is_synthetic())
+      all.is_exposed = surface_.inside().contains(owner)
+                           ? !f.flags.is_private() && !f.flags.is_final()
+                           : !is_fixed(f) && !(f.flags.is_enum() && has_fixed_objects);
+  return all;
+}
+
+std::uint32_t World::line_of(ExprId at) const {
+  return program().source.place(program()[at].where.begin).line;
+}
+
+bool World::may_hold(const guard::Path& path, Formula f) {
+  if (f.is_constant()) return f.is_true();
+  return (path.model() && values_.holds(f, path.model())) ||
+         engine_.solver->ask(path, f).may_hold();
+}
+
+task::Work World::work() const {
+  constexpr task::Work kWorkOfExpression = 2;
+  return task::work_of(steps_, engine_.solver->stats()) +
+         kWorkOfExpression * program().exprs.size();
+}
+
+bool is_blank(const Value& v) {
+  if (const auto* n = std::get_if<NumberTerm>(&v)) return n->is_literal() && n->value() == 0;
+  if (const auto* f = std::get_if<Formula>(&v)) return f->is_false();
+  return !location_of(v).is_object();
+}
+
+Value blank_of(syntax::Type type) {
+  if (type.is_number()) return semantics::literal(type, 0);
+  if (type.kind == syntax::Type::Kind::boolean) return guard::no();
+  return Reference{};
+}
+
+}  // namespace heapsum::closure
