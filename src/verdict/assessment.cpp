@@ -40,6 +40,7 @@ class Assessor {
     for (const Proved& proof : table_.proofs)
       if (proof.by == Proved::By::models) apply_models(proof);
     apply_runs();
+    if (table_.built) apply_states(*table_.built);
     return std::move(found_);
   }
 
@@ -163,6 +164,20 @@ class Assessor {
         table_.premises, [](const Premise& p) { return p.verdict != report::Verdict::safe; });
     if (!is_conditional && std::ranges::any_of(table_.confirmed, refutes)) refute();
     found_.coverage = Coverage::open;
+  }
+
+  /// Closed states have run the method to its end, so a limit of the other search leaves nothing out within their bound.
+  void apply_states(const Built& built) {
+    found_.has_closed_states = built.is_accepted && !built.search.unmet && !found_.is_refuted;
+    const auto is_covered = [](const Gap& gap) {
+      using enum Gap::Kind;
+      return gap.is_accepted || gap.kind == limit || gap.kind == undecided ||
+             gap.kind == unsupported || gap.kind == stub;
+    };
+    found_.rests_on_states = found_.has_closed_states && built.are_arguments_excused &&
+                             !table_.confirmed.empty() && table_.unconfirmed.empty() &&
+                             std::ranges::all_of(table_.confirmed, is_by_path) &&
+                             std::ranges::all_of(found_.gaps, is_covered);
   }
 
   void refute() {

@@ -20,7 +20,9 @@ struct Assessment {
   std::optional<report::Induction> induction{};
   std::optional<report::Proof> proof{};
   bool is_proved = false, rests_on_models = false;
-  bool is_refuted = false;  // a confirmed failure contradicts what heapsum has shown
+  bool has_closed_states = false;  // and the user accepts their bound
+  bool rests_on_states = false;    // for the exit code, they stand in for the rest of the search
+  bool is_refuted = false;         // a confirmed failure contradicts what heapsum has shown
 };
 
 Assessment assess(const Table& table);

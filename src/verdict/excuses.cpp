@@ -14,6 +14,7 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
   using report::Label;
   if (!d.is_known && d.label.value_or(Label::unreached_state) == Label::unreached_state)
     return "fails in a state for which no calls were found";
+  if (method.rests_on_states) return {};
   // A proof leaves out the source locations of defects, whoever calls them and with whatever arguments.
   if (!method.is_proved) return {};
   if (!d.is_known && d.label == Label::null_argument)
@@ -29,6 +30,8 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
 Excuse excuse_of(const report::Defect& excused, const Assessment& method) {
   if (excused.is_of_law() && !excused.is_known)
     return {Coverage::open, "it has a counterexample that --fail-on leaves out"};
+  if (!excused.is_known && excused.is_outside_states && method.has_closed_states)
+    return {Coverage::within_accepted_bounds, "not counted: defects that --fail-on leaves out"};
   if (const std::string_view risk = risk_of(excused, method); !risk.empty())
     return {Coverage::open, fmt::format("{} {}", shown(excused.where), risk)};
   return {Coverage::all, excused.is_known ? "not counted: defects in the baseline"

@@ -26,12 +26,13 @@ Coverage coverage_of(Verdict premise) {
 /// Returns the verdict of a method in which no defect counts.
 Verdict without_defect(const Table& table, Verdict Premise::*of_premise) {
   const Assessment found = assess(table);
-  Coverage coverage = found.coverage;
+  Coverage coverage = found.rests_on_states ? Coverage::within_accepted_bounds : found.coverage;
   for (const Premise& premise : table.premises)
     coverage = std::max(coverage, coverage_of(premise.*of_premise));
   for (const Confirmed& failure : table.confirmed)
     coverage = std::max(coverage, excuse_of(failure.defect, found).coverage);
-  if (coverage == Coverage::open || std::ranges::count(found.standings, report::Standing::open) > 0)
+  if (coverage == Coverage::open ||
+      (!found.rests_on_states && std::ranges::count(found.standings, report::Standing::open) > 0))
     return Verdict::inconclusive;
   return coverage == Coverage::all ? Verdict::safe : Verdict::within_bounds;
 }
@@ -89,6 +90,7 @@ void Table::add(Proved evidence) {
 
 void Table::add(Confirmed evidence) { confirmed.push_back(std::move(evidence)); }
 void Table::add(Unconfirmed evidence) { unconfirmed.push_back(std::move(evidence)); }
+void Table::add(Built evidence) { built = std::move(evidence); }
 void Table::add(Premise evidence) { premises.push_back(std::move(evidence)); }
 void Table::add(Note evidence) { notes.push_back(std::move(evidence)); }
 
@@ -152,6 +154,7 @@ report::MethodCheck Table::row() const {
   m.verdict = verdict();
   m.reasons = sentences_of(*this, found);
   if (found.induction) m.induction = std::move(found.induction);
+  if (built) m.states = built->search;
   if (found.proof) m.proof = std::move(found.proof);
   return m;
 }

@@ -73,6 +73,13 @@ struct Unconfirmed {
   report::Defect defect{};
 };
 
+/// The search of the states that calls build. Unless a rule is unmet, the method fails in them only for its arguments.
+struct Built {
+  report::StateSearch search{};
+  bool is_accepted = false;            // by --accept calls
+  bool are_arguments_excused = false;  // --fail-on leaves out rejected and null arguments
+};
+
 /// The method is no safer than something else, such as the invariants that it assumes.
 struct Premise {
   report::Verdict verdict = report::Verdict::inconclusive;

@@ -32,12 +32,14 @@ struct Table {
   std::vector<Unconfirmed> unconfirmed{};
   std::vector<Premise> premises{};
   std::vector<Note> notes{};
+  std::optional<Built> built{};
 
   /// A table has one search, and one proof of each kind. A further search gets a table of its own, which inherits from this.
   void add(Searched evidence);
   void add(Proved evidence);
   void add(Confirmed evidence);
   void add(Unconfirmed evidence);
+  void add(Built evidence);
   void add(Premise evidence);
   void add(Note evidence);
 

@@ -16,6 +16,7 @@
 #include "java/reached.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
+#include "states/built_states.hpp"
 
 namespace heapsum::check {
 
@@ -170,6 +171,7 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
     });
   }
   add_reached(supply, settings, checked);
+  add_built_states(supply, settings, end, java, checked);
   for (std::size_t at = 0; project != nullptr && at < checked.size(); ++at)
     relocate(*project, supply.outlines().methods[at], checked[at].table);
 }
@@ -196,7 +198,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
+      in_rounds(supply, leaving_time_for_states(settings), {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
   if (for_page != nullptr)
     *for_page = shown_on_page(supply, checked,

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "built_states.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/closure/closure.hpp>
+
+#include "java/origins.hpp"
+#include "java/reached.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+/// The work for one class and for all, and the share of --max-work.
+struct StateLimits {
+  Work of_class, of_run, shares;
+};
+constexpr StateLimits kBriefStates{1'000'000, 4'000'000, 5};
+constexpr StateLimits kAcceptedStates{20'000'000, ~Work{0}, 1};
+constexpr Work kWorkOfTrace = 300'000;
+constexpr std::uint32_t kUnwindOfTrace = 3 * closure::kNodes;
+
+bool needs_states(const verdict::Confirmed& failure) {
+  return failure.defect.cause && failure.defect.label == report::Label::unreached_state;
+}
+
+bool has_open_label(const CheckedMethod& m) {
+  return std::ranges::any_of(m.table.confirmed, needs_states);
+}
+
+/// The checked methods that run in the states of one class.
+struct Structure {
+  std::string owner{};
+  std::vector<std::pair<const classfile::Method*, verdict::Table*>> methods{};
+  std::set<std::string> libraries{};
+  bool is_open = false;
+};
+
+class BuiltStates {
+ public:
+  BuiltStates(const Supply& supply, const Settings& settings, task::Deadline end,
+              jvm::Machine* java)
+      : outlines_(supply.outlines()),
+        project_(*supply.list().project),
+        settings_(settings),
+        attempt_{.deadline = end, .java = java, .patience = settings.how.budget.until(end)} {
+    attempt_.how.budget = settings.how.budget;
+    attempt_.how.budget.max_paths.reset();
+    attempt_.how.budget.max_work = attempt_.how.budget.work_share = kWorkOfTrace;
+    attempt_.how.limits.unwind = kUnwindOfTrace;
+  }
+
+  std::vector<Structure> structures(std::vector<CheckedMethod>& checked) {
+    std::map<std::string, Structure> by_owner;
+    for (std::size_t at = 0; at < checked.size(); ++at) {
+      const programs::Target& outline = outlines_.methods[at];
+      if (!outline.java) continue;
+      const lower::JavaNames& names = *outline.java;
+      const auto place =
+          api_.hierarchy().method(names.entry_owner, names.entry_method, names.entry_descriptor);
+      Structure& of = by_owner[closure::structure_of(api_, names.entry_owner)];
+      of.methods.emplace_back(place ? place->method : nullptr, &checked[at].table);
+      if (!has_open_label(checked[at])) continue;
+      of.is_open = true;
+      of.libraries.merge(library_classes(project_, outline));
+    }
+    std::vector<Structure> all;
+    for (auto& [owner, of] : by_owner)
+      if (of.is_open && (settings_.accepted.calls || closure::is_linked(api_, owner)))
+        all.emplace_back(std::move(of)).owner = owner;
+    return all;
+  }
+
+  /// Returns its work.
+  Work search(const Structure& of, Work most) {
+    if (!project_.wanted().unknown.empty() || project_.subject(of.owner)->has_contracts()) {
+      for (const auto& [method, table] : of.methods)
+        if (settings_.accepted.calls && std::ranges::any_of(table->confirmed, needs_states))
+          table->add(verdict::Note{
+              "--accept calls does not apply to a class with contracts, or with --unknown"});
+      return 0;
+    }
+    attempt_.is_library = [&of](const std::string& name) { return of.libraries.contains(name); };
+    const closure::Request wanted = request(of, most);
+    if (wanted.suspects.empty()) return 0;
+    const cage::Scratch folder = cage::temporary_folder();
+    const programs::Drivers drivers(api_, project_.place(), {}, folder.path());
+    const closure::Evidence found = closure::close(api_, drivers, wanted);
+    for (const auto& [method, table] : of.methods) {
+      for (const closure::Reached& failure : found.failures)
+        if (failure.confirmed) add_calls(failure, method, *table);
+      add_states(found, method, *table);
+    }
+    return found.work;
+  }
+
+ private:
+  closure::Request request(const Structure& of, Work most) {
+    closure::Request all{.owner = of.owner,
+                         .most_work = most,
+                         .budget = attempt_.patience,
+                         .is_library = attempt_.is_library,
+                         .label = std::bind_front(&BuiltStates::label, this),
+                         .replay = std::bind_front(&BuiltStates::replayed, this)};
+    for (const auto& [method, table] : of.methods) {
+      all.methods.insert(method);
+      for (const verdict::Confirmed& failure : table->confirmed)
+        if (needs_states(failure))
+          all.suspects.insert(closure::site_of(*failure.defect.cause));
+        else if (failure.defect.cause && failure.defect.label == report::Label::bug)
+          all.known.insert(closure::site_of(*failure.defect.cause));
+    }
+    for (const closure::Site& site : all.known) all.suspects.erase(site);
+    return all;
+  }
+
+  /// Labels depend on the source, so this finds the one that the defects of paths have.
+  std::string source_of(const std::string& owner) {
+    if (!project_.is_single())
+      return std::filesystem::path(project_.root()) / project_.source_of(owner);
+    const classfile::ClassFile* c = api_.find(owner);
+    if (c == nullptr) return {};
+    report::CheckFindings in_file;
+    in_file.properties.emplace_back().where.file = c->source_file.value_or("");
+    const auto found = source_files(outlines_, in_file);
+    return found.empty() ? "" : found.begin()->second.path;
+  }
+
+  [[nodiscard]] report::Label label(const report::Cause& cause) const {
+    report::Defect d{};
+    d.cause = cause;
+    labeller_.label(d);
+    return d.label.value_or(report::Label::unreached_state);
+  }
+
+  /// A running JVM copies a folder only once, so each driver gets its own.
+  closure::Replayed replayed(const programs::Driver& driver, const closure::Site& site) {
+    const cage::Scratch& folder = folders_.emplace_back(cage::temporary_folder());
+    const programs::Drivers drivers(api_, project_.place(), {}, folder.path());
+    drivers.install(driver);
+    if (attempt_.java != nullptr) attempt_.java->use(drivers.class_path());
+    attempt_.is_wanted = [this, site](const report::Defect& d) {
+      return d.cause && closure::site_of(*d.cause) == site &&
+             label(*d.cause) == report::Label::unreached_state;
+    };
+    Attempted found = attempt_driver(drivers, driver, attempt_);
+    const auto at = std::ranges::find_if(found.defects, attempt_.is_wanted);
+    if (at == found.defects.end()) return {{}, found.work};
+    return {std::move(*at), found.work};
+  }
+
+  /// Odd calls show how a defect comes about, but do not make it a bug.
+  void add_calls(const closure::Reached& failure, const classfile::Method* method,
+                 verdict::Table& table) const {
+    report::Defect bug = *failure.confirmed;
+    const auto mark = [&](report::Defect& d) {
+      d.label = failure.is_odd ? report::Label::unreached_state : report::Label::bug;
+      d.label_reason =
+          failure.is_odd ? "the calls pass null or use internal helpers" : "calls reach it";
+      d.not_made.clear();
+      d.made_by = failure.confirmed->made_by;
+    };
+    bool is_listed = false;
+    for (verdict::Confirmed& known : table.confirmed) {
+      report::Defect& d = known.defect;
+      if (!d.cause || closure::site_of(*d.cause) != failure.site || d.where.text != bug.where.text)
+        continue;
+      is_listed = true;
+      if (failure.is_odd ? needs_states(known) : d.label != report::Label::bug) mark(d);
+    }
+    if (is_listed || failure.method != method || failure.is_odd ||
+        settings_.ignored.contains(bug.kind) || !settings_.admits_all_calls ||
+        !(settings_.accepted.calls || (are_calls_an_opinion(settings_) && bug.is_on_jvm)))
+      return;
+    mark(bug);
+    bug.entry = table.row().entry;
+    bug.call = bug.made_by.back();
+    bug.condition = {"the input is this counterexample"};
+    table.add(verdict::Confirmed{std::move(bug), verdict::Confirmed::By::calls});
+  }
+
+  void add_states(const closure::Evidence& found, const classfile::Method* method,
+                  verdict::Table& table) const {
+    std::vector<closure::Site> sites;
+    for (verdict::Confirmed& failure : table.confirmed)
+      if (needs_states(failure))
+        failure.defect.is_outside_states =
+            found.is_outside(sites.emplace_back(closure::site_of(*failure.defect.cause)));
+    if (sites.empty()) return;
+    // The search passes over rejected and null arguments.
+    const bool counts_only_bugs = settings_.failing &&
+                                  !settings_.failing->contains(report::Label::rejected_argument) &&
+                                  !settings_.failing->contains(report::Label::null_argument);
+    verdict::Built built{found.about(method, sites), settings_.accepted.calls, counts_only_bugs};
+    if (!built.is_accepted)
+      built.search.sentence =
+          settings_.failing && !built.search.unmet
+              ? "Calls build no small state that fails; --accept calls accepts that bound."
+              : "";
+    table.add(std::move(built));
+  }
+
+  const programs::Targets& outlines_;
+  const programs::Project& project_;
+  const Settings& settings_;
+  Attempt attempt_;
+  programs::Api api_{project_.class_path(), {}, programs::Access::package};
+  Labeller labeller_{project_.class_path(), std::bind_front(&BuiltStates::source_of, this),
+                     project_.wanted().encoding};
+  std::vector<cage::Scratch> folders_{};
+};
+
+}  // namespace
+
+Settings leaving_time_for_states(Settings settings) {
+  constexpr double kShareOfOthers = 0.6;
+  if (settings.accepted.calls) settings.how.budget.timeout_seconds *= kShareOfOthers;
+  return settings;
+}
+
+void add_built_states(const Supply& supply, const Settings& settings, task::Deadline end,
+                      jvm::Machine* java, std::vector<CheckedMethod>& checked) {
+  if (std::ranges::none_of(checked, has_open_label) || (settings.calls && !settings.accepted.calls))
+    return;
+  BuiltStates analysis(supply, settings, end, java);
+  const StateLimits& limits = settings.accepted.calls ? kAcceptedStates : kBriefStates;
+  Work left =
+      std::min(limits.of_run, settings.how.budget.work().value_or(~Work{0}) / limits.shares);
+  const std::vector<Structure> all = analysis.structures(checked);
+  for (std::size_t n = 0; n < all.size(); ++n) {
+    if (!settings.accepted.calls && (left == 0 || settings.how.budget.until(end).is_over())) return;
+    left -=
+        std::min(left, analysis.search(all[n], std::min(limits.of_class, left / (all.size() - n))));
+  }
+}
+
+}  // namespace heapsum::check

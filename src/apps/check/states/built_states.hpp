@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// The analysis that asks src/closure whether calls can build the objects of the defects that no calls have reached yet.
+#pragma once
+
+#include <heapsum/apps/check/check.hpp>
+
+#include "method.hpp"
+#include "targets/supply.hpp"
+
+namespace heapsum::check {
+
+/// Returns the settings of the analyses before this one. They end earlier only with --accept calls.
+Settings leaving_time_for_states(Settings settings);
+
+/// Searches once for each class with such a defect, and adds the evidence to its methods. The defects have their labels.
+void add_built_states(const Supply& supply, const Settings& settings, task::Deadline end,
+                      jvm::Machine* java, std::vector<CheckedMethod>& checked);
+
+}  // namespace heapsum::check
