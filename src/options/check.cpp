@@ -170,7 +170,9 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
       ->type_name("N");
   add_accept(check, into.accepted,
              "Report a method as safe within bounds, with exit code 0, if only these bounds cut "
-             "its paths; k includes --scope");
+             "its paths; k includes --scope. With --fail-on bug, calls excuses the failures of "
+             "objects that no calls build with up to 5 nodes",
+             {"k", "unwind", "arrays", "calls"});
 }
 
 }  // namespace

@@ -28,15 +28,16 @@ void read_scope(const std::vector<std::string>& all, task::Limits& into) {
 const std::map<std::string, bool task::BoundKinds::*> kAcceptable{
     {"k", &task::BoundKinds::heaps},
     {"unwind", &task::BoundKinds::rounds},
-    {"arrays", &task::BoundKinds::arrays}};
+    {"arrays", &task::BoundKinds::arrays},
+    {"calls", &task::BoundKinds::calls}};
 
-void read_accepted(const std::vector<std::string>& words, task::BoundKinds& into) {
+void read_accepted(const std::vector<std::string>& words, const std::vector<std::string>& known,
+                   task::BoundKinds& into) {
   for (const std::string& word : words) {
-    const auto at = kAcceptable.find(word);
-    if (at == kAcceptable.end())
+    if (std::ranges::count(known, word) == 0)
       throw CLI::ValidationError(
-          fmt::format("--accept: '{}' is not one of k, unwind, arrays", word));
-    into.*(at->second) = true;
+          fmt::format("--accept: '{}' is not one of {}", word, fmt::join(known, ", ")));
+    into.*kAcceptable.at(word) = true;
   }
 }
 
@@ -74,12 +75,16 @@ void add_k(CLI::App& command, task::Limits& into) {
             "every class)");
 }
 
-void add_accept(CLI::App& command, task::BoundKinds& into, const char* text) {
+void add_accept(CLI::App& command, task::BoundKinds& into, const char* text,
+                const std::vector<std::string>& known) {
   command
       .add_option_function<std::vector<std::string>>(
           "--accept",
-          [&into](const std::vector<std::string>& words) { read_accepted(words, into); }, text)
-      ->type_name("k,unwind,arrays")
+          [&into, known](const std::vector<std::string>& words) {
+            read_accepted(words, known, into);
+          },
+          text)
+      ->type_name(fmt::format("{}", fmt::join(known, ",")))
       ->delimiter(',')
       ->allow_extra_args(false);
 }

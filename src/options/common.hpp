@@ -67,7 +67,8 @@ void add_regions(CLI::App& command, programs::Wanted& into);
 /// Returns the two sides of CLASS=NUMBER.
 std::pair<std::string, std::string> split_scope(const std::string& given);
 void add_k(CLI::App& command, task::Limits& into);
-void add_accept(CLI::App& command, task::BoundKinds& into, const char* text);
+void add_accept(CLI::App& command, task::BoundKinds& into, const char* text,
+                const std::vector<std::string>& known = {"k", "unwind", "arrays"});
 /// The bounds that every command has, --timeout, --max-work and --max-memory.
 void add_bounds(CLI::App& command, task::Settings& into);
 /// Of these, --scope, --max-array-length; --timeout, --max-work, --max-memory.
