@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <heapsum/assumptions/input_classes.hpp>
 #include <heapsum/syntax/standard.hpp>
 
 namespace heapsum::lower {
@@ -93,7 +94,7 @@ void LawfulElements::admit_declared(const Klass& k) {
     if (fields_.known(k.name, std::string(f.name)).empty()) continue;
     admitted_.merge(classes_in_brackets(f));
     if (f.type.class_name != kObject) continue;
-    const auto& stored = facts_.of({k.name, &f}).classes;
+    const auto& stored = facts_.inputs_of(assumptions::FieldName{k.name, &f}, {}).always.stored;
     admitted_.insert(stored.begin(), stored.end());
   }
 }
