@@ -27,6 +27,9 @@ constexpr std::string_view kVerify =
 constexpr std::string_view kCProver =
 #include <embedded/programs/library/CProver.java.inc>
     ;
+constexpr std::string_view kAnalysis =
+#include <embedded/programs/library/Analysis.java.inc>
+    ;
 
 bool is_there(const std::string& class_path, std::string_view name) {
   auto opened = classfile::ClassPath::open(class_path, "");
@@ -51,7 +54,8 @@ const std::vector<LibraryClass>& library() {
                                              {"org/sosy_lab/sv_benchmarks/Verifier", kVerifier},
                                              {"gov/nasa/jpf/symbc/Debug", kDebug},
                                              {"gov/nasa/jpf/vm/Verify", kVerify},
-                                             {"org/cprover/CProver", kCProver}};
+                                             {"org/cprover/CProver", kCProver},
+                                             {"jbse/meta/Analysis", kAnalysis}};
   return all;
 }
 

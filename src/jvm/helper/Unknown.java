@@ -1,9 +1,12 @@
 /** Methods that answer what they are told to, call by call, and then null, false or 0. */
 final class Unknown {
+  /** JBSE's own class ends the JVM at a failed assertion, and a replay needs its stack. */
+  private static final String FAILS = "jbse/meta/Analysis.fail()V";
   private final java.util.Map<String, java.util.Map<String, String>> all = new java.util.HashMap<>();
 
   Unknown(Iterable<String[]> lines) {
     Answers.ALL.clear();
+    all.put("jbse/meta/Analysis", new java.util.HashMap<>(java.util.Map.of("fail()V", FAILS)));
     for (String[] line : lines)
       if (line[0].equals("unknown"))
         all.computeIfAbsent(line[1], owner -> new java.util.HashMap<>()).put(line[2] + line[3], key(line));
@@ -29,6 +32,10 @@ final class Unknown {
     public static Object next(String key) {
       java.util.ArrayDeque<Object[]> left = ALL.get(key);
       return left == null || left.isEmpty() ? null : left.poll()[0];
+    }
+
+    public static void nextV(String key) {
+      if (key.equals(FAILS)) throw new AssertionError();
     }
 
     public static boolean nextZ(String key) {

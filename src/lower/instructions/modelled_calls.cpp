@@ -69,6 +69,18 @@ bool of_language_class(Body& b, const MethodRef& ref) {
   return true;
 }
 
+/// An assertion of JBSE is one of its caller, so that each has a property and a line of its own.
+bool asserted_in_place(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
+  const bool is_failure = ref.name == "fail" && ref.descriptor == "()V";
+  if (ref.owner.name != "jbse/meta/Analysis" ||
+      !(is_failure || (ref.name == "ass3rt" && ref.descriptor == "(Z)V")))
+    return false;
+  b.expr.may_throw();
+  b.stack.emit(b.expr.add(
+      syntax::Assert{is_failure ? b.expr.add(syntax::Boolean{false}) : b.expr.use(values[0])}));
+  return true;
+}
+
 /// The static method by which a hash table spreads hashes is told which table asks (hash-in, models/texts/util.txt).
 bool hashed_in_table(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
   const std::string table(ref.owner.name), in = b.method.owner().name;
@@ -147,7 +159,8 @@ bool replace_call(Body& b, const Instruction& i, const MethodRef& ref) {
 }
 
 bool replace_call(Body& b, const MethodRef& ref, const std::vector<Value>& values) {
-  return of_language_class(b, ref) || hashed_in_table(b, ref, values);
+  return of_language_class(b, ref) || hashed_in_table(b, ref, values) ||
+         asserted_in_place(b, ref, values);
 }
 
 }  // namespace heapsum::lower

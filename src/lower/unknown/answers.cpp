@@ -35,6 +35,14 @@ bool is_named(const std::vector<std::string>& patterns, std::string_view owner,
   return std::ranges::any_of(kKnown, names) || std::ranges::any_of(patterns, names);
 }
 
+/// Symbolic PathFinder's own class prints and describes its state by native methods, which a replay has to replace.
+bool is_native_report(const MethodPlace& place) {
+  const std::string_view name = place.method->name;
+  return !place.method->code && place.owner->name == "gov/nasa/jpf/symbc/Debug" &&
+         (name.starts_with("print") ||
+          (name.starts_with("get") && place.method->descriptor.ends_with(")Ljava/lang/String;")));
+}
+
 bool calls_one(const classfile::ClassFile& file, const std::vector<std::string>& patterns) {
   for (std::size_t i = 1; i < file.pool.size(); ++i) {
     const auto* m = std::get_if<classfile::MethodRef>(&file.pool[classfile::PoolIndex(i)]);
@@ -60,6 +68,7 @@ bool asks_unknowns(classfile::ClassPath& classes, const std::vector<std::string>
 
 bool Answers::is_unknown(const MethodPlace& place) const {
   const std::string_view name = place.method->name;
+  if (is_native_report(place)) return true;
   return is_named(patterns_, place.owner->name, name) && name != "<init>" && name != "<clinit>";
 }
 

@@ -42,6 +42,56 @@ public final class Debug {
     return Any.next("gov.nasa.jpf.symbc.Debug.makeSymbolicString", null);
   }
 
+  public static Object makeSymbolicRef(String name, Object example) {
+    return Any.next("gov.nasa.jpf.symbc.Debug.makeSymbolicRef", null);
+  }
+
+  public static void printPC(String title) {}
+
+  public static void printHeapPC(String title) {}
+
+  public static void printSymbolicRef(Object root, String title) {}
+
+  public static String getSolvedPC() {
+    return "";
+  }
+
+  public static String getPC_prefix_notation() {
+    return "";
+  }
+
+  public static String getSymbolicBooleanValue(boolean value) {
+    return "";
+  }
+
+  public static String getSymbolicByteValue(byte value) {
+    return "";
+  }
+
+  public static String getSymbolicCharValue(char value) {
+    return "";
+  }
+
+  public static String getSymbolicShortValue(short value) {
+    return "";
+  }
+
+  public static String getSymbolicIntegerValue(int value) {
+    return "";
+  }
+
+  public static String getSymbolicLongValue(long value) {
+    return "";
+  }
+
+  public static String getSymbolicRealValue(double value) {
+    return "";
+  }
+
+  public static String getSymbolicStringValue(String value) {
+    return "";
+  }
+
   public static void assume(boolean condition) {
     Any.assume(condition);
   }

@@ -34,7 +34,6 @@ final class Changes {
       Type type = Type.getReturnType(descriptor);
       boolean isObject = type.getSort() >= Type.ARRAY;
       to.visitCode();
-      if (type == Type.VOID_TYPE) return finished(to, Opcodes.RETURN);
       to.visitLdcInsn(key);
       to.visitMethodInsn(Opcodes.INVOKESTATIC, "Unknown$Answers", isObject ? "next" : "next" + descriptor.charAt(descriptor.length() - 1),
           "(Ljava/lang/String;)" + (isObject ? "Ljava/lang/Object;" : type.getDescriptor()), false);

@@ -19,7 +19,7 @@ final class Changes {
     ClassDesc answers = ClassDesc.of("Unknown$Answers");
     if (!type.isPrimitive())
       to.ldc(key).invokestatic(answers, "next", MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_String)).checkcast(type);
-    else if (!type.equals(ConstantDescs.CD_void))
+    else
       to.ldc(key).invokestatic(answers, "next" + type.descriptorString(), MethodTypeDesc.of(type, ConstantDescs.CD_String));
     to.return_(TypeKind.from(type));
   }
