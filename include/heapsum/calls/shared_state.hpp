@@ -12,7 +12,10 @@
 
 namespace heapsum::calls {
 
-/// Returns entries of `classes` outside the class that lead to a static field which the class may read. The nearest come first.
+/// The field is static or belongs to the constants of an enum, and a test may change it or its object.
+bool is_shared_state(const classfile::ClassFile& owner, const classfile::Field& f);
+
+/// Returns entries of `classes` outside the class that lead to such a field which the class may read. The nearest come first.
 std::vector<programs::Entry> disturbers_of(programs::Api& api, const std::string& of_class,
                                            const std::vector<std::string>& classes);
 
