@@ -18,12 +18,6 @@ namespace {
 
 constexpr std::size_t kMostReadClasses = 32, kMostAccessors = 16;
 
-struct ReadMember {
-  std::string text;
-  ValueType type;
-  std::string_view field;  // that it returns as it is, or empty
-};
-
 /// The call wraps or copies a value, or builds an exception.
 bool is_harmless_call(Api& api, const classfile::MethodRef& ref) {
   const std::string owner(ref.owner.name);
@@ -85,7 +79,21 @@ bool has_public_methods(Api& api, const ClassFile& c) {
          });
 }
 
-/// Those of numbers come first, so that a test asserts a node before it follows the links.
+/// Objects of the class hold only numbers and strings, and never change.
+bool is_constant_data(Api& api, const ClassFile& c) {
+  const auto is_constant = [](const classfile::Field& f) {
+    return f.flags.is_static() ||
+           (f.flags.is_final() && (!f.type.is_reference() || f.descriptor == "Ljava/lang/String;"));
+  };
+  return !c.flags.is_abstract() &&
+         std::ranges::all_of(
+             api.hierarchy().above_of(std::string(c.name)), [&](const classfile::Klass* k) {
+               return k->file == nullptr || std::ranges::all_of(k->file->fields, is_constant);
+             });
+}
+
+}  // namespace
+
 std::vector<ReadMember> read_members(Api& api, const ClassFile& c, const std::string& package) {
   std::vector<ReadMember> all;
   std::set<std::string> names;
@@ -101,13 +109,14 @@ std::vector<ReadMember> read_members(Api& api, const ClassFile& c, const std::st
     if (const std::string text = std::string(m->name) + "()"; m->type->parameters.empty() &&
                                                               is_visible(*owner, m->flags, text) &&
                                                               is_getter(api, *owner, *m))
-      all.push_back({text, result_type(*owner, *m, {}), returned_field(*owner, *m)});
+      all.push_back(
+          {text, result_type(*owner, *m, {}), returned_field(*owner, *m), *m->type->returns});
   for (const classfile::Klass* k : api.hierarchy().above_of(std::string(c.name))) {
     if (k->file == nullptr || classfile::is_of_the_runtime(k->name)) continue;
     for (const classfile::Field& f : k->file->fields)
       if (is_visible(*k->file, f.flags, std::string(f.name)) &&
           std::ranges::count(all, f.name, &ReadMember::field) == 0)
-        all.push_back({std::string(f.name), field_type(*k->file, f), f.name});
+        all.push_back({std::string(f.name), field_type(*k->file, f), f.name, f.type});
   }
   std::erase_if(all, [&](const ReadMember& a) {
     return !a.type.is_primitive && !api.is_named(a.type.name, package);
@@ -116,21 +125,6 @@ std::vector<ReadMember> read_members(Api& api, const ClassFile& c, const std::st
   std::ranges::stable_partition(all, [](const ReadMember& a) { return a.type.is_primitive; });
   return all;
 }
-
-/// Objects of the class hold only numbers and strings, and never change.
-bool is_constant_data(Api& api, const ClassFile& c) {
-  const auto is_constant = [](const classfile::Field& f) {
-    return f.flags.is_static() ||
-           (f.flags.is_final() && (!f.type.is_reference() || f.descriptor == "Ljava/lang/String;"));
-  };
-  return !c.flags.is_abstract() &&
-         std::ranges::all_of(
-             api.hierarchy().above_of(std::string(c.name)), [&](const classfile::Klass* k) {
-               return k->file == nullptr || std::ranges::all_of(k->file->fields, is_constant);
-             });
-}
-
-}  // namespace
 
 std::string accessor_table(Api& api, std::vector<ValueType> types, const std::string& package,
                            const std::function<std::string(const std::string&)>& written) {

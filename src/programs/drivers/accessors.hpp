@@ -11,6 +11,18 @@
 
 namespace heapsum::programs {
 
+struct ReadMember {
+  std::string text;  // "next" or "getNext()"
+  ValueType type;
+  std::string_view field;  // that it returns as it is, or empty
+  classfile::FieldType erased;
+};
+
+/// Returns the members that a test in the package reads. Those of numbers come first, so that it asserts a node before it
+/// follows the links.
+std::vector<ReadMember> read_members(Api& api, const classfile::ClassFile& c,
+                                     const std::string& package);
+
 /// Returns a line for each class of the program that the types lead to and that the package can name, such as
 /// "p.List$Node List.Node mutable value getNext()". The objects of a class with "immutable" have no identity that matters.
 /// `written` returns the name of a class in the test. jvm/helper/fuzzing/Accessors.java reads the table.

@@ -20,7 +20,7 @@ using classfile::Assembler;
 using classfile::Opcode;
 
 constexpr std::uint16_t kJava5 = 49;
-constexpr std::size_t kMostInstructions = 30'000, kMostWords = 255, kMostResults = 64;
+constexpr std::size_t kMostInstructions = 30'000, kMostWords = 255, kMostResults = 160;
 constexpr const char* kDrawing = "Trial$Draw";  // of jvm/helper/fuzzing
 
 classfile::FieldType type_in(std::string_view descriptor) {
@@ -223,7 +223,11 @@ class DriverAssembler {
           break;
         case Statement::Kind::choice: choose(s); break;
         case Statement::Kind::repetition: loop(kMostRepeats, [&] { return repeat(s); }); break;
-        case Statement::Kind::iteration: loop(kMostIterated, [&] { return iterate(s.value); });
+        case Statement::Kind::iteration:
+          if (s.role == Role::observer)
+            observe(s);
+          else
+            loop(kMostIterated, [&] { return iterate(s.value); });
       }
   }
 
@@ -246,7 +250,7 @@ class DriverAssembler {
   }
 
   void act(const Statement& s) {
-    if (s.role == Role::observer) return observe(s.value);
+    if (s.role == Role::observer) return observe(s);
     if (s.role == Role::setup || !wish_.is_test) return perform(s.value);
     evaluate(s.value);
     read_objects(s.value);
@@ -258,12 +262,14 @@ class DriverAssembler {
   }
 
   /// An observer that throws shows nothing.
-  void observe(const Expression& observer) {
+  void observe(const Statement& s) {
+    const Expression& observer = s.value;
     if (wish_.values != Values::given && !is_recording()) return;
     const std::size_t result = results_;
     if (!is_recording()) main_.call(Opcode::invokestatic, kDrawing, "end", "()V");
     const classfile::Pc begin = main_.next_pc();
     evaluate(observer);
+    if (s.kind == Statement::Kind::iteration) record_elements();
     const classfile::Pc end = main_.next_pc();
     read_objects(observer);
     report(observer.descriptor);
@@ -273,6 +279,30 @@ class DriverAssembler {
     results_ = result;
     report("V");
     main_.land(past_handler);
+  }
+
+  /// Records the steps of the iterator on the stack after its own place in the record, and leaves it on the stack.
+  void record_elements() {
+    const std::size_t own = results_++;
+    const classfile::Local iterator{counter_};
+    const auto call = [&](const char* name, const char* descriptor) {
+      main_.op(Opcode::aload, iterator);
+      main_.op(Opcode::invokeinterface,
+               main_.pool().interface_method({"java/util/Iterator", name, descriptor}));
+    };
+    main_.op(Opcode::astore, iterator);
+    std::vector<std::size_t> ends;
+    for (int n = 0; n < kMostIterated; ++n) {
+      call("hasNext", "()Z");
+      main_.op(Opcode::dup);
+      report("Z");
+      ends.push_back(main_.jump(Opcode::ifeq));
+      call("next", "()Ljava/lang/Object;");
+      record();
+    }
+    land(ends);
+    main_.op(Opcode::aload, iterator);
+    results_ = own;
   }
 
   /// Hands the value on the stack to the fuzzer, or to the record.

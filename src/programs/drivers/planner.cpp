@@ -106,7 +106,7 @@ Result<Script, std::string> Planner::script() && {
   builder_.end_setup();
   add_last_call(*last, on);
   Script script = builder_.take(receiver);
-  if (reads_objects())
+  if (reads_objects() && wish_.values == Values::given)
     script.accessors = accessor_table(api_, read_types_, package_,
                                       [this](const std::string& name) { return written(name); });
   return script;

@@ -57,9 +57,9 @@ class Planner {
   [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
   /// The arguments at this depth are those of a tested call.
   [[nodiscard]] bool is_tested(Effort effort) const { return wish_.is_test && effort.depth == 0; }
-  /// The driver has a JVM read the objects that its results reach.
+  /// The driver reads the objects that its results reach.
   [[nodiscard]] bool reads_objects() const {
-    return wish_.is_test && wish_.values == Values::given;
+    return wish_.is_test && (wish_.values == Values::given || wish_.values == Values::recorded);
   }
   /// The first sample keeps the order. Unlike std::shuffle, this is the same with every C++ library.
   template <typename T>
@@ -167,6 +167,10 @@ class Planner {
   bool unlinks(const Member& method);
   void observe_by(const Member& observer, const Object& object, std::size_t most_keys);
   void observe(const Object& object);
+  /// No JVM walks through the objects of a recorded test, so its shortest access paths are observers. Those through null throw.
+  void observe_paths(const std::vector<Object>& roots);
+  /// Ends a recorded test with the elements of the first iterable object that no observer has changed.
+  void observe_elements(const std::vector<Object>& objects);
 
   // planner_fitting.cpp
   const ParameterUse& parameter_use(const Member& callee, std::size_t n);

@@ -7,6 +7,7 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 
+#include "accessors.hpp"
 #include "planner.hpp"
 
 namespace heapsum::programs {
@@ -17,6 +18,8 @@ namespace {
 
 // Together they stay below the results that a driver can record.
 constexpr std::size_t kMostObservers = 6, kMostKeys = 8, kObserversOfAllKeys = 2, kMostDrained = 7;
+constexpr std::size_t kMostAccessPaths = 32;
+constexpr int kLongestAccessPath = 5;
 
 constexpr auto kLookups = std::to_array<std::string_view>({"get", "contains", "lookup", "find"});
 constexpr auto kDrains = std::to_array<std::string_view>(
@@ -176,6 +179,44 @@ void Planner::observe(const Object& object) {
   const std::size_t elements = std::min(keys_.size() + 1, kMostDrained);
   for (std::size_t n = 0; n < (is_drain ? elements : 1); ++n)
     observe_by(*revealing, object, kMostKeys);
+}
+
+void Planner::observe_paths(const std::vector<Object>& roots) {
+  std::vector<Object> holders = roots;
+  std::size_t paths = 0;
+  for (int length = 1; length <= kLongestAccessPath; ++length)
+    for (const Object& holder : std::exchange(holders, {})) {
+      const auto observers = length == 1 ? observers_of(holder.type) : std::vector<Member>();
+      for (const ReadMember& member : read_members(api_, *api_.find(holder.type), package_)) {
+        const std::string name = member.text.substr(0, member.text.find('(')),
+                          type(member.erased.class_name), descriptor = descriptor_of(member.erased);
+        const bool is_value = type.empty() || package_of(type) == "java/lang";
+        if (member.erased.is_array() || (!is_value && classfile::is_of_the_runtime(type)) ||
+            std::ranges::any_of(observers, [&](const Member& m) { return m.method->name == name; }))
+          continue;
+        if (++paths > kMostAccessPaths) return;
+        Expression path{holder.value.text + "." + name, descriptor, holder.value.code};
+        if (name == member.text)
+          path.code.push_back({Operation::Kind::field,
+                               classfile::Opcode::getfield,
+                               {holder.type, name, descriptor}});
+        else
+          path = invocation({holder.type, name, "()" + descriptor}, holder.value, {});
+        builder_.add(Statement::Kind::action, path, 0, Role::observer);
+        if (!is_value && api_.is_named(type, package_)) holders.push_back({type, path});
+      }
+    }
+}
+
+void Planner::observe_elements(const std::vector<Object>& objects) {
+  const std::string iterable = "java/lang/Iterable";
+  for (const Object& object : objects)
+    if (api_.hierarchy().is_below(object.type, iterable) &&
+        !revealing_method(object.type, observers_of(object.type)))
+      return builder_.add(
+          Statement::Kind::iteration,
+          invocation({iterable, "iterator", "()Ljava/util/Iterator;"}, object.value, {}), 0,
+          Role::observer);
 }
 
 }  // namespace heapsum::programs

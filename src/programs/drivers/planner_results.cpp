@@ -79,7 +79,9 @@ void Planner::observe_all(const std::optional<Object>& result, const Object& on,
   if (!on.value.code.empty() && m.name != "toString")
     show(on, !m.type->returns || is_followed || !uses_.of(*entry_.owner, m).writes.empty());
   for (const Object& argument : passed_) show(argument, is_written(argument.type));
+  if (wish_.values == Values::recorded) observe_paths(changed);
   for (const Object& object : changed) observe(object);
+  if (wish_.values == Values::recorded) observe_elements(changed);
 }
 
 bool Planner::is_written(const std::string& type) {

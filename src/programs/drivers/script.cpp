@@ -63,8 +63,11 @@ class ChosenJava {
                            within(draw_of(draws_, s.slot), 1, kMostRepeats), call(s.value.text)));
           break;
         case Statement::Kind::iteration:
-          line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
-                           kMostIterated, filled(s.value.text)));
+          if (s.role == Role::observer)
+            act(s);
+          else
+            line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
+                             kMostIterated, filled(s.value.text)));
       }
   }
 

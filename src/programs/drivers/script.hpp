@@ -84,7 +84,7 @@ struct Statement {
   Expression value{};
   std::size_t slot = 0;
   std::vector<Block> options{};
-  Role role = Role::setup;  // of an assignment or action
+  Role role = Role::setup;  // of an assignment, action or iteration
 };
 
 struct Script {

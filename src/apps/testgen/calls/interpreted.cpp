@@ -5,12 +5,14 @@
 #include <fmt/format.h>
 
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/calls/shared_state.hpp>
 #include <heapsum/calls/solved.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "call_tests.hpp"
+#include "recorded_results.hpp"
 
 namespace heapsum::testgen {
 
@@ -46,32 +48,21 @@ bool gains_by_calls(programs::Api& api, const programs::Entry& entry, Interprete
          (!m->flags.is_static() || std::ranges::any_of(m->type->parameters, is_object_type));
 }
 
-/// Another test may change the field or its object.
-bool is_shared_state(const classfile::Field& f) {
-  return f.flags.is_static() && !f.flags.is_synthetic() && !f.flags.is_enum() &&
-         (!f.flags.is_final() || f.type.is_array() || is_object_type(f.type));
-}
-
 /// One run cannot show which results vary, so the program must have nothing that could make them.
 bool is_deterministic(programs::Api& api, const lower::JavaNames& names) {
   return names.unknown.empty() && std::ranges::none_of(names.classes, [&](const auto& one) {
            const classfile::ClassFile* c =
                classfile::is_of_the_runtime(one.second) ? nullptr : api.find(one.second);
-           return c != nullptr && std::ranges::any_of(c->fields, is_shared_state);
+           return c != nullptr && std::ranges::any_of(c->fields, [&](const classfile::Field& f) {
+                    return calls::is_shared_state(*c, f);
+                  });
          });
 }
 
-jvm::Seen seen_in(const java::Object* object) {
-  if (object == nullptr) return {jvm::Seen::kNull};
-  if (const auto* box = object->as<java::Box>())
-    return {classfile::descriptor_of({box->value.kind, 0, {}})[0], {box->value.bits}};
-  if (const auto* text = object->as<java::String>())
-    return {text->is_builder ? jvm::Seen::kText : jvm::Seen::kString, {0, text->units}};
-  return {jvm::Seen::kObject};
-}
-
 /// Returns nothing unless the recording driver builds its input and returns.
-std::optional<jvm::TestRun> interpreted(const programs::Target& driver, const std::string& file) {
+std::optional<jvm::TestRun> interpreted(const programs::Target& driver,
+                                        const calls::Sequence& sequence, const std::string& file,
+                                        programs::Api& api) {
   const syntax::Program& program = driver.program;
 
   // The first run links the conditions.
@@ -86,9 +77,7 @@ std::optional<jvm::TestRun> interpreted(const programs::Target& driver, const st
   const java::Object* record =
       heap.find(java::value_of(*ran->result, classfile::TypeKind::reference));
   if (record == nullptr) return {};
-  jvm::TestRun all;
-  for (const java::Value& result : std::get<java::Array>(record->content).elements)
-    all.seen.push_back(heap.find(result) == record ? jvm::Seen{} : seen_in(heap.find(result)));
+  jvm::TestRun all = results_in(*record, heap, sequence, api);
   const auto source = driver.front_end();
   for (const Branch& branch : ran->branches) all.goals.insert(goal_at(*source, branch));
   return all;
@@ -99,10 +88,10 @@ std::optional<CallTest> recorded_test(programs::Api& api, const programs::Driver
   const auto driver = drivers.make(wish);
   if (!driver) return {};
   const auto target = drivers.target(driver.value());
-  const auto run = interpreted(*target, file);
-  if (!run || !is_deterministic(api, *target->java)) return {};
   const calls::Sequence sequence{
       {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+  const auto run = interpreted(*target, sequence, file, api);
+  if (!run || !is_deterministic(api, *target->java)) return {};
   CallTest test{sequence.entry, calls::asserting(sequence, *run, api, calls::Thrown::is_expected),
                 run->goals};
   const std::string method = calls::goal_of(sequence.entry);
