@@ -2,6 +2,7 @@
 #include "distinct_input.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/guard/trace/oracle.hpp>
@@ -22,13 +23,14 @@ class Separation {
     if (task.target.java) java_.emplace(program_, *task.target.java);
   }
 
-  std::optional<semantics::InputHeap> input() && {
+  std::optional<semantics::InputHeap> input(Distinct wanted) && {
+    const bool has_objects = wanted == Distinct::objects_and_integers;
     if (c_.is_deferred()) {
-      separate_terms(*desk_.solver().traces());
+      if (has_objects) separate_terms(*desk_.solver().traces());
       auto shape = semantics::deferred::first_shape(desk_.machine(), c_);
       if (!shape) return {};
       c_ = *std::move(shape);
-    } else if (task_.settings.mode.policy == semantics::PolicyName::summary) {
+    } else if (has_objects && task_.settings.mode.policy == semantics::PolicyName::summary) {
       separate_choices();
     }
     separate_numbers();
@@ -144,22 +146,83 @@ std::ptrdiff_t sharing_in(const semantics::InputHeap& heap) {
   return all;
 }
 
+/// Compares the final heaps of two tests of one path. Objects correspond if the same access path leads to them.
+class FinalHeaps {
+ public:
+  FinalHeaps(const syntax::Program& program, const Test& a, const Test& b) : a_(a), b_(b) {
+    for (std::size_t n = 0; n < semantics::given_inputs(program); ++n)
+      pair({semantics::ObjectIndex(n), semantics::ObjectIndex(n)});
+    for (std::size_t n = 0; n < a.input.arguments.size(); ++n)
+      pair({a.input.arguments[n], b.input.arguments[n]});
+    for (std::size_t n = 0; n < objects_.size();)
+      for (const Values& field : fields(objects_[n++], a.input, b.input)) pair(field);
+  }
+
+  /// Each field keeps its value in both tests, or ends with corresponding values.
+  bool agree() && {
+    const std::size_t inputs = objects_.size();
+    for (std::size_t n = 0; n < objects_.size(); ++n) {
+      const auto before =
+          n < inputs ? fields(objects_[n], a_.input, b_.input) : std::vector<Values>();
+      const auto after = fields(objects_[n], a_.ran.after, b_.ran.after);
+      for (std::size_t f = 0; f < after.size(); ++f)
+        if ((f >= before.size() || before[f] != after[f]) && !correspond(after[f])) return false;
+    }
+    return true;
+  }
+
+ private:
+  using Values = std::pair<semantics::InputValue, semantics::InputValue>;
+  using Objects = std::pair<std::size_t, std::size_t>;
+
+  static std::optional<Objects> objects_of(const Values& v) {
+    const auto* a = std::get_if<semantics::ObjectIndex>(&v.first);
+    const auto* b = std::get_if<semantics::ObjectIndex>(&v.second);
+    if (a == nullptr || b == nullptr) return {};
+    return Objects{a->index(), b->index()};
+  }
+
+  static std::vector<Values> fields(Objects of, const semantics::InputHeap& a,
+                                    const semantics::InputHeap& b) {
+    const auto &first = a.objects[of.first].fields, &second = b.objects[of.second].fields;
+    std::vector<Values> all;
+    for (std::size_t f = 0; f < std::min(first.size(), second.size()); ++f)
+      all.emplace_back(first[f], second[f]);
+    return all;
+  }
+
+  /// An object of the first input may be null in the second.
+  void pair(const Values& v) {
+    if (!std::holds_alternative<semantics::ObjectIndex>(v.first) || !paired_.insert(v).second)
+      return;
+    if (const auto both = objects_of(v)) objects_.push_back(*both);
+  }
+
+  bool correspond(const Values& v) {
+    const auto both = objects_of(v);
+    if (both && both->first >= a_.input.objects.size() && both->second >= b_.input.objects.size())
+      pair(v);
+    return paired_.contains(v) || (!both && v.first == v.second);
+  }
+
+  const Test &a_, &b_;
+  std::set<Values> paired_{};
+  std::vector<Objects> objects_{};  // those of the inputs come first
+};
+
 }  // namespace
 
 std::optional<semantics::InputHeap> distinct_input(const task::Task& task, task::Desk& desk,
-                                                   semantics::Config path) {
+                                                   semantics::Config path, Distinct wanted) {
   // The path condition does not have an invariant that is searched for.
   if (task.searched_for || task.input || path.is_unsure() || task.budget().is_expired()) return {};
-  return Separation(task, desk, std::move(path)).input();
+  return Separation(task, desk, std::move(path)).input(wanted);
 }
 
-bool deserves_aliased_test(const syntax::Program& program, const semantics::InputHeap& simplest,
+bool deserves_aliased_test(const syntax::Program& program, const Test& aliased,
                            const Test& distinct) {
-  const auto& before = distinct.input.objects;
-  bool writes = false;
-  for (std::size_t n = 0; n < before.size(); ++n)
-    writes |= before[n].of != program.statics && before[n] != distinct.ran.after.objects[n];
-  return writes && sharing_in(simplest) > sharing_in(distinct.input);
+  return sharing_in(aliased.input) > sharing_in(distinct.input) &&
+         !FinalHeaps(program, distinct, aliased).agree();
 }
 
 }  // namespace heapsum::testgen

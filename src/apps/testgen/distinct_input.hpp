@@ -10,13 +10,15 @@
 
 namespace heapsum::testgen {
 
-/// Returns an input of the path whose objects and integers are distinct where the path and the bounds allow it. Objects of the
+enum class Distinct : std::uint8_t { integers, objects_and_integers };
+
+/// Returns an input of the path in which the wanted values are distinct where the path and the bounds allow it. Objects of the
 /// JDK stay simple. Returns nothing if the simplest input has to do.
 std::optional<semantics::InputHeap> distinct_input(const task::Task& task, task::Desk& desk,
-                                                   semantics::Config path);
+                                                   semantics::Config path, Distinct wanted);
 
-/// The simplest input of a path shares objects that the distinct one does not, and the path writes to the input.
-bool deserves_aliased_test(const syntax::Program& program, const semantics::InputHeap& simplest,
+/// The aliased input shares objects that the distinct one does not, and that changes the final heap.
+bool deserves_aliased_test(const syntax::Program& program, const Test& aliased,
                            const Test& distinct);
 
 }  // namespace heapsum::testgen

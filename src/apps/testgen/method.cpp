@@ -186,14 +186,15 @@ class MethodTestRun {
     const std::size_t before = made_.tests.size();
     // The test of a defect is a counterexample, which is best when it is simple.
     if (path.outcome().kind != OutcomeKind::returned ||
-        !add(path, distinct_input(task_, desk_, path)))
+        !add(path, distinct_input(task_, desk_, path, Distinct::objects_and_integers)))
       return add(path, desk_.input_of(path));
     if (cover_ != Cover::paths || made_.tests.size() == before ||
         task_.settings.mode.policy != semantics::PolicyName::summary)
       return true;
-    if (const auto simplest = desk_.input_of(path);
-        simplest && deserves_aliased_test(program_, *simplest, made_.tests.back()))
-      add(path, simplest);
+    add(path, distinct_input(task_, desk_, path, Distinct::integers));
+    if (made_.tests.size() > before + 1 &&
+        !deserves_aliased_test(program_, made_.tests.back(), made_.tests[before]))
+      made_.tests.pop_back();
     return true;
   }
 
