@@ -19,11 +19,6 @@ constexpr auto kInertClasses = std::to_array<std::string_view>(
      "java/lang/Character", "java/lang/Byte", "java/lang/Short", "java/lang/Integer",
      "java/lang/Long", "java/lang/Float", "java/lang/Double"});
 
-bool is_inert_type(const classfile::FieldType& type) {
-  return type.kind != classfile::TypeKind::reference ||
-         std::ranges::count(kInertClasses, type.class_name) > 0;
-}
-
 const classfile::MethodDescriptor& type_of_call(const classfile::ClassFile& c,
                                                 const Instruction& call) {
   return call.opcode == Opcode::invokedynamic
@@ -31,38 +26,23 @@ const classfile::MethodDescriptor& type_of_call(const classfile::ClassFile& c,
              : *called(c, call).type;
 }
 
-/// Such a class returns only what it was given or has allocated. It loads no class, and has no registry.
-bool is_closed_class(const classfile::FieldType& type) {
-  const std::string_view name = type.class_name, package = name.substr(0, name.rfind('/') + 1);
-  constexpr auto kEndings =
-      std::to_array<std::string_view>({"/Arrays", "/Collections", "/Collection", "List", "Set",
-                                       "Map", "Deque", "Queue", "/Pattern"});
-  return is_inert_type(type) || package == "java/math/" ||
-         (name.starts_with("java/util/") && !name.starts_with("java/util/Enum") &&
-          std::ranges::any_of(kEndings,
-                              [&](std::string_view ending) { return name.ends_with(ending); }));
-}
-
 }  // namespace
 
-bool CallOperands::is_closed_initializer() const {
-  const auto is_closed = [&](const Instruction& i) {
-    if (i.opcode == Opcode::invokedynamic) return false;
-    if (is_call(i.opcode)) {
-      const classfile::MethodRef& ref = called(file_, i);
-      return is_closed_class(ref.owner.type) ||
-             (ref.owner.name == "java/lang/Class" && ref.name == "desiredAssertionStatus");
-    }
-    if (i.opcode != Opcode::getstatic && i.opcode != Opcode::putstatic) return true;
-    // Another class's initializer could fill a collection that this one has published.
-    const classfile::FieldRef& ref = field_of(file_, i);
-    return is_closed_class(ref.owner.type) ||
-           (ref.owner.name == file_.name &&
-            std::ranges::any_of(file_.fields, [&](const classfile::Field& f) {
-              return f.name == ref.name && (f.flags.is_final() || i.opcode == Opcode::putstatic);
-            }));
-  };
-  return method_.name == "<clinit>" && std::ranges::all_of(method_.code->instructions, is_closed);
+bool is_inert_type(const classfile::FieldType& type) {
+  return type.kind != classfile::TypeKind::reference ||
+         std::ranges::count(kInertClasses, type.class_name) > 0;
+}
+
+bool CallOperands::is_inert_concatenation(const Instruction& site) {
+  const classfile::MethodRef* linker =
+      bootstrap_of(file_, classfile::constant_of<classfile::InvokeDynamic>(file_, site));
+  return linker != nullptr && linker->owner.name == "java/lang/invoke/StringConcatFactory" &&
+         are_inert(site);
+}
+
+bool CallOperands::has_inert_key(const Instruction& call) {
+  const classfile::MethodDescriptor& type = type_of_call(file_, call);
+  return !type.parameters.empty() && is_inert(operand(call, type.parameter_slots() - 1));
 }
 
 bool CallOperands::are_inert(const Instruction& call) {

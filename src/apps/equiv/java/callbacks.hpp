@@ -9,7 +9,10 @@
 
 namespace heapsum::equiv {
 
-/// The call sites of one method. A value is *inert* if it is a number, a string or a box, or an array of these.
+/// A value is *inert* if it is a number, a string or a box, or an array of these.
+bool is_inert_type(const classfile::FieldType& type);
+
+/// The call sites of one method.
 class CallOperands {
  public:
   /// The method has code.
@@ -17,8 +20,10 @@ class CallOperands {
 
   /// The receiver and all arguments of the call or the invokedynamic instruction are inert.
   bool are_inert(const classfile::Instruction& call);
-  /// The method is a static initializer that only builds values and collections of the JDK, and gets no object of the program.
-  [[nodiscard]] bool is_closed_initializer() const;
+  /// The invokedynamic instruction concatenates inert values.
+  bool is_inert_concatenation(const classfile::Instruction& site);
+  /// The first argument of the call is inert.
+  bool has_inert_key(const classfile::Instruction& call);
 
  private:
   programs::ValueOrigin operand(const classfile::Instruction& i, std::size_t depth);

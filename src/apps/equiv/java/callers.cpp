@@ -8,6 +8,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "callbacks.hpp"
+#include "initializer_reach.hpp"
 
 namespace heapsum::equiv {
 
@@ -41,6 +42,7 @@ class CallerIndex {
   }
 
   Affected from(const std::set<MemberName>& changed) && {
+    changed_ = changed;
     for (const MemberName& m : changed) reach(m);
     while (!pending_.empty()) {
       const MemberName m = std::move(pending_.back());
@@ -91,6 +93,18 @@ class CallerIndex {
     if (!proved_.contains(m) && found_.methods.insert(m).second) pending_.push_back(m);
   }
 
+  /// An affected initializer affects each user of its class, so it gets a closer look.
+  void reach_caller(const MemberName& m) {
+    const auto may_run_change = [&](Side side) {
+      const auto run = run_by_initializer(files_[side], m.owner);
+      return !run || std::ranges::any_of(
+                         *run, [&](const MemberName& one) { return changed_.contains(one); });
+    };
+    if (m.name != "<clinit>" || (examined_.insert(m.owner).second &&
+                                 (may_run_change(Side::before) || may_run_change(Side::after))))
+      reach(m);
+  }
+
   void add_initialising(const std::string& of) {
     for (const std::size_t id : initialising_[of]) reach(methods_[id]);
     for (const std::string& below : files_.subtypes(of))
@@ -111,7 +125,7 @@ class CallerIndex {
         if (m.name == "<init>" ? m.owner != call.owner : !meet(m.owner, std::string(call.owner)))
           continue;
         found_.called.insert(m);
-        reach(methods_[call.caller]);
+        reach_caller(methods_[call.caller]);
         if (call.is_lambda)
           found_.of_lambdas.insert({std::string(call.owner), m.name, m.descriptor});
       }
@@ -124,7 +138,7 @@ class CallerIndex {
         for (const std::string& name : mentioning_[m.owner])
           for (const std::size_t id : calling_jdk_[name])
             if (!found_.methods.contains(methods_[id]) && passes_objects_to_jdk(methods_[id]))
-              reach(methods_[id]);
+              reach_caller(methods_[id]);
   }
 
   /// A lambda may be a reference to a method of the JDK, which then gets any object.
@@ -132,14 +146,10 @@ class CallerIndex {
     const ClassFile& file = *files_.after->file(method.owner);
     const classfile::Method& m = *files_.after->declared(method);
     CallOperands operands(file, m);
-    if (operands.is_closed_initializer()) return false;
     return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
       if (i.opcode != Opcode::invokedynamic)
         return is_call(i.opcode) && may_call_back(called(file, i)) && !operands.are_inert(i);
-      const classfile::MethodRef* linker =
-          bootstrap_of(file, classfile::constant_of<classfile::InvokeDynamic>(file, i));
-      return linker == nullptr || linker->owner.name != "java/lang/invoke/StringConcatFactory" ||
-             !operands.are_inert(i);
+      return !operands.is_inert_concatenation(i);
     });
   }
 
@@ -151,6 +161,8 @@ class CallerIndex {
   std::map<std::string, std::set<std::size_t>> calling_jdk_{};      // methods, by their class
   std::map<std::string, std::vector<std::string>> mentioning_{};
   std::set<std::string> called_back_{};
+  std::set<std::string> examined_{};  // classes, for their initializers
+  std::set<MemberName> changed_{};
   Affected found_{};
 };
 
