@@ -12,6 +12,8 @@
 #include <heapsum/base/backup.hpp>
 #include <heapsum/base/files.hpp>
 
+#include "writing.hpp"
+
 namespace heapsum::testgen {
 
 namespace {
@@ -47,6 +49,26 @@ void keep_earlier_tests(const std::vector<GeneratedFile>& files) {
     if (!lost.empty())
       keep_beside(file.path,
                   fmt::format("has tests of {}, and this run has none", fmt::join(lost, ", ")));
+  }
+}
+
+void mention_former_names(const std::vector<GeneratedFile>& files) {
+  constexpr std::string_view kInfix = "Equiv";
+  for (const GeneratedFile& file : files) {
+    std::filesystem::path former(file.path);
+    std::string name = former.filename();
+    const std::size_t at = name.rfind(kInfix);
+    std::error_code missing;
+    if (at == std::string::npos || std::filesystem::exists(file.path, missing)) continue;
+    former.replace_filename(name.erase(at, kInfix.size()));
+    if (!std::filesystem::is_regular_file(former, missing)) continue;
+    if (const auto old = read_file(former);
+        old && old.value().starts_with(file.text.substr(0, file.text.find(':') + 1)))
+      fmt::print(
+          stderr,
+          "heapsum: warning: {} stays as it is; the tests of equiv are now in {}\n"
+          "  hint: if an earlier equiv wrote it, it still tests the differences of that run\n",
+          former.string(), file.path);
   }
 }
 
