@@ -13,7 +13,15 @@ using jvm::Reading;
 
 std::span<const Reading> readings_of(const jvm::TestRun& run, std::size_t result) {
   const auto all = std::ranges::equal_range(run.readings, result, {}, &Reading::result);
-  return {all.begin(), all.end()};
+  const bool is_cut = !all.empty() && all.back().seen.kind == Reading::kCut;
+  return {all.begin(), all.end() - (is_cut ? 1 : 0)};
+}
+
+std::map<std::size_t, std::int64_t> unread_in(const jvm::TestRun& run) {
+  std::map<std::size_t, std::int64_t> all;
+  for (const Reading& r : run.readings)
+    if (r.seen.kind == Reading::kCut) all.emplace(r.result, r.seen.value.bits);
+  return all;
 }
 
 std::string text_of(const jvm::Seen& seen) {

@@ -34,6 +34,12 @@ std::vector<jvm::Reading> common_readings(const jvm::TestRun& run, const jvm::Te
     if (a->seen != b->seen && (prepares(*a) || prepares(*b))) break;
     all.emplace_back(*a).seen = a->seen == b->seen ? a->seen : Seen{};
   }
+  const auto unread = unread_in(other);
+  for (const jvm::Reading& r : run.readings)
+    if (r.seen.kind == jvm::Reading::kCut && unread.contains(r.result) &&
+        unread.at(r.result) == r.seen.value.bits)
+      all.push_back(r);
+  std::ranges::stable_sort(all, {}, &jvm::Reading::result);
   return all;
 }
 

@@ -2,6 +2,7 @@
 // The readings of a run in the words of its sequence, and the readings that two runs can be compared by.
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
@@ -10,8 +11,10 @@
 
 namespace heapsum::calls {
 
-/// Returns the readings that start from the run's result with this index.
+/// Returns the readings that start from the run's result with this index, without a kCut.
 std::span<const jvm::Reading> readings_of(const jvm::TestRun& run, std::size_t result);
+/// Returns the hash of each kCut, by the index of its result.
+std::map<std::size_t, std::int64_t> unread_in(const jvm::TestRun& run);
 /// Returns the text of a value as a Java string has it between its quotes.
 std::string text_of(const jvm::Seen& seen);
 /// Replaces each "@2@" by the variable or the call of that result.

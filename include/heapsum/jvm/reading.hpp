@@ -19,6 +19,9 @@ struct Reading {
   static constexpr char kThrown = 'X';  // its text is the exception's simple name
   /// A container, whose parts are the next readings. Its text lists the elements, and its bits are a hash that ignores their order.
   static constexpr char kOrdered = 'Q', kUnordered = 'U';
+  /// The last reading of a result that was not read to its end. Its bits are a hash of the objects that are left, with their
+  /// private fields, or 0 if they are too many.
+  static constexpr char kCut = '>';
   /// The search for effects assumes that a generated test has so many readings.
   static constexpr std::size_t kAsserted = 80;
 

@@ -188,6 +188,12 @@ std::optional<DifferingCalls> first_difference(const calls::Sequence& sequence,
   return inside;
 }
 
+bool may_differ_unread(const jvm::TestRun& was, const jvm::TestRun& now) {
+  const auto unread = calls::unread_in(was);
+  return unread != calls::unread_in(now) ||
+         std::ranges::any_of(unread, [](const auto& cut) { return cut.second == 0; });
+}
+
 /// Returns which versions throw.
 std::pair<bool, bool> failures_of(const DifferingCalls& calls) {
   return {!calls.before.exception.empty(), !calls.after.exception.empty()};
@@ -198,12 +204,29 @@ std::pair<bool, bool> failures_of(const DifferingCalls& calls) {
 std::vector<DifferingCalls> TwoPools::suspects(const std::vector<calls::Sequence>& all) {
   const calls::Runs was = before_.run(all, patience_), now = after_.run(all, patience_);
   std::vector<DifferingCalls> found;
-  for (std::size_t n = 0; n < all.size(); ++n)
-    if (auto one = first_difference(all[n], was[n], now[n])) found.push_back(*std::move(one));
+  for (std::size_t n = 0; n < all.size(); ++n) {
+    const auto &a = was[n], &b = now[n];
+    if (!a || !b) continue;
+    if (auto one = first_difference(all[n], a, b))
+      found.push_back(*std::move(one));
+    else if (may_differ_unread(*a, *b))
+      cut_[all[n].entry] = all[n];
+    else if (!calls::unread_in(*a).empty())
+      cut_.try_emplace(all[n].entry);
+  }
   std::ranges::stable_sort(found, {}, [](const DifferingCalls& one) {
     return std::pair(one.difference.is_likely_fix, one.difference.call.size());
   });
   return found;
+}
+
+std::optional<Unread> TwoPools::unread_by(const programs::Entry& entry) {
+  if (!cut_.contains(entry)) return {};
+  const auto& sequence = cut_.at(entry);
+  if (!sequence) return Unread::alike;
+  const auto was = before_.stable_runs({*sequence}, patience_)[0],
+             now = after_.stable_runs({*sequence}, patience_)[0];
+  return was && now && !may_differ_unread(*was, *now) ? Unread::alike : Unread::may_differ;
 }
 
 std::optional<DifferingCalls> TwoPools::stable(const calls::Sequence& sequence) {

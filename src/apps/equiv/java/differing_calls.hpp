@@ -19,6 +19,9 @@ struct DifferingCalls {
       accessors{};  // the last lines of the difference, if it lies inside that result
 };
 
+/// The private state of the objects that a limit kept the calls from reading.
+enum class Unread : std::uint8_t { alike, may_differ };
+
 /// Both pools measure the same class, and must outlive it.
 class TwoPools {
  public:
@@ -31,6 +34,8 @@ class TwoPools {
   /// with another clock and other identity hash codes.
   std::optional<DifferingCalls> confirmed(const DifferingCalls& suspect,
                                           const calls::Pool& planner);
+  /// Returns nothing unless a sequence of the method has agreed so far only up to a limit. State that varies counts as alike.
+  std::optional<Unread> unread_by(const programs::Entry& entry);
 
  private:
   std::optional<DifferingCalls> stable(const calls::Sequence& sequence);
@@ -38,6 +43,8 @@ class TwoPools {
 
   calls::Pool &before_, &after_;
   cage::Patience patience_;
+  /// The methods with unread objects, each with a sequence in which these may differ if there is one.
+  std::map<programs::Entry, std::optional<calls::Sequence>> cut_{};
 };
 
 }  // namespace heapsum::equiv

@@ -119,8 +119,7 @@ std::vector<programs::Entry> readers_in(programs::Api& api, const std::string& o
 class PooledComparison {
  public:
   PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
-                   const Settings& settings, calls::Hints hints = {},
-                   std::map<std::size_t, ShownByCalls> known = {})
+                   const Settings& settings, calls::Hints hints, Pooled known)
       : subjects_(subjects),
         before_(before),
         after_(after),
@@ -135,7 +134,7 @@ class PooledComparison {
   }
 
   /// The cheap rounds come first for all classes. In each pass, the classes with an edited method come first.
-  std::map<std::size_t, ShownByCalls> differences() && {
+  Pooled differences() && {
     std::map<std::string, std::vector<CalledSubject>> by_class;
     for (std::size_t n = 0; n < subjects_.size(); ++n)
       if (const Subject& s = subjects_[n]; s.method && s.role != Subject::Role::lemma)
@@ -169,9 +168,10 @@ class PooledComparison {
   using Weakness = std::pair<bool, bool>;
 
   [[nodiscard]] bool would_improve(const CalledSubject& method, Weakness weakness) const {
-    const auto at = found_.find(method.subject);
-    return at == found_.end() || weakness < Weakness(at->second.observer.has_value(),
-                                                     at->second.difference.is_likely_fix);
+    const auto at = found_.by_subject.find(method.subject);
+    return at == found_.by_subject.end() ||
+           weakness <
+               Weakness(at->second.observer.has_value(), at->second.difference.is_likely_fix);
   }
 
   [[nodiscard]] std::optional<std::size_t> observer_in(const DifferingCalls& calls,
@@ -248,7 +248,7 @@ class PooledComparison {
     const Budget half = end_ ? all.within((*end_ - task::Clock::now()) / 2) : all;
     std::vector<CalledSubject> methods = of_class.second;
     std::erase_if(methods, [&](const CalledSubject& m) {
-      return found_.contains(m.subject) || !m.goal.empty() || !changes_state(m.entry);
+      return found_.by_subject.contains(m.subject) || !m.goal.empty() || !changes_state(m.entry);
     });
     if (methods.empty() || is_over(all)) return;
     before_.pool.turn_to(of_class.first);
@@ -276,7 +276,18 @@ class PooledComparison {
     }
     TwoPools both(before_.pool, after_.pool, settings_.how.budget.until(end_));
     const std::vector<DifferingCalls> suspects = both.suspects(guide.sequences());
-    for (const CalledSubject& m : methods) examine(m, suspects, both, guide);
+    for (const CalledSubject& m : methods) {
+      examine(m, suspects, both, guide);
+      note_unread(m, both);
+    }
+  }
+
+  void note_unread(const CalledSubject& method, TwoPools& both) {
+    const auto known = found_.unread.find(method.subject);
+    if (found_.by_subject.contains(method.subject) ||
+        (known != found_.unread.end() && known->second == Unread::may_differ))
+      return;
+    if (const auto unread = both.unread_by(method.entry)) found_.unread[method.subject] = *unread;
   }
 
   void fill(calls::Pool& guide, const std::vector<programs::Entry>& entries, Pass pass,
@@ -316,7 +327,7 @@ class PooledComparison {
       if (const auto least = both.confirmed(suspect, guide);
           least &&
           (least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
-        found_[method.subject] = {
+        found_.by_subject[method.subject] = {
             least->difference,
             {method.entry.owner, calls::asserting(least->sequence, least->before, before_.api,
                                                   calls::Thrown::is_expected)},
@@ -329,7 +340,7 @@ class PooledComparison {
   VersionPool &before_, &after_;
   const Settings& settings_;
   calls::Hints hints_;
-  std::map<std::size_t, ShownByCalls> found_;
+  Pooled found_;
   std::map<programs::Entry, calls::Divergence> divergences_{};
   task::Deadline end_{};
   task::Work left_ = 0;
@@ -350,8 +361,9 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
   const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
   if (!before || !after) return {};
   // The calls that build an input run other methods than that of --entry.
-  return {PooledComparison(versions.subjects, *before, *after, settings).differences(),
-          is_unrestricted && sources.before.entry.empty(), true};
+  const Pooled none{.are_all_counted = is_unrestricted && sources.before.entry.empty(),
+                    .has_run = true};
+  return PooledComparison(versions.subjects, *before, *after, settings, {}, none).differences();
 }
 
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
@@ -361,11 +373,9 @@ Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Ve
     return known;
   const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
   const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
-  if (before && after)
-    known.by_subject =
-        PooledComparison(versions.subjects, *before, *after, settings, hints, known.by_subject)
-            .differences();
-  return known;
+  if (!before || !after) return known;
+  return PooledComparison(versions.subjects, *before, *after, settings, hints, std::move(known))
+      .differences();
 }
 
 }  // namespace heapsum::equiv

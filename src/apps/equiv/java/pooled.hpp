@@ -8,6 +8,7 @@
 #include <heapsum/calls/pool.hpp>
 
 #include "../versions.hpp"
+#include "differing_calls.hpp"
 
 namespace heapsum::equiv {
 
@@ -26,6 +27,7 @@ struct Pooled {
   /// No option rules out any of them. Otherwise they only confirm the differences that the solver finds.
   bool are_all_counted = false;
   bool has_run = false;
+  std::map<std::size_t, Unread> unread{};  // by subject
 };
 
 /// It takes up to a third of the timeout.

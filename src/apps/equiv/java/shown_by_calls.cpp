@@ -55,6 +55,8 @@ class RowsWithCalls {
     for (Row* row : all_)
       if (was_proved && row->method.verdict == EquivVerdict::different)
         row->add_reason(task::kRefutedProof);
+    if (pooled_.are_all_counted)
+      for (const auto& [n, unread] : pooled_.unread) add_unread(by_subject_.at(n), unread);
     return std::move(tests_);
   }
 
@@ -102,6 +104,18 @@ class RowsWithCalls {
     m.differences.insert(m.differences.begin(), calls.difference);
     shown_.insert(calls.difference.call);
     tests_.push_back(calls.test);
+  }
+
+  /// A proof covers objects of any size. No --accept covers the unread ones that may differ.
+  static void add_unread(Row& row, Unread unread) {
+    const EquivVerdict verdict = row.method.verdict;
+    if (!row.needs_calls &&
+        (verdict == EquivVerdict::equivalent || verdict == EquivVerdict::different))
+      return;
+    const std::string reason = "calls left objects that are too large to compare in full";
+    if (unread == Unread::alike) return row.add_reason(reason, verdict);
+    row.needs_calls = false;
+    row.add_reason(reason + ", and the rest may differ");
   }
 
   void reopen_forged() {

@@ -2,6 +2,7 @@
 // Fills a pool for the class, the cheap rounds first, and turns its sequences into tests.
 #include <algorithm>
 
+#include <heapsum/calls/readings.hpp>
 #include <heapsum/calls/shared_state.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/selection.hpp>
@@ -202,13 +203,17 @@ class CallSearch {
   }
 
   [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence, jvm::TestRun run) {
+    const bool is_cut =
+        run.readings.size() > jvm::Reading::kAsserted || !calls::unread_in(run).empty();
     run.readings.resize(std::min(run.readings.size(), jvm::Reading::kAsserted));
     // A broken iterator gets tests of its own, and repairing it must not break the others.
     std::erase_if(run.readings,
                   [](const jvm::Reading& r) { return r.seen.kind == jvm::Reading::kThrown; });
-    return asserting(
+    java::TestMethod test = asserting(
         sequence, run, api_,
         settings_.defects == Expected::success ? calls::Thrown::fails : calls::Thrown::is_expected);
+    if (is_cut) test.comment.emplace_back("The objects are too large to assert in full.");
+    return test;
   }
 
   /// There is a run for each sequence of the pool.

@@ -15,6 +15,10 @@ record Contents(List<Object> elements, int size, boolean isOrdered) {
 
   /** Returns null for any other object. A view or a wrapper may run code of the program. */
   static Contents of(Object o) {
+    return of(o, MOST_ELEMENTS);
+  }
+
+  static Contents of(Object o, int most) {
     if (o == null || (o.getClass().getClassLoader() != null && !o.getClass().isArray())) return null;
     if (o instanceof Map.Entry<?, ?> entry) return ofEntry(entry);
     List<Object> all = new ArrayList<>();
@@ -23,10 +27,10 @@ record Contents(List<Object> elements, int size, boolean isOrdered) {
       return new Contents(all, all.size(), true);
     }
     if (o.getClass().isArray()) {
-      while (all.size() < Math.min(Array.getLength(o), MOST_ELEMENTS)) all.add(Array.get(o, all.size()));
+      while (all.size() < Math.min(Array.getLength(o), most)) all.add(Array.get(o, all.size()));
       return new Contents(all, Array.getLength(o), true);
     }
-    return ofCollection(o);
+    return ofCollection(o, most);
   }
 
   private static Contents ofEntry(Map.Entry<?, ?> entry) {
@@ -35,14 +39,18 @@ record Contents(List<Object> elements, int size, boolean isOrdered) {
 
   /** Also takes a collection or map of the program. Returns null for any other object. */
   static Contents ofCollection(Object o) {
+    return ofCollection(o, MOST_ELEMENTS);
+  }
+
+  private static Contents ofCollection(Object o, int most) {
     if (!((o instanceof Map<?, ?> map ? map.entrySet() : o) instanceof Collection<?> collection)) return null;
     // The spliterators of some views and of the enum containers do not report their order.
     boolean isOrdered = collection.size() < 2 || o instanceof List || o instanceof java.util.SortedMap || o instanceof java.util.EnumMap
         || o instanceof java.util.EnumSet || o.getClass().getName().startsWith("java.util.AbstractMap$")
         || collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
     List<Object> all = new ArrayList<>();
-    if (isOrdered || collection.size() <= MOST_ELEMENTS)
-      for (Iterator<?> at = collection.iterator(); all.size() < MOST_ELEMENTS && at.hasNext(); ) all.add(at.next());
+    if (isOrdered || collection.size() <= most)
+      for (Iterator<?> at = collection.iterator(); all.size() < most && at.hasNext(); ) all.add(at.next());
     return new Contents(all, collection.size(), isOrdered);
   }
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A hash of the objects that a run holds, with their private fields and their sharing. It only guides the search for differences. */
+/** A hash of the objects that a run holds, with their private fields and their sharing. It never shows a difference by itself. */
 final class Fingerprint implements Runnable {
-  private static final int MOST_OBJECTS = 200;
+  private static final int MOST_OBJECTS = 200, MOST_OF_ALL = 100_000;
   private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
     @Override
     protected List<Field> computeValue(Class<?> of) {
@@ -22,13 +22,25 @@ final class Fingerprint implements Runnable {
 
   private final Map<Object, Integer> numbers = new IdentityHashMap<>();
   private final List<Object> reached = new ArrayList<>();
+  private final int most;
   private long hash = 1;
+  private boolean hasEnded;
 
+  private Fingerprint(List<Object> roots, int most) {
+    this.most = most;
+    for (Object root : roots) add(root);
+    Probes.runAside(this);
+  }
+
+  /** Hashes the nearest objects, and the first elements of each container. */
   static long of(List<Object> roots) {
-    Fingerprint all = new Fingerprint();
-    for (Object root : roots) all.add(root);
-    Probes.runAside(all);
-    return all.hash;
+    return new Fingerprint(roots, MOST_OBJECTS).hash;
+  }
+
+  /** Hashes all objects and elements. Returns 0 if they are too many. */
+  static long ofAll(List<Object> roots) {
+    Fingerprint all = new Fingerprint(roots, MOST_OF_ALL);
+    return all.hasEnded && all.reached.size() < MOST_OF_ALL ? all.hash : 0;
   }
 
   static long mixed(long hash, long more) {
@@ -40,7 +52,7 @@ final class Fingerprint implements Runnable {
       hash = mixed(hash, o.hashCode());
     } else if (o instanceof Enum<?> || Contents.isPlain(o)) {
       hash = mixed(hash, (o instanceof Enum<?> constant ? constant.name() : String.valueOf(o)).hashCode());
-    } else if (reached.size() < MOST_OBJECTS) {
+    } else if (reached.size() < most) {
       if (numbers.putIfAbsent(o, reached.size()) == null) reached.add(o);
       hash = mixed(~hash, numbers.get(o));
     }
@@ -51,10 +63,11 @@ final class Fingerprint implements Runnable {
     for (int n = 0; n < reached.size(); n++) {
       Object o = reached.get(n);
       try {
-        Contents contents = Contents.of(o);
+        Contents contents = most == MOST_OF_ALL ? Contents.of(o, most) : Contents.of(o);
         if (contents == null) {
           for (Field f : FIELDS.get(o.getClass())) add(f.get(o));
         } else {
+          if (most == MOST_OF_ALL && contents.size() > most) return;
           add(contents.size());
           for (Object element : contents.elements()) add(element);
         }
@@ -62,5 +75,6 @@ final class Fingerprint implements Runnable {
         add(null);
       }
     }
+    hasEnded = true;
   }
 }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * expression with its value, so a test can repeat it. jvm/reading.hpp explains the steps.
  */
 final class Graph {
-  static final char ENTERED = 'W', SAME = '=', APART = '!', DECLARED = ':', THROWN = 'X', ORDERED = 'Q', UNORDERED = 'U';
+  static final char ENTERED = 'W', SAME = '=', APART = '!', DECLARED = ':', THROWN = 'X', ORDERED = 'Q', UNORDERED = 'U', CUT = '>';
   /** A generated test has so many readings. */
   static final int ASSERTED = 80;
   private static final int MOST_OF_RESULT = 300, MOST_ITERATED = 50, FEW = 8;
@@ -35,6 +35,8 @@ final class Graph {
   private final Map<Object, String> names = new IdentityHashMap<>();
   /** The mutable objects that the tested call returned, by their routes. */
   private final Map<String, Object> returned = new HashMap<>();
+  /** The objects of the current result that a limit kept from being read to their end. */
+  private final List<Object> unread = new ArrayList<>();
   private boolean isReturned;
   private int result, first, variables;
 
@@ -53,7 +55,15 @@ final class Graph {
     result = number;
     first = readings.size();
     isReturned = isOfTestedCall;
-    Probes.runAside(() -> visit(new Path("@" + number + "@", declared, "", isCall), root));
+    Path path = new Path("@" + number + "@", declared, "", isCall);
+    // The root stays unread if the program's code throws or uses up the fuel.
+    unread.add(root);
+    Probes.runAside(() -> {
+      visit(path, root);
+      unread.remove(0);
+    });
+    if (!unread.isEmpty()) add(path.text, false, new Value(CUT, Fingerprint.ofAll(unread), ""));
+    unread.clear();
   }
 
   private void add(String expression, boolean isPrimitive, Value value) {
@@ -64,14 +74,19 @@ final class Graph {
     add(path.text, false, new Value(kind, 0, text));
   }
 
-  private boolean isFull() {
-    return readings.size() - first >= MOST_OF_RESULT || Probes.isExhausted();
+  /** Notes the object as unread if the walk has to stop. */
+  private boolean stopsAt(Object o) {
+    boolean isFull = readings.size() - first >= MOST_OF_RESULT || Probes.isExhausted();
+    if (isFull) unread.add(o);
+    return isFull;
   }
 
   private void visit(Path path, Object o) {
-    if (isFull()) return;
+    if (stopsAt(o)) return;
     if (Contents.isPlain(o) || o instanceof Enum) {
-      add(path.text, path.declared.isPrimitive(), Observation.of(o));
+      Value shown = Observation.of(o);
+      add(path.text, path.declared.isPrimitive(), shown);
+      if (shown.kind == 'O') unread.add(o);
     } else if (names.containsKey(o)) {
       add(path, SAME, names.get(o));
     } else {
@@ -127,11 +142,11 @@ final class Graph {
     Path holder = isEntered ? held(path, own == null ? container : view) : path;
     if (own != null && own.hasIdentity() && !holder.hasEffect) name(holder, o);
     for (String member : own == null ? List.<String>of() : own.members()) {
-      Accessors.Read read = isFull() ? null : Accessors.read(o, view, member);
+      Accessors.Read read = stopsAt(o) ? null : Accessors.read(o, view, member);
       if (read != null) visit(holder.then("." + member, read.declared()), read.value());
     }
     // Each node of a list may iterate over the rest, which its links have shown already.
-    if (container == null || isFull() || (container == Iterable.class && !path.route.isEmpty() && own != null && hasLink(view))) return;
+    if (container == null || stopsAt(o) || (container == Iterable.class && !path.route.isEmpty() && own != null && hasLink(view))) return;
     holder = held(holder, container);
     if (o instanceof Iterable<?> all) iterate(holder, all);
     else if (o instanceof Map<?, ?> map) visit(holder.then(".entrySet()", Collection.class), map.entrySet());
@@ -169,7 +184,7 @@ final class Graph {
     Iterator<?> iterator = all.iterator();
     if (iterator.getClass().getName().matches("java\\.util\\.(?!Linked).*(Hash|Priority|SetN|MapN|Set12).*")) return;
     String name = held(new Path(holder.text + ".iterator()", Iterator.class, "", true), Iterator.class).text;
-    for (int n = 0; n < MOST_ITERATED && !isFull(); n++) {
+    for (int n = 0; n < MOST_ITERATED && !stopsAt(all); n++) {
       String call = name + ".hasNext()";
       Object element;
       try {
@@ -184,11 +199,13 @@ final class Graph {
       }
       visit(new Path(call, Object.class, holder.route + "[" + n + "]", true), element);
     }
+    unread.add(all);
   }
 
   private void visitContainer(Path path, Object o, Contents contents) {
     Value summary = contents.summary(o);
     add(path.text, false, summary);
+    if (contents.elements().size() < contents.size()) unread.add(o);
     Class<?> view = o instanceof Map ? Map.class : o instanceof Optional ? Optional.class : o instanceof Map.Entry ? Map.Entry.class
         : List.class.isAssignableFrom(path.declared) ? List.class : o instanceof Collection ? Collection.class
         : path.declared.isArray() && isNamed(path.declared) ? path.declared : o instanceof Object[] ? Object[].class : o.getClass();

@@ -244,8 +244,10 @@ final class Trial {
       Value a = seen.get(i), b = other.seen.get(i);
       if (b != Observation.NOTHING && !a.isLike(b)) return false;
     }
-    for (int i = 0; i < Math.min(other.readings().size(), Graph.ASSERTED); i++)
-      if (i == readings().size() || !readings().get(i).value().isLike(other.readings().get(i).value())) return false;
+    for (int i = 0; i < Math.min(other.readings().size(), Graph.ASSERTED); i++) {
+      Value wanted = other.readings().get(i).value();
+      if (wanted.kind != Graph.CUT && (i >= readings().size() || !readings().get(i).value().isLike(wanted))) return false;
+    }
     return true;
   }
 
