@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Generated tests and equiv look at the objects that calls leave. JUnit on an edited class is the judge of a test.
+#include <algorithm>
 #include <string>
 
 #include "../../cli/reading/folder.hpp"
@@ -218,6 +219,137 @@ TEST_F(FinalHeaps, OnlyAnInitializerWithObjectsOfTheProgramMayCallBack) {
     EXPECT_TRUE(ends(found, 10, "\nS.compareTo "));
     EXPECT_EQ(says(found, "\nS.digits "), elements != "1, 2") << found.out;
   }
+}
+
+TEST_F(FinalHeaps, AnInitializerAffectsItsClassOnlyIfItMayRunTheEdit) {
+  const std::vector<std::pair<std::string, bool>> initializers{
+      {"Collections.unmodifiableList(Arrays.asList(new S(), new S()))", false},
+      {"byName()", false},
+      {"new TreeSet<>(Arrays.asList(new Other(), new Other()))", false},
+      {"Collections.max(Arrays.asList(new S(), new S()))", true},
+      {"new TreeSet<>(Other.KNOWN)", true},
+      {"((Comparable<S>) new S()).compareTo(null)", true},
+      {"((Other) new Heir()).rank()", true}};
+  for (const auto& [value, runs_edit] : initializers) {
+    versions(R"(import java.util.*;
+      class Other implements Comparable<Other> {
+        static List<Object> KNOWN = new ArrayList<>();
+        public int compareTo(Other o) { return 1; }
+        int rank() { return 0; }
+      }
+      class Heir extends Other { int rank() { return new S().compareTo(null); } }
+      public class S implements Comparable<S> {
+        static final Object ALL = )" +
+                 value + R"(;
+        private static Object byName() { Map<String, S> m = new HashMap<>(); m.put("a", new S()); return m; }
+        public static int digits(int n) { int all = 0; for (; n > 0; n /= 10) all++; return all; }
+        public int compareTo(S other) { return 77; }
+      })",
+             "s/77/0/");
+    const ToolRun found = run("heapsum equiv old new --replay off -j 1 --max-work 200000");
+    EXPECT_TRUE(says(found, "\nS.compareTo ")) << found.out << found.err;
+    EXPECT_EQ(says(found, "\nS.digits "), runs_edit) << value << found.out;
+  }
+}
+
+TEST_F(FinalHeaps, ObjectsBeyondTheLimitOfAWalkAreAReason) {
+  versions(R"(public class S {
+      public static class Node { public int value; public Node next; }
+      public static Node chain(byte n) {
+        Node head = null;
+        for (int i = 0; i < n * n / 9; i++) { Node c = new Node(); c.value = Math.min(n * n / 9 - i, 277); c.next = head; head = c; }
+        return head;
+      }
+      public static String line(byte n) { String s = ""; for (int i = 0; i < n; i++) s += "...." + Math.min(i * 5, 277); return s; }
+      public static String same(byte n) { String s = ""; for (int i = 0; i < n; i++) s += "...." + Math.min(i, 277); return s; }
+    })",
+           "s/277/278/");
+  const ToolRun found = run("bounded equiv old new --accept k,unwind,arrays,calls --format json");
+  EXPECT_EQ(found.exit_code, 5);
+  const auto methods = nlohmann::json::parse(found.out)["methods"];
+  ASSERT_EQ(methods.size(), 3U);
+  for (const auto& m : methods) {
+    const bool is_same = m["entry"] == "S.same";
+    const std::string reason =
+        std::string("calls left objects that are too large to compare in full") +
+        (is_same ? "" : ", and the rest may differ");
+    EXPECT_EQ(std::count(m["reasons"].begin(), m["reasons"].end(), reason), 1) << m;
+    EXPECT_EQ(m["verdict"] == "inconclusive", !is_same) << m;
+  }
+}
+
+TEST_F(FinalHeaps, ATestSaysThatItAssertsOnlyThePrefixOfALargeResult) {
+  versions(R"(public class S {
+      public S next;
+      public static S chain() { S head = null; for (int i = 0; i < 400; i++) { S s = new S(); s.next = head; head = s; } return head; }
+    })",
+           "s/s.next = head;//");
+  expect_caught("", {"chain"});
+  EXPECT_NE(tests().find("too large to assert in full"), std::string::npos) << tests();
+}
+
+TEST_F(FinalHeaps, AnAliasedInputGetsATestOnlyIfItsFinalHeapDiffers) {
+  versions(R"(public class S {
+      public int value;
+      public static void mark(S a, S b) { a.value = 1; b.value = 1; }
+      public static void swap(S a, S b) { int kept = a.value; a.value = b.value; b.value = kept; }
+    })",
+           "s/int kept.*kept;/a.value ^= b.value; b.value ^= a.value; a.value ^= b.value;/");
+  expect_caught("--cover paths", {"swap"});
+  EXPECT_EQ(run("grep -c 'S.mark(' heapsum-tests/STest.java").out, "1\n") << tests();
+}
+
+TEST_F(FinalHeaps, TestsByCallsFollowFieldsGettersAndIteratorsWithoutAJvm) {
+  versions(R"(import java.util.*;
+    public class S implements Iterable<Integer> {
+      public static final class Link {
+        public int value; public Link next; private Link back;
+        public Link getBack() { return back; }
+      }
+      private Link top;
+      public static Link pair(int n) { Link a = new Link(), b = new Link(); a.next = b; b.value = n + 1; return a; }
+      public static Link ring() { Link a = new Link(), b = new Link(); a.next = b; b.back = a; return a; }
+      public void push(int n) { Link c = new Link(); c.value = n + 1; c.next = top; top = c; }
+      public Iterator<Integer> iterator() { return new Iterator<Integer>() {
+        private Link at = top;
+        public boolean hasNext() { return at != null; }
+        public Integer next() { int n = at.value; at = at.next; return n; }
+      }; }
+    })",
+           "s/n + 1/n/; s/b.back = a/b.back = b/");
+  ASSERT_EQ(run("bounded testgen old/S.java --no-run").exit_code, 0);
+  EXPECT_TRUE(ends(run("junit old STest"), 0, "OK")) << tests();
+  const ToolRun judged = run("junit new STest");
+  for (const std::string method : {"pair", "ring", "push"})
+    EXPECT_TRUE(ends(judged, 1, ") " + method + "_returns")) << tests();
+}
+
+TEST_F(FinalHeaps, NoTestAssertsTheStateOfAnEnumConstantThatOtherTestsChange) {
+  folder_.write("old/Mode.java",
+                "public enum Mode { ON; private boolean shut; public void close() { shut = true; } "
+                "boolean isShut() { return shut; } }");
+  folder_.write("old/Dial.java", R"(public enum Dial {
+      ONE { private int n; public void turn() { n++; } int at() { return n; } };
+      public abstract void turn(); abstract int at(); })");
+  folder_.write("old/S.java", R"(public class S {
+      public static String named() { return Mode.ON.isShut() ? "shut" : "open"; }
+      public static boolean passed(Mode m) { return m.isShut(); }
+      public static int inBody() { return Dial.values()[0].at(); }
+    })");
+  ASSERT_EQ(run("bounded testgen old").exit_code, 0);
+  EXPECT_TRUE(ends(run("junit old 'ModeTest DialTest STest'"), 0, "OK")) << tests();
+}
+
+TEST_F(FinalHeaps, EquivKeepsAndMentionsTheTestsThatItsLastReleaseWrote) {
+  const std::string stored = root() / "proofs-tests/cli/compatibility/583b551d/files";
+  ASSERT_EQ(
+      run("cp -r '" + stored + "'/{old,new,compared} . && cp -r compared heapsum-tests").exit_code,
+      0);
+  const std::string equiv = "bounded equiv old new --replay off --tests heapsum-tests";
+  EXPECT_TRUE(ends(run(equiv), 10, "PriceTest.java stays as it is"));
+  EXPECT_EQ(run(equiv).err, "");
+  EXPECT_EQ(run("cmp {compared,heapsum-tests}/PriceTest.java").exit_code, 0);
+  EXPECT_TRUE(ends(run("junit old 'PriceTest PriceEquivTest'"), 0, "OK"));
 }
 
 TEST_F(FinalHeaps, TestsUseNoMemberOfTheJdkThatJava8Lacks) {
