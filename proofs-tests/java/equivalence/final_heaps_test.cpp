@@ -264,7 +264,8 @@ TEST_F(FinalHeaps, ObjectsBeyondTheLimitOfAWalkAreAReason) {
       public static String same(byte n) { String s = ""; for (int i = 0; i < n; i++) s += "...." + Math.min(i, 277); return s; }
     })",
            "s/277/278/");
-  const ToolRun found = run("bounded equiv old new --accept k,unwind,arrays,calls --format json");
+  const ToolRun found = run(
+      "heapsum equiv old new -j 1 --max-work 500000 --accept k,unwind,arrays,calls --format json");
   EXPECT_EQ(found.exit_code, 5);
   const auto methods = nlohmann::json::parse(found.out)["methods"];
   ASSERT_EQ(methods.size(), 3U);
@@ -330,7 +331,7 @@ TEST_F(FinalHeaps, NoTestAssertsTheStateOfAnEnumConstantThatOtherTestsChange) {
                 "boolean isShut() { return shut; } }");
   folder_.write("old/Dial.java", R"(public enum Dial {
       ONE { private int n; public void turn() { n++; } int at() { return n; } };
-      public abstract void turn(); abstract int at(); })");
+      public abstract void turn(); abstract int at(); public void twice() { turn(); turn(); } })");
   folder_.write("old/S.java", R"(public class S {
       public static String named() { return Mode.ON.isShut() ? "shut" : "open"; }
       public static boolean passed(Mode m) { return m.isShut(); }

@@ -79,11 +79,11 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
                        is_factory ? result_type(*p->owner, *p->method, {}) : ValueType{p->yields},
                        wanted_);
   });
-  // A test or law that changed a shared constant would disturb the others.
+  // A test or law that changed a shared constant would disturb the others. An enum has no other objects to test.
   const auto is_constant = [](const Producer* p) { return p->method == nullptr; };
   const auto is_setter = [](const Member& m) { return !m.method->type->returns; };
-  if ((wish_.is_test || wish_.law) && !std::ranges::all_of(all, is_constant) &&
-      std::ranges::any_of(all, is_constant) &&
+  if (((wish_.is_test && !api_.find(type)->flags.is_enum()) || wish_.law) &&
+      !std::ranges::all_of(all, is_constant) && std::ranges::any_of(all, is_constant) &&
       std::ranges::any_of(changing_methods(*api_.find(type)), is_setter))
     std::erase_if(all, is_constant);
   if (effort.depth < 2) shuffle(all, 1);

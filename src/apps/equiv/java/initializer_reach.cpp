@@ -102,8 +102,8 @@ class InitializerReach {
     if (classfile::is_of_the_runtime(owner)) return follow_jdk(owner, ref, i, operands);
     initialize(owner);
     reach({owner, std::string(ref.name), std::string(ref.descriptor)});
-    if (i.opcode != Opcode::invokestatic && ref.name != "<init>")
-      dispatched_.emplace(ref.name, ref.descriptor);
+    if (i.opcode == Opcode::invokestatic || ref.name == "<init>") return true;
+    dispatched_.emplace(ref.name, ref.descriptor);
     is_called_back_ |= version_.hierarchy.is_of_object(ref.name, ref.descriptor);
     return true;
   }

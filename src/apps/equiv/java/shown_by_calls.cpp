@@ -55,8 +55,9 @@ class RowsWithCalls {
     for (Row* row : all_)
       if (was_proved && row->method.verdict == EquivVerdict::different)
         row->add_reason(task::kRefutedProof);
-    if (pooled_.are_all_counted)
-      for (const auto& [n, unread] : pooled_.unread) add_unread(by_subject_.at(n), unread);
+    for (auto& [n, row] : by_subject_)
+      if (pooled_.are_all_counted && pooled_.unread.contains(n))
+        add_unread(row, pooled_.unread.at(n));
     return std::move(tests_);
   }
 
