@@ -331,14 +331,16 @@ TEST_F(FinalHeaps, NoTestAssertsTheStateOfAnEnumConstantThatOtherTestsChange) {
                 "boolean isShut() { return shut; } }");
   folder_.write("old/Dial.java", R"(public enum Dial {
       ONE { private int n; public void turn() { n++; } int at() { return n; } };
-      public abstract void turn(); abstract int at(); public void twice() { turn(); turn(); } })");
+      public abstract void turn(); abstract int at(); })");
+  folder_.write("old/Hand.java",
+                "public class Hand { public static void on(Dial d) { d.turn(); } }");
   folder_.write("old/S.java", R"(public class S {
       public static String named() { return Mode.ON.isShut() ? "shut" : "open"; }
       public static boolean passed(Mode m) { return m.isShut(); }
       public static int inBody() { return Dial.values()[0].at(); }
     })");
   ASSERT_EQ(run("bounded testgen old").exit_code, 0);
-  EXPECT_TRUE(ends(run("junit old 'ModeTest DialTest STest'"), 0, "OK")) << tests();
+  EXPECT_TRUE(ends(run("junit old 'ModeTest HandTest STest'"), 0, "OK")) << tests();
 }
 
 TEST_F(FinalHeaps, EquivKeepsAndMentionsTheTestsThatItsLastReleaseWrote) {
